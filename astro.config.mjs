@@ -77,7 +77,8 @@ export default defineConfig({
       wrap: null,
     },
   },
-  // Images are published unchanged. To convert them, remove the workspace scripts/dependencies/sharp too.
+  // Images are published unchanged. To enable image conversion, remove this setting and also the
+  // scripts/dependencies/sharp workspace.
   image: { service: passthroughImageService() },
   build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },

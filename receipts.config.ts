@@ -1,4 +1,7 @@
-import { provided as ours } from "./scripts/programs/provided.ts";
+import { runtimeProvider } from "./scripts/programs/provider.ts";
 
-/** The programs and servers that `npx --no -- receipts` provides to this repository's runs. */
-export const provided = ours;
+/**
+ * Registers this repository's own programs and database servers with `npx --no -- receipts`, so that the commands in
+ * deploy-manifest.json can use them.
+ */
+export const provided = runtimeProvider;

@@ -44,7 +44,10 @@ const slowestFiles = [
   "tests/programs/schedules.test.ts",
 ];
 
-/** Slow tests of rarely changed paths. `npm test` skips these files unless `TEST_ALL` is set or they are named. */
+/**
+ * Slow tests of code that rarely changes. `npm test` skips these files unless `TEST_ALL` is set or they are named on
+ * the command line.
+ */
 const nightlyFiles = [
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",
@@ -108,7 +111,8 @@ export default defineConfig({
     expect: { poll: { timeout: timeoutMs / 5 } },
     maxWorkers: availableParallelism(),
     sequence: { sequencer: SlowestFirstSequencer },
-    // `scripts/test.ts` runs the first two projects during the build, so they must not read its output.
+    // `scripts/test.ts` runs the first two projects while the site is being built, so their tests must not read the
+    // built site.
     projects: [
       createNodeProject("programs", "{ledger,lib,solver}"),
       { extends: true, test: { name: "vite", include: viteOnlyFiles } },

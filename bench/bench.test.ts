@@ -26,7 +26,7 @@ describe("npm run bench", () => {
     toTempPath,
   );
 
-  test("runs one benchmark, prints its figures and writes them to --out", () => {
+  test("runs one benchmark, prints its measurements and writes them to the --out file", () => {
     const { status, stdout, stderr } = runBench(...benchmarkArgs, "--out", measuredFile ?? "");
     expect(stderr).toMatch(/^language\/starting {2}1 figure(, 1 target not met)?\n$/);
     expect(status).toBe(0);
@@ -39,7 +39,10 @@ describe("npm run bench", () => {
     expect(machine.node).toBe(process.version);
   });
 
-  /** Writes a copy of the measured results with every ratio multiplied by `factor`, and returns its path. */
+  /**
+   * Writes a copy of the measured results in which every ratio to the baseline is multiplied by `factor`, and returns
+   * its path.
+   */
   function writeScaledResults(file: string | undefined, factor: number): string {
     const measured = decodeBenchmark(readFileSync(measuredFile ?? "", "utf8"));
     const scaled: BenchmarkReport = {
@@ -77,7 +80,7 @@ describe("npm run bench", () => {
   });
 });
 
-describe("invalid arguments", () => {
+describe("npm run bench with invalid arguments", () => {
   writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');
   test.each([
     [["weather"], 'unknown subject "weather". Available subjects: language language/running'],

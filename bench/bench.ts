@@ -26,6 +26,7 @@ type BenchArgs = {
   readonly rounds: string;
   readonly quick: boolean;
   readonly out: string | undefined;
+  /** The path of an earlier result file into which the new measurements are merged. */
   readonly onto: string | undefined;
   readonly compare: string | undefined;
 };
@@ -35,8 +36,8 @@ type BenchOptions = {
   readonly quick: boolean;
   readonly out: string | undefined;
   /**
-   * `compareWith` is the earlier result named by `--compare`. `mergeInto` is the one that `--onto` merges the new
-   * figures into.
+   * `compareWith` holds the earlier results that were read from the `--compare` file. `mergeInto` holds those from the
+   * `--onto` file, into which the new measurements are merged.
    */
   readonly compareWith: BenchmarkReport | undefined;
   readonly mergeInto: BenchmarkReport | undefined;
@@ -57,7 +58,7 @@ Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression;
         valueName: "subject",
         description: `${benchmarkSubjects.join(", ")}, or one part such as admission/batch (default: all)`,
         isOptional: true,
-        isMany: true,
+        isVariadic: true,
       },
     },
     flags: {
@@ -82,11 +83,11 @@ Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression;
           "report figures that are slower than in this result file by more than the spread",
       },
     },
-    run: bench,
+    run: runBenchCommand,
   }),
 );
 
-async function bench(args: BenchArgs): Promise<number> {
+async function runBenchCommand(args: BenchArgs): Promise<number> {
   const rounds = Number(args.rounds);
   if (!Number.isSafeInteger(rounds) || rounds < 1) {
     return fail(`--rounds must be a positive integer, such as --rounds 5, not "${args.rounds}"`);
@@ -101,7 +102,7 @@ async function bench(args: BenchArgs): Promise<number> {
   // This check comes last because it imports the benchmarks.
   const selection = await selectBenchmarks(args.names);
   if (!selection.ok) return fail(selection.error);
-  return measure(selection.value, {
+  return measureAndReport(selection.value, {
     rounds,
     quick: args.quick,
     out: args.out,
@@ -110,43 +111,47 @@ async function bench(args: BenchArgs): Promise<number> {
   });
 }
 
-async function measure(
+async function measureAndReport(
   selection: readonly SubjectSelection[],
   { rounds, quick, out, compareWith, mergeInto }: BenchOptions,
 ): Promise<number> {
   const startedOn = new Date().toISOString();
-  const load = getLoadAverage();
-  const parts = selection.flatMap(({ subject, parts }) =>
-    parts.map(({ name }) => `${subject}/${name}`),
+  const initialLoad = getLoadAverage();
+  const benchmarkNames = selection.flatMap(({ subject, benchmarks }) =>
+    benchmarks.map(({ name }) => `${subject}/${name}`),
   );
-  const results = await measureAll(selection, { rounds, quick }, createProgressReporter(parts));
-  const benchmark: BenchmarkReport = {
+  const results = await measureAll(
+    selection,
+    { rounds, quick },
+    createProgressReporter(benchmarkNames),
+  );
+  const report: BenchmarkReport = {
     schema: "receipts.benchmark/1",
     volatile: true,
     startedOn,
     finishedOn: new Date().toISOString(),
     commit: commitOf(),
     machine: { ...machine(), node: process.version, postgres: await getServerVersion() },
-    load: { before: load, after: getLoadAverage() },
+    load: { before: initialLoad, after: getLoadAverage() },
     rounds,
     quick,
     figures: [...results.figures],
     curves: [...results.curves],
   };
-  const merged = mergeInto === undefined ? success(benchmark) : mergeResults(mergeInto, benchmark);
-  printLine(`${formatFigureTable(benchmark.figures)}\n`);
-  printLine(formatTally(benchmark.figures));
+  const merged = mergeInto === undefined ? success(report) : mergeResults(mergeInto, report);
+  printLine(`${formatFigureTable(report.figures)}\n`);
+  printLine(formatTally(report.figures));
   if (!merged.ok) return fail(`--onto: ${merged.error}`);
   if (out !== undefined) await writeFile(out, encodeBenchmark(merged.value));
-  const comparison = compareWith === undefined ? undefined : compareResults(compareWith, benchmark);
+  const comparison = compareWith === undefined ? undefined : compareResults(compareWith, report);
   if (comparison !== undefined) printLine(`\n${formatComparison(comparison)}`);
-  const failed = benchmark.figures.filter(
+  const failedFigures = report.figures.filter(
     ({ outcome }) => outcome.status === "unavailable" && outcome.why === "failed",
   );
-  return failed.length > 0 || (comparison?.regressions.length ?? 0) > 0 ? 1 : 0;
+  return failedFigures.length > 0 || (comparison?.regressions.length ?? 0) > 0 ? 1 : 0;
 }
 
-/** Returns the earlier measurement, or a message that says what is wrong with the file. */
+/** Reads an earlier result file. Returns its report, or a message that says what is wrong with the file. */
 async function readResultFile(file: string): Promise<Result<BenchmarkReport, string>> {
   try {
     return success(decodeBenchmark(await readFile(file, "utf8")));

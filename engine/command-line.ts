@@ -44,7 +44,7 @@ adds it only if both results agree. Without strace, every file that git does not
 ignore is an input, unless you pass --reads.`,
   operands: {
     id: { description: "the run's ID, such as cities/people" },
-    command: { description: "the program and its arguments", isMany: true },
+    command: { description: "the program and its arguments", isVariadic: true },
   },
   flags: {
     title: { valueName: "text", description: "the title shown on pages" },
@@ -172,7 +172,7 @@ versions, and resolves merge conflicts in the manifest.
 
 Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
 command could not run.`,
-  operands: { ids: { description: "only these runs", isMany: true, isOptional: true } },
+  operands: { ids: { description: "only these runs", isVariadic: true, isOptional: true } },
   flags: { preview: { description: "write the two reports, but accept nothing" } },
   run: async ({ ids, preview }) =>
     (await import("./commands/accept-project.ts")).acceptProject(ids ?? [], preview),
@@ -184,7 +184,7 @@ const remove = command({
   notes: `
 Inputs, and files that receipts did not write, are never deleted. Remove the
 runs' markers from your Markdown files yourself.`,
-  operands: { ids: { description: "the IDs of the runs", isMany: true } },
+  operands: { ids: { description: "the IDs of the runs", isVariadic: true } },
   run: async ({ ids }) => (await import("./commands/remove.ts")).remove(ids),
 });
 

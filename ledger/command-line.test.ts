@@ -18,6 +18,6 @@ test("the command overview lists exactly the commands of evenly", () => {
 test.each([...manual.matchAll(/(?<=^npx --no -- )evenly [^&\n]+/gm)].map(([line]) => line.trim()))(
   "a command line from the manual parses: %s",
   (line) => {
-    expect(parseArguments(program, line.split(" ").slice(1))).toMatchObject({ asks: "run" });
+    expect(parseArguments(program, line.split(" ").slice(1))).toMatchObject({ action: "run" });
   },
 );

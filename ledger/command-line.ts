@@ -13,8 +13,8 @@ import {
 import { balances, feed, log, paid, settleUp, why } from "./commands/tables/reports.ts";
 import self from "./package.json" with { type: "json" };
 
-// `commands/tables/` declares each command's flags and files. The implementations are in `commands/` and load on
-// demand. Commands that need a shell are in `shell-commands.ts`.
+// `commands/tables/` declares each command's flags and files. The implementations are in `commands/` and are loaded on
+// demand. Commands that cannot run in the browser are in `shell-commands.ts`.
 
 /** The `evenly` commands that run both in a shell and in the browser. */
 export const evenly: Program<LedgerServices> = {

@@ -25,6 +25,6 @@ export function createBrowserServices(
     },
     // There is no other process to wait for.
     pause: async () => false,
-    stamps: createIdsAndClock(Date.now, randomBits),
+    idsAndClock: createIdsAndClock(Date.now, randomBits),
   };
 }

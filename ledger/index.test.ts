@@ -30,7 +30,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-const stamp = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
+const timestampAndSeed = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
 
 test("the example in the library guide type-checks and prints the documented output", () => {
   const guide = readFileSync("docs/evenly/library.md", "utf8");
@@ -53,7 +53,7 @@ test("the example in the library guide type-checks and prints the documented out
   for (const line of lines) expect(guide).toContain(`\`${line}\``);
 });
 
-test("record is idempotent, and delivered events give balances that settle, verify and rebuild", async () => {
+test("record is idempotent, and after deliver the balances, settleUp, verify and rebuild functions agree", async () => {
   const text = encodeEvents(
     eventsFile(
       expense({ event: id("e1"), expense: id("1"), minor: 900n }),
@@ -69,7 +69,7 @@ test("record is idempotent, and delivered events give balances that settle, veri
   ]);
   expect(orThrow(await record(ledger, batch))[0]).toEqual({ event: id("e1"), outcome: "known" });
   expect(orThrow(await balances(ledger))).toEqual([]);
-  expect(orThrow(await deliver(ledger, stamp))).toEqual({
+  expect(orThrow(await deliver(ledger, timestampAndSeed))).toEqual({
     applied: 2,
     known: 0,
     waiting: 0,
@@ -106,7 +106,7 @@ test("invalid input returns a problem with a code and a location", async () => {
     ok: false,
     problem: { code: "unreachable", place: null },
   });
-  expect(await deliver(ledger, { ...stamp, at: "now" })).toMatchObject({
+  expect(await deliver(ledger, { ...timestampAndSeed, at: "now" })).toMatchObject({
     problem: { code: "shape", place: "at" },
   });
 });

@@ -95,14 +95,16 @@ export function record(
     // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = batch;
     const text = JSON.stringify({ schema: "evenly.events/2", groups, events }, bigintReplacer);
-    const checked = decodeEvents(text);
-    if (!checked.ok) return toDecodeFailure(checked.error);
-    const declared = await declareGroups(database, checked.value.groups);
+    const decodeResult = decodeEvents(text);
+    if (!decodeResult.ok) return toDecodeFailure(decodeResult.error);
+    const declared = await declareGroups(database, decodeResult.value.groups);
     if (!declared.ok)
       return apiFailure("renamed", formatRenamedProblem(declared.error), declared.error.id);
-    const decoded = checked.value.events;
+    const decoded = decodeResult.value.events;
     const results = await recordAll(database, decoded);
-    return success(results.map((result, index) => toRecorded(decoded[index]?.id ?? "", result)));
+    return success(
+      results.map((result, index) => toRecordOutcome(decoded[index]?.id ?? "", result)),
+    );
   });
 }
 
@@ -123,12 +125,16 @@ export function deliver(
         `"${at}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
         "at",
       );
-    const checked = await checkTransactionIds(database);
-    if (!checked.ok) return apiFailure(checked.error.code, formatForeignIdsProblem(checked.error));
-    const stamps = createIdsAndClock(() => timestamp, seededBits(seed));
+    const transactionIdCheck = await checkTransactionIds(database);
+    if (!transactionIdCheck.ok)
+      return apiFailure(
+        transactionIdCheck.error.code,
+        formatForeignIdsProblem(transactionIdCheck.error),
+      );
+    const idsAndClock = createIdsAndClock(() => timestamp, seededBits(seed));
     const totals = { applied: 0, known: 0, waiting: 0, parked: 0 };
     for (;;) {
-      const { read, applied, known, waiting, parked } = await relayRound(database, { stamps });
+      const { read, applied, known, waiting, parked } = await relayRound(database, { idsAndClock });
       totals.applied += applied;
       totals.known += known;
       totals.parked += parked;
@@ -242,7 +248,7 @@ function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === "bigint" ? value.toString() : value;
 }
 
-function toRecorded(id: string, recorded: RecordResult): RecordOutcome {
+function toRecordOutcome(id: string, recorded: RecordResult): RecordOutcome {
   if (recorded.ok) {
     return { event: id, outcome: recorded.value === "recorded" ? "recorded" : "known" };
   }

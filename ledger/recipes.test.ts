@@ -5,7 +5,7 @@ import { addPeople, balances, migrate, open, orThrow } from "evenly";
 import pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { findFreePort } from "../scripts/free-port.ts";
-import type { Server } from "../scripts/servers/postgres.ts";
+import type { PostgresServer } from "../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
 import { runEvenly } from "./testing/evenly.ts";
 
@@ -17,7 +17,7 @@ const getRecipe = (title: string) =>
 
 mkdirSync("build", { recursive: true });
 const directory = mkdtempSync("build/recipes-");
-let server: Server;
+let server: PostgresServer;
 let url: string;
 beforeAll(async () => {
   const [installation] = await listInstallations();
@@ -67,7 +67,7 @@ async function listBalances(): Promise<readonly string[]> {
   return rows.map(({ name, text: amount }) => `${name} ${amount}`).sort();
 }
 
-test("the trip recipe has fewer than 40 lines and settles every balance", () => {
+test('the documented "Trip expenses" recipe has fewer than 40 lines and settles every balance', () => {
   expect(getRecipe("Trip expenses").split("\n").length).toBeLessThan(40);
   const { stdout, stderr } = runRecipe("Trip expenses");
   expect(stderr).toBe("");
@@ -77,7 +77,7 @@ test("the trip recipe has fewer than 40 lines and settles every balance", () => 
   ).toEqual([]);
 });
 
-test("the transaction recipe commits an order and its expense together, or neither", async () => {
+test('the documented "Joining a transaction" recipe commits an order and its expense together, or neither', async () => {
   expect(runRecipe("Joining a transaction")).toMatchObject({ stderr: "", status: 0 });
   const afterFirstRun = ["Asha 20.00 EUR", "Jonas -10.00 EUR", "Mia -10.00 EUR"];
   expect(await listBalances()).toEqual(afterFirstRun);

@@ -139,7 +139,7 @@ const groups = group<LedgerServices>({
       description: "create a group, or add members to one",
       operands: {
         group: { description: "the group's name" },
-        members: { description: "the members' names", isMany: true },
+        members: { description: "the members' names", isVariadic: true },
       },
       flags: writeFlagsWithoutGroup,
       run: async (args, context: LedgerCommandContext) =>

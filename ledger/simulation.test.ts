@@ -17,7 +17,7 @@ const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());
 
-/** Fifteen groups share a ledger, because creating one for each would take most of the time. */
+/** The number of groups that share a ledger. Creating a ledger for each group would take most of the test's time. */
 const GROUPS_PER_LEDGER = 15;
 
 test.runIf(server !== undefined)(

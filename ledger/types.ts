@@ -5,7 +5,7 @@ export type Result<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 
-/** The reason why a call failed, or a finding of `verify`. A rejected call writes nothing. */
+/** The reason why a call failed, or an inconsistency that `verify` found. A rejected call writes nothing. */
 export type Problem = {
   /** A machine-readable code, such as `no_ledger` or `version_conflict`. */
   readonly code: string;
@@ -51,8 +51,8 @@ export type Group = {
 };
 
 /**
- * Selects the members who get the leftover minor units of a split. With `in_turns`, they vary from expense to
- * expense. By default, they are always the same.
+ * Selects the members who get the leftover minor units of a split. With `in_turns`, the leftover units rotate among
+ * the members from expense to expense. By default, they always go to the same members.
  */
 type RemainderOption = { readonly remainder?: "in_turns" | undefined };
 
@@ -74,7 +74,7 @@ export type Split =
       readonly adjustments: readonly MemberAmount[];
     });
 
-/** The fields of every event. Recording an event twice with the same id has no further effect. */
+/** The fields of every event. `at` is its timestamp. Recording an event twice with the same id has no further effect. */
 type EventBase = { readonly id: string; readonly at: string; readonly group: string };
 
 type Expense = {
@@ -171,7 +171,10 @@ export type Payment = Money & {
   readonly text: string;
 };
 
-/** The result of `verify`. An intact ledger has no findings. */
+/**
+ * The result of `verify`. `findings` lists the problems that were found, and is empty for an intact ledger. `journals`
+ * and `postings` are the numbers of rows that were checked.
+ */
 export type VerifyResult = {
   readonly findings: readonly Problem[];
   readonly journals: number;
@@ -194,9 +197,9 @@ export type RebuildResult = {
 
 /** The timestamp, seed and options of a write. */
 export type WriteOptions = TimestampAndSeed & {
-  /** Returns what would be written, without writing anything. */
+  /** If true, the call returns what would be written, and writes nothing. */
   readonly preview?: boolean;
-  /** Replaces an unknown name with the closest match, and reports it in `guesses`. */
+  /** If true, an unknown name is replaced with the closest match, which is reported in `guesses`. */
   readonly guess?: boolean;
 };
 
@@ -257,7 +260,10 @@ export type AddInput = {
   readonly title: string;
   /** The total, such as `120.50 EUR`. */
   readonly amount: string;
-  /** The payers, such as `Asha` or `Asha=100,Jonas`. Payers without an amount paid the rest. */
+  /**
+   * The payers, such as `Asha` or `Asha=100,Jonas`. Payers who are listed without an amount paid the rest of the
+   * total.
+   */
   readonly paid: string | readonly string[];
   /**
    * The members who share the expense, and their shares, such as `Asha,Jonas`, `Asha=70,Jonas`, `Asha=+5,Jonas`, `Asha=2x,Jonas` or
@@ -347,7 +353,7 @@ export type OutboxEvent = {
   readonly payload: Readonly<Record<string, unknown>>;
 };
 
-// Names from earlier releases.
+// Deprecated aliases for the type names of earlier releases.
 
 /** @deprecated Use {@link WhyQuery}. */
 export type Asking = WhyQuery;

@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => ledger.close());
 
-test("the browser ledger applies, verifies, detects tampering and rebuilds, with the same JSON as the commands", async () => {
+test("the browser ledger's apply, verify and rebuild methods return the same JSON as the CLI commands", async () => {
   expect(steps).toEqual(["starting", "migrating"]);
   expect((await ledger.apply(events)).status).toBe(0);
   const verifySteps: string[] = [];
@@ -59,7 +59,7 @@ test("the SQL console runs reads, and returns the SQLSTATE of writes and syntax 
   expect(await ledger.query("selec")).toMatchObject({ ok: false, sqlstate: "42601" });
 });
 
-test("no console statement has a lasting effect on the session or the data", async () => {
+test("no statement run in the SQL console has a lasting effect on the session or the data", async () => {
   const sessionStateQuery = `select current_user, session_user, current_setting('search_path') as path,
     current_setting('transaction_read_only') as reading`;
   const before = await ledger.query(sessionStateQuery);
@@ -94,7 +94,7 @@ test("no console statement has a lasting effect on the session or the data", asy
   });
 });
 
-test("changes to history by the application or the owner return the database's error", async () => {
+test("an attempt to change history, as the application or as the owner, returns the database's error", async () => {
   expect(await ledger.asApplication("update postings set amount_minor = 1")).toEqual({
     ok: false,
     sqlstate: "42501",
@@ -117,18 +117,18 @@ test("a recorded event stays in the outbox until a relay round delivers it with 
 
   const round = { at: "2026-10-20T12:00:00.000Z", seed: "round" };
   expect(await ledger.relay(round)).toMatchObject({ applied: 1, parked: 0 });
-  const { book, outbox, feed, present, currencies } = await ledger.view("ja");
+  const { snapshot, outbox, feed, currentState, currencies } = await ledger.view("ja");
   expect(outbox.at(-1)).toMatchObject({ state: "delivered", journals: [`expense:${id("1")}:v1`] });
-  expect(book.groups[0]?.journals.at(-1)).toMatchObject({
+  expect(snapshot.groups[0]?.journals.at(-1)).toMatchObject({
     title: "<b>Tea</b>",
     recordedAt: round.at,
   });
   expect(feed.groups[0]?.entries.at(-1)?.text).toContain("「<b>Tea</b>」");
-  expect(present.expenses.find(({ expense }) => expense === id("1"))).toMatchObject({
+  expect(currentState.expenses.find(({ expense }) => expense === id("1"))).toMatchObject({
     version: 1,
     split: { mode: "equal" },
   });
-  expect(present.settlements).toHaveLength(1);
+  expect(currentState.settlements).toHaveLength(1);
   expect(currencies.find(({ currency }) => currency === "KWD")?.exponent).toBe(3);
   expect(await ledger.record(JSON.stringify({ ...file, events: [newEvent] }))).toMatchObject({
     value: [{ outcome: "replayed" }],

@@ -1,4 +1,4 @@
-import { encodeApplications } from "@receipts/formats/ledger/application.ts";
+import { encodeApplyReport } from "@receipts/formats/ledger/application.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
 import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
@@ -75,30 +75,31 @@ export type RelayRequest = { readonly at: string; readonly seed: string };
 
 /** The complete current state of a ledger, for display. */
 export type LedgerView = {
-  readonly book: LedgerSnapshot;
+  readonly snapshot: LedgerSnapshot;
   readonly feed: Feed;
   readonly outbox: readonly OutboxEntry[];
   readonly status: RelayStatus;
-  readonly present: CurrentState;
+  readonly currentState: CurrentState;
   /** All supported currencies, not only those that the ledger uses. */
   readonly currencies: LedgerSnapshot["currencies"];
 };
 
-/** A ledger in this page or process. Its responses equal those of the commands, byte for byte. */
+/** A ledger that is open in this page or process. Its responses equal the output of the CLI commands, byte for byte. */
 export type OpenLedger = {
   /** Applies the text of an events file. An invalid file gives status 2 and a message. */
   readonly apply: (events: string) => Promise<LedgerResponse>;
-  /** Declares the groups of an events file and records its events, and leaves them in the outbox. */
+  /** Declares the groups of an events file and records its events in the outbox, without delivering them. */
   readonly record: (events: string) => Promise<Result<readonly EventRecordOutcome[], string>>;
   /** Delivers the outbox to the ledger. */
-  readonly relay: (call: RelayRequest) => Promise<RelayRoundCounts>;
+  readonly relay: (request: RelayRequest) => Promise<RelayRoundCounts>;
   readonly view: (language: "en" | "ja") => Promise<LedgerView>;
   readonly verify: (
     progress?: (step: VerifyStep) => void,
   ) => Promise<LedgerResponse & { readonly verification: Verification }>;
   readonly rebuild: (
     group?: string,
-  ) => Promise<LedgerResponse & { readonly rebuilt: RebuildReport }>;
+  ) => Promise<LedgerResponse & { readonly report: RebuildReport }>;
+  /** Returns a snapshot of the whole ledger as JSON, in the `evenly.book` format. */
   readonly book: () => Promise<string>;
   readonly feed: (language: "en" | "ja") => Promise<string>;
   /** Runs statements as the owner in one transaction, so that a visitor to the site can corrupt the ledger. */
@@ -110,27 +111,29 @@ export type OpenLedger = {
   readonly close: () => Promise<void>;
 };
 
-/** Opens a cluster that this version built, without checking its migrations. */
-export async function openPrebuiltLedger(from: EngineFiles): Promise<OpenLedger> {
-  return wrapDatabase(await openPglite(from));
+/** Opens a prebuilt PostgreSQL data directory. This version of evenly created it, so its migrations are not checked. */
+export async function openPrebuiltLedger(engineFiles: EngineFiles): Promise<OpenLedger> {
+  return wrapDatabase(await openPglite(engineFiles));
 }
 
 /** Wraps a migrated database. */
 export function wrapDatabase(database: Database): OpenLedger {
-  const stamps = createIdsAndClock(Date.now, randomBits);
+  const idsAndClock = createIdsAndClock(Date.now, randomBits);
   return {
-    apply: (events) => applyText(database, events, stamps),
+    apply: (events) => applyText(database, events, idsAndClock),
     record: (events) => recordText(database, events),
     relay: ({ at, seed }) =>
-      relayRound(database, { stamps: createIdsAndClock(() => Date.parse(at), seededBits(seed)) }),
+      relayRound(database, {
+        idsAndClock: createIdsAndClock(() => Date.parse(at), seededBits(seed)),
+      }),
     view: async (language) => {
-      const book = await readLedgerSnapshot(database);
+      const snapshot = await readLedgerSnapshot(database);
       return {
-        book,
-        feed: buildFeed(book, language),
+        snapshot,
+        feed: buildFeed(snapshot, language),
         outbox: await readOutbox(database),
         status: await readStatus(database),
-        present: await readCurrentState(database),
+        currentState: await readCurrentState(database),
         currencies: listCurrencies().map(({ code, exponent }) => ({
           currency: code,
           exponent: Number(exponent),
@@ -146,7 +149,7 @@ export function wrapDatabase(database: Database): OpenLedger {
     rebuild: async (group) => {
       const rebuild = await rebuildBalances(database, group);
       const text = formatRebuild(rebuild, await readNames(database));
-      return { text, json: encodeRebuild(rebuild), status: 0, rebuilt: rebuild };
+      return { text, json: encodeRebuild(rebuild), status: 0, report: rebuild };
     },
     book: async () => encodeLedgerSnapshot(await readLedgerSnapshot(database)),
     feed: async (language) => encodeFeed(buildFeed(await readLedgerSnapshot(database), language)),
@@ -160,17 +163,17 @@ export function wrapDatabase(database: Database): OpenLedger {
 async function applyText(
   database: Database,
   text: string,
-  live: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<LedgerResponse> {
   const decoded = decodeEvents(text);
   if (!decoded.ok) return { text: JSON.stringify(decoded.error), json: "", status: 2 };
-  const applied = await applyEventsFile(database, decoded.value, { live });
+  const applied = await applyEventsFile(database, decoded.value, { live: idsAndClock });
   if (!applied.ok) return { text: JSON.stringify(applied.error), json: "", status: 2 };
-  const applications = toApplicationsDocument(applied.value);
-  const allApplied = applications.events.every(({ outcome }) => outcome === "applied");
+  const applyReport = toApplicationsDocument(applied.value);
+  const allApplied = applyReport.events.every(({ outcome }) => outcome === "applied");
   return {
-    text: formatApplications(applications),
-    json: encodeApplications(applications),
+    text: formatApplications(applyReport),
+    json: encodeApplyReport(applyReport),
     status: allApplied ? 0 : 1,
   };
 }

@@ -5,14 +5,16 @@ import { programNamed } from "receipts/runs/starting/index.ts";
 import { hasMicromamba, installCondaPackage } from "./conda-packages.ts";
 import { inRoot } from "./paths.ts";
 
-/** The workflows install the same version. */
+/** The conda-forge package of actionlint. The GitHub workflows install the same version. */
 export const actionlintPackage = "actionlint=1.7.12";
 
-const prefix = inRoot("node_modules", ".cache", "actionlint");
+const installPrefix = inRoot("node_modules", ".cache", "actionlint");
 
 /** Returns the path of `actionlint`, from `PATH` or the project's cache. */
 export function findActionlint(): string | undefined {
-  const searchPath = [process.env["PATH"] ?? "", path.join(prefix, "bin")].join(path.delimiter);
+  const searchPath = [process.env["PATH"] ?? "", path.join(installPrefix, "bin")].join(
+    path.delimiter,
+  );
   const program = programNamed("actionlint", searchPath);
   return program?.kind === "executable" ? program.file : undefined;
 }
@@ -21,13 +23,16 @@ export function findActionlint(): string | undefined {
 export async function installActionlint(): Promise<void> {
   if (findActionlint() === undefined && hasMicromamba()) {
     printLine(`Installing ${actionlintPackage} from conda-forge into node_modules/.cache.`);
-    await installCondaPackage(actionlintPackage, prefix);
+    await installCondaPackage(actionlintPackage, installPrefix);
   }
   if (findActionlint() === undefined)
     printLine("actionlint was not found: workflows are not linted.");
 }
 
-/** Lints workflow files. The optional shellcheck and pyflakes passes are off, so that all machines agree. */
+/**
+ * Lints workflow files. The optional shellcheck and pyflakes passes are disabled, so that the result is the same on
+ * every machine.
+ */
 export function lintWorkflows(files: readonly string[]): { status: number | null; output: string } {
   const args = ["-shellcheck=", "-pyflakes=", "-no-color", ...files];
   const { status, stdout, stderr } = spawnSync(findActionlint() ?? "actionlint", args, {

@@ -8,7 +8,7 @@ export type Machine = {
   /** Whether the process may create namespaces and mount file systems. Root in a container often may not. */
   readonly hasSysAdmin: boolean;
   readonly hasProgram: (name: string) => boolean;
-  /** `problem` is why bubblewrap cannot start, or cannot start inside itself. */
+  /** `problem` is the reason why bubblewrap cannot start, or cannot be nested. It is undefined if bubblewrap works. */
   readonly bubblewrap: { readonly isInstalled: boolean; readonly problem: string | undefined };
 };
 
@@ -18,7 +18,7 @@ export type AllowedSkip = {
   /** Matched against the titles of the enclosing blocks and the test, joined by spaces. */
   readonly title: RegExp;
   readonly reason: string;
-  /** Restricts the entry to some machines. */
+  /** If set, the skip is allowed only on machines for which this returns true. */
   readonly when?: (machine: Machine) => boolean;
 };
 
@@ -27,7 +27,7 @@ export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
   { file: "engine/runs/starting/starting.test.ts", title: /^where the system has bubblewrap / },
   { file: "engine/runs/starting/sandbox.test.ts", title: /^where the system has bubblewrap / },
   { file: "engine/observing/observed-runs.test.ts", title: /^(?!without a tracer )/ },
-  { file: "solver/race/application/sandbox.test.ts", title: /^in bubblewrap, / },
+  { file: "solver/race/application/sandbox.test.ts", title: /the bubblewrap sandbox/ },
 ];
 
 /** The only tests that may be skipped in CI. */
@@ -45,7 +45,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
   },
   {
     file: "solver/race/isolation/isolation-specs.test.ts",
-    title: /^PostgreSQL's isolation specs /,
+    title: /PostgreSQL's isolation spec/,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },
   ...bubblewrapTests.map((tests) => ({

@@ -3,13 +3,14 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry } from "receipts/command-line.ts";
 import { createCertificateCheck } from "./audit/certificates.ts";
-import { provided } from "./programs/provided.ts";
+import { runtimeProvider } from "./programs/provider.ts";
 import { runAsScript } from "./run-command.ts";
 
-// `receipts audit`, with this site's certificates and signatures.
+// The `npm run audit` script. It runs `receipts audit`, and also verifies the certificates inside this site's results
+// and the signatures of its deploy workflow.
 
-/** The workflow that deploys and signs. Verifiers match this path, so do not rename it. */
-const deployer = { workflow: ".github/workflows/deploy.yml", ref: "refs/heads/main" };
+/** The workflow that deploys and signs the site. Signature verification matches this path, so do not rename the file. */
+const deployWorkflow = { workflow: ".github/workflows/deploy.yml", ref: "refs/heads/main" };
 
 await runAsScript(
   command({
@@ -38,18 +39,18 @@ await runAsScript(
       },
       json: { description: "print the report as JSON" },
     },
-    run: ({ place, repository, bundle: bundles, trustedRoot, ...options }) => {
+    run: ({ place: copyLocation, repository, bundle: bundles, trustedRoot, ...options }) => {
       if (repository === undefined && bundles.length > 0) {
         throw new CannotRunError("--bundle needs --repository OWNER/NAME, to identify the signer.");
       }
       const signatures =
         repository === undefined
           ? undefined
-          : { signer: { repository, ...deployer }, bundles, trustedRoot };
-      return audit(place, {
+          : { signer: { repository, ...deployWorkflow }, bundles, trustedRoot };
+      return audit(copyLocation, {
         ...options,
         signatures,
-        checks: [createCertificateCheck(provided)],
+        checks: [createCertificateCheck(runtimeProvider)],
         annotate: true,
       });
     },

@@ -35,7 +35,10 @@ export const firefox: BrowserSpec = {
   packages: ["firefox-esr"],
 };
 
-/** A machine can have a browser and no Japanese font, as GitHub's runners do. */
+/**
+ * The Japanese font that the tests need. It is checked separately because a machine can have a browser but no such
+ * font, as GitHub's runners do.
+ */
 export const japaneseFont = {
   name: "A Japanese font",
   packages: ["fontconfig", "fonts-noto-cjk"],
@@ -44,8 +47,8 @@ export const japaneseFont = {
 } as const;
 
 /**
- * Returns the path of Chromium, from `CHROME_PATH` or the search path. On Debian and Ubuntu, installs the browser
- * and a Japanese font where they are missing, and says so. Throws when there is no browser.
+ * Returns the path of Chromium, from `CHROME_PATH` or the search path. On Debian and Ubuntu, first installs the
+ * browser and a Japanese font if they are missing, and prints a notice. Throws if no browser is available.
  */
 export async function findOrInstallBrowser(): Promise<string> {
   if (findBrowser(chromium) === undefined) {
@@ -68,7 +71,7 @@ export function requireChromium(): string {
   return executable;
 }
 
-/** Returns the path of a browser, from its variable or the search path. */
+/** Returns the path of a browser, from its environment variable or from `PATH`. */
 export function findBrowser({ variable, programs }: BrowserSpec): string | undefined {
   const configuredPath = process.env[variable];
   const directories = (process.env["PATH"] ?? "").split(path.delimiter);

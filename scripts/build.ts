@@ -35,23 +35,23 @@ import {
   UnusableFile,
   writeAll,
 } from "receipts/runs/index.ts";
+import { findWithheldInputsProblem } from "./git-checks.ts";
 import { buildAllPackages } from "./pack/all-packages.ts";
 import { readBuiltPages } from "./pages/built-pages.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
-import { pageKinds } from "./pages/page-kinds.ts";
+import { samplePagePaths } from "./pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "./pages/page-sizes.ts";
 import { renderSite } from "./pages/render.ts";
 import { renderUnlessUnchanged } from "./pages/render-cache.ts";
 import { type RetainedAssets, retainAssets } from "./pages/retained-assets.ts";
 import { collectSiteExtras } from "./pages/site-extras.ts";
-import { provided } from "./programs/provided.ts";
+import { runtimeProvider } from "./programs/provider.ts";
 import { generateReferencePages } from "./reference/reference-pages.ts";
-import { findWithheldInputsProblem } from "./require-git.ts";
 import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { buildTakeHomeFiles, hashTakeHomeFiles } from "./take-home/files.ts";
+import { buildDownloads, hashDownloads } from "./take-home/files.ts";
 
-/** The path that the site is served under, as Astro reads it. */
+/** The base path that the site is served under, normalized in the same way as in the Astro configuration. */
 const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
 /** GitHub shows at most ten annotations per step. The log lists every problem. */
 const annotationsMax = 9;
@@ -110,13 +110,19 @@ run.`,
 );
 
 type BuildOptions = {
+  /** The output directory. */
   readonly out: string;
   readonly all: boolean;
   readonly twice: boolean;
+  /** Whether to execute the runs only in the varied environment (another directory, time zone and locale). */
   readonly elsewhere: boolean;
+  /** Whether to publish an accessibility report. */
   readonly evidence: boolean;
+  /** The URL or directory of the previous deploy. */
   readonly previous: string | undefined;
+  /** The directory of saved shard outputs, which are used instead of executing the runs. */
   readonly joined: string | undefined;
+  /** Files with the verdicts from other machines. */
   readonly builder: readonly string[];
 };
 
@@ -130,14 +136,14 @@ async function catchInputErrors(work: () => Promise<number>): Promise<number> {
   }
 }
 
-function requirePublicInputs(runs: readonly Judged["row"][]): void {
+function assertInputsArePublic(runs: readonly Judged["row"][]): void {
   const problem = findWithheldInputsProblem(runs, inRoot());
   if (problem !== undefined) throw new UnusableFile(problem);
 }
 
 /** Executes the runs, compares their outputs, renders the site and publishes it. Returns the exit code. */
 async function build(options: BuildOptions): Promise<number> {
-  const { out, all, twice, elsewhere, evidence, joined } = options;
+  const { out, all, twice, elsewhere, evidence: withAccessibilityReport, joined } = options;
   const reuse = !all && !twice && !elsewhere && joined === undefined && mayReuse(process.env);
   const startedOn = new Date();
   const previous =
@@ -146,59 +152,47 @@ async function build(options: BuildOptions): Promise<number> {
       : await readPrevious(options.previous, {
           tell: (message) => warn("Earlier deploys", message),
         });
-  const { manifest } = await readManifest();
-  requirePublicInputs(manifest.runs);
-  if (joined === undefined) await installRequirements(manifest.runs);
-  const ids = manifest.runs.map(({ id }) => id);
-  const { started: onStarted, judged: onJudged } = followed(ids, printLine);
-  const rerun = await (joined === undefined
-    ? rerunAll({ provided, only: () => true, twice, elsewhere, reuse, onStarted, onJudged })
-    : loadShardResults(joined, onJudged));
-  await reportToWorkflow(rerun.judged);
-  const failed = rerun.judged.filter(({ verdict }) => !["good", "unavailable"].includes(verdict));
-  for (const comparison of failed) printLine(`\n${explanation(comparison)}`);
-  if (!canPublish(rerun.judged) || !rerun.sameText) {
-    if (failed.length === 0) {
-      printLine(
-        "\ndeploy-manifest.json is not in canonical form. Run `npm run accept` to rewrite it.",
-      );
-    }
-    reportNotRerun(rerun);
-    printLine(`\n${tally(rerun.judged)}: nothing was rendered.`);
-    return 1;
-  }
+  const rerun = await executeRuns(options, reuse);
+  if (!(await reportRuns(rerun))) return 1;
   const deployChanges = await sinceDeploy(previous, rerun);
+  // Combine this machine's verdicts with those from other machines.
   const builders = await withOthers(thisBuilder(rerun), options.builder);
   for (const message of disagreements(builders)) warn("Another builder", message);
   const packages = await buildAllPackages();
-  const takeHome = await buildTakeHomeFiles(rerun, packages);
-  await writeForPages({
+  const downloads = await buildDownloads(rerun, packages);
+  await writePageData({
     "diff.json": encodeDeployDiff(deployChanges.diff),
     "builders.json": encodeBuilders(builders),
     "reference.json": JSON.stringify(await generateReferencePages(packages)),
-    "take-home.json": JSON.stringify(hashTakeHomeFiles(takeHome)),
+    "take-home.json": JSON.stringify(hashDownloads(downloads)),
   });
   const directory = path.resolve(inRoot(), out);
   const render = () => renderSite(out);
   const renderExitCode = await (reuse
-    ? renderUnlessUnchanged({ root: inRoot(), out: directory, environment: process.env, render })
+    ? renderUnlessUnchanged({
+        root: inRoot(),
+        outDirectory: directory,
+        environment: process.env,
+        render,
+      })
     : render());
   if (renderExitCode !== 0) return renderExitCode;
   const violations =
-    (evidence ? await writeEvidence(directory) : 0) + (await writePageSizes(directory));
+    (withAccessibilityReport ? await writeAccessibilityReport(directory) : 0) +
+    (await writePageSizes(directory));
   const retainedAssets = await retainPreviousAssets(previous, directory);
   const { files, bytes } = await publish(out, rerun, {
     startedOn,
     since: deployChanges,
     builders,
     kept: retainedAssets,
-    own: await collectSiteExtras(takeHome, packages),
+    own: await collectSiteExtras(downloads, packages),
   });
   await writeAttestInputs(directory, rerun, workflowLog());
   const problems = checkSite(directory, base, rerun.after.runs);
   for (const { file, message } of problems) printError(`${out}/${file} ${message}`);
-  annotate(problems);
-  reportNotRerun(rerun);
+  annotateProblems(problems);
+  reportUnavailableRuns(rerun);
   printLine(["", tally(rerun.judged), ...sandboxLines(rerun.executions)].join("\n"));
   if (problems.length + violations > 0) {
     printError(`build: the site check failed. Problems found: ${problems.length + violations}.`);
@@ -210,12 +204,56 @@ async function build(options: BuildOptions): Promise<number> {
   return 0;
 }
 
+/** Executes the manifest's runs, or loads their outputs from shards, and compares them with the accepted results. */
+async function executeRuns(
+  { twice, elsewhere, joined: shardDirectory }: BuildOptions,
+  reuse: boolean,
+): Promise<Rerun> {
+  const { manifest } = await readManifest();
+  assertInputsArePublic(manifest.runs);
+  if (shardDirectory === undefined) await installRequirements(manifest.runs);
+  const ids = manifest.runs.map(({ id }) => id);
+  // `followed` returns the callbacks that print the progress of these runs.
+  const { started: onStarted, judged: onCompared } = followed(ids, printLine);
+  return shardDirectory === undefined
+    ? rerunAll({
+        provided: runtimeProvider,
+        only: () => true,
+        twice,
+        elsewhere,
+        reuse,
+        onStarted,
+        onJudged: onCompared,
+      })
+    : loadShardResults(shardDirectory, onCompared);
+}
+
+/** Prints the runs that differ from their accepted results. Returns whether the site may be rendered. */
+async function reportRuns(rerun: Rerun): Promise<boolean> {
+  await reportToWorkflow(rerun.judged);
+  // `judged` holds each run's comparison with its accepted result. The verdict "good" means identical.
+  const failed = rerun.judged.filter(({ verdict }) => !["good", "unavailable"].includes(verdict));
+  for (const comparison of failed) printLine(`\n${explanation(comparison)}`);
+  // `sameText` is true if the committed manifest is identical to the regenerated one.
+  if (!canPublish(rerun.judged) || !rerun.sameText) {
+    if (failed.length === 0) {
+      printLine(
+        "\ndeploy-manifest.json is not in canonical form. Run `npm run accept` to rewrite it.",
+      );
+    }
+    reportUnavailableRuns(rerun);
+    printLine(`\n${tally(rerun.judged)}: nothing was rendered.`);
+    return false;
+  }
+  return true;
+}
+
 async function installRequirements(runs: readonly Judged["row"][]): Promise<void> {
   if (runs.some(needsPostgres)) await findOrInstallPostgres();
 }
 
 /** Lists the runs that this machine could not execute, with each reason once. */
-function reportNotRerun({ judged: comparisons, unavailable }: Rerun): void {
+function reportUnavailableRuns({ judged: comparisons, unavailable }: Rerun): void {
   const ids = comparisons
     .filter(({ verdict }) => verdict === "unavailable")
     .map(({ row }) => row.id);
@@ -226,7 +264,10 @@ function reportNotRerun({ judged: comparisons, unavailable }: Rerun): void {
   }
 }
 
-/** Joins the shards of other machines, compares their results again and writes `artifacts/`. */
+/**
+ * Merges the shard outputs that other machines saved, compares them with the accepted results again, and writes
+ * `artifacts/`.
+ */
 async function loadShardResults(
   directory: string,
   onCompared: (comparison: Judged) => void,
@@ -248,11 +289,11 @@ async function retainPreviousAssets(
 ): Promise<RetainedAssets> {
   if (previous === undefined) return new Map();
   const onWarning = (message: string) => warn("Earlier deploys", message);
-  return retainAssets(directory, previous.place, { now: new Date(), tell: onWarning });
+  return retainAssets(directory, previous.place, { now: new Date(), onWarning });
 }
 
-/** Writes this build's own documents where the pages read them. */
-async function writeForPages(texts: Readonly<Record<string, string>>): Promise<void> {
+/** Writes the JSON files that describe this build to build/deploy/, where the pages read them. */
+async function writePageData(texts: Readonly<Record<string, string>>): Promise<void> {
   const directory = inRoot("build", "deploy");
   await mkdir(directory, { recursive: true });
   for (const [name, text] of Object.entries(texts))
@@ -260,7 +301,7 @@ async function writeForPages(texts: Readonly<Record<string, string>>): Promise<v
 }
 
 /** Publishes the axe accessibility report, before the digests are computed. Returns the number of violations. */
-async function writeEvidence(directory: string): Promise<number> {
+async function writeAccessibilityReport(directory: string): Promise<number> {
   const { createAccessibilityReport } = await import("./pages/accessibility-report.ts");
   const report = await createAccessibilityReport(directory);
   await publishEvidence(directory, "accessibility.json", report);
@@ -274,7 +315,7 @@ async function writeEvidence(directory: string): Promise<number> {
 /** Publishes the size of one page of each kind. Returns the number of exceeded budgets. */
 async function writePageSizes(directory: string): Promise<number> {
   const samplePages = readBuiltPages(directory, base).filter(({ url }) =>
-    pageKinds.includes(url.slice(base.length)),
+    samplePagePaths.includes(url.slice(base.length)),
   );
   const pageSizes = measurePageSizes(directory, base, samplePages);
   await publishEvidence(directory, "weights.json", pageSizes);
@@ -283,6 +324,7 @@ async function writePageSizes(directory: string): Promise<number> {
   return budgetErrors.length;
 }
 
+/** Writes a report to the site's evidence/ directory. */
 async function publishEvidence(directory: string, name: string, report: object): Promise<void> {
   await mkdir(path.join(directory, "evidence"), { recursive: true });
   const target = path.join(directory, "evidence", name);
@@ -290,7 +332,7 @@ async function publishEvidence(directory: string, name: string, report: object):
 }
 
 /** Annotates the first few problems of the built site, when running in a workflow. */
-function annotate(problems: readonly SiteProblem[]): void {
+function annotateProblems(problems: readonly SiteProblem[]): void {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   for (const { file, message } of problems.slice(0, annotationsMax)) {
     core.error(`${file} ${message}`, { title: "Site check failed" });

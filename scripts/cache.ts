@@ -3,10 +3,13 @@ import { isDeepStrictEqual } from "node:util";
 import { type DiskCache, openDiskCache } from "@receipts/disk/cache.ts";
 import { inRoot } from "./paths.ts";
 
-/** Caches expensive values that are not run results. `npm ci` clears the cache, so a deploy starts with an empty one. */
+/**
+ * Returns the cached value for a list of inputs, or computes and stores it. It is used for expensive values other than
+ * run results. `npm ci` clears the cache, so a deploy starts with an empty one.
+ */
 export const cached = openDiskCache(inRoot("node_modules", ".cache", "receipts"));
 
-class InputsChanged extends Error {}
+class InputsChangedError extends Error {}
 
 /**
  * Works like `cached`, for a `compute` function that reads its own files. Retries if a file changed in the meantime,
@@ -21,11 +24,12 @@ export async function cacheWithStableInputs(
   try {
     return await cache(inputs, async () => {
       const value = await compute();
-      if (!isDeepStrictEqual(readInputs(), inputs)) throw new InputsChanged();
+      if (!isDeepStrictEqual(readInputs(), inputs)) throw new InputsChangedError();
       return value;
     });
   } catch (error) {
-    if (error instanceof InputsChanged) return cacheWithStableInputs(readInputs, compute, cache);
+    if (error instanceof InputsChangedError)
+      return cacheWithStableInputs(readInputs, compute, cache);
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { checks, resolveTool } from "./checks/list.ts";
+import { checks, resolveTool } from "./checks/static-checks.ts";
 import { inRoot } from "./paths.ts";
 
 // Runs the checks in order, and stops at the first failure.

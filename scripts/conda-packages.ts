@@ -15,7 +15,7 @@ export function hasMicromamba(): boolean {
 export async function installCondaPackage(spec: string, prefix: string): Promise<void> {
   const args = ["create", "--yes", "--quiet", "--prefix", prefix, "--override-channels"];
   args.push("--channel", "conda-forge", spec);
-  // micromamba refuses the remains of an interrupted installation.
+  // micromamba fails if the prefix contains files from an interrupted installation.
   rmSync(prefix, { recursive: true, force: true });
   const succeeded = await new Promise<boolean>((resolve) => {
     spawn("micromamba", args, { stdio: ["ignore", "ignore", "inherit"] })

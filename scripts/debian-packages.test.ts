@@ -17,7 +17,10 @@ afterAll(() => rmSync(directory, { recursive: true }));
 writeFileSync(path.join(directory, "apt-get"), apt, { mode: 0o755 });
 writeFileSync(path.join(directory, "sudo"), '#!/bin/sh\nshift; exec "$@"', { mode: 0o755 });
 
-/** Makes these `installPackages` calls in one process. Returns the fake apt's log and stderr. */
+/**
+ * Calls `installPackages` once for each entry of `calls`, all in one child process. Returns the fake apt's log and
+ * stderr.
+ */
 function install(calls: readonly (readonly (readonly string[])[])[], searchPath = directory) {
   writeFileSync(path.join(directory, "done"), "");
   const script = `import { installPackages } from "${new URL("debian-packages.ts", import.meta.url)}";
@@ -28,19 +31,19 @@ function install(calls: readonly (readonly (readonly string[])[])[], searchPath 
     env: { ...process.env, PATH: searchPath },
   });
   expect(status).toBe(0);
-  return { done: readFileSync(path.join(directory, "done"), "utf8"), stderr };
+  return { aptLog: readFileSync(path.join(directory, "done"), "utf8"), stderr };
 }
 
 test("installPackages installs all groups in one command and updates the package lists once", () => {
   expect(install([[["a", "b"], ["c"]], [], [["d"]]])).toEqual({
-    done: "lists\na b c\nd\n",
+    aptLog: "lists\na b c\nd\n",
     stderr: "",
   });
 });
 
-test("an unknown package only prevents the installation of its own group", () => {
+test("an unknown apt package prevents the installation of its own group only", () => {
   expect(install([[["a"], ["unknown", "b"], ["c"]]])).toEqual({
-    done: "lists\na\nc\n",
+    aptLog: "lists\na\nc\n",
     stderr: expect.stringContaining("unknown b failed"),
   });
 });

@@ -13,7 +13,7 @@ import {
 } from "receipts/runs/index.ts";
 import { createLivePages } from "./dev-server/live-pages.ts";
 import { openRunQueue } from "./dev-server/run-queue.ts";
-import { provided } from "./programs/provided.ts";
+import { runtimeProvider } from "./programs/provider.ts";
 import { runAsScript } from "./run-command.ts";
 
 await runAsScript(
@@ -38,7 +38,7 @@ async function startDevServer(port: number): Promise<void> {
   const pages = createLivePages();
   const queue = openRunQueue(pages);
   const { manifest } = await readManifest();
-  const stale = await staleRuns(manifest, provided);
+  const stale = await staleRuns(manifest, runtimeProvider);
   const deferred = await showAcceptedResults(stale);
   const required = new Set([...stale].filter((id) => !deferred.has(id)));
   if (required.size > 0) {
@@ -70,6 +70,7 @@ async function startDevServer(port: number): Promise<void> {
           (run) => JSON.stringify(run) !== JSON.stringify(runsById.get(run.id)),
         );
         runsById = new Map(runs.map((run) => [run.id, run]));
+        // Rerun the runs that read a changed file, and those whose manifest entry was edited.
         await queue.runNow(new Set([...readersOf(changed, runs), ...edited.map(({ id }) => id)]));
       } catch (error) {
         reportError(error);
@@ -87,6 +88,7 @@ async function startDevServer(port: number): Promise<void> {
     .then(() => printLine("The background runs have finished."), reportError);
 }
 
+/** Returns the input file names of a manifest entry, which lists its inputs under `materials`. */
 function getInputNames({ materials }: Judged["row"]): readonly string[] {
   return materials.map(({ name }) => name);
 }

@@ -8,7 +8,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { z } from "zod";
 import { findOrInstallBrowser } from "./browser.ts";
 import { installOnDemand } from "./dependencies/install-on-demand.ts";
-import { pageKinds } from "./pages/page-kinds.ts";
+import { samplePagePaths } from "./pages/page-kinds.ts";
 import { startPreview } from "./pages/preview.ts";
 import { inRoot } from "./paths.ts";
 import { runAsScript } from "./run-command.ts";
@@ -48,14 +48,14 @@ be measured.`,
 );
 
 async function measureAll(runs: number, only: string): Promise<number> {
-  const pages = pageKinds.filter((it) => it.includes(only));
+  const pages = samplePagePaths.filter((it) => it.includes(only));
   if (!Number.isInteger(runs) || runs < 1) {
     printError("lighthouse: --runs must be a positive integer, such as --runs 5");
     return 2;
   }
   if (pages.length === 0) {
     printError(
-      `lighthouse: no page path contains ${only}. Available pages: ${pageKinds.join(" ")}`,
+      `lighthouse: no page path contains ${only}. Available pages: ${samplePagePaths.join(" ")}`,
     );
     return 2;
   }
@@ -76,6 +76,7 @@ async function measureAll(runs: number, only: string): Promise<number> {
         `${meetsThresholds(scores) ? "met   " : "MISSED"}  ${categories.map((it) => `${it} ${scores[it]}`).join("  ")}  ${page}`,
       );
       for (const failedAudit of failedAudits) printError(`        ${failedAudit}`);
+      // `faults` is the key for the failed audits in build/lighthouse.json.
       results.push({ page, runs, scores, faults: failedAudits });
     }
     await mkdir(inRoot("build"), { recursive: true });
@@ -89,7 +90,7 @@ async function measureAll(runs: number, only: string): Promise<number> {
   }
 }
 
-/** Measures a page in a new browser, so that no cache helps. Throws when there is no score. */
+/** Measures a page in a new browser, so that every cache is cold. Throws if Lighthouse reports no score. */
 async function measure(lighthouse: string, url: string): Promise<Measurement> {
   const {
     categories: categoryResults,
@@ -138,7 +139,7 @@ async function runLighthouse(
   return reportSchema.parse(JSON.parse(stdout));
 }
 
-/** Returns the median score for performance, which varies, and the worst for the other categories. */
+/** Returns the median performance score, because it varies between runs, and the lowest score of each other category. */
 function summarizeScores(measurements: readonly Scores[]): Scores {
   const worst = (name: keyof Scores) => Math.min(...measurements.map((scores) => scores[name]));
   const sorted = measurements.map(({ performance }) => performance).toSorted((a, b) => a - b);

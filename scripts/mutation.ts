@@ -8,7 +8,7 @@ import {
   formatOutcome,
   listOutcomeProblems,
   type MutationOutcome,
-  readReasons,
+  readSurvivorReasons,
   saveOutcome,
   summarizeTrials,
 } from "./mutation/outcome.ts";
@@ -33,7 +33,7 @@ scripts/mutation/targets.ts names a test that does not exist.`,
         valueName: "target",
         description: `${names.join(", ")} (default: all)`,
         isOptional: true,
-        isMany: true,
+        isVariadic: true,
       },
     },
     run: ({ targets }) => testTargets(targets),
@@ -84,7 +84,8 @@ async function testTarget(target: LoadedTarget): Promise<Result<MutationOutcome,
   const unknownTitles = findUnknownTitles(target.skipped, log).map((title) =>
     JSON.stringify(title),
   );
-  if (unknownTitles.length === 0) return success(summarizeTrials(target, log, readReasons()));
+  if (unknownTitles.length === 0)
+    return success(summarizeTrials(target, log, readSurvivorReasons()));
   return failure(
     `${target.name} has no test called ${unknownTitles.join(" or ")}: update scripts/mutation/targets.ts`,
   );

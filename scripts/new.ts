@@ -55,7 +55,7 @@ async function scaffold(kind: string, name: string, runId: string | undefined): 
     return fail(
       `new: ${existingFiles.join(", ")} already exists. Choose another name. Nothing was created.`,
     );
-  await write(plan.value);
+  await writePlan(plan.value);
   printLine(kind === "post" ? formatPostNextSteps(name) : formatDemoNextSteps(name));
   return 0;
 }
@@ -79,11 +79,11 @@ async function planDemo(name: string, manifest: Manifest): Promise<Result<Scaffo
       `new: ${manifestPath} already has runs under ${name}. Choose another name. Nothing was created.`,
     );
   }
-  return success(await createDemoPlan(name, (await findLastOrder()) + 1, manifest));
+  return success(await createDemoPlan(name, (await findHighestDemoOrder()) + 1, manifest));
 }
 
-/** Returns the highest `order` among the demos. */
-async function findLastOrder(): Promise<number> {
+/** Returns the highest `order` in the front matter of the demo pages. */
+async function findHighestDemoOrder(): Promise<number> {
   const directory = inRoot("content", "notes", "en");
   const files = (await readdir(directory)).sort();
   const texts = await Promise.all(
@@ -95,7 +95,7 @@ async function findLastOrder(): Promise<number> {
   return Math.max(0, ...orders);
 }
 
-async function write({ files, manifest }: ScaffoldPlan): Promise<void> {
+async function writePlan({ files, manifest }: ScaffoldPlan): Promise<void> {
   for (const [file, text] of files) {
     await mkdir(path.dirname(inRoot(file)), { recursive: true });
     await writeFile(inRoot(file), text);

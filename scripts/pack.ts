@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { getPackageFileName } from "@receipts/formats/site/take-home.ts";
+import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import project from "../package.json" with { type: "json" };
 import { buildAllPackages } from "./pack/all-packages.ts";
 import { inRoot } from "./paths.ts";

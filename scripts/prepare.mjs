@@ -4,31 +4,33 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import {
   fallbackPackage,
+  getUserNode,
   isAtLeast,
-  isFallback,
-  oldestForBuild,
-  usersNode,
+  isFallbackNode,
+  minimumNodeForBuild,
 } from "./node-runtime.mjs";
 
-// npm runs this script after installing a checkout's packages, and before packing a checkout, which is how it installs
-// this repository as a git dependency. Only in that last case does it set `npm_package_resolved`. `npx` in a checkout
-// links the checkout first, and does not set it. This is plain JavaScript, because it may run on the oldest supported
-// Node before any package is installed.
+// npm runs this script in two cases: after it installs a checkout's packages, and before it packs a checkout in order
+// to install this repository as a git dependency. It sets `npm_package_resolved` only in the second case. `npx` in a
+// checkout links the checkout first, and does not set the variable. This file is plain JavaScript, because it may run
+// on the oldest supported Node before any package is installed.
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
 const resolvedPackage = process.env.npm_package_resolved ?? "null";
 if (resolvedPackage === "null") {
-  // The fallback Node package includes 67 MB of headers, which nothing here compiles against.
+  // The fallback Node is a Node binary that npm installs for users whose own is too old. Its package includes 67 MB of
+  // headers, which nothing here compiles against.
   rmSync(path.join(fallbackPackage, "include"), { recursive: true, force: true });
-  // `npm run` and `npx` put this link first on PATH, where it would shadow a suitable Node. The link is kept if this
-  // npm runs on the fallback, as one started by an npm script does, because the user's Node is then unknown.
-  const { file, version } = usersNode();
-  if (!isFallback(file) && isAtLeast(version, oldestForBuild)) {
+  // `npm run` and `npx` put node_modules/.bin first on PATH, where the link to the fallback Node would shadow a
+  // suitable Node of the user's. The link is kept if npm itself is running on the fallback Node, as happens when an
+  // npm script starts it, because the user's Node is then unknown.
+  const { file, version } = getUserNode();
+  if (!isFallbackNode(file) && isAtLeast(version, minimumNodeForBuild)) {
     rmSync(path.join(root, "node_modules", ".bin", "node"), { force: true });
   }
-  // npx remembers the paths that a checkout's programs had when it first ran them, so redirect any bundle that an
-  // earlier install left there to the sources.
+  // npx caches the paths that a checkout's programs had when it first ran them. If an earlier install left a bundle at
+  // such a path, replace it with a script that runs the sources.
   for (const program of ["yichus", "evenly", "receipts"]) {
     const bundle = path.join(root, "build", "from-git", `${program}.mjs`);
     const redirectScript = `#!/usr/bin/env node\nimport "../../scripts/pack/bin/${program}.mjs";\n`;

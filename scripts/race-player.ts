@@ -1,4 +1,5 @@
-// Regenerates solver/race/page/player.generated.json from the site's race player.
+// Regenerates solver/race/page/player.generated.json, the bundle of the site's widget that steps through the
+// interleavings of a race report.
 import { writeFile } from "node:fs/promises";
 import { bundlePlayer, playerFile } from "./race-player/bundle.ts";
 

@@ -24,12 +24,12 @@ test.each([
 // `test` forwards its arguments, and `check` takes none.
 const scriptsWithOptions = ownScripts.filter(({ name }) => name !== "test" && name !== "check");
 
-test("the npm scripts with options are found", () => {
+test("package.json has scripts that take options, including build", () => {
   expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
 });
 
 test.each(scriptsWithOptions)(
-  "$name rejects an unknown option under its own name",
+  "npm run $name rejects an unknown option with an error that names the script",
   ({ name, file }) => {
     const result = spawnSync(process.execPath, [file, "--unheard-of"], { encoding: "utf8" });
     const stderr = `${name}: unknown option --unheard-of.\nRun \`npm run ${name} -- --help\` for usage.\n`;

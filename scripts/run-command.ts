@@ -6,8 +6,8 @@ const internalErrorExitCode = 3;
 
 /** Runs a command as the npm script of the same name. */
 export async function runAsScript(command: Command): Promise<void> {
-  const typedAs = `npm run ${command.name} --`;
-  await runInShell({ ...command, typedAs, version: project.version }, {});
+  const invocation = `npm run ${command.name} --`;
+  await runInShell({ ...command, invocation, version: project.version }, {});
   // A server or a watcher that the command started must not keep a crashed script alive.
   if (process.exitCode === internalErrorExitCode) process.exit();
 }

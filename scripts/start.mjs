@@ -6,18 +6,23 @@ import { spawn } from "node:child_process";
 import { realpathSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { chooseNode, oldestForBuild, oldestForTests, usersNode } from "./node-runtime.mjs";
+import {
+  chooseNode,
+  getUserNode,
+  minimumNodeForBuild,
+  minimumNodeForTests,
+} from "./node-runtime.mjs";
 
 const [, launcher = "", script = "", ...args] = process.argv;
 
 const usesTestRunner = ["test.ts", "mutation.ts"].includes(path.basename(script));
-const minimumVersion = usesTestRunner ? oldestForTests : oldestForBuild;
+const minimumVersion = usesTestRunner ? minimumNodeForTests : minimumNodeForBuild;
 const node = chooseNode(minimumVersion);
 
 if (node === undefined) {
   const displayVersion = minimumVersion.replace(/(\.0)+$/, "");
   process.stderr.write(
-    `${script} needs Node ${displayVersion} or newer, and this is Node ${usersNode().version}.\n`,
+    `${script} needs Node ${displayVersion} or newer, and this is Node ${getUserNode().version}.\n`,
   );
   process.exitCode = 2;
 } else if (realpathSync(node) !== realpathSync(process.execPath)) {

@@ -10,33 +10,34 @@ export type TestProgram = {
   readonly name: string;
   readonly packages: readonly string[];
   readonly isInstalled: () => boolean;
-  readonly usedToTest: string;
-  /** The nightly test files that need it, if no other file does. */
-  readonly onlyFor?: readonly string[];
+  /** The feature that goes untested without this program, as a phrase for the message. */
+  readonly testedFeature: string;
+  /** If set, only these nightly test files need the program, and it is installed only when one of them will run. */
+  readonly neededOnlyBy?: readonly string[];
 };
 
-const moreApplications = "tests/clients/more-applications.test.ts";
+const moreApplicationsTestFile = "tests/clients/more-applications.test.ts";
 
 export const psql: TestProgram = {
   name: "psql",
   packages: ["postgresql-client"],
   isInstalled: () => spawnSync("psql", ["--version"]).status === 0,
-  usedToTest: "a race of its commands",
+  testedFeature: "a race of its commands",
 };
 
 export const django: TestProgram = {
   name: "Debian's Django",
   packages: ["python3-django", "python3-psycopg2", "gunicorn"],
   isInstalled: () => hasPythonPackages("django", "psycopg2", "gunicorn"),
-  usedToTest: "a race of a Django application",
+  testedFeature: "a race of a Django application",
 };
 
 export const sqlAlchemy: TestProgram = {
   name: "Debian's SQLAlchemy",
   packages: ["python3-sqlalchemy", "python3-flask", "python3-psycopg2", "gunicorn"],
   isInstalled: () => hasPythonPackages("sqlalchemy", "flask", "psycopg2", "gunicorn"),
-  usedToTest: "a race of a SQLAlchemy application",
-  onlyFor: [moreApplications],
+  testedFeature: "a race of a SQLAlchemy application",
+  neededOnlyBy: [moreApplicationsTestFile],
 };
 
 export const rails: TestProgram = {
@@ -45,8 +46,8 @@ export const rails: TestProgram = {
   isInstalled: () =>
     spawnSync("/usr/bin/ruby", ["-e", "%w[railties activerecord bundler pg puma].each { gem _1 }"])
       .status === 0,
-  usedToTest: "a race of a Rails application",
-  onlyFor: [moreApplications, "tests/packages/application-quick-starts.test.ts"],
+  testedFeature: "a race of a Rails application",
+  neededOnlyBy: [moreApplicationsTestFile, "tests/packages/application-quick-starts.test.ts"],
 };
 
 export const jdbc: TestProgram = {
@@ -54,8 +55,8 @@ export const jdbc: TestProgram = {
   packages: ["default-jdk-headless", "libpostgresql-jdbc-java"],
   isInstalled: () =>
     existsSync("/usr/share/java/postgresql.jar") && spawnSync("javac", ["-version"]).status === 0,
-  usedToTest: "a race of a JDBC application",
-  onlyFor: [moreApplications],
+  testedFeature: "a race of a JDBC application",
+  neededOnlyBy: [moreApplicationsTestFile],
 };
 
 /** The third-party programs that the tests use, with their Debian packages. */
@@ -68,62 +69,62 @@ const programs: readonly TestProgram[] = [
   ...[chromium, firefox].map((browser) => ({
     ...browser,
     isInstalled: () => findBrowser(browser) !== undefined,
-    usedToTest: "the site in that browser",
+    testedFeature: "the site in that browser",
   })),
-  { ...japaneseFont, usedToTest: "the layout of Japanese text" },
+  { ...japaneseFont, testedFeature: "the layout of Japanese text" },
   {
     name: "hledger",
     packages: ["hledger"],
     isInstalled: () => spawnSync("hledger", ["--version"]).status === 0,
-    usedToTest: "evenly's export to it",
+    testedFeature: "evenly's export to it",
   },
   {
     name: "Beancount",
     packages: ["beancount"],
     isInstalled: () => spawnSync("bean-check", ["--version"]).status === 0,
-    usedToTest: "evenly's Beancount export",
+    testedFeature: "evenly's Beancount export",
   },
   {
     name: "bubblewrap",
     packages: ["bubblewrap"],
     isInstalled: () => spawnSync("bwrap", ["--version"]).status === 0,
-    usedToTest: "the sandbox of runs",
+    testedFeature: "the sandbox of runs",
   },
   {
     name: "strace",
     packages: ["strace"],
     isInstalled: () => spawnSync("strace", ["--version"]).status === 0,
-    usedToTest: "the observation of commands",
+    testedFeature: "the observation of commands",
   },
   {
     name: "Debian's pandas, matplotlib and venv",
     packages: ["python3-pandas", "python3-matplotlib", "python3-venv"],
     isInstalled: () => hasPythonPackages("pandas", "matplotlib", "ensurepip"),
-    usedToTest: "a plot from a virtualenv",
+    testedFeature: "a plot from a virtualenv",
   },
   {
     name: "make and a C compiler",
     packages: ["make", "gcc", "libc6-dev"],
     isInstalled: () => ["make", "cc"].every((name) => spawnSync(name, ["--version"]).status === 0),
-    usedToTest: "a Makefile and a compiled program",
+    testedFeature: "a Makefile and a compiled program",
   },
   {
     name: "jq",
     packages: ["jq"],
     isInstalled: () => spawnSync("jq", ["--version"]).status === 0,
-    usedToTest: "the workflow step that uses it",
+    testedFeature: "the workflow step that uses it",
   },
   {
     name: "OpenSSL",
     packages: ["openssl"],
     isInstalled: () => spawnSync("openssl", ["version"]).status === 0,
-    usedToTest: "a TLS connection to a ledger",
+    testedFeature: "a TLS connection to a ledger",
   },
   {
     name: "PgBouncer",
     packages: ["pgbouncer"],
     isInstalled: () => findPgbouncer() !== undefined,
-    usedToTest: "a ledger behind it",
+    testedFeature: "a ledger behind it",
   },
 ];
 
@@ -135,7 +136,7 @@ export async function installTestPrograms(
   willRun: (nightlyFile: string) => boolean,
 ): Promise<void> {
   const missing = programs.filter(
-    ({ isInstalled, onlyFor }) => (onlyFor?.some(willRun) ?? true) && !isInstalled(),
+    ({ isInstalled, neededOnlyBy }) => (neededOnlyBy?.some(willRun) ?? true) && !isInstalled(),
   );
   const groups = missing.map(({ packages }) => packages);
   if (missing.length > 0) printLine(`Installing test dependencies: ${groups.flat().join(", ")}.`);
@@ -143,7 +144,7 @@ export async function installTestPrograms(
   // The test starts its own PgBouncer, so stop the system-wide one that Debian starts.
   if (groups.flat().includes("pgbouncer")) await disableService("pgbouncer");
   for (const each of missing.filter(({ isInstalled }) => !isInstalled())) {
-    printLine(`${each.name} was not found, so ${each.usedToTest} is not tested.`);
+    printLine(`${each.name} was not found, so ${each.testedFeature} is not tested.`);
   }
   if (findNginx() !== undefined) return;
   printLine("Unpacking nginx into build/debian to test the site on it.");

@@ -112,7 +112,7 @@ test.for([
   ["engine/observing/observed-runs.test.ts", "output that varies x", container, githubRunner],
   [
     "solver/race/application/sandbox.test.ts",
-    "in bubblewrap, x",
+    "inside the bubblewrap sandbox, x",
     { ...debianRoot, bubblewrap: blockedBubblewrap },
     githubRunner,
   ],
@@ -130,18 +130,21 @@ test.for([
   [container, /^1 skipped test needs bubblewrap \(bwrap: No permissions\).*--privileged.*$/],
   [bareMachine, /^1 skipped test needs bubblewrap .*install bubblewrap.*$/],
   [debianRoot, /^no hint$/],
-] as const)("one line says how to enable the tests that need bubblewrap: %#", ([machine, hint]) => {
-  const assertionResults = [
-    { fullName: "in bubblewrap, x", status: "skipped" },
-    { fullName: "in bubblewrap, y", status: "passed" },
-    { fullName: "another test", status: "skipped" },
-  ];
-  const name = inRoot("solver/race/application/sandbox.test.ts");
-  const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
-  expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
-});
+] as const)(
+  "getBubblewrapHint explains how to enable skipped bubblewrap tests only where bubblewrap does not work: case %#",
+  ([machine, hint]) => {
+    const assertionResults = [
+      { fullName: "inside the bubblewrap sandbox, x", status: "skipped" },
+      { fullName: "inside the bubblewrap sandbox, y", status: "passed" },
+      { fullName: "another test", status: "skipped" },
+    ];
+    const name = inRoot("solver/race/application/sandbox.test.ts");
+    const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
+    expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
+  },
+);
 
-test("an allowed skip does not cover another file, another title or a todo", () => {
+test("an entry in allowedSkips does not match another file, another title or a todo test", () => {
   const file = "solver/race/race.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
@@ -150,7 +153,7 @@ test("an allowed skip does not cover another file, another title or a todo", () 
   expect(getSummaryLine(file, title, debianRoot, "todo")).toBe(rejectedSummary);
 });
 
-test("every allowed skip names an existing file", () => {
+test("every entry in allowedSkips names an existing file", () => {
   expect(allowedSkips.filter(({ file }) => !existsSync(inRoot(file)))).toEqual([]);
 });
 

@@ -31,13 +31,13 @@ export type TestSummary = {
   readonly failures: readonly string[];
   /** One message for each skip that counts as a failure. */
   readonly unlistedSkips: readonly string[];
-  /** The closing line, such as `7 passed, 0 failed, 1 skipped`. */
+  /** The summary line, such as `7 passed, 0 failed, 1 skipped`. */
   readonly line: string;
 };
 
 /**
- * Returns whether unlisted skips fail this run. They do in CI, unless the arguments select tests by title or
- * line: Vitest reports all other tests as skipped then.
+ * Returns whether a skipped test that allowed-skips.ts does not list counts as a failure. It does in CI, unless the
+ * arguments select tests by title or line number, because Vitest then reports all other tests as skipped.
  */
 export function forbidsSkips(environment: NodeJS.ProcessEnv, args: readonly string[]): boolean {
   const selectsTests = args.some((arg) => /^(-t|--testNamePattern)(=|$)|\.ts:\d+$/.test(arg));
@@ -114,7 +114,7 @@ function listTests({ testResults }: VitestReport, root: string): readonly Test[]
     if (status === "failed" && !tests.some((test) => test.status === "failed")) {
       return [...tests, { ...fileResult, status }];
     }
-    // A file without tests skipped a block before declaring any.
+    // If a file reports no tests, it skipped a `describe` block before declaring any, so count the file as skipped.
     return tests.length > 0 ? tests : [{ ...fileResult, status: "skipped" }];
   });
 }

@@ -10,7 +10,7 @@ function runUnitTests(args: readonly string[], directory = ".") {
   return spawnSync(process.execPath, [script, ...args], { encoding: "utf8", env });
 }
 
-test("a path that also matches site tests runs only the other tests, and reports how many were left out", () => {
+test("test:unit leaves out the matching tests that need the built site, and reports how many it left out", () => {
   // This matches site/docs/docs.test.ts and tests/site/docs.test.ts.
   const { status, stdout, stderr } = runUnitTests(["site/docs"], "lib");
   expect(status, stdout + stderr).toBe(0);
@@ -23,7 +23,7 @@ test.each([
   ["./site", "tests", "Run `npm test -- tests/site`"],
   ["no/such/test", ".", 'no test file has "no/such/test"'],
 ])(
-  "%s in %s is rejected with exit code 2, even together with a valid path",
+  "test:unit rejects the path %s, run from %s, with exit code 2, even together with a valid path",
   (pathArgument, directory, text) => {
     const expectedFailure = { status: 2, stdout: "", stderr: expect.stringContaining(text) };
     expect(runUnitTests(["lib/disk", pathArgument], directory)).toMatchObject(expectedFailure);

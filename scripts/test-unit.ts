@@ -28,7 +28,7 @@ without the site.`,
         description:
           "run the files whose path contains this text (default: all files except the nightly ones)",
         isOptional: true,
-        isMany: true,
+        isVariadic: true,
       },
     },
     flags: {
@@ -70,7 +70,10 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
   return status;
 }
 
-/** Makes an existing path relative to the repository. Any other text is a part of a path, and stays as it is. */
+/**
+ * Converts a path argument to a file filter. An existing path is made relative to the repository root, and any other
+ * text is returned unchanged, to be matched as a substring.
+ */
 function toFilter(pathArgument: string): string {
   // npm starts scripts in the repository's root, and names the caller's directory in INIT_CWD.
   const file = path.resolve(process.env["INIT_CWD"] ?? ".", pathArgument);

@@ -8,8 +8,8 @@ import { formatNotFoundMessage } from "@receipts/postgres/installations.ts";
 import { installActionlint } from "./actionlint.ts";
 import { detectMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
+import { findCloneProblem } from "./git-checks.ts";
 import { inRoot } from "./paths.ts";
-import { findCloneProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { testEnvironment } from "./test-environment.ts";
 import { installTestPrograms } from "./test-programs.ts";
@@ -25,14 +25,14 @@ import {
 // every suite, including the linters and the browser tests. The solver and ledger tests need no site, so a second
 // runner starts them during the build. With arguments, a single runner starts after the build and receives them.
 
-const out = "build/site";
+const siteDirectory = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
 
-const environment = { ...testEnvironment, RECEIPTS_DIST: out };
+const environment = { ...testEnvironment, RECEIPTS_DIST: siteDirectory };
 
 type ProcessResult = { readonly status: number; readonly output: string };
 
-/** A runner that has crashed leaves no report. */
+/** The result of a Vitest process. `report` is undefined if the process crashed. */
 type RunnerResult = ProcessResult & { readonly report: VitestReport | undefined };
 
 type RunOptions = {
@@ -61,7 +61,7 @@ async function testEverything(args: readonly string[]): Promise<number> {
   // is on PATH.
   process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
   // The build needs none of the other programs that the tests install.
-  const pendingBuild = run(["scripts/build.ts", "--elsewhere", "--out", out]);
+  const pendingBuild = run(["scripts/build.ts", "--elsewhere", "--out", siteDirectory]);
   await installTestPrograms(
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
   );
@@ -120,8 +120,8 @@ function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): num
     inRoot(),
     skipsFail ? machine : undefined,
   );
-  // Repeat the failures at the end, because they are thousands of lines up by now and log viewers often show only the
-  // end.
+  // Repeat the failures at the end, because they were printed thousands of lines earlier and log viewers often show
+  // only the last lines.
   for (const message of failures) printLine(message);
   for (const message of unlistedSkips) printError(message);
   const hint = getBubblewrapHint(reports, inRoot(), machine);

@@ -5,7 +5,7 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { runAsScript } from "./run-command.ts";
-import { dryRun } from "./workflow/dry-run.ts";
+import { dryRunWorkflow } from "./workflow/dry-run.ts";
 import { listWorkflows } from "./workflow/workflow-file.ts";
 
 await runAsScript(
@@ -62,12 +62,12 @@ function runWorkflow(
   const emptySite = path.join(scratch, "nothing");
   mkdirSync(emptySite);
   try {
-    const results = dryRun(file, {
+    const results = dryRunWorkflow(file, {
       scratch,
       // The path must be absolute, because each job runs in a separate clone.
-      live: /^https?:/.test(live ?? "") ? String(live) : path.resolve(live ?? emptySite),
+      liveSite: /^https?:/.test(live ?? "") ? String(live) : path.resolve(live ?? emptySite),
       variables: { RECEIPTS_SHARDS: shards },
-      only: jobs,
+      selectedJobs: jobs,
       log: printLine,
     });
     printLine("");

@@ -8,13 +8,13 @@ const pattern = languages.map((language) => `${language}/*.mdx`);
 const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in quotes");
 
 /**
- * Values that the title, description and standfirst (the introduction below the title) refer to in braces, such as
- * `{orders}`. Each is a run id, `#` and an RFC 6901 pointer into the run's output, or `manifest#/PAGE` for the number
- * of runs that a page shows.
+ * Named values that the title, description and standfirst (the introduction below the title) can include with
+ * placeholders such as `{orders}`. Each value has the form `RUN#POINTER`, with an RFC 6901 pointer into that run's
+ * output, or `manifest#/PAGE` for the number of runs that a page shows.
  */
 const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 
-/** Dated articles: `content/posts/<language>/<slug>.mdx`. The same slug is the same article. */
+/** Dated articles: `content/posts/<language>/<slug>.mdx`. Files with the same slug are translations of one article. */
 const posts = defineCollection({
   loader: glob({ base: "./content/posts", pattern }),
   schema: z.strictObject({
@@ -29,7 +29,7 @@ const posts = defineCollection({
     /** The reading order among articles of the same date. */
     order: z.int().min(1).default(1),
     figures,
-    /** Default: the team. */
+    /** The names in the byline. If omitted, the byline credits the team. */
     authors: z.array(z.string().min(1)).min(1).optional(),
   }),
 });
@@ -42,9 +42,9 @@ const notes = defineCollection({
     description: z.string(),
     standfirst: z.string(),
     figures,
-    /** Which part of the site it belongs to. */
+    /** The section of the site that the note belongs to. */
     kind: z.enum(["demo", "design"]),
-    /** Its position in the list of its kind. */
+    /** The note's position among the notes of the same kind. */
     order: z.int().min(1),
     /** Whether to show a table of contents. Turn it off on pages that start with an interactive figure. */
     contents: z.boolean().default(true),

@@ -10,14 +10,15 @@ import self from "./package.json" with { type: "json" };
 // The command table of `yichus`: each command's arguments, inputs and outputs. The implementations are in `tasks/` and
 // load on demand. Commands that cannot run in a browser are in `shell-commands.ts`.
 
+/** The largest value that a flag for a count, such as `--steps`, accepts. */
 export const countMax = 999_999_999;
 
 export const pathsOperand = {
   valueName: "path",
   description: "Bosatsu files, or directories to search recursively",
-  isMany: true,
+  isVariadic: true,
   reads: true,
-  ending: ".bosatsu",
+  fileSuffix: ".bosatsu",
 } as const satisfies Operand;
 
 const valueOperand = {

@@ -6,9 +6,14 @@ import { admit, check, evaluate, inspect, interleave, verifyCertificate } from "
 
 // Tests the public API as users import it: by package name.
 
-const demo = new URL("../content/demos/admission/", import.meta.url);
-const read = (path: string) => ({ path, text: readFileSync(new URL(path, demo), "utf8") });
-const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(read);
+const demoDirectory = new URL("../content/demos/admission/", import.meta.url);
+const readDemoFile = (path: string) => ({
+  path,
+  text: readFileSync(new URL(path, demoDirectory), "utf8"),
+});
+const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
+  readDemoFile,
+);
 const transfer = (id: string, amount: number | bigint | string) => ({
   id,
   operation: "transfer",
@@ -46,7 +51,7 @@ const sourceWithLint = {
   text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n",
 };
 
-test("check returns problems as data, and fails on a lint unless lints are warnings", async () => {
+test("check returns problems as data, and fails on a lint unless the lints option is set to warn", async () => {
   const { ok, problems } = await check([validSource, sourceWithLint]);
   expect(problems).toMatchObject([
     {
@@ -73,11 +78,11 @@ test.each([
   expect(result).toMatchObject(outcome);
 });
 
-test("evaluate: an expression can use the names of the last source", async () => {
+test("evaluate lets an expression use the names that the last source file defines", async () => {
   expect(await evaluate([validSource], "x.add(2)")).toMatchObject({ ok: true, text: "3" });
 });
 
-test("admit returns the admitted ids, the reasons, the deferred queue and a verifiable result", async () => {
+test("admit returns the admitted ids, the reason for each other verdict, the deferred queue and a result that can be verified", async () => {
   const stages: string[] = [];
   const result = await admit({
     sources,
@@ -114,7 +119,7 @@ test("admit reports the location of an error in a source or in the batch", async
     severity: "error",
     place: { path: "ledger_handlers.bosatsu" },
   });
-  const batch = read("batch-sample.json");
+  const batch = readDemoFile("batch-sample.json");
   for (const [from, to, expectedText] of [
     ['"amount": "30"', '"amount": "x"', '"x"'],
     ['"id": "t2"', '"id": "t1"', '"t1"'],
@@ -167,7 +172,7 @@ test("inspect returns the type of a name, even in a file with problems", async (
   });
 });
 
-test("admit takes JSON rules, and returns their errors as problems", async () => {
+test("admit accepts a JSON rules file instead of Bosatsu sources, and returns errors in it as problems", async () => {
   const limits = { quota: { atLeast: 0 } };
   const text = JSON.stringify({ operations: { call: { takes: ["user"] } }, limits, newKeys: 1 });
   const batch = ["a", "b"].map((id) => ({ id, operation: "call", input: { user: "ann" } }));

@@ -16,7 +16,7 @@ export type Problem = {
   readonly message: string;
   /** How to fix it. */
   readonly hint: string | undefined;
-  /** The location of the problem. Undefined if it concerns the sources as a whole. */
+  /** The location of the problem. It is undefined if the problem concerns the sources as a whole. */
   readonly place: SourceLocation | undefined;
 };
 
@@ -121,7 +121,7 @@ export type Batch = EvaluationOptions & {
   readonly state?: Source;
   /** A file name for the balances after the write. Its extension chooses CSV or JSON. */
   readonly nextState?: string;
-  /** Accepts a `state` that has changed since the write recorded in `carried`. */
+  /** Set to true to accept a `state` whose balances have changed since the write that `carried` records. */
   readonly acceptState?: boolean;
   /** The layout of the batch and state files. Each field corresponds to the `yichus admit` flag of the same name. */
   readonly layout?: {
@@ -132,11 +132,14 @@ export type Batch = EvaluationOptions & {
     readonly amountField?: readonly string[];
     readonly decimalMark?: "." | ",";
   };
-  /** Admit in arrival order (`greedy`, the default), or as many as possible. */
+  /** Whether to admit operations in arrival order (`greedy`, the default), or to admit as many as possible (`maximum`). */
   readonly mode?: "greedy" | "maximum";
-  /** Replay only the write order (`witness`), or adversarial orders too (`all`, the default). */
+  /**
+   * Whether to replay the admitted operations only in the order in which they are written (`witness`), or also in
+   * orders that are chosen to expose errors (`all`, the default).
+   */
   readonly replay?: "witness" | "all";
-  /** The maximum number of operations to search together. */
+  /** The size of the largest group of operations whose possible orders are searched for a safe one. */
   readonly searchBound?: number;
   /** Set to false to skip `reasons`, which saves time in a large batch. */
   readonly explain?: boolean;
@@ -161,7 +164,10 @@ export type Admission = {
   readonly admitted: readonly string[];
   /** One decision per operation, in batch order. */
   readonly decisions: readonly Decision[];
-  /** The deferred operations, as a file for the next batch's `carried`. Undefined unless `carried` was given. */
+  /**
+   * The deferred operations, as the contents of a file to pass as the next batch's `carried`. It is undefined unless
+   * `carried` was given.
+   */
   readonly waiting: string | undefined;
   /** The contents of a file with the balances after the write, if requested. */
   readonly nextState: string | undefined;
@@ -169,6 +175,7 @@ export type Admission = {
   readonly document: string;
   /** Lints that were reported as warnings. */
   readonly problems: readonly Problem[];
+  /** The lints as the command line prints them. */
   readonly printed: string;
 };
 
@@ -183,13 +190,13 @@ export async function admit({
   batch,
   carried,
   state,
-  nextState: nextPath,
+  nextState: nextStatePath,
   acceptState,
   layout,
   explain = true,
   ...options
 }: Batch): Promise<Admission | FailureResult> {
-  const [engine, { encodeAdmission }, messages] = await Promise.all([
+  const [admitModule, { encodeAdmission }, messages] = await Promise.all([
     import("./admission/admit.ts"),
     import("@receipts/formats/solver/encode-admission.ts"),
     explain ? import("@receipts/formats/solver/admission-messages.ts") : undefined,
@@ -199,16 +206,16 @@ export async function admit({
     ? await (await import("./admission/tables.ts")).tables.convertRuleSources(sources, layout)
     : success({ sources });
   if (!programSources.ok) {
-    const { createErrorFinding } = await import("./program/findings.ts");
-    const { diagnostics, problems } = createErrorFinding("UnfitProgram", programSources.error);
+    const { createErrorDiagnostics } = await import("./program/rendered-diagnostics.ts");
+    const { diagnostics, problems } = createErrorDiagnostics("UnfitProgram", programSources.error);
     return { ok: false, problems: diagnostics, printed: problems };
   }
-  const outcome = await engine.admit({
+  const outcome = await admitModule.admit({
     ...programSources.value,
     batch: toJsonSource(batch, "batch.json"),
     carried,
     state,
-    nextState: nextPath,
+    nextState: nextStatePath,
     acceptState,
     layout,
     tables: () => import("./admission/tables.ts"),
@@ -264,7 +271,9 @@ export type Interleavings = {
   }[];
   /** The contents of the result file, with schema `yichus.interleaving/1`. It lists every step of each schedule. */
   readonly document: string;
+  /** Lints that were reported as warnings. */
   readonly problems: readonly Problem[];
+  /** The lints as the command line prints them. */
   readonly printed: string;
 };
 
@@ -341,7 +350,7 @@ export async function verifyCertificate(document: string): Promise<Certificate> 
 
 /** The result of `inspect`. */
 export type Inspection = {
-  /** Empty for a literal, a list or a pattern without a name. */
+  /** The name at the offset. It is empty for a literal, a list or a pattern without a name. */
   readonly name: string;
   /** The start and end offsets of the inspected text. */
   readonly region: { readonly start: number; readonly end: number };

@@ -5,7 +5,7 @@ import { countMax, formatFlags, resultFlags } from "./command-line.ts";
 import { runsMaxDefault } from "./race/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
-const levels: Readonly<Record<string, readonly IsolationLevel[]>> = {
+const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {
   "read-committed": ["read committed"],
   "repeatable-read": ["repeatable read"],
   serializable: ["serializable"],
@@ -103,7 +103,7 @@ and no result was written.`,
     level: {
       valueName: "level",
       description: "isolation level of the transactions",
-      choices: Object.keys(levels),
+      choices: Object.keys(levelsByFlagValue),
       default: "read-committed",
     },
     ...resultFlags,
@@ -142,7 +142,7 @@ and no result was written.`,
     const { stdout } = process;
     return runRaceCommand(
       file,
-      { ...options, levels: levels[level] ?? [] },
+      { ...options, levels: levelsByFlagValue[level] ?? [] },
       {
         read: readBytes,
         write,

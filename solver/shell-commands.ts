@@ -13,7 +13,7 @@ const stateFlag = {
   reads: true,
 } as const;
 
-/** Flags that describe the user's tables. */
+/** Flags that describe the columns and number format of the user's CSV and JSON files. */
 const layoutFlags = {
   keyColumn: {
     valueName: "name",
@@ -55,6 +55,7 @@ const databaseFlags = {
   dryRun: { description: "with --database, decide without writing to the database or the queue" },
 } as const;
 
+/** Loads the code for CSV files, state files and JSON rules, which the browser's `admit` command leaves out. */
 const tables = () => import("./admission/tables.ts");
 
 /** Extends the browser's `admit` command with tables, state files and compact results. */
@@ -135,7 +136,7 @@ Example:
 Exit codes: 0 success; 2 the operation does not exist, or the file is not an admission result.`,
   operands: {
     result: { description: "a result file from `yichus admit --result`", reads: true },
-    ids: { valueName: "id", description: "ids of the operations to explain", isMany: true },
+    ids: { valueName: "id", description: "ids of the operations to explain", isVariadic: true },
   },
   run: async ({ result: file, ids }, context) =>
     (await import("./tasks/explain.ts")).runExplainCommand({ result: file, ids }, context),

@@ -3,32 +3,38 @@ import type { BenchmarkDefinition, FigurePlan, Measurements } from "../harness/d
 import { measureAdmission } from "./measure-admission.ts";
 import { generateBatch, loadLedgerProgram } from "./workload.ts";
 
-const operations = 8190;
+const operationCount = 8190;
 
-/** Warm-up rounds for the JIT compiler; with fewer, some rounds still take 50% longer. */
+/**
+ * The number of unmeasured rounds that warm up the JIT compiler. With fewer, some measured rounds still take 50%
+ * longer.
+ */
 const warmUpRounds = 6;
 
 /** Two workloads: high contention on a few accounts, and low contention on many. */
 const accountCounts = [50, 10_000] as const;
 
-/** The baseline is a hand-written greedy loop over the same numbers, without explanations or replay. */
+/**
+ * The title of the baseline (a figure's `reference`): a hand-written greedy loop over the same numbers, which neither
+ * explains its decisions nor replays them through the handlers.
+ */
 export const greedyBaselineTitle = {
   en: "a greedy loop over typed arrays",
   ja: "型付き配列での貪欲ループ",
 };
 
 /**
- * Measures a batch of 8,190 transfers, TigerBeetle's batch size, from parsing to the serialized result, over few and
- * over many accounts.
+ * Measures the admission of a batch of 8,190 transfers (TigerBeetle's batch size), from parsing the batch to
+ * serializing the result. It runs once with few accounts and once with many.
  */
 export const batchBenchmark: BenchmarkDefinition = {
   name: "batch",
   figures: accountCounts.map(
-    (accounts): FigurePlan => ({
-      id: `admission/batch-${accounts}`,
+    (accountCount): FigurePlan => ({
+      id: `admission/batch-${accountCount}`,
       title: {
-        en: `8,190 transfers over ${formatMeasurement(accounts)} accounts, replayed in one order`,
-        ja: `${formatMeasurement(accounts)} 口座にわたる 8,190 件の振替（一つの順序で再生）`,
+        en: `8,190 transfers over ${formatMeasurement(accountCount)} accounts, replayed in one order`,
+        ja: `${formatMeasurement(accountCount)} 口座にわたる 8,190 件の振替（一つの順序で再生）`,
       },
       unit: "ms",
       better: "less",
@@ -37,17 +43,17 @@ export const batchBenchmark: BenchmarkDefinition = {
     }),
   ),
   measure(rounds): Measurements {
-    const problems = accountCounts.map((accounts) => ({
-      program: loadLedgerProgram(accounts),
-      batch: generateBatch(operations, accounts),
+    const inputs = accountCounts.map((accountCount) => ({
+      program: loadLedgerProgram(accountCount),
+      batch: generateBatch(operationCount, accountCount),
     }));
     const samplesByRound = Array.from({ length: warmUpRounds + rounds }, () =>
-      problems.map((problem) => measureAdmission(problem)),
+      inputs.map((input) => measureAdmission(input)),
     );
     return {
       figures: Object.fromEntries(
-        accountCounts.map((accounts, index) => [
-          `admission/batch-${accounts}`,
+        accountCounts.map((accountCount, index) => [
+          `admission/batch-${accountCount}`,
           samplesByRound.slice(warmUpRounds).flatMap((round) => round[index] ?? []),
         ]),
       ),

@@ -7,13 +7,16 @@ import { type BenchmarkDefinition, type Measurements, pairSamples } from "../har
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 import { createLedgerSources, generateBatch } from "./workload.ts";
 
-const operations = 80_000;
-const accounts = 10_000;
+const operationCount = 80_000;
+const accountCount = 10_000;
 
-/** Initial balances: `contested` defers a third of the transfers, and `plenty` admits all of them. */
-const balances = { contested: 60, plenty: 1000 };
+/**
+ * The initial balance of each account. With `contested`, a third of the transfers are deferred for lack of funds. With
+ * `plenty`, all of them are admitted.
+ */
+const initialBalances = { contested: 60, plenty: 1000 };
 
-/** Measures the bundled command on a batch that requests more than the accounts hold. */
+/** Measures the bundled `yichus admit` command on a batch whose transfers request more money than the accounts hold. */
 export const contestedBenchmark: BenchmarkDefinition = {
   name: "contested",
   slow: true,
@@ -36,24 +39,29 @@ export const contestedBenchmark: BenchmarkDefinition = {
     if (bundle === undefined) throw new Error("there is no bundle of yichus");
     const directory = mkdtempSync(join(tmpdir(), "contested-"));
     try {
-      const batch = join(directory, "batch.json");
-      writeFileSync(batch, generateBatch(operations, accounts));
-      const createAdmitTask = (name: keyof typeof balances) => {
-        const files = createLedgerSources(accounts, { balance: balances[name] }).map(
+      const batchFile = join(directory, "batch.json");
+      writeFileSync(batchFile, generateBatch(operationCount, accountCount));
+      const createAdmitTask = (scenario: keyof typeof initialBalances) => {
+        const files = createLedgerSources(accountCount, { balance: initialBalances[scenario] }).map(
           ({ path, text }) => {
-            const file = join(directory, `${name}-${path}`);
+            const file = join(directory, `${scenario}-${path}`);
             writeFileSync(file, text);
             return file;
           },
         );
-        const args = [bundle, "admit", ...files, "--batch", batch];
+        const args = [bundle, "admit", ...files, "--batch", batchFile];
         return () => execFileSync(process.execPath, args, { stdio: ["ignore", "ignore", "pipe"] });
       };
       const tasks = [createAdmitTask("contested"), createAdmitTask("plenty")];
-      const [contested, plenty] = await timeAlternatingWallClock(tasks, rounds);
+      const [contestedTimes, uncontestedTimes] = await timeAlternatingWallClock(tasks, rounds);
       const toSeconds = (times: readonly number[] | undefined) => times?.map((ms) => ms / 1000);
       return {
-        figures: { "admission/contested": pairSamples(toSeconds(contested), toSeconds(plenty)) },
+        figures: {
+          "admission/contested": pairSamples(
+            toSeconds(contestedTimes),
+            toSeconds(uncontestedTimes),
+          ),
+        },
       };
     } finally {
       rmSync(directory, { recursive: true });

@@ -14,9 +14,9 @@ export type AdmissionInput = { readonly program: PreparedProgram; readonly batch
 const baselineRepeats = 100;
 
 /**
- * Times one admission, from parsing the batch to serializing the result, with replay in one order. Returns the
- * thread's CPU time in milliseconds for the solver and for the greedy baseline. Throws if they admit different numbers
- * of operations.
+ * Times the admission of one batch, from parsing it to serializing the result. This includes replaying the admitted
+ * operations through their handlers in one order. Returns the thread's CPU time in milliseconds for the solver
+ * (`value`) and for the greedy baseline (`reference`). Throws if the two admit different numbers of operations.
  */
 export function measureAdmission(
   { program, batch }: AdmissionInput,
@@ -38,13 +38,13 @@ export function measureAdmission(
   });
   const [result] = results;
   if (result === undefined || result.drift !== undefined) throw new Error("the handlers drift");
-  const greedy = createGreedyBaseline(result.problem);
-  const admitted = greedy();
-  if (admitted !== result.admitted) {
-    throw new Error(`${admitted} by the reference, ${result.admitted} admitted`);
+  const runGreedyBaseline = createGreedyBaseline(result.problem);
+  const baselineAdmittedCount = runGreedyBaseline();
+  if (baselineAdmittedCount !== result.admitted) {
+    throw new Error(`${baselineAdmittedCount} by the reference, ${result.admitted} admitted`);
   }
   const baselineTotalMs = measureThreadTime(() => {
-    for (let remaining = baselineRepeats; remaining > 0; remaining -= 1) greedy();
+    for (let remaining = baselineRepeats; remaining > 0; remaining -= 1) runGreedyBaseline();
   });
   return { value, reference: baselineTotalMs / baselineRepeats };
 }

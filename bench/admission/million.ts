@@ -9,15 +9,15 @@ import { greedyBaselineTitle } from "./batch.ts";
 import { measureAdmission } from "./measure-admission.ts";
 import { generateBatch, loadLedgerProgram } from "./workload.ts";
 
-const operations = 1_000_000;
-const accounts = 10_000;
+const operationCount = 1_000_000;
+const accountCount = 10_000;
 
 /** The measurements that the child process prints. */
 const costSchema = z.strictObject({
-  /** The thread's CPU time for the admission and for the greedy baseline, in milliseconds. */
+  /** The thread's CPU time in milliseconds for the admission (`thread`) and for the greedy baseline (`reference`). */
   thread: z.number(),
   reference: z.number(),
-  /** Peak memory and the size of the batch's text, in bytes. */
+  /** The process's peak memory (`peak`) and the size of the batch's JSON text (`text`), in bytes. */
   peak: z.number(),
   text: z.number(),
 });
@@ -73,23 +73,23 @@ function measureInChildProcess() {
   return costSchema.parse(JSON.parse(child.stdout));
 }
 
-function run(): z.infer<typeof costSchema> {
+function measureMillionTransfers(): z.infer<typeof costSchema> {
   const directory = mkdtempSync(join(tmpdir(), "million-"));
   try {
-    const problem = {
-      program: loadLedgerProgram(accounts),
-      batch: generateBatch(operations, accounts),
+    const input = {
+      program: loadLedgerProgram(accountCount),
+      batch: generateBatch(operationCount, accountCount),
     };
-    const result = openSync(join(directory, "admission.json"), "w");
-    const { value, reference } = measureAdmission(problem, (chunk) => writeFileSync(result, chunk));
-    closeSync(result);
+    const resultFd = openSync(join(directory, "admission.json"), "w");
+    const { value, reference } = measureAdmission(input, (chunk) => writeFileSync(resultFd, chunk));
+    closeSync(resultFd);
     const peak = process.resourceUsage().maxRSS * 1024;
-    return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };
+    return { thread: value, reference, peak, text: Buffer.byteLength(input.batch) };
   } finally {
     rmSync(directory, { recursive: true });
   }
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url) && process.argv[2] === "run") {
-  process.stdout.write(`${JSON.stringify(run())}\n`);
+  process.stdout.write(`${JSON.stringify(measureMillionTransfers())}\n`);
 }

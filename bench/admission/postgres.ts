@@ -12,18 +12,18 @@ import {
   type Sample,
 } from "../harness/definition.ts";
 
-const accounts = 10_000;
+const accountCount = 10_000;
 const inFlightCounts = [1, 16, 100, 1000] as const;
 /** The size of the baseline's connection pool. More connections lower its throughput. */
-const connections = 16;
+const poolSizeMax = 16;
 const trialSeconds = 0.8;
 
 type Workload = {
   readonly name: string;
-  /** The share of transfers that go to one account. */
+  /** The fraction of transfers that go to a single hot account. */
   readonly hotShare: number;
   readonly title: BilingualText;
-  /** The throughput to reach, as a multiple of the baseline, by operations in flight. */
+  /** The target throughput, as a multiple of the baseline's, keyed by the number of transfers in flight. */
   readonly targets: Readonly<Record<number, number>>;
 };
 
@@ -43,15 +43,15 @@ const workloads: readonly Workload[] = [
 ];
 
 /**
- * Measures transfers through `submit`, with durable commits and full replay. The baseline is one hand-tuned SQL
- * statement per transfer.
+ * Measures transfers that are sent to PostgreSQL through the admitter's `submit` method, with durable commits and full
+ * replay. The baseline (each figure's `reference`) is one hand-tuned SQL statement per transfer.
  */
 export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
   name: `postgres-${workload.name}`,
   slow: true,
   roundsMax: 5,
   figures: inFlightCounts.flatMap((inFlight) => createFigurePlans(workload, inFlight)),
-  measure: (rounds) => measure(workload, rounds),
+  measure: (rounds) => measureWorkload(workload, rounds),
 }));
 
 function toFigureId({ name }: Workload, inFlight: number, metric: keyof TrialResult): string {
@@ -62,13 +62,13 @@ function createFigurePlans(workload: Workload, inFlight: number): readonly Figur
   const count = inFlight.toLocaleString("en-US");
   const en = `${workload.title.en}, ${count} in flight`;
   const ja = `（${workload.title.ja}、同時 ${count} 件）`;
-  const pool = Math.min(inFlight, connections);
+  const poolSize = Math.min(inFlight, poolSizeMax);
   const reference = {
-    en: `one hand-tuned SQL statement per transfer, ${formatCount(pool, "connection")}`,
-    ja: `振替ごとに手で調整した SQL 1 文（接続 ${pool}）`,
+    en: `one hand-tuned SQL statement per transfer, ${formatCount(poolSize, "connection")}`,
+    ja: `振替ごとに手で調整した SQL 1 文（接続 ${poolSize}）`,
   };
   const limit = workload.targets[inFlight];
-  const latency = (percentile: "p50" | "p99"): FigurePlan => ({
+  const createLatencyPlan = (percentile: "p50" | "p99"): FigurePlan => ({
     id: toFigureId(workload, inFlight, percentile),
     title: {
       en: `${percentile} latency of submit, ${en}`,
@@ -91,28 +91,28 @@ function createFigurePlans(workload: Workload, inFlight: number): readonly Figur
       reference,
       target: limit === undefined ? null : { of: "ratio", limit },
     },
-    latency("p50"),
-    latency("p99"),
+    createLatencyPlan("p50"),
+    createLatencyPlan("p99"),
   ];
 }
 
-const schema = `
+const schemaSql = `
 create table accounts (account text primary key, balance bigint not null check (balance >= 0));
 create table plain_accounts (like accounts including all);
 create table plain_applied (id text collate "C" primary key);
-insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accounts - 1}) as g;
+insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accountCount - 1}) as g;
 insert into plain_accounts table accounts;
 analyze accounts, plain_accounts`;
 
 /** One round trip: locks both rows in key order, records the id and moves the amount. */
-const baselineTransfer = `
+const baselineTransferSql = `
 with locked as (select account from plain_accounts where account in ($1, $2) order by account for update),
 recorded as (insert into plain_applied values ($4))
 update plain_accounts a
 set balance = balance + case when a.account = $1 then -$3::bigint else $3::bigint end
 from locked where a.account = locked.account`;
 
-async function measure(workload: Workload, rounds: number): Promise<Measurements> {
+async function measureWorkload(workload: Workload, rounds: number): Promise<Measurements> {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new MissingRequirementError("no-server");
   const durableSettings = {
@@ -122,12 +122,12 @@ async function measure(workload: Workload, rounds: number): Promise<Measurements
     max_wal_size: "4GB",
   };
   const server = await startServer(installation, { settings: durableSettings });
-  const pool = new pg.Pool({ connectionString: server.url(), max: connections });
+  const pool = new pg.Pool({ connectionString: server.url(), max: poolSizeMax });
   // The server may stop before the pool has disconnected, so connection errors are ignored.
   pool.on("error", () => undefined);
   let admitter: Admitter | undefined;
   try {
-    await pool.query(schema);
+    await pool.query(schemaSql);
     const path = "transfer.bosatsu";
     admitter = await openAdmitter({
       sources: [{ path, text: getTemplateFiles("transfer").get(path) ?? "" }],
@@ -137,7 +137,7 @@ async function measure(workload: Workload, rounds: number): Promise<Measurements
       balanceColumn: "balance",
       onNotice: () => undefined,
     });
-    return { figures: await compare(workload, { pool, admitter }, rounds) };
+    return { figures: await compareWithBaseline(workload, { pool, admitter }, rounds) };
   } finally {
     await admitter?.close();
     await pool.end();
@@ -145,7 +145,7 @@ async function measure(workload: Workload, rounds: number): Promise<Measurements
   }
 }
 
-async function compare(
+async function compareWithBaseline(
   workload: Workload,
   { pool, admitter }: { readonly pool: pg.Pool; readonly admitter: Admitter },
   rounds: number,
@@ -154,7 +154,7 @@ async function compare(
   const runBaseline = () => {
     const { id, input } = nextTransfer();
     const values = [input.source, input.target, input.amount, id];
-    return pool.query({ name: "transfer", text: baselineTransfer, values });
+    return pool.query({ name: "transfer", text: baselineTransferSql, values });
   };
   const submit = async () => {
     const { verdict, reasons } = await admitter.submit(nextTransfer());
@@ -188,10 +188,10 @@ function createTransferGenerator(hotShare: number) {
     seed = (seed * 48_271) % 2_147_483_647;
     return seed / 2_147_483_647;
   };
-  const account = (): number => 1 + Math.floor(random() * (accounts - 1));
+  const randomAccount = (): number => 1 + Math.floor(random() * (accountCount - 1));
   return () => {
-    const source = account();
-    const target = random() < hotShare ? 0 : account();
+    const source = randomAccount();
+    const target = random() < hotShare ? 0 : randomAccount();
     const amount = 1 + Math.floor(random() * 50);
     const input = { source: `a${source}`, target: `a${target === source ? 0 : target}`, amount };
     count += 1;
@@ -202,11 +202,14 @@ function createTransferGenerator(hotShare: number) {
 /** Transfers per second, and latencies in milliseconds that include waiting for a connection or a batch. */
 type TrialResult = { readonly rate: number; readonly p50: number; readonly p99: number };
 
-/** Keeps `inFlight` transfers pending: each caller starts its next transfer when its previous one commits. */
+/**
+ * Runs one timed trial with `inFlight` concurrent clients. Each client starts its next transfer when its previous one
+ * commits.
+ */
 async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Promise<TrialResult> {
   const latencies: number[] = [];
   const start = performance.now();
-  const caller = async (): Promise<void> => {
+  const runClient = async (): Promise<void> => {
     for (let sentAt = performance.now(); sentAt < start + trialSeconds * 1000; ) {
       await transfer();
       const committedAt = performance.now();
@@ -214,9 +217,10 @@ async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Pro
       sentAt = committedAt;
     }
   };
-  await Promise.all(Array.from({ length: inFlight }, caller));
+  await Promise.all(Array.from({ length: inFlight }, runClient));
   const rate = (latencies.length / (performance.now() - start)) * 1000;
   const sorted = Float64Array.from(latencies).sort();
-  const percentile = (share: number): number => sorted[Math.ceil(sorted.length * share) - 1] ?? 0;
-  return { rate, p50: percentile(0.5), p99: percentile(0.99) };
+  const getPercentile = (fraction: number): number =>
+    sorted[Math.ceil(sorted.length * fraction) - 1] ?? 0;
+  return { rate, p50: getPercentile(0.5), p99: getPercentile(0.99) };
 }

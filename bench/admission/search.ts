@@ -12,7 +12,10 @@ const baselineTitle = {
   ja: "型付き配列で順序を数える手書きコード",
 };
 
-/** Measures the search over all subsets of one component. */
+/**
+ * Measures the solver's search for safe orders over all subsets of one connected component, which is a group of
+ * operations that share accounts. An order is safe if no step violates an invariant.
+ */
 export const searchBenchmark: BenchmarkDefinition = {
   name: "search",
   figures: [
@@ -32,6 +35,7 @@ export const searchBenchmark: BenchmarkDefinition = {
     {
       id: "admission/component-size",
       title: { en: "Witness search", ja: "成分の探索" },
+      // `along` is the label of the x-axis.
       along: { en: "operations in the component", ja: "成分の操作の数" },
       unit: "ms",
       series: [{ en: "yichus", ja: "探索" }, baselineTitle],
@@ -40,7 +44,8 @@ export const searchBenchmark: BenchmarkDefinition = {
   measure(rounds): Measurements {
     const timings = sizes.map((size) => timeAlternating(createSearchTasks(size), rounds));
     const toSeries = (taskIndex: number) =>
-      sizes.map((at, size) => ({ at, values: timings[size]?.[taskIndex] ?? [] }));
+      // `at` is the x-coordinate of a point: the number of operations.
+      sizes.map((at, sizeIndex) => ({ at, values: timings[sizeIndex]?.[taskIndex] ?? [] }));
     const largest = timings.at(-1);
     return {
       figures: { "admission/component-table": pairSamples(largest?.[0], largest?.[1]) },
@@ -67,11 +72,14 @@ function createSearchTasks(size: number): readonly (() => void)[] {
   ];
 }
 
-/** Returns transfers that all touch `a3`, whose balance a policy keeps even; all amounts but two are even. */
+/**
+ * Returns a JSON batch of transfers that all touch account `a3`, whose balance must stay even. All amounts but two are
+ * even.
+ */
 function generateComponent(size: number): string {
-  const rows = Array.from({ length: size }, (_, index) => {
-    const other = `a${index % 3}`;
-    const [source, target] = index % 2 === 0 ? [other, "a3"] : ["a3", other];
+  const transfers = Array.from({ length: size }, (_, index) => {
+    const otherAccount = `a${index % 3}`;
+    const [source, target] = index % 2 === 0 ? [otherAccount, "a3"] : ["a3", otherAccount];
     const input = {
       source,
       target,
@@ -79,5 +87,5 @@ function generateComponent(size: number): string {
     };
     return { id: `t${index}`, operation: "transfer", input };
   });
-  return JSON.stringify(rows);
+  return JSON.stringify(transfers);
 }

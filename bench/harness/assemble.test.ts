@@ -9,22 +9,26 @@ import {
 
 const label = { en: "one", ja: "一" };
 
-/** Creates a benchmark with one curve and two figures. The first figure's target is twice its baseline. */
+/**
+ * Creates a benchmark with one curve and two figures (measured quantities). The first figure's target is at most twice
+ * its baseline, which is stored as `reference`.
+ */
 function createBenchmark(measure: BenchmarkDefinition["measure"]): BenchmarkDefinition {
-  const plan = { title: label, unit: "ms", better: "less", reference: label } as const;
+  const sharedFields = { title: label, unit: "ms", better: "less", reference: label } as const;
   return {
     name: "part",
     roundsMax: 3,
     figures: [
-      { id: "ledger/one", ...plan, target: { of: "ratio", limit: 2 } },
-      { id: "ledger/two", ...plan, target: null },
+      { id: "ledger/one", ...sharedFields, target: { of: "ratio", limit: 2 } },
+      { id: "ledger/two", ...sharedFields, target: null },
     ],
+    // `along` is the label of the curve's x-axis, and `at` below is the x-coordinate of a point.
     curves: [{ id: "ledger/curve", title: label, along: label, unit: "ms", series: [label] }],
     measure,
   };
 }
 
-const measurements = (value: number): Measurements => ({
+const createMeasurements = (value: number): Measurements => ({
   figures: {
     "ledger/one": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
     "ledger/two": { why: "no-pgbench", detail: null },
@@ -39,13 +43,13 @@ const measurements = (value: number): Measurements => ({
   },
 });
 
-test("summarizes the rounds in one figure, computing the ratio within each round", () => {
-  const [one, two] = buildFigures(
+test("buildFigures summarizes a benchmark's rounds as medians and quartiles, computing the ratio to the baseline within each round", () => {
+  const [firstFigure, secondFigure] = buildFigures(
     "ledger",
-    createBenchmark(() => measurements(1.5)),
-    measurements(1.5),
+    createBenchmark(() => createMeasurements(1.5)),
+    createMeasurements(1.5),
   );
-  expect(one).toMatchObject({
+  expect(firstFigure).toMatchObject({
     id: "ledger/one",
     subject: "ledger",
     outcome: {
@@ -57,40 +61,40 @@ test("summarizes the rounds in one figure, computing the ratio within each round
       met: true,
     },
   });
-  expect(two?.outcome).toEqual({ status: "unavailable", why: "no-pgbench", detail: null });
+  expect(secondFigure?.outcome).toEqual({ status: "unavailable", why: "no-pgbench", detail: null });
 });
 
-test("marks a figure that exceeds its limit as not meeting the target", () => {
-  const [one] = buildFigures(
+test("buildFigures marks a measurement that exceeds its limit as not meeting the target", () => {
+  const [firstFigure] = buildFigures(
     "ledger",
-    createBenchmark(() => measurements(2.5)),
-    measurements(2.5),
+    createBenchmark(() => createMeasurements(2.5)),
+    createMeasurements(2.5),
   );
-  expect(one?.outcome).toMatchObject({ met: false });
+  expect(firstFigure?.outcome).toMatchObject({ met: false });
 });
 
-test("computes the growth exponent of a curve", () => {
+test("buildCurves computes the growth exponent of each series", () => {
   const [curve] = buildCurves(
     "ledger",
-    createBenchmark(() => measurements(1)),
-    measurements(1),
+    createBenchmark(() => createMeasurements(1)),
+    createMeasurements(1),
   );
   expect(curve?.series[0]).toMatchObject({ exponent: 1, points: [{ at: 1 }, { at: 10 }] });
 });
 
-test("throws if a benchmark omits a planned figure", () => {
+test("buildFigures throws if a benchmark omits a measurement that its definition declares", () => {
   const benchmark = createBenchmark(() => ({ figures: {} }));
   expect(() => buildFigures("ledger", benchmark, { figures: {} })).toThrow(
     "did not measure ledger/one",
   );
 });
 
-const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unknown])[] = [
+const failureCases: readonly (readonly [string, BenchmarkDefinition["measure"], unknown])[] = [
   [
     "PostgreSQL is missing",
     () =>
       withLedgerServer(
-        () => Promise.resolve(measurements(1)),
+        () => Promise.resolve(createMeasurements(1)),
         () => Promise.resolve([]),
       ),
     { why: "no-server", detail: null },
@@ -103,8 +107,8 @@ const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unkn
     { why: "no-browser", detail: null },
   ],
   [
-    "a round measures zero",
-    () => measurements(0),
+    "a round measures a value of zero",
+    () => createMeasurements(0),
     { why: "failed", detail: "a round measured 0: use more rounds or a quieter machine" },
   ],
   [
@@ -114,8 +118,8 @@ const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unkn
   ],
 ];
 
-test.each(failures)(
-  "marks all of a benchmark's figures unavailable when %s",
+test.each(failureCases)(
+  "all of a benchmark's measurements are marked unavailable when %s",
   async (_, measure, reason) => {
     const benchmark = createBenchmark(measure);
     const outcome = await runBenchmark(benchmark, 5);
@@ -129,11 +133,11 @@ test.each(failures)(
   },
 );
 
-test("limits the requested rounds to the benchmark's roundsMax", async () => {
+test("runBenchmark limits the requested number of rounds to the benchmark's roundsMax", async () => {
   const requestedRounds: number[] = [];
   const benchmark = createBenchmark((rounds) => {
     requestedRounds.push(rounds);
-    return measurements(1);
+    return createMeasurements(1);
   });
   await runBenchmark(benchmark, 5);
   await runBenchmark(benchmark, 2);

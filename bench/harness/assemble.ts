@@ -14,7 +14,7 @@ import {
 } from "./definition.ts";
 import { computeSpread, fitExponent, median, roundSignificant } from "./statistics.ts";
 
-/** A benchmark's measurements, or the reason why none are available. */
+/** A benchmark's measurements or, if there are none, an object whose `why` field gives the reason. */
 export type BenchmarkOutcome = Measurements | UnavailableReason;
 
 /** Runs a benchmark for the requested number of rounds, up to its `roundsMax`. Never rejects. */
@@ -26,32 +26,38 @@ export async function runBenchmark(
     const result = await benchmark.measure(
       Math.min(requestedRounds, benchmark.roundsMax ?? requestedRounds),
     );
-    const amounts = listAmounts(result);
-    // An amount is invalid if the clock did not advance, or if the noise exceeds the measured value.
-    const invalidAmount = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
-    if (invalidAmount === undefined) return result;
+    const measuredValues = listMeasuredValues(result);
+    // A value is invalid (not positive, or not finite) if the clock did not advance, or if the noise exceeds the
+    // quantity being measured.
+    const invalidValue = measuredValues.find(
+      (measuredValue) => !(measuredValue > 0 && Number.isFinite(measuredValue)),
+    );
+    if (invalidValue === undefined) return result;
     return {
       why: "failed",
-      detail: `a round measured ${invalidAmount}: use more rounds or a quieter machine`,
+      detail: `a round measured ${invalidValue}: use more rounds or a quieter machine`,
     };
   } catch (error) {
-    if (error instanceof MissingRequirementError) return { why: error.why, detail: null };
+    if (error instanceof MissingRequirementError) return { why: error.reason, detail: null };
     return { why: "failed", detail: getErrorMessage(error) };
   }
 }
 
-function listAmounts({ figures, curves = {} }: Measurements): readonly number[] {
+function listMeasuredValues({ figures, curves = {} }: Measurements): readonly number[] {
   const samples = Object.values(figures).map((result) => ("why" in result ? undefined : result));
   const points = Object.values(curves).flat(2);
-  const lists = [
+  const valueLists = [
     ...samples.map((rounds) => rounds?.flatMap(({ value, reference }) => [value, reference])),
     ...points.map(({ values }) => values),
   ];
-  // An empty list of rounds counts as an invalid amount.
-  return lists.flatMap((list) => (list?.length === 0 ? [Number.NaN] : (list ?? [])));
+  // An empty list of rounds is reported as NaN, which makes it an invalid value.
+  return valueLists.flatMap((list) => (list?.length === 0 ? [Number.NaN] : (list ?? [])));
 }
 
-/** Returns a benchmark's figures in the published format. Throws if the benchmark omitted a planned figure. */
+/**
+ * Converts a benchmark's samples to figures (measured quantities) in the published format, where `reference` is the
+ * baseline. Throws if the benchmark omitted a figure that its definition declares.
+ */
 export function buildFigures(
   subject: BenchmarkSubject,
   benchmark: BenchmarkDefinition,
@@ -90,7 +96,10 @@ function summarizeSamples(samples: readonly Sample[]) {
   };
 }
 
-/** Returns a benchmark's curves, or none if the benchmark could not be measured. */
+/**
+ * Converts a benchmark's curves to the published format, where `along` is the x-axis label and `at` is a point's
+ * x-coordinate. Returns an empty list if the benchmark could not be measured.
+ */
 export function buildCurves(
   subject: BenchmarkSubject,
   { name, curves = [] }: BenchmarkDefinition,
@@ -98,9 +107,9 @@ export function buildCurves(
 ): readonly BenchmarkCurve[] {
   if ("why" in outcome) return [];
   return curves.map(({ id, title, along, unit, series }) => {
-    const lines = outcome.curves?.[id] ?? [];
-    if (lines.length !== series.length) {
-      throw new Error(`${subject}/${name} measured ${lines.length} series of ${id}`);
+    const measuredSeries = outcome.curves?.[id] ?? [];
+    if (measuredSeries.length !== series.length) {
+      throw new Error(`${subject}/${name} measured ${measuredSeries.length} series of ${id}`);
     }
     return {
       id,
@@ -108,11 +117,11 @@ export function buildCurves(
       title,
       along,
       unit,
-      series: lines.map((line, index) => ({
+      series: measuredSeries.map((seriesPoints, index) => ({
         title: series[index] ?? title,
-        points: line.map((point) => ({ at: point.at, value: computeSpread(point.values) })),
+        points: seriesPoints.map((point) => ({ at: point.at, value: computeSpread(point.values) })),
         exponent: roundSignificant(
-          fitExponent(line.map((point) => ({ at: point.at, value: median(point.values) }))),
+          fitExponent(seriesPoints.map((point) => ({ at: point.at, value: median(point.values) }))),
         ),
       })),
     };

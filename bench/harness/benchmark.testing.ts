@@ -2,12 +2,15 @@ import type { BenchmarkFigure, BenchmarkReport } from "@receipts/formats/site/be
 
 const label = { en: "a figure", ja: "図" };
 
-type Ratios = { readonly median: number; readonly low?: number; readonly high?: number };
+type Quartiles = { readonly median: number; readonly low?: number; readonly high?: number };
 
-/** Returns a figure whose value, baseline (`reference`) and ratio are equal. */
-export function figure(
+/**
+ * Creates a figure (one measured quantity) whose value, baseline (`reference`) and ratio all have the given median and
+ * quartiles.
+ */
+export function createFigure(
   id: string,
-  { median, low = median, high = median }: Ratios,
+  { median, low = median, high = median }: Quartiles,
   overrides: Partial<BenchmarkFigure> & { readonly rounds?: number } = {},
 ): BenchmarkFigure {
   const { rounds = 5, ...fields } = overrides;
@@ -32,8 +35,8 @@ export function figure(
   };
 }
 
-/** Returns a benchmark result from a fictitious machine. */
-export function benchmark(...figures: readonly BenchmarkFigure[]): BenchmarkReport {
+/** Creates a benchmark report with the given figures, from a fictitious machine. */
+export function createBenchmarkReport(...figures: readonly BenchmarkFigure[]): BenchmarkReport {
   return {
     schema: "receipts.benchmark/1",
     volatile: true,

@@ -1,20 +1,20 @@
 import type {
   BenchmarkFigure,
-  BenchmarkMeasured,
+  BenchmarkMeasurement,
   BenchmarkReport,
 } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement, formatRatio } from "@receipts/formats/site/benchmark-format.ts";
 
 /**
- * A figure that is present in both results. `before` and `after` are its ratios to the baseline, which unlike raw
- * values are comparable across machines.
+ * The change in a figure (one measured quantity) that is present in both reports. `before` and `after` are its ratios
+ * to the baseline. Unlike raw values, ratios are comparable across machines.
  */
 type FigureChange = {
   readonly id: string;
   readonly title: string;
   readonly before: number;
   readonly after: number;
-  /** The largest factor of change, in either direction, that is within the spread. */
+  /** The largest factor of change, in either direction, that is still treated as measurement noise. */
   readonly allowedFactor: number;
 };
 
@@ -26,14 +26,14 @@ export type BenchmarkComparison = {
   readonly missing: readonly string[];
 };
 
-/** Fewer rounds than this are not enough to estimate the spread. */
+/** The minimum number of rounds needed to estimate the spread, which is the upper quartile divided by the lower. */
 const minRounds = 3;
 /** The spread to use when there are too few rounds. */
 const assumedSpread = 1.25;
 
 /**
- * Returns the figures that became worse or better by more than both measurements' spreads together. A spread
- * is the upper quartile divided by the lower. Figures that only one measurement has are left out.
+ * Returns the figures that became worse or better by a factor greater than the product of their spreads in the two
+ * reports. A spread is the upper quartile divided by the lower. Figures that appear in only one report are ignored.
  */
 export function compareResults(
   before: BenchmarkReport,
@@ -44,7 +44,7 @@ export function compareResults(
     const previous = previousById.get(figure.id);
     return previous === undefined ? [] : computeChange(previous, figure);
   });
-  const lost = after.figures.filter(
+  const missingFigures = after.figures.filter(
     ({ id, outcome }) =>
       outcome.status === "unavailable" &&
       outcome.why !== "quick" &&
@@ -58,7 +58,7 @@ export function compareResults(
     improvements: changes
       .filter(({ change, slowdown }) => slowdown < 1 / change.allowedFactor)
       .map(({ change }) => change),
-    missing: lost.map(({ id }) => id),
+    missing: missingFigures.map(({ id }) => id),
   };
 }
 
@@ -82,19 +82,20 @@ export function formatComparison({
 }
 
 function computeChange(before: BenchmarkFigure, after: BenchmarkFigure) {
-  const [previousOutcome, current] = [before.outcome, after.outcome];
-  if (previousOutcome.status === "unavailable" || current.status === "unavailable") return [];
-  const growth = current.ratio.median / previousOutcome.ratio.median;
+  const [previousOutcome, currentOutcome] = [before.outcome, after.outcome];
+  if (previousOutcome.status === "unavailable" || currentOutcome.status === "unavailable")
+    return [];
+  const changeFactor = currentOutcome.ratio.median / previousOutcome.ratio.median;
   const change = {
     id: after.id,
     title: after.title.en,
     before: previousOutcome.ratio.median,
-    after: current.ratio.median,
-    allowedFactor: getSpreadFactor(previousOutcome) * getSpreadFactor(current),
+    after: currentOutcome.ratio.median,
+    allowedFactor: getSpreadFactor(previousOutcome) * getSpreadFactor(currentOutcome),
   };
-  return [{ change, slowdown: after.better === "less" ? growth : 1 / growth }];
+  return [{ change, slowdown: after.better === "less" ? changeFactor : 1 / changeFactor }];
 }
 
-function getSpreadFactor({ rounds, ratio }: BenchmarkMeasured) {
+function getSpreadFactor({ rounds, ratio }: BenchmarkMeasurement) {
   return rounds < minRounds ? assumedSpread : ratio.high / ratio.low;
 }

@@ -1,10 +1,13 @@
 import type {
-  BenchmarkAbsence,
   BenchmarkCurve,
   BenchmarkFigure,
+  UnavailableMeasurement,
 } from "@receipts/formats/site/benchmark.ts";
 
-/** The definition of a figure, without its measurements. */
+/**
+ * The definition of a figure, without its measurements. A figure is one measured quantity, such as a latency, together
+ * with a baseline to compare it with.
+ */
 export type FigurePlan = Omit<BenchmarkFigure, "subject" | "outcome">;
 
 /** The definition of a curve, without its measurements. */
@@ -12,12 +15,13 @@ type CurvePlan = Omit<BenchmarkCurve, "subject" | "series"> & {
   readonly series: readonly BenchmarkCurve["title"][];
 };
 
-/** One round's value and baseline, both in the figure's unit. */
+/** One round's measured value and its baseline (`reference`), both in the figure's unit. */
 export type Sample = { readonly value: number; readonly reference: number };
 
-export type UnavailableReason = Omit<BenchmarkAbsence, "status">;
+/** Explains a missing measurement: `why` is a reason code, and `detail` is an optional message. */
+export type UnavailableReason = Omit<UnavailableMeasurement, "status">;
 
-/** The values measured at one input size of a curve. */
+/** One point of a curve: the input size (`at`) and the values that were measured at that size. */
 type CurvePoint = { readonly at: number; readonly values: readonly number[] };
 
 /** A benchmark's result: the samples of each figure, or the reason why there are none. */
@@ -27,9 +31,12 @@ export type Measurements = {
   readonly curves?: Readonly<Record<string, readonly (readonly CurvePoint[])[]>>;
 };
 
-/** A benchmark: a set of figures that are measured together. The command line calls it a part. */
+/** A benchmark: a set of figures that are measured together. The command's help text calls it a "part". */
 export type BenchmarkDefinition = {
-  /** A name such as `batch`. The command line selects it together with its subject, as `admission/batch`. */
+  /**
+   * A name such as `batch`. On the command line it is prefixed with its subject (the area of the project), as in
+   * `admission/batch`.
+   */
   readonly name: string;
   readonly figures: readonly FigurePlan[];
   readonly curves?: readonly CurvePlan[];
@@ -46,25 +53,25 @@ export type BenchmarkDefinition = {
 
 /** Thrown when the machine lacks something that a benchmark needs. */
 export class MissingRequirementError extends Error {
-  readonly why: UnavailableReason["why"];
+  readonly reason: UnavailableReason["why"];
 
-  constructor(why: UnavailableReason["why"]) {
-    super(why);
-    this.why = why;
+  constructor(reason: UnavailableReason["why"]) {
+    super(reason);
+    this.reason = reason;
   }
 }
 
 /** Pairs each round's value with the baseline of the same round. */
 export function pairSamples(
   values: readonly number[] | undefined,
-  references: readonly number[] | undefined,
+  baselines: readonly number[] | undefined,
 ): readonly Sample[] {
-  const pairs = (values ?? []).map((value, round) => ({ value, reference: references?.[round] }));
+  const pairs = (values ?? []).map((value, round) => ({ value, reference: baselines?.[round] }));
   return pairs.map(({ value, reference }) => {
     if (reference === undefined) throw new Error("a round has no baseline");
     return { value, reference };
   });
 }
 
-/** A text in the languages that the benchmarks are written in. The site shows other languages the English one. */
+/** A text in English and Japanese. Pages in any other language show the English text. */
 export type BilingualText = { readonly en: string; readonly ja: string };

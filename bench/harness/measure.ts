@@ -1,10 +1,10 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import {
-  absenceSchema,
   type BenchmarkCurve,
   type BenchmarkFigure,
   type BenchmarkSubject,
+  unavailableMeasurementSchema,
 } from "@receipts/formats/site/benchmark.ts";
 import * as z from "zod";
 import { type BenchmarkOutcome, buildCurves, buildFigures } from "./assemble.ts";
@@ -13,8 +13,8 @@ import type { SubjectSelection } from "./subjects.ts";
 
 /** Callbacks for the start and the end of each benchmark. */
 export type ProgressListener = {
-  readonly started: (name: string) => void;
-  readonly ended: (name: string, figures: readonly BenchmarkFigure[]) => void;
+  readonly onStart: (name: string) => void;
+  readonly onEnd: (name: string, figures: readonly BenchmarkFigure[]) => void;
 };
 
 export type MeasuredResults = {
@@ -23,8 +23,9 @@ export type MeasuredResults = {
 };
 
 /**
- * Runs the selected benchmarks, one subject at a time, each subject in its own process. A benchmark that lacks a
- * requirement, is skipped by `quick` or fails is marked `unavailable`, and the others still run.
+ * Runs the selected benchmarks one subject (area of the project, such as `ledger`) at a time, each subject in its own
+ * process. A benchmark that lacks a requirement, is skipped by `quick` or fails is marked `unavailable`, and the
+ * others still run.
  */
 export async function measureAll(
   selection: readonly SubjectSelection[],
@@ -33,10 +34,10 @@ export async function measureAll(
 ): Promise<MeasuredResults> {
   const figures: BenchmarkFigure[] = [];
   const curves: BenchmarkCurve[] = [];
-  for (const { subject, parts } of selection) {
-    const enabledBenchmarks = parts.filter(({ slow = false }) => !(slow && quick));
+  for (const { subject, benchmarks } of selection) {
+    const enabledBenchmarks = benchmarks.filter(({ slow = false }) => !(slow && quick));
     const outcomes = await measureSubject(subject, enabledBenchmarks, { rounds, listener });
-    for (const benchmark of parts) {
+    for (const benchmark of benchmarks) {
       const outcome = enabledBenchmarks.includes(benchmark)
         ? (outcomes.get(benchmark.name) ?? {
             why: "failed" as const,
@@ -50,8 +51,9 @@ export async function measureAll(
   return { figures, curves };
 }
 
-// The schemas of the child process's messages.
-const unavailableSchema = absenceSchema.omit({ status: true });
+// The schemas of the child process's messages. `reference` is the baseline, and `at` is the x-coordinate of a point on
+// a curve.
+const unavailableSchema = unavailableMeasurementSchema.omit({ status: true });
 const sampleSchema = z.strictObject({ value: z.number(), reference: z.number() });
 const curvePointSchema = z.strictObject({ at: z.number(), values: z.array(z.number()) });
 const measurementsSchema = z.strictObject({
@@ -65,27 +67,27 @@ const messageSchema = z.union([
 
 async function measureSubject(
   subject: BenchmarkSubject,
-  parts: readonly BenchmarkDefinition[],
+  benchmarks: readonly BenchmarkDefinition[],
   {
     rounds: roundCount,
     listener,
   }: { readonly rounds: number; readonly listener: ProgressListener },
 ): Promise<ReadonlyMap<string, BenchmarkOutcome>> {
   const outcomes = new Map<string, BenchmarkOutcome>();
-  if (parts.length === 0) return outcomes;
+  if (benchmarks.length === 0) return outcomes;
   const script = new URL("subject-process.ts", import.meta.url);
-  const names = parts.map(({ name }) => name);
+  const names = benchmarks.map(({ name }) => name);
   // Standard output is reserved for the final table, so the child prints to standard error.
   const child = fork(script, [subject, String(roundCount), ...names], {
     stdio: ["ignore", 2, 2, "ipc"],
   });
-  child.on("message", (raw) => {
-    const event = messageSchema.parse(raw);
-    if ("started" in event) return listener.started(`${subject}/${event.started}`);
+  child.on("message", (rawMessage) => {
+    const event = messageSchema.parse(rawMessage);
+    if ("started" in event) return listener.onStart(`${subject}/${event.started}`);
     outcomes.set(event.ended, event.outcome);
-    const benchmark = parts.find(({ name }) => name === event.ended);
+    const benchmark = benchmarks.find(({ name }) => name === event.ended);
     if (benchmark === undefined) throw new Error(`${subject} has no part ${event.ended}`);
-    listener.ended(`${subject}/${event.ended}`, buildFigures(subject, benchmark, event.outcome));
+    listener.onEnd(`${subject}/${event.ended}`, buildFigures(subject, benchmark, event.outcome));
   });
   await once(child, "close");
   return outcomes;

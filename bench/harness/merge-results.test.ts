@@ -1,26 +1,26 @@
 import { expect, test } from "vitest";
-import { benchmark, figure } from "./benchmark.testing.ts";
+import { createBenchmarkReport, createFigure } from "./benchmark.testing.ts";
 import { mergeResults } from "./merge-results.ts";
 
-const earlier = benchmark(
-  figure("language/a", { median: 1 }),
-  figure("language/b", { median: 2 }),
-  figure("site/a", { median: 3 }, { subject: "site" }),
+const earlier = createBenchmarkReport(
+  createFigure("language/a", { median: 1 }),
+  createFigure("language/b", { median: 2 }),
+  createFigure("site/a", { median: 3 }, { subject: "site" }),
 );
 
-test("replaces remeasured figures and keeps the others, grouped by subject", () => {
-  const now = {
-    ...benchmark(
-      figure("language/a", { median: 9 }),
-      figure("ledger/a", { median: 8 }, { subject: "ledger" }),
+test("mergeResults replaces the measurements that were repeated and keeps the others, grouped by subject", () => {
+  const latest = {
+    ...createBenchmarkReport(
+      createFigure("language/a", { median: 9 }),
+      createFigure("ledger/a", { median: 8 }, { subject: "ledger" }),
     ),
     startedOn: "2026-11-30T12:00:00.000Z",
     finishedOn: "2026-11-30T12:06:00.000Z",
   };
-  const merged = mergeResults(earlier, now);
+  const merged = mergeResults(earlier, latest);
   if (!merged.ok) throw new Error(merged.error);
   const { startedOn, finishedOn, figures } = merged.value;
-  expect([startedOn, finishedOn]).toEqual([earlier.startedOn, now.finishedOn]);
+  expect([startedOn, finishedOn]).toEqual([earlier.startedOn, latest.finishedOn]);
   const medians = figures.map(({ id, outcome }) => [
     id,
     outcome.status === "measured" && outcome.value.median,
@@ -33,18 +33,18 @@ test("replaces remeasured figures and keeps the others, grouped by subject", () 
   ]);
 });
 
-test("marks the commit as not clean when merging results from different commits", () => {
+test("mergeResults marks the commit as not clean when the results come from different commits", () => {
   const commit = { sha: "a".repeat(40), clean: true };
-  const other = { sha: "b".repeat(40), clean: true };
+  const otherCommit = { sha: "b".repeat(40), clean: true };
   expect(mergeResults({ ...earlier, commit }, { ...earlier, commit })).toMatchObject({
     value: { commit },
   });
-  expect(mergeResults({ ...earlier, commit }, { ...earlier, commit: other })).toMatchObject({
-    value: { commit: { ...other, clean: false } },
+  expect(mergeResults({ ...earlier, commit }, { ...earlier, commit: otherCommit })).toMatchObject({
+    value: { commit: { ...otherCommit, clean: false } },
   });
 });
 
-test("refuses to merge results from different machines", () => {
+test("mergeResults rejects results from different machines", () => {
   const machine = { ...earlier.machine, processors: earlier.machine.processors + 1 };
   expect(mergeResults(earlier, { ...earlier, machine })).toEqual({
     ok: false,

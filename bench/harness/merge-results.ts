@@ -5,8 +5,9 @@ import { type BenchmarkReport, benchmarkSubjects } from "@receipts/formats/site/
 type ResultEntry = Pick<BenchmarkReport["figures"][number], "id" | "subject">;
 
 /**
- * Merges a measurement of some parts into an earlier one. Fails where the machines differ, since
- * their figures do not belong on one page. A merge of several commits is never marked clean.
+ * Merges a report that covers some of the benchmarks into an earlier report. Fails if they come from different
+ * machines, because their measurements cannot be shown together. If they come from different commits, the merged
+ * report's commit is marked as not clean.
  */
 export function mergeResults(
   earlier: BenchmarkReport,
@@ -30,12 +31,12 @@ export function mergeResults(
   });
 }
 
-/** Replaces earlier entries by new ones and keeps the rest, subject by subject. */
+/** Replaces each earlier entry with the new entry of the same id and keeps the rest. The result is grouped by subject. */
 function mergeEntries<Item extends ResultEntry>(
-  before: readonly Item[],
+  earlier: readonly Item[],
   latest: readonly Item[],
 ): Item[] {
-  const items = new Map([...before, ...latest].map((item) => [item.id, item]));
+  const items = new Map([...earlier, ...latest].map((item) => [item.id, item]));
   return benchmarkSubjects.flatMap((subject) =>
     [...items.values()].filter((item) => item.subject === subject),
   );

@@ -8,30 +8,33 @@ type Terminal = { readonly isTTY?: boolean; readonly write: (text: string) => un
 const eraseLine = "\r\u001b[K";
 
 /**
- * Creates a listener that prints a summary to standard error when each benchmark ends. On a terminal, it also keeps a
- * final status line that names the running benchmark.
+ * Creates a listener that prints a summary to standard error when each benchmark ends. On a terminal, it also shows
+ * the name of the running benchmark in a status line at the bottom.
  */
 export function createProgressReporter(
   benchmarkNames: readonly string[],
   print: (line: string) => void = printError,
   terminal: Terminal = process.stderr,
 ): ProgressListener {
-  const width = Math.max(0, ...benchmarkNames.map((part) => part.length));
+  const width = Math.max(0, ...benchmarkNames.map((benchmarkName) => benchmarkName.length));
   let endedCount = 0;
-  const draw = (text: string) => {
+  const drawStatusLine = (text: string) => {
     if (terminal.isTTY === true) terminal.write(`${eraseLine}${text}`);
   };
   return {
-    started: (name) => draw(`${endedCount} of ${benchmarkNames.length}: ${name}`),
-    ended(name, figures) {
+    onStart: (name) => drawStatusLine(`${endedCount} of ${benchmarkNames.length}: ${name}`),
+    onEnd(name, figures) {
       endedCount += 1;
-      draw("");
+      drawStatusLine("");
       print(`${name.padEnd(width)}  ${formatSummary(figures)}`);
     },
   };
 }
 
-/** Returns `7 figures, 1 target not met`, or the reason why there are none. */
+/**
+ * Formats a summary such as `7 figures, 1 target not met`, followed by the reasons for any figures that could not be
+ * measured.
+ */
 function formatSummary(figures: readonly BenchmarkFigure[]): string {
   const outcomes = figures.map(({ outcome }) => outcome);
   const missedTargets = outcomes.filter(

@@ -9,7 +9,7 @@ import {
   roundSignificant,
 } from "./statistics.ts";
 
-const amounts = fc.array(fc.double({ min: 0.001, max: 1e6, noNaN: true }), {
+const sampleLists = fc.array(fc.double({ min: 0.001, max: 1e6, noNaN: true }), {
   minLength: 1,
   maxLength: 12,
 });
@@ -25,9 +25,9 @@ function interpolateQuarters(values: readonly number[]): readonly number[] {
 }
 
 describe("quartiles", () => {
-  test("match the entries of a list interpolated in quarter steps", () => {
+  test("match the entries of the sorted list after it is linearly interpolated in quarter steps", () => {
     fc.assert(
-      fc.property(amounts, fc.constantFrom(0, 1, 2, 3, 4), (values, quarter) => {
+      fc.property(sampleLists, fc.constantFrom(0, 1, 2, 3, 4), (values, quarter) => {
         const expected = interpolateQuarters(values)[quarter * (values.length - 1)];
         expect(quantile(values, quarter / 4)).toBeCloseTo(expected ?? Number.NaN, 6);
       }),
@@ -44,7 +44,7 @@ describe("quartiles", () => {
     expect(computeSpread(values)).toEqual(spread);
   });
 
-  test("throw for an empty list", () => {
+  test("cannot be computed for an empty list, which throws", () => {
     expect(() => median([])).toThrow("no values");
   });
 });
@@ -55,13 +55,14 @@ test("geometricMean returns the nth root of the product", () => {
 });
 
 test("fitExponent recovers the exponent of a power law, whatever its coefficient", () => {
-  const powers = fc.record({
+  const powerLaws = fc.record({
     exponent: fc.double({ min: -3, max: 3, noNaN: true }),
     factor: fc.constantFrom(0.01, 1, 500),
   });
   fc.assert(
-    fc.property(powers, ({ exponent, factor }) => {
-      const points = [2, 10, 50, 300].map((at) => ({ at, value: factor * at ** exponent }));
+    fc.property(powerLaws, ({ exponent, factor: coefficient }) => {
+      // `at` is the x-coordinate of a point.
+      const points = [2, 10, 50, 300].map((at) => ({ at, value: coefficient * at ** exponent }));
       expect(fitExponent(points)).toBeCloseTo(exponent, 6);
     }),
   );

@@ -4,9 +4,9 @@ import type { BenchmarkSpread } from "@receipts/formats/site/benchmark.ts";
  * Returns a quantile (0 to 1) by linear interpolation: definition 7 of Hyndman and Fan, "Sample Quantiles in
  * Statistical Packages", 1996. Throws on an empty list.
  */
-export function quantile(values: readonly number[], share: number): number {
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((left, right) => left - right);
-  const position = (sorted.length - 1) * share;
+  const position = (sorted.length - 1) * fraction;
   const below = sorted[Math.floor(position)];
   const above = sorted[Math.ceil(position)];
   if (below === undefined || above === undefined) throw new RangeError("there are no values");
@@ -19,8 +19,8 @@ export function median(values: readonly number[]): number {
 
 /** Returns the median and the quartiles, rounded to four significant digits because further digits would be noise. */
 export function computeSpread(values: readonly number[]): BenchmarkSpread {
-  const [low, middle, high] = [0.25, 0.5, 0.75].map((share) =>
-    roundSignificant(quantile(values, share)),
+  const [low, middle, high] = [0.25, 0.5, 0.75].map((fraction) =>
+    roundSignificant(quantile(values, fraction)),
   );
   return { median: middle ?? Number.NaN, low: low ?? Number.NaN, high: high ?? Number.NaN };
 }
@@ -30,17 +30,24 @@ export function roundSignificant(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Averages ratios, so that twice as slow and twice as fast give 1. */
+/** Returns the geometric mean, which is the right average for ratios: twice as slow and twice as fast average to 1. */
 export function geometricMean(values: readonly number[]): number {
   return Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
 }
 
-/** Returns the slope of the least-squares line through the logarithms of the points. */
+/**
+ * Estimates the exponent of a power law as the slope of the least-squares line through the points on a log-log scale.
+ * `at` is a point's x-coordinate.
+ */
 export function fitExponent(points: readonly { readonly at: number; readonly value: number }[]) {
-  const logs = points.map(({ at, value }) => ({ x: Math.log(at), y: Math.log(value) }));
-  const mean = (of: "x" | "y") => logs.reduce((sum, each) => sum + each[of], 0) / logs.length;
-  const [x, y] = [mean("x"), mean("y")];
-  const sum = (term: (log: { x: number; y: number }) => number) =>
-    logs.reduce((total, log) => total + term(log), 0);
-  return sum((log) => (log.x - x) * (log.y - y)) / sum((log) => (log.x - x) ** 2);
+  const logPoints = points.map(({ at, value }) => ({ x: Math.log(at), y: Math.log(value) }));
+  const mean = (axis: "x" | "y") =>
+    logPoints.reduce((sum, point) => sum + point[axis], 0) / logPoints.length;
+  const [meanX, meanY] = [mean("x"), mean("y")];
+  const sumOverPoints = (term: (point: { x: number; y: number }) => number) =>
+    logPoints.reduce((total, point) => total + term(point), 0);
+  return (
+    sumOverPoints((point) => (point.x - meanX) * (point.y - meanY)) /
+    sumOverPoints((point) => (point.x - meanX) ** 2)
+  );
 }

@@ -3,13 +3,13 @@ import { runBenchmark } from "./assemble.ts";
 import { loadBenchmarks } from "./subjects.ts";
 
 /**
- * Runs the benchmarks of one subject in a separate process, so that JIT optimizations for one subject cannot affect
- * another. The arguments are the subject, the number of rounds and the benchmark names. Notifies the parent when each
- * benchmark starts and ends.
+ * Runs the benchmarks of one subject (an area of the project, such as `ledger`) in a separate process, so that JIT
+ * optimizations for one subject cannot affect another. The arguments are the subject, the number of rounds and the
+ * benchmark names. Notifies the parent when each benchmark starts and ends.
  */
 
 const [subjectName, rounds, ...names] = process.argv.slice(2);
-const subject = benchmarkSubjects.find((each) => each === subjectName);
+const subject = benchmarkSubjects.find((candidate) => candidate === subjectName);
 if (subject === undefined || process.send === undefined) {
   throw new Error("this module must be started by bench.ts");
 }

@@ -2,28 +2,31 @@ import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { type BenchmarkSubject, benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 import type { BenchmarkDefinition } from "./definition.ts";
 
-/** Imports each subject's benchmarks on demand, because a process that measures one subject needs no other. */
+/**
+ * The loader for each subject, which is an area of the project such as `ledger`. Benchmarks are imported on demand,
+ * because a process that measures one subject does not need the others.
+ */
 const loaders: Readonly<
-  Record<BenchmarkSubject, () => Promise<{ readonly parts: readonly BenchmarkDefinition[] }>>
+  Record<BenchmarkSubject, () => Promise<{ readonly benchmarks: readonly BenchmarkDefinition[] }>>
 > = {
-  language: () => import("../language/parts.ts"),
-  admission: () => import("../admission/parts.ts"),
-  interleaving: () => import("../interleaving/parts.ts"),
-  ledger: () => import("../ledger/parts.ts"),
-  manifest: () => import("../manifest/parts.ts"),
-  site: () => import("../site/parts.ts"),
+  language: () => import("../language/benchmarks.ts"),
+  admission: () => import("../admission/benchmarks.ts"),
+  interleaving: () => import("../interleaving/benchmarks.ts"),
+  ledger: () => import("../ledger/benchmarks.ts"),
+  manifest: () => import("../manifest/benchmarks.ts"),
+  site: () => import("../site/benchmarks.ts"),
 };
 
 export async function loadBenchmarks(
   subject: BenchmarkSubject,
 ): Promise<readonly BenchmarkDefinition[]> {
-  return (await loaders[subject]()).parts;
+  return (await loaders[subject]()).benchmarks;
 }
 
 /** A subject and its selected benchmarks. */
 export type SubjectSelection = {
   readonly subject: BenchmarkSubject;
-  readonly parts: readonly BenchmarkDefinition[];
+  readonly benchmarks: readonly BenchmarkDefinition[];
 };
 
 /**
@@ -34,12 +37,12 @@ export async function selectBenchmarks(
   names: readonly string[],
 ): Promise<Result<readonly SubjectSelection[], string>> {
   const subjectNames = names.map((name) => name.split("/")[0]);
-  const loadedSubjects = await load(
+  const loadedSubjects = await loadSubjects(
     benchmarkSubjects.filter((subject) => names.length === 0 || subjectNames.includes(subject)),
   );
   const unknownName = names.find((name) => !listNames(loadedSubjects).includes(name));
   if (unknownName !== undefined) {
-    const availableNames = listNames(await load(benchmarkSubjects));
+    const availableNames = listNames(await loadSubjects(benchmarkSubjects));
     return failure(
       `unknown subject "${unknownName}". Available subjects: ${availableNames.join(" ")}`,
     );
@@ -47,23 +50,23 @@ export async function selectBenchmarks(
   const isSelected = (subject: string, benchmarkName: string) =>
     names.length === 0 || names.includes(subject) || names.includes(`${subject}/${benchmarkName}`);
   const selection = loadedSubjects
-    .map(({ subject, parts }) => ({
+    .map(({ subject, benchmarks }) => ({
       subject,
-      parts: parts.filter(({ name }) => isSelected(subject, name)),
+      benchmarks: benchmarks.filter(({ name }) => isSelected(subject, name)),
     }))
-    .filter(({ parts }) => parts.length > 0);
+    .filter(({ benchmarks }) => benchmarks.length > 0);
   return success(selection);
 }
 
-function load(subjects: readonly BenchmarkSubject[]): Promise<readonly SubjectSelection[]> {
+function loadSubjects(subjects: readonly BenchmarkSubject[]): Promise<readonly SubjectSelection[]> {
   return Promise.all(
-    subjects.map(async (subject) => ({ subject, parts: await loadBenchmarks(subject) })),
+    subjects.map(async (subject) => ({ subject, benchmarks: await loadBenchmarks(subject) })),
   );
 }
 
-function listNames(loaded: readonly SubjectSelection[]): readonly string[] {
-  return loaded.flatMap(({ subject, parts }) => [
+function listNames(selections: readonly SubjectSelection[]): readonly string[] {
+  return selections.flatMap(({ subject, benchmarks }) => [
     subject,
-    ...parts.map(({ name }) => `${subject}/${name}`),
+    ...benchmarks.map(({ name }) => `${subject}/${name}`),
   ]);
 }

@@ -5,7 +5,7 @@ import {
   formatWithUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
 
-/** Formats the figures as a table for a terminal. */
+/** Formats the figures (measured quantities) as a table for a terminal. A figure's `reference` is its baseline. */
 export function formatFigureTable(figures: readonly BenchmarkFigure[]): string {
   const lines = [
     ["figure", "measured", "baseline", "ratio", "target", ""],
@@ -27,15 +27,15 @@ export function formatFigureTable(figures: readonly BenchmarkFigure[]): string {
 /** Returns a line such as `35 of 40 targets met, 3 not met, 2 not measured`. */
 export function formatTally(figures: readonly BenchmarkFigure[]): string {
   const { met, missed, absent } = countTargets(figures);
-  const all = met + missed + absent;
-  return `${met} of ${all} targets met, ${missed} not met, ${absent} not measured`;
+  const total = met + missed + absent;
+  return `${met} of ${total} targets met, ${missed} not met, ${absent} not measured`;
 }
 
 function formatCells({ unit, outcome, better, target }: BenchmarkFigure): readonly string[] {
-  const goal = target === null ? "" : formatTarget(target, { better, unit });
+  const targetText = target === null ? "" : formatTarget(target, { better, unit });
   if (outcome.status === "unavailable") {
-    const { why, detail } = outcome;
-    return ["unavailable", detail === null ? why : `${why}: ${detail}`, "", goal, ""];
+    const { why: reason, detail } = outcome;
+    return ["unavailable", detail === null ? reason : `${reason}: ${detail}`, "", targetText, ""];
   }
   const { value, reference, ratio, met } = outcome;
   const spread = `${formatRatio(ratio.median)} (${formatRatio(ratio.low)} to ${formatRatio(ratio.high)})`;
@@ -44,7 +44,7 @@ function formatCells({ unit, outcome, better, target }: BenchmarkFigure): readon
     formatWithUnit(unit, value.median),
     formatWithUnit(unit, reference.median),
     spread,
-    goal,
+    targetText,
     verdict,
   ];
 }

@@ -4,22 +4,22 @@ import { execFileSync } from "node:child_process";
 const minCpuTimeMs = 40;
 
 /**
- * Returns the CPU time that this thread spends on the work, in milliseconds. Very short work is measured in wall-clock
- * time.
+ * Returns the CPU time that this thread spends on the task, in milliseconds. A very short task is measured in
+ * wall-clock time instead.
  */
-export function measureThreadTime(work: () => unknown): number {
+export function measureThreadTime(task: () => unknown): number {
   const start = performance.now();
-  const before = process.threadCpuUsage();
-  work();
-  const { user, system } = process.threadCpuUsage(before);
+  const startUsage = process.threadCpuUsage();
+  task();
+  const { user, system } = process.threadCpuUsage(startUsage);
   const cpuMs = (user + system) / 1000;
   return cpuMs < minCpuTimeMs ? performance.now() - start : cpuMs;
 }
 
-/** Returns the wall-clock time of the work, in milliseconds. */
-export async function measureWallTime(work: () => unknown): Promise<number> {
+/** Returns the wall-clock time of the task, in milliseconds. */
+export async function measureWallTime(task: () => unknown): Promise<number> {
   const start = performance.now();
-  await work();
+  await task();
   return performance.now() - start;
 }
 
@@ -33,7 +33,8 @@ export function measureCommandCpuTime(command: readonly string[], cwd: string): 
     cwd,
     encoding: "utf8",
   });
-  // Removing the decimal separator from seconds with three decimals gives milliseconds, in any locale.
+  // Each time is printed in seconds with three decimals, so removing the decimal separator gives milliseconds in any
+  // locale.
   return output.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
 }
 

@@ -2,19 +2,28 @@ import { readFileSync } from "node:fs";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 import { factorial } from "../../solver/orders/subset-table.ts";
 
-/** One model, written both for the solver and for SPIN. All of its properties hold. */
+/**
+ * One concurrency model, written both in Bosatsu for our model checker and in Promela for the SPIN model checker. All
+ * of its properties hold.
+ */
 export type ModelCase = {
   readonly sources: readonly Source[];
   readonly scenario: string;
-  /** The Promela file in this directory. `size` is its parameter N. */
-  readonly promela: string;
+  /** The name of the Promela file in this directory. `size` is the value of its parameter N. */
+  readonly promelaFile: string;
   readonly size: number;
   readonly interleavings: bigint;
-  /** Whether different operations can reach the same program position, so that the solver needs fewer states than SPIN. */
-  readonly isReduced: boolean;
+  /**
+   * True if different operations can end up with identical remaining steps. Our model checker merges such states, so
+   * it needs fewer states than SPIN.
+   */
+  readonly hasMergedStates: boolean;
 };
 
-/** Returns the demo's outbox model with `size` writers and the relay that reads only below the watermark. */
+/**
+ * Returns the demo's model of a transactional outbox, with `size` writers and one relay. The relay reads only below
+ * the watermark, the transaction id below which every transaction has finished.
+ */
 export function createOutboxCase(size: number): ModelCase {
   const demo = new URL("../../content/demos/interleaving/outbox/", import.meta.url);
   const handlers = [...Array.from({ length: size }, () => "record"), "relay_below_watermark"];
@@ -24,26 +33,26 @@ export function createOutboxCase(size: number): ModelCase {
       text: readFileSync(new URL(path, demo), "utf8"),
     })),
     scenario: buildScenario(handlers, ["no event is skipped", "both events are delivered"]),
-    promela: "outbox.pml",
+    promelaFile: "outbox.pml",
     size,
     interleavings: countInterleavings(size + 1, 2),
-    isReduced: false,
+    hasMergedStates: false,
   };
 }
 
-/** Returns `size` operations that add different amounts to one counter. */
+/** Returns a model in which `size` operations add different amounts to one counter. */
 export function createCounterCase(size: number): ModelCase {
   return {
     sources: [counterSource],
     scenario: buildScenario(Array.from({ length: size }, () => "add_computed")),
-    promela: "counter.pml",
+    promelaFile: "counter.pml",
     size,
     interleavings: countInterleavings(size, 3),
-    isReduced: true,
+    hasMergedStates: true,
   };
 }
 
-/** Gives operation n the input 2^n, so that no two sets of amounts have the same sum. */
+/** Builds the scenario JSON. Operation n gets the input 2^n, so that no two sets of amounts have the same sum. */
 function buildScenario(handlers: readonly string[], properties?: readonly string[]): string {
   const operations = handlers.map((operation, index) => ({
     id: `o${index}`,

@@ -20,8 +20,9 @@ const spinTitle = {
 const spinComparison = { unit: "ms", better: "less", reference: spinTitle } as const;
 
 /**
- * Measures exploration in a warm process, including verdicts, exact counts and schedules. The baseline is SPIN's
- * verifier on the same model in Promela. Neither time includes compiling the model.
+ * Measures our model checker in a warmed-up process, including computing verdicts, exact interleaving counts and
+ * schedules. The baseline (`reference`) is the SPIN model checker's verifier on the same model in Promela. Neither
+ * time includes compiling the model.
  */
 export const explorationBenchmark: BenchmarkDefinition = {
   name: "exploring",
@@ -60,6 +61,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
     {
       id: "interleaving/operations",
       title: { en: "Exploring interleavings", ja: "インターリービングの探索" },
+      // `along` is the label of the x-axis.
       along: {
         en: "distinct operations of 3 steps",
         ja: "3 ステップの操作の数（すべて違う）",
@@ -86,9 +88,9 @@ export const explorationBenchmark: BenchmarkDefinition = {
       },
       curves: {
         "interleaving/operations": (["value", "reference"] as const).map((field) =>
-          [...samplesBySize].map(([at, times]) => ({
-            at,
-            values: times.map((time) => time[field]),
+          [...samplesBySize].map(([size, samples]) => ({
+            at: size,
+            values: samples.map((sample) => sample[field]),
           })),
         ),
       },
@@ -100,7 +102,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
 async function measureCase(modelCase: ModelCase, rounds: number): Promise<readonly Sample[]> {
   const compilation = compile(modelCase.sources);
   if (compilation.failed) throw new Error("the benchmark's program does not compile");
-  const states = { ours: 0, spin: 0 };
+  const stateCounts = { ours: 0, spin: 0 };
   const explore = (): void => {
     // A model caches its positions and values, so each round builds a new one.
     const model = buildModel(compilation, modelCase.sources, modelCase.scenario);
@@ -112,19 +114,25 @@ async function measureCase(modelCase: ModelCase, rounds: number): Promise<readon
       verdicts.some((verdict) => verdict !== "holds")
     ) {
       throw new Error(
-        `${modelCase.promela}: ${interleavings} interleavings, ${verdicts.join(", ")}`,
+        `${modelCase.promelaFile}: ${interleavings} interleavings, ${verdicts.join(", ")}`,
       );
     }
-    states.ours = exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0);
+    stateCounts.ours = exploration.groups.reduce((sum, { graph }) => sum + graph.nodeCount, 0);
   };
-  const [values, references] = await withSpin(modelCase, (verify) => {
-    const reference = (): void => {
-      states.spin = verify();
+  const [yichusTimes, spinTimes] = await withSpin(modelCase, (verify) => {
+    const runSpin = (): void => {
+      stateCounts.spin = verify();
     };
-    return timeAlternatingWallClock([explore, reference], rounds);
+    return timeAlternatingWallClock([explore, runSpin], rounds);
   });
-  if (modelCase.isReduced ? states.ours >= states.spin : states.ours !== states.spin) {
-    throw new Error(`${modelCase.promela}: ${states.ours} states, ${states.spin} in SPIN`);
+  if (
+    modelCase.hasMergedStates
+      ? stateCounts.ours >= stateCounts.spin
+      : stateCounts.ours !== stateCounts.spin
+  ) {
+    throw new Error(
+      `${modelCase.promelaFile}: ${stateCounts.ours} states, ${stateCounts.spin} in SPIN`,
+    );
   }
-  return pairSamples(values, references);
+  return pairSamples(yichusTimes, spinTimes);
 }

@@ -11,18 +11,18 @@ import {
 } from "../harness/definition.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 
-const demos = new URL("../../content/demos/race/", import.meta.url);
-const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
+const demoDirectory = new URL("../../content/demos/race/", import.meta.url);
+const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demoDirectory), "utf8");
 
 const exhaustiveTitle = { en: "running every interleaving", ja: "すべての順序を実行" };
 
-/** Returns a race of these buyers for the last ticket. */
-const createTicketRace = (names: readonly string[]) => `
+/** Returns the text of a race file in which each buyer runs a transaction that tries to buy the last ticket. */
+const createTicketRace = (buyers: readonly string[]) => `
 -- setup
 create table products (id int primary key, stock int not null);
 create table orders (buyer text not null);
 insert into products values (1, 1);
-${names
+${buyers
   .map(
     (name) => `-- transaction ${name}
 begin;
@@ -35,7 +35,10 @@ commit;`,
 -- rule: one ticket is sold once
 select count(*) <= 1 from orders;`;
 
-/** Measures checking every interleaving of transactions on a running server, at READ COMMITTED. */
+/**
+ * Measures how long it takes to check every interleaving of concurrent transactions at READ COMMITTED, on a server
+ * that is already running. Each figure's `reference` is its baseline.
+ */
 export const raceFileBenchmark: BenchmarkDefinition = {
   name: "racing",
   slow: true,
@@ -74,16 +77,16 @@ export const raceFileBenchmark: BenchmarkDefinition = {
         source: { path: "race.sql", sha256: "0".repeat(64) },
         levels: ["read committed"],
         runsMax: 2000,
-        isEach: runsEveryInterleaving,
+        isExhaustive: runsEveryInterleaving,
       });
     };
-    const [ticket, outbox] = [readDemo("last-ticket"), readDemo("outbox")];
+    const [ticketSql, outboxSql] = [readDemo("last-ticket"), readDemo("outbox")];
     try {
       const times = await timeAlternatingWallClock(
         [
-          createRaceTask(ticket, false),
-          createRaceTask(outbox, false),
-          createRaceTask(outbox, true),
+          createRaceTask(ticketSql, false),
+          createRaceTask(outboxSql, false),
+          createRaceTask(outboxSql, true),
           createRaceTask(createTicketRace(["ana", "ben", "clara"]), false),
         ],
         rounds,

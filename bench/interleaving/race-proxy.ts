@@ -15,17 +15,17 @@ import {
 const range = (count: number) => [...Array(count).keys()];
 
 /**
- * Returns a race of two checkouts, each one transaction. A checkout runs `lookups` extra reads and `logs` extra
- * inserts before the sale, and as many again after it.
+ * Returns the options for a race between two concurrent checkouts, each of which is one transaction. A checkout runs
+ * `lookupCount` extra reads and `logCount` extra inserts before the sale, and as many again after it.
  */
-function createCheckoutRace(lookups: number, logs: number): RaceOptions {
-  const call = (buyer: string) => async (pool: pg.Pool) => {
+function createCheckoutRace(lookupCount: number, logCount: number): RaceOptions {
+  const createCheckoutCall = (buyer: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
-    const runExtraStatements = async (firstLog: number) => {
-      for (const index of range(lookups)) {
+    const runExtraStatements = async (firstLogIndex: number) => {
+      for (const index of range(lookupCount)) {
         await db.query(`select name from lookup${index} order by id limit 1`);
-        if (index < logs)
-          await db.query(`insert into log${firstLog + index} (name) values ($1)`, [buyer]);
+        if (index < logCount)
+          await db.query(`insert into log${firstLogIndex + index} (name) values ($1)`, [buyer]);
       }
     };
     await db.query("begin");
@@ -35,33 +35,36 @@ function createCheckoutRace(lookups: number, logs: number): RaceOptions {
       await db.query("update products set stock = $1 where id = 1", [rows[0].stock - 1]);
       await db.query("insert into orders (product, buyer) values (1, $1)", [buyer]);
     }
-    await runExtraStatements(logs);
+    await runExtraStatements(logCount);
     await db.query("commit");
     db.release();
   };
-  const names = [
-    ...range(lookups).map((index) => `lookup${index}`),
-    ...range(2 * logs).map((index) => `log${index}`),
+  const tableNames = [
+    ...range(lookupCount).map((index) => `lookup${index}`),
+    ...range(2 * logCount).map((index) => `log${index}`),
   ];
   return {
     schema: `create table products (id int primary key, stock int); insert into products values (1, 1);
       create table orders (id serial primary key, product int references products initially deferred, buyer text);
-      ${names.map((name) => `create table ${name} (id serial primary key, name text);`).join("")}`,
-    calls: { ana: call("ana"), ben: call("ben") },
+      ${tableNames.map((name) => `create table ${name} (id serial primary key, name text);`).join("")}`,
+    calls: { ana: createCheckoutCall("ana"), ben: createCheckoutCall("ben") },
     rule: async (db) => (await db.query("select from orders")).rows.length <= 1,
   };
 }
 
 /**
- * The number of serial warm-up runs at the start of a proxied race. They wait for the connection to go idle after each
- * statement.
+ * The number of serial warm-up runs at the start of a race that goes through the proxy. These runs wait for the
+ * connection to go idle after each statement.
  */
 const warmUpRuns = 3;
 
-/** A race has only a few runs of some milliseconds each, so many rounds are needed for a stable ratio. */
+/** A race consists of only a few runs, each lasting a few milliseconds, so many rounds are needed for a stable ratio. */
 const minRounds = 45;
 
-/** Measures races whose statements go through the wire-protocol proxy. */
+/**
+ * Measures race checks whose statements go through the PostgreSQL wire-protocol proxy. A run executes one
+ * interleaving, and each figure's `reference` is its baseline.
+ */
 export const raceProxyBenchmark: BenchmarkDefinition = {
   name: "race-proxy",
   slow: true,
@@ -95,12 +98,12 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
     const { directory, stop } = await startServer();
     try {
       const database = await openRaceDatabase(directory);
-      const ticket = createCheckoutRace(0, 0);
+      const ticketRace = createCheckoutRace(0, 0);
       const samples: Sample[] = [];
-      // The first round compiles the code.
+      // The first round warms up the JIT compiler and is discarded.
       for (let round = 0; round <= Math.max(rounds, minRounds); round += 1) {
-        const value = await measureRunTime(directory, { ...ticket, database }, warmUpRuns);
-        const reference = await measureRunTime(directory, ticket, 0);
+        const value = await measureRunTime(directory, { ...ticketRace, database }, warmUpRuns);
+        const reference = await measureRunTime(directory, ticketRace, 0);
         if (round > 0) samples.push({ value, reference });
       }
       const countRuns = async (stopsAtFirst: boolean) => {
@@ -126,18 +129,25 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Returns the mean milliseconds from the start of one run to that of the next, after the first `skipped` runs. */
+/**
+ * Returns the mean time in milliseconds from the start of one run to the start of the next, ignoring the first
+ * `skippedRuns` runs.
+ */
 async function measureRunTime(
   directory: string,
   options: RaceOptions,
   skippedRuns: number,
 ): Promise<number> {
-  const starts: number[] = [];
+  const startTimes: number[] = [];
   const { race } = await raceCalls(directory, {
     ...options,
-    before: () => starts.push(performance.now()),
+    before: () => startTimes.push(performance.now()),
   });
-  const { broken, orders } = race.levels[0] ?? {};
-  if (broken !== "22" || orders !== "24") throw new Error(`found ${broken} of ${orders}`);
-  return ((starts.at(-1) ?? 0) - (starts[skippedRuns] ?? 0)) / (starts.length - 1 - skippedRuns);
+  const { broken: failingCount, orders: interleavingCount } = race.levels[0] ?? {};
+  if (failingCount !== "22" || interleavingCount !== "24")
+    throw new Error(`found ${failingCount} of ${interleavingCount}`);
+  return (
+    ((startTimes.at(-1) ?? 0) - (startTimes[skippedRuns] ?? 0)) /
+    (startTimes.length - 1 - skippedRuns)
+  );
 }

@@ -23,30 +23,38 @@ const createTablesSql = (count: number) =>
       insert into t${index} (name) values ('x');`,
   ).join("");
 
-/** Returns two calls that read a counter, send `extraStatements` other statements, and write the counter. */
+/**
+ * Returns the options for a race between two calls that each read a counter, send `extraStatements` other statements,
+ * and then write the counter.
+ */
 function createCounterRace(
   extraStatements: number,
-  toNewValueSql: (read: number) => string,
+  toNewValueSql: (readValue: number) => string,
 ): Omit<RaceOptions, "schema"> {
-  const call = (name: string) => async (pool: pg.Pool) => {
+  const createCounterCall = (name: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
     await db.query("begin");
     const { rows } = await db.query("select n from t0 where id = 1");
     for (let index = 1; index <= extraStatements; index += 1) {
-      const read = `select name from t${index} where id = 1`;
-      await db.query(index % 3 === 0 ? `insert into t${index} (name) values ('${name}')` : read);
+      const selectSql = `select name from t${index} where id = 1`;
+      await db.query(
+        index % 3 === 0 ? `insert into t${index} (name) values ('${name}')` : selectSql,
+      );
     }
     await db.query(`update t0 set n = ${toNewValueSql(rows[0].n)} where id = 1`);
     await db.query("commit");
     db.release();
   };
   return {
-    calls: { ana: call("ana"), ben: call("ben") },
+    calls: { ana: createCounterCall("ana"), ben: createCounterCall("ben") },
     rule: async (db) => (await db.query("select n from t0")).rows[0].n === 2,
   };
 }
 
-/** Measures how the cost of `expectNoRace` grows with the calls and with the schema. */
+/**
+ * Measures how the cost of `expectNoRace` grows with the length of the calls and with the number of tables. A run
+ * executes one interleaving, and each figure's `reference` is its baseline.
+ */
 export const raceSizeBenchmark: BenchmarkDefinition = {
   name: "race-size",
   slow: true,
@@ -90,14 +98,17 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
     if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
     const { directory, stop } = await startServer();
     try {
-      const raceTenStatements = (toNewValueSql: (read: number) => string, stopsAtFirst = false) =>
+      const raceTenStatements = (
+        toNewValueSql: (readValue: number) => string,
+        stopsAtFirst = false,
+      ) =>
         raceCalls(directory, {
           schema: createTablesSql(10),
           ...createCounterRace(8, toNewValueSql),
           first: stopsAtFirst,
         });
-      const staleIncrement = (read: number) => String(read + 1);
-      const correct = await raceTenStatements(() => "n + 1");
+      const staleIncrement = (readValue: number) => String(readValue + 1);
+      const correctResult = await raceTenStatements(() => "n + 1");
       const [firstFailure, allFailures] = [
         await raceTenStatements(staleIncrement, true),
         await raceTenStatements(staleIncrement),
@@ -112,8 +123,9 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
       return {
         figures: {
           "interleaving/race-ten": pairSamples(
-            [correct.runs],
-            [Number(correct.race.levels[0]?.orders)],
+            [correctResult.runs],
+            // `orders` is the total number of interleavings.
+            [Number(correctResult.race.levels[0]?.orders)],
           ),
           "interleaving/race-ten-lost": pairSamples([firstFailure.runs], [allFailures.runs]),
           "interleaving/race-tables": samples,
@@ -125,21 +137,21 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Returns the median milliseconds from the start of one run to that of the next. */
+/** Returns the median time in milliseconds from the start of one run to the start of the next. */
 async function measureRunTime(directory: string, untouchedTables: number): Promise<number> {
-  const starts: number[] = [];
+  const startTimes: number[] = [];
   await raceCalls(directory, {
     schema: createTablesSql(untouchedTables + 1),
     ...createCounterRace(0, () => "n + 1"),
-    before: () => starts.push(performance.now()),
+    before: () => startTimes.push(performance.now()),
   });
-  const times = starts.slice(1).map((start, index) => start - (starts[index] ?? 0));
-  return times.sort((one, other) => one - other)[times.length >> 1] ?? 0;
+  const times = startTimes.slice(1).map((start, index) => start - (startTimes[index] ?? 0));
+  return times.sort((left, right) => left - right)[times.length >> 1] ?? 0;
 }
 
 /**
- * Measures the bundled command, which starts its own server. The baseline is PostgreSQL's `isolationtester` on a
- * server that is already running.
+ * Measures the bundled `yichus race` command, which starts its own server. The baseline is PostgreSQL's
+ * `isolationtester` on a server that is already running.
  */
 export const isolationTesterBenchmark: BenchmarkDefinition = {
   name: "isolationtester",
@@ -161,34 +173,39 @@ export const isolationTesterBenchmark: BenchmarkDefinition = {
   async measure(rounds): Promise<Measurements> {
     const installation = findInstallation();
     if (installation === undefined) throw new MissingRequirementError("no-server");
-    const tester = ["lib/pgxs", "lib/postgresql/pgxs"]
+    const testerPath = ["lib/pgxs", "lib/postgresql/pgxs"]
       .map((pgxs) =>
         path.join(installation.postgres, "../..", pgxs, "src/test/isolation/isolationtester"),
       )
       .find(existsSync);
-    if (tester === undefined) throw new MissingRequirementError("no-isolationtester");
+    if (testerPath === undefined) throw new MissingRequirementError("no-isolationtester");
     const bundle = (await bundlePrograms(["yichus"])).get("yichus") ?? "";
-    const file = (kind: string) => path.join(import.meta.dirname, `doctors3.${kind}`);
+    const getFixturePath = (extension: string) =>
+      path.join(import.meta.dirname, `doctors3.${extension}`);
     const server = await startServer(installation);
     const runYichus = () => {
-      const { stdout } = spawnSync(process.execPath, [bundle, "race", file("sql")], {
+      const { stdout } = spawnSync(process.execPath, [bundle, "race", getFixturePath("sql")], {
         encoding: "utf8",
       });
       if (!stdout.includes("BROKEN in 1260 of 1680"))
         throw new Error(`yichus race printed: ${stdout}`);
     };
     const runIsolationTester = () =>
-      execFileSync(tester, [`host='${server.directory}' port=5432 user=postgres dbname=postgres`], {
-        input: readFileSync(file("spec")),
-        stdio: ["pipe", "ignore", "ignore"],
-        env: {},
-      });
+      execFileSync(
+        testerPath,
+        [`host='${server.directory}' port=5432 user=postgres dbname=postgres`],
+        {
+          input: readFileSync(getFixturePath("spec")),
+          stdio: ["pipe", "ignore", "ignore"],
+          env: {},
+        },
+      );
     try {
-      const [values, references] = await timeAlternatingWallClock(
+      const [yichusTimes, testerTimes] = await timeAlternatingWallClock(
         [runYichus, runIsolationTester],
         rounds,
       );
-      return { figures: { "interleaving/race-doctors": pairSamples(values, references) } };
+      return { figures: { "interleaving/race-doctors": pairSamples(yichusTimes, testerTimes) } };
     } finally {
       await server.stop();
     }

@@ -6,12 +6,12 @@ import { MissingRequirementError } from "../harness/definition.ts";
 import type { ModelCase } from "./cases.ts";
 
 /**
- * Compiles SPIN's verifier for a case, without partial order reduction and with its default hash table, and
- * passes `work` a function that runs it and returns its number of states.
+ * Compiles the SPIN model checker's verifier for a model, without partial-order reduction and with the default hash
+ * table size. Then calls `callback` with a function that runs the verifier and returns the number of states it stored.
  */
 export async function withSpin<Result>(
-  { promela, size }: ModelCase,
-  work: (verify: () => number) => Promise<Result>,
+  { promelaFile, size }: ModelCase,
+  callback: (verify: () => number) => Promise<Result>,
 ): Promise<Result> {
   // SPIN itself calls gcc, as its preprocessor.
   if (spawnSync("spin", ["-V"]).status !== 0 || spawnSync("gcc", ["--version"]).status !== 0) {
@@ -21,10 +21,10 @@ export async function withSpin<Result>(
   const run = (program: string, ...args: readonly string[]) =>
     execFileSync(program, args, { cwd, encoding: "utf8" });
   try {
-    copyFileSync(join(import.meta.dirname, promela), join(cwd, promela));
-    run("spin", `-DN=${size}`, "-a", promela);
+    copyFileSync(join(import.meta.dirname, promelaFile), join(cwd, promelaFile));
+    run("spin", `-DN=${size}`, "-a", promelaFile);
     run("gcc", "-O2", "-w", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c");
-    return await work(() => parseStateCount(run(join(cwd, "pan"), "-n")));
+    return await callback(() => parseStateCount(run(join(cwd, "pan"), "-n")));
   } finally {
     rmSync(cwd, { recursive: true });
   }

@@ -1,6 +1,6 @@
 /**
- * The algorithms of programs.bosatsu as a TypeScript programmer would write them, with plain numbers. Each exported
- * function has the name of its Bosatsu counterpart.
+ * The algorithms of programs.bosatsu as a TypeScript programmer would write them, with plain numbers. They are the
+ * baselines for the evaluator benchmark. Each exported function is the counterpart of one Bosatsu function.
  */
 
 type List<Item> = { readonly head: Item; readonly tail: List<Item> } | undefined;
@@ -25,13 +25,17 @@ function map<From, To>(list: List<From>, fn: (item: From) => To): List<To> {
   return reverseOnto(result, undefined);
 }
 
-function fold<Item, Sum>(list: List<Item>, start: Sum, fn: (sum: Sum, item: Item) => Sum): Sum {
+function fold<Item, Accumulator>(
+  list: List<Item>,
+  start: Accumulator,
+  fn: (sum: Accumulator, item: Item) => Accumulator,
+): Accumulator {
   let sum = start;
   for (let rest = list; rest !== undefined; rest = rest.tail) sum = fn(sum, rest.head);
   return sum;
 }
 
-function numbers(size: number): List<number> {
+function generateNumbers(size: number): List<number> {
   return map(range(size), (n) => (n * 7919) % 10007);
 }
 
@@ -46,7 +50,7 @@ export function fib(n: number): number {
 function splitAt(list: List<number>, size: number): readonly [List<number>, List<number>] {
   let rest = list;
   let prefix: List<number>;
-  for (let left = size; rest !== undefined && left > 0; left -= 1) {
+  for (let remaining = size; rest !== undefined && remaining > 0; remaining -= 1) {
     prefix = { head: rest.head, tail: prefix };
     rest = rest.tail;
   }
@@ -75,11 +79,12 @@ function sort(list: List<number>, size: number): List<number> {
   return merge(sort(front, half), sort(back, size - half));
 }
 
-export function sorted(size: number): number {
-  return checksum(sort(numbers(size), size));
+/** Merge-sorts `size` numbers and returns a checksum of the result. Counterpart of `sorted`. */
+export function sortNumbers(size: number): number {
+  return checksum(sort(generateNumbers(size), size));
 }
 
-/** The same persistent balanced tree as Predef's. */
+/** The same persistent balanced tree that Bosatsu's standard library (Predef) uses. */
 type Tree<Key, Item> =
   | {
       readonly height: number;
@@ -92,7 +97,7 @@ type Tree<Key, Item> =
 
 type Compare<Key> = (left: Key, right: Key) => number;
 
-function branch<Key, Item>(
+function createNode<Key, Item>(
   entry: { readonly key: Key; readonly value: Item },
   left: Tree<Key, Item>,
   right: Tree<Key, Item>,
@@ -110,22 +115,26 @@ function balance<Key, Item>(
   if (heightDifference === 2 && left !== undefined) {
     const inner = left.right;
     if (inner !== undefined && inner.height > (left.left?.height ?? 0)) {
-      return branch(inner, branch(left, left.left, inner.left), branch(entry, inner.right, right));
+      return createNode(
+        inner,
+        createNode(left, left.left, inner.left),
+        createNode(entry, inner.right, right),
+      );
     }
-    return branch(left, left.left, branch(entry, inner, right));
+    return createNode(left, left.left, createNode(entry, inner, right));
   }
   if (heightDifference === -2 && right !== undefined) {
     const inner = right.left;
     if (inner !== undefined && inner.height > (right.right?.height ?? 0)) {
-      return branch(
+      return createNode(
         inner,
-        branch(entry, left, inner.left),
-        branch(right, inner.right, right.right),
+        createNode(entry, left, inner.left),
+        createNode(right, inner.right, right.right),
       );
     }
-    return branch(right, branch(entry, left, inner), right.right);
+    return createNode(right, createNode(entry, left, inner), right.right);
   }
-  return branch(entry, left, right);
+  return createNode(entry, left, right);
 }
 
 function insert<Key, Item>(
@@ -133,10 +142,10 @@ function insert<Key, Item>(
   entry: { readonly key: Key; readonly value: Item },
   compare: Compare<Key>,
 ): Tree<Key, Item> {
-  if (tree === undefined) return branch(entry, undefined, undefined);
-  const order = compare(entry.key, tree.key);
-  if (order === 0) return { ...tree, value: entry.value };
-  return order < 0
+  if (tree === undefined) return createNode(entry, undefined, undefined);
+  const comparison = compare(entry.key, tree.key);
+  if (comparison === 0) return { ...tree, value: entry.value };
+  return comparison < 0
     ? balance(tree, insert(tree.left, entry, compare), tree.right)
     : balance(tree, tree.left, insert(tree.right, entry, compare));
 }
@@ -148,20 +157,20 @@ function find<Key, Item>(
 ): Item | undefined {
   let tree = start;
   while (tree !== undefined) {
-    const order = compare(key, tree.key);
-    if (order === 0) return tree.value;
-    tree = order < 0 ? tree.left : tree.right;
+    const comparison = compare(key, tree.key);
+    if (comparison === 0) return tree.value;
+    tree = comparison < 0 ? tree.left : tree.right;
   }
   return undefined;
 }
 
-function entries<Key, Item>(
+function listEntries<Key, Item>(
   tree: Tree<Key, Item>,
-  after: List<readonly [Key, Item]>,
+  tail: List<readonly [Key, Item]>,
 ): List<readonly [Key, Item]> {
-  if (tree === undefined) return after;
+  if (tree === undefined) return tail;
   const entry = [tree.key, tree.value] as const;
-  return entries(tree.left, { head: entry, tail: entries(tree.right, after) });
+  return listEntries(tree.left, { head: entry, tail: listEntries(tree.right, tail) });
 }
 
 function compareText(left: string, right: string): number {
@@ -169,30 +178,33 @@ function compareText(left: string, right: string): number {
   return left > right ? 1 : 0;
 }
 
-export function counted(size: number): number {
-  const words = map(numbers(size), (n) => String(n % 1009));
-  const counts = fold<string, Tree<string, number>>(words, undefined, (all, word) =>
-    insert(all, { key: word, value: (find(all, word, compareText) ?? 0) + 1 }, compareText),
+/** Counts the occurrences of each word in a tree and returns a checksum of the counts. Counterpart of `counted`. */
+export function countWords(size: number): number {
+  const words = map(generateNumbers(size), (n) => String(n % 1009));
+  const counts = fold<string, Tree<string, number>>(words, undefined, (tree, word) =>
+    insert(tree, { key: word, value: (find(tree, word, compareText) ?? 0) + 1 }, compareText),
   );
-  return checksum(map(entries(counts, undefined), ([word, count]) => [...word].length * count));
+  return checksum(map(listEntries(counts, undefined), ([word, count]) => [...word].length * count));
 }
 
-export function pairs(size: number): number {
+/** Builds and parses a string of `key=value` pairs, and returns a checksum. Counterpart of `pairs`. */
+export function parsePairs(size: number): number {
   let rest = "";
   for (let n = 0; n < size; n += 1) rest += `key${n}=value ${n * n},`;
   let sum = 0;
   for (;;) {
-    const equals = rest.indexOf("=");
-    const comma = rest.indexOf(",", equals + 1);
-    if (equals === -1 || comma === -1) return sum;
-    const key = rest.slice(0, equals);
-    const value = rest.slice(equals + 1, comma);
-    rest = rest.slice(comma + 1);
+    const equalsIndex = rest.indexOf("=");
+    const commaIndex = rest.indexOf(",", equalsIndex + 1);
+    if (equalsIndex === -1 || commaIndex === -1) return sum;
+    const key = rest.slice(0, equalsIndex);
+    const value = rest.slice(equalsIndex + 1, commaIndex);
+    rest = rest.slice(commaIndex + 1);
     sum = (((sum * 3 + [...key].length - [...value].length) % 1009) + 1009) % 1009;
   }
 }
 
-export function characters(size: number): number {
+/** Scans a string by code point and counts the letter "a". Counterpart of `characters`. */
+export function countCharacters(size: number): number {
   let rest = "ab👋".repeat(size);
   let count = 0;
   while (rest !== "") {
@@ -203,9 +215,10 @@ export function characters(size: number): number {
   return count;
 }
 
-export function filled(n: number): number {
+/** Inserts `n` entries into a tree and returns a checksum of them. Counterpart of `filled`. */
+export function fillTree(n: number): number {
   const compare = (left: number, right: number) => left - right;
   let tree: Tree<number, number>;
   for (let i = 0; i < n; i += 1) tree = insert(tree, { key: (i * 7919) % n, value: i }, compare);
-  return fold(entries(tree, undefined), 0, (sum, [key, value]) => sum + key - value);
+  return fold(listEntries(tree, undefined), 0, (sum, [key, value]) => sum + key - value);
 }

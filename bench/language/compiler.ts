@@ -3,9 +3,9 @@ import type { Source } from "../../solver/bosatsu/tree/source.ts";
 import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
 import { timeAlternating } from "../harness/timing.ts";
 
-const lines = 5000;
+const lineCount = 5000;
 
-/** Measures the compiler front end on packages that differ only in length, with the library already compiled. */
+/** Measures the compiler front end on packages that differ only in length. The standard library is already compiled. */
 export const compilerBenchmark: BenchmarkDefinition = {
   name: "compiling",
   figures: [
@@ -19,7 +19,7 @@ export const compilerBenchmark: BenchmarkDefinition = {
     },
   ],
   measure(rounds): Measurements {
-    const packages = [lines, lines / 4].map((size) => [generatePackage(size)]);
+    const packages = [lineCount, lineCount / 4].map((size) => [generatePackage(size)]);
     const [fullTimes, quarterTimes] = timeAlternating(packages.map(createCompileTask), rounds);
     return {
       figures: {
@@ -39,14 +39,14 @@ function createCompileTask(sources: readonly Source[]): () => void {
   };
 }
 
-/** Returns a package of typical definitions, eleven lines each, where each uses the one before. */
-function generatePackage(length: number): Source {
-  const definitions = Array.from({ length: Math.floor((length - 4) / 11) }, (_, index) => {
-    const before = index === 0 ? "n.add(1)" : `step${index - 1}(n)`;
+/** Generates a package of typical definitions. Each is eleven lines long and uses the previous one. */
+function generatePackage(targetLineCount: number): Source {
+  const definitions = Array.from({ length: Math.floor((targetLineCount - 4) / 11) }, (_, index) => {
+    const previousCall = index === 0 ? "n.add(1)" : `step${index - 1}(n)`;
     return `enum Shape${index}: Round${index}(radius: Int), Square${index}(side: Int, name: String)
 
 def step${index}(n: Int) -> Int:
-  shapes = [Round${index}(n), Square${index}(${before}, "s"), *[Round${index}(m) for m in range(3)]]
+  shapes = [Round${index}(n), Square${index}(${previousCall}, "s"), *[Round${index}(m) for m in range(3)]]
   sizes = shapes.map_List(shape ->
     (match shape:
       case Round${index}(radius) if cmp_Int(radius, 0) matches GT: (radius, "round")
@@ -55,7 +55,7 @@ def step${index}(n: Int) -> Int:
   sizes.foldl_List(0, (sum, (size, name)) -> sum.add(size).add(length_String(name)))
 `;
   });
-  const last = definitions.length - 1;
-  const text = `package Bench/Long\n\nexport (step${last})\n\n${definitions.join("\n")}`;
+  const lastIndex = definitions.length - 1;
+  const text = `package Bench/Long\n\nexport (step${lastIndex})\n\n${definitions.join("\n")}`;
   return { path: "long.bosatsu", text };
 }

@@ -13,11 +13,11 @@ import {
 import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 
-const main = path.join(import.meta.dirname, "../../solver/main.ts");
-const demo = path.join(import.meta.dirname, "../../content/demos/admission");
-const file = "ledger.bosatsu";
+const yichusMain = path.join(import.meta.dirname, "../../solver/main.ts");
+const demoDirectory = path.join(import.meta.dirname, "../../content/demos/admission");
+const editedFile = "ledger.bosatsu";
 
-/** Measures how soon an editor shows a diagnostic in a program of four files. */
+/** Measures how soon after an edit the language server reports a diagnostic, in a program of four files. */
 export const editorBenchmark: BenchmarkDefinition = {
   name: "typing",
   figures: [
@@ -35,23 +35,28 @@ export const editorBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     const directory = mkdtempSync(path.join(tmpdir(), "typing-"));
-    cpSync(demo, directory, { recursive: true });
+    cpSync(demoDirectory, directory, { recursive: true });
     const editor = await openEditor(directory);
     try {
-      const text = readFileSync(path.join(directory, file), "utf8");
+      const text = readFileSync(path.join(directory, editedFile), "utf8");
       const brokenText = text.replace(".sub(amount)", ".sub(amuont)");
       // Warm up, because the first requests run cold code.
       for (let edit = 0; edit < 10; edit += 1)
-        await editor.type(edit % 2 === 0 ? brokenText : text);
+        await editor.setText(edit % 2 === 0 ? brokenText : text);
       let isBroken = false;
-      const type = () => {
+      const toggleTypo = () => {
         isBroken = !isBroken;
-        return editor.type(isBroken ? brokenText : text);
+        return editor.setText(isBroken ? brokenText : text);
       };
       const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
-      const check = () =>
-        promisify(execFile)(process.execPath, [main, "check", ...sources], { cwd: demo });
-      const [editTimes, checkTimes] = await timeAlternatingWallClock([type, check], rounds);
+      const runCheckCommand = () =>
+        promisify(execFile)(process.execPath, [yichusMain, "check", ...sources], {
+          cwd: demoDirectory,
+        });
+      const [editTimes, checkTimes] = await timeAlternatingWallClock(
+        [toggleTypo, runCheckCommand],
+        rounds,
+      );
       return { figures: { "language/mistake-shown": pairSamples(editTimes, checkTimes) } };
     } finally {
       editor.close();
@@ -62,36 +67,41 @@ export const editorBenchmark: BenchmarkDefinition = {
 
 /** Opens one file in `yichus lsp` as an editor would, and listens for its diagnostics. */
 async function openEditor(directory: string) {
-  const server = spawn(process.execPath, [main, "lsp"], { stdio: ["pipe", "pipe", "inherit"] });
+  const server = spawn(process.execPath, [yichusMain, "lsp"], {
+    stdio: ["pipe", "pipe", "inherit"],
+  });
   const connection = createProtocolConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),
   );
-  const uri = pathToFileURL(path.join(directory, file)).href;
+  const uri = pathToFileURL(path.join(directory, editedFile)).href;
   let onDiagnostics: () => void = () => undefined;
-  connection.onNotification("textDocument/publishDiagnostics", (it: PublishDiagnosticsParams) => {
-    if (it.uri === uri) onDiagnostics();
-  });
+  connection.onNotification(
+    "textDocument/publishDiagnostics",
+    (params: PublishDiagnosticsParams) => {
+      if (params.uri === uri) onDiagnostics();
+    },
+  );
   connection.onRequest("client/registerCapability", () => null);
   connection.listen();
   const rootUri = pathToFileURL(directory).href;
   await connection.sendRequest("initialize", { processId: process.pid, rootUri, capabilities: {} });
   await connection.sendNotification("initialized", {});
-  const text = readFileSync(path.join(directory, file), "utf8");
+  const text = readFileSync(path.join(directory, editedFile), "utf8");
   const textDocument = { uri, languageId: "bosatsu", version: 1, text };
   const waitForDiagnostics = () => new Promise<void>((resolve) => (onDiagnostics = resolve));
-  const opened = waitForDiagnostics();
+  const initialDiagnostics = waitForDiagnostics();
   await connection.sendNotification("textDocument/didOpen", { textDocument });
-  await opened;
+  await initialDiagnostics;
   return {
     /** Changes the text, and waits for its diagnostics. */
-    type: async (changed: string) => {
-      const diagnosed = waitForDiagnostics();
+    setText: async (newText: string) => {
+      const diagnosticsReceived = waitForDiagnostics();
       await connection.sendNotification("textDocument/didChange", {
         textDocument: { uri, version: 2 },
-        contentChanges: [{ text: changed }],
+        contentChanges: [{ text: newText }],
       });
-      await diagnosed;
+      await diagnosticsReceived;
     },
     close: () => {
       connection.dispose();

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { compile } from "../../solver/bosatsu/compile.ts";
 import { type Evaluation, evaluate } from "../../solver/bosatsu/evaluate/evaluate.ts";
-import { predefExternals } from "../../solver/bosatsu/evaluate/predef.ts";
+import { createPredefExternals } from "../../solver/bosatsu/evaluate/predef.ts";
 import { collectTransitiveImports } from "../../solver/bosatsu/evaluate/transitive-imports.ts";
 import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
 import { geometricMean } from "../harness/statistics.ts";
@@ -19,14 +19,17 @@ type Program = {
 
 const programs: readonly Program[] = [
   { name: "fib", size: 22, handWritten: byHand.fib },
-  { name: "sorted", size: 5000, handWritten: byHand.sorted },
-  { name: "counted", size: 5000, handWritten: byHand.counted },
-  { name: "filled", size: 3000, handWritten: byHand.filled },
-  { name: "pairs", size: 3000, handWritten: byHand.pairs },
-  { name: "characters", size: 10_000, handWritten: byHand.characters },
+  { name: "sorted", size: 5000, handWritten: byHand.sortNumbers },
+  { name: "counted", size: 5000, handWritten: byHand.countWords },
+  { name: "filled", size: 3000, handWritten: byHand.fillTree },
+  { name: "pairs", size: 3000, handWritten: byHand.parsePairs },
+  { name: "characters", size: 10_000, handWritten: byHand.countCharacters },
 ];
 
-/** Measures Bosatsu programs, evaluated as closures, against the same algorithms in hand-written TypeScript. */
+/**
+ * Measures Bosatsu programs, which the evaluator compiles to closures, against the same algorithms in hand-written
+ * TypeScript.
+ */
 export const evaluatorBenchmark: BenchmarkDefinition = {
   name: "running",
   figures: [
@@ -53,12 +56,12 @@ export const evaluatorBenchmark: BenchmarkDefinition = {
         rounds,
       ),
     );
-    const [bosatsu, handWritten] = [0, 1].map((taskIndex) =>
+    const [bosatsuTimes, handWrittenTimes] = [0, 1].map((taskIndex) =>
       Array.from({ length: rounds }, (_, round) =>
         geometricMean(times.map((timings) => timings[taskIndex]?.[round] ?? Number.NaN)),
       ),
     );
-    return { figures: { "language/programs": pairSamples(bosatsu, handWritten) } };
+    return { figures: { "language/programs": pairSamples(bosatsuTimes, handWrittenTimes) } };
   },
 };
 
@@ -70,7 +73,7 @@ function loadPrograms(): Evaluation {
   const requiredPackages = collectTransitiveImports(packages, packageName);
   return evaluate(
     requiredPackages,
-    predefExternals(() => {}),
+    createPredefExternals(() => {}),
   );
 }
 

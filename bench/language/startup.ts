@@ -3,13 +3,13 @@ import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
-const nodeComparison = {
+const nodeBaselineFields = {
   unit: "ms",
   better: "less",
   reference: { en: "`node -e 0`", ja: "`node -e 0`" },
 } as const;
 
-/** Measures the bundled command, as shipped in its npm package, on the sample batch. */
+/** Measures the bundled `yichus admit` command, as shipped in its npm package, on the demo's sample batch. */
 export const startupBenchmark: BenchmarkDefinition = {
   name: "starting",
   figures: [
@@ -19,7 +19,7 @@ export const startupBenchmark: BenchmarkDefinition = {
         en: "`yichus admit` on the sample batch, CPU time",
         ja: "サンプルの `yichus admit`（CPU 時間）",
       },
-      ...nodeComparison,
+      ...nodeBaselineFields,
       target: { of: "ratio", limit: 3 },
     },
   ],
@@ -28,12 +28,17 @@ export const startupBenchmark: BenchmarkDefinition = {
     if (bundle === undefined) throw new Error("there is no bundle of yichus");
     const files = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
     const command = [process.execPath, bundle, "admit", ...files, "--batch", "batch-sample.json"];
-    const demo = inRoot("content", "demos", "admission");
-    return { figures: { "language/cold-start": measureStartup(command, demo, rounds * 4) } };
+    const demoDirectory = inRoot("content", "demos", "admission");
+    return {
+      figures: { "language/cold-start": measureStartup(command, demoDirectory, rounds * 4) },
+    };
   },
 };
 
-/** Measures a command as it is typed in a checkout, including the time that npm takes to find it. */
+/**
+ * Measures `npx yichus --help` in a checkout of this repository, including the time that npm takes to find the
+ * command.
+ */
 export const checkoutBenchmark: BenchmarkDefinition = {
   name: "checkout",
   figures: [
@@ -43,7 +48,7 @@ export const checkoutBenchmark: BenchmarkDefinition = {
         en: "`yichus --help` through npx in a checkout, CPU time including npm",
         ja: "チェックアウトでの npx 経由の `yichus --help`（npm を含む CPU 時間）",
       },
-      ...nodeComparison,
+      ...nodeBaselineFields,
       target: { of: "ratio", limit: 8 },
     },
   ],
@@ -58,7 +63,10 @@ export const checkoutBenchmark: BenchmarkDefinition = {
   }),
 };
 
-/** Times a command alternately with an empty Node process, after one run that fills the compile cache. */
+/**
+ * Times a command alternately with an empty Node process, which is the baseline (`reference`). An initial unmeasured
+ * run fills the compile cache.
+ */
 function measureStartup(
   command: readonly string[],
   cwd: string,

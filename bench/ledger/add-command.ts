@@ -7,10 +7,10 @@ import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
 /**
- * The baseline script. It sets the same V8 flags as evenly, because it would otherwise spend most of its time
- * optimizing WebAssembly.
+ * The baseline script, which only opens the database and runs one query. It sets the same V8 flags as the `evenly`
+ * command, because it would otherwise spend most of its time optimizing WebAssembly.
  */
-const openAndQuery = `
+const baselineScript = `
   import { enableCompileCache } from "node:module";
   import { setFlagsFromString } from "node:v8";
   enableCompileCache();
@@ -23,7 +23,7 @@ const openAndQuery = `
   if (rows.length !== 1) throw new Error("evenly recorded no journal");
   await engine.close();`;
 
-/** Measures one `evenly add` of the bundled command on a local ledger, from process start to exit. */
+/** Measures one run of the bundled `evenly add` command on a local ledger, from process start to exit. */
 export const addCommandBenchmark: BenchmarkDefinition = {
   name: "adding",
   figures: [
@@ -46,18 +46,19 @@ export const addCommandBenchmark: BenchmarkDefinition = {
     const bundle = (await bundlePrograms(["evenly"])).get("evenly");
     if (bundle === undefined) throw new Error("there is no bundle of evenly");
     const directory = mkdtempSync(join(tmpdir(), "evenly-adding-"));
-    const node = (...args: readonly string[]) =>
+    const timeNode = (...args: readonly string[]) =>
       measureCommandCpuTime([process.execPath, ...args], inRoot());
-    const evenly = (line: string) => node(bundle, ...line.split(" "), "--yes", "--data", directory);
-    const round = () => ({
-      value: evenly("add Dinner 90 EUR --paid Ann"),
-      reference: node("--input-type=module", "--eval", openAndQuery, directory),
+    const timeEvenly = (commandLine: string) =>
+      timeNode(bundle, ...commandLine.split(" "), "--yes", "--data", directory);
+    const measureRound = () => ({
+      value: timeEvenly("add Dinner 90 EUR --paid Ann"),
+      reference: timeNode("--input-type=module", "--eval", baselineScript, directory),
     });
     try {
-      evenly("group add Flat Ann Bea Carl");
+      timeEvenly("group add Flat Ann Bea Carl");
       // The first round fills the compile cache.
-      round();
-      return { figures: { "ledger/local-add": Array.from({ length: rounds }, round) } };
+      measureRound();
+      return { figures: { "ledger/local-add": Array.from({ length: rounds }, measureRound) } };
     } finally {
       rmSync(directory, { recursive: true, force: true });
     }

@@ -9,7 +9,7 @@ import type {
   Sample,
 } from "../harness/definition.ts";
 import { measureWallTime } from "../harness/timing.ts";
-import { assertOk, createOpeningDrafts, createRandomDraft, idsAndClock } from "./drafts.ts";
+import { assertOk, createInitialDrafts, createRandomDraft, idsAndClock } from "./drafts.ts";
 import { openPgledger } from "./pgledger.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
@@ -21,8 +21,9 @@ const trialSeconds = 1.5;
 const throughputFields = { unit: "per second", better: "more" } as const;
 
 /**
- * Compares appending a journal with pgledger's transfer; each is one function call and one durable commit. Also
- * compares batched with single appends. The environment variable PGLEDGER names a checkout of pgledger.
+ * Compares appending a journal (one double-entry transaction) with a transfer in pgledger, another PostgreSQL ledger.
+ * Each takes one function call and one durable commit. Also compares batched appends with single ones. The environment
+ * variable PGLEDGER gives the path of a pgledger checkout.
  */
 export const appendBenchmark: BenchmarkDefinition = {
   name: "appending",
@@ -61,13 +62,13 @@ function createTitle(clients: number): FigurePlan["title"] {
   };
 }
 
-/** One call, and the number of journals or transfers that it writes. */
-type Workload = { readonly work: () => Promise<unknown>; readonly itemsPerCall: number };
+/** A call to measure, and the number of journals or transfers that it writes. */
+type Workload = { readonly run: () => Promise<unknown>; readonly itemsPerCall: number };
 
 async function measureAppend({ ledger, url }: BenchServer, rounds: number): Promise<Measurements> {
-  // Commands and the library append inside a transaction, so BEGIN and COMMIT count.
-  const single = {
-    work: () =>
+  // The CLI and the library both append inside a transaction, so the measurement includes BEGIN and COMMIT.
+  const singleAppend = {
+    run: () =>
       assertOk(
         tryTransaction(ledger, "append", (session) =>
           appendJournal(session, createRandomDraft(), idsAndClock),
@@ -75,8 +76,8 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
       ),
     itemsPerCall: 1,
   };
-  const batch = {
-    work: () =>
+  const batchAppend = {
+    run: () =>
       assertOk(
         tryTransaction(ledger, "append", (session) =>
           appendAll(session, Array.from({ length: batchSize }, createRandomDraft), idsAndClock),
@@ -87,14 +88,14 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
   // Create the balance rows before measuring, because pgledger's accounts also exist beforehand.
   await assertOk(
     tryTransaction(ledger, "append", (session) =>
-      appendAll(session, createOpeningDrafts(), idsAndClock),
+      appendAll(session, createInitialDrafts(), idsAndClock),
     ),
   );
-  const checkout = process.env["PGLEDGER"];
-  const pgledger = checkout ? await openPgledger(checkout, url) : undefined;
-  const transfer = pgledger && { work: pgledger.transfer, itemsPerCall: 1 };
+  const pgledgerCheckout = process.env["PGLEDGER"];
+  const pgledger = pgledgerCheckout ? await openPgledger(pgledgerCheckout, url) : undefined;
+  const transfer = pgledger && { run: pgledger.transfer, itemsPerCall: 1 };
   try {
-    for (const workload of [transfer, single, batch])
+    for (const workload of [transfer, singleAppend, batchAppend])
       if (workload !== undefined) await measureRate(workload, 8);
     await ledger.transaction("owner", (owner) => owner.script("analyze"));
     const figures: Record<string, Measurements["figures"][string]> = {};
@@ -102,25 +103,31 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
       figures[`ledger/append-transfer-${clients}`] =
         transfer === undefined
           ? { why: "no-pgledger", detail: null }
-          : await compare(single, transfer, { clients, rounds });
+          : await compareWorkloads(singleAppend, transfer, { clients, rounds });
     }
-    figures["ledger/append-batch"] = await compare(batch, single, { clients: 1, rounds });
+    figures["ledger/append-batch"] = await compareWorkloads(batchAppend, singleAppend, {
+      clients: 1,
+      rounds,
+    });
     return { figures };
   } finally {
     await pgledger?.close();
   }
 }
 
-/** Runs two workloads alternately, after one unmeasured round that opens their connections. */
-async function compare(
+/**
+ * Runs a workload and its baseline (`reference` in the samples) alternately, after one unmeasured round that opens
+ * their connections.
+ */
+async function compareWorkloads(
   workload: Workload,
-  reference: Workload,
+  baseline: Workload,
   { clients, rounds }: { readonly clients: number; readonly rounds: number },
 ): Promise<readonly Sample[]> {
   const samples: Sample[] = [];
   for (let round = 0; round <= rounds; round += 1) {
     samples.push({
-      reference: await measureRate(reference, clients),
+      reference: await measureRate(baseline, clients),
       value: await measureRate(workload, clients),
     });
   }
@@ -128,17 +135,17 @@ async function compare(
 }
 
 /** Returns the throughput in journals or transfers per second. */
-async function measureRate({ work, itemsPerCall }: Workload, clients: number): Promise<number> {
+async function measureRate({ run, itemsPerCall }: Workload, clients: number): Promise<number> {
   let completedItems = 0;
-  const ms = await measureWallTime(async () => {
-    const end = performance.now() + trialSeconds * 1000;
-    const client = async () => {
-      while (performance.now() < end) {
-        await work();
+  const elapsedMs = await measureWallTime(async () => {
+    const deadline = performance.now() + trialSeconds * 1000;
+    const runClient = async () => {
+      while (performance.now() < deadline) {
+        await run();
         completedItems += itemsPerCall;
       }
     };
-    await Promise.all(Array.from({ length: clients }, client));
+    await Promise.all(Array.from({ length: clients }, runClient));
   });
-  return (completedItems / ms) * 1000;
+  return (completedItems / elapsedMs) * 1000;
 }

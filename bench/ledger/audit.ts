@@ -12,52 +12,56 @@ import {
 import { measureWallTime } from "../harness/timing.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
-/** Groups of three members; every group has the same number of journals of three lines. */
-const GROUPS = 20_000;
-const LINES = 3;
+/**
+ * The generated ledger has this many groups of three members. Every group has the same number of journals
+ * (double-entry transactions), and every journal has three postings.
+ */
+const groupCount = 20_000;
+const postingsPerJournal = 3;
 
-const id = (block: string, number: string) =>
-  `('01990000-0000-7000-${block}-' || lpad(to_hex(${number}), 12, '0'))::uuid`;
+/** Returns a SQL expression for a deterministic UUID. `prefix` distinguishes journals, groups and members. */
+const uuidSql = (prefix: string, numberSql: string) =>
+  `('01990000-0000-7000-${prefix}-' || lpad(to_hex(${numberSql}), 12, '0'))::uuid`;
 
 /**
- * Returns SQL that inserts every group's journal with this sequence number as append would write it, with its digests,
- * and with each journal's lines adjacent. It writes to the tables directly, because the triggers take most of the time
- * and would check nothing new here.
+ * Returns SQL that inserts one journal with this sequence number into every group. The rows match what a normal append
+ * would write, including the digests, and each journal's postings are adjacent. It writes to the tables directly,
+ * because the triggers would take most of the time and would check nothing new here.
  */
 const insertJournalsSql = (sequence: number): string => `
   insert into journals
   select
-    journal, of_group, ${sequence}, 'EXPENSE', key, journal, '2026-10-03', at, null, ${LINES}, payload,
+    journal, of_group, ${sequence}, 'EXPENSE', key, journal, '2026-10-03', at, null, ${postingsPerJournal}, payload,
     journal_chain(before.chain_digest, payload, journal, ${sequence}, key, journal, at)
   from (
     select
-      ${id("8000", `${(sequence - 1) * GROUPS} + g`)} as journal,
-      ${id("9000", "g")} as of_group,
-      'expense:' || ${id("8000", `${(sequence - 1) * GROUPS} + g`)} || ':v1' as key,
+      ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)} as journal,
+      ${uuidSql("9000", "g")} as of_group,
+      'expense:' || ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)} || ':v1' as key,
       timestamptz '2026-10-03 09:12:00+00' as at,
       sha256(convert_to(
-        'EXPENSE|' || ${id("9000", "g")} || '|2026-10-03|-'
-        || E'\\n' || ${id("a000", "g")} || ' EXPENSE_PAID EUR 600'
-        || E'\\n' || ${id("b000", "g")} || ' EXPENSE_SHARE EUR -300'
-        || E'\\n' || ${id("c000", "g")} || ' EXPENSE_SHARE EUR -300',
+        'EXPENSE|' || ${uuidSql("9000", "g")} || '|2026-10-03|-'
+        || E'\\n' || ${uuidSql("a000", "g")} || ' EXPENSE_PAID EUR 600'
+        || E'\\n' || ${uuidSql("b000", "g")} || ' EXPENSE_SHARE EUR -300'
+        || E'\\n' || ${uuidSql("c000", "g")} || ' EXPENSE_SHARE EUR -300',
         'UTF8'
       )) as payload
-    from generate_series(1, ${GROUPS}) as g
+    from generate_series(1, ${groupCount}) as g
   ) as made
   left join journals as before
     on before.group_id = made.of_group and before.sequence = ${sequence - 1};
   insert into postings
   select
-    ${id("8000", `${(sequence - 1) * GROUPS} + g`)}, line, ${LINES}, ${id("9000", "g")},
-    case line when 1 then ${id("a000", "g")} when 2 then ${id("b000", "g")} else ${id("c000", "g")} end,
+    ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)}, line, ${postingsPerJournal}, ${uuidSql("9000", "g")},
+    case line when 1 then ${uuidSql("a000", "g")} when 2 then ${uuidSql("b000", "g")} else ${uuidSql("c000", "g")} end,
     'EUR',
     case line when 1 then 'EXPENSE_PAID' else 'EXPENSE_SHARE' end,
     case line when 1 then 600 else -300 end
-  from generate_series(1, ${GROUPS}) as g, generate_series(1, ${LINES}) as line
+  from generate_series(1, ${groupCount}) as g, generate_series(1, ${postingsPerJournal}) as line
   order by g, line;
   insert into outbox (event_id, group_id, event_type, payload)
-  select ${id("8000", `${(sequence - 1) * GROUPS} + g`)}, ${id("9000", "g")}, 'expense.created', '{}'
-  from generate_series(1, ${GROUPS}) as g`;
+  select ${uuidSql("8000", `${(sequence - 1) * groupCount} + g`)}, ${uuidSql("9000", "g")}, 'expense.created', '{}'
+  from generate_series(1, ${groupCount}) as g`;
 
 const withoutTriggers = (sql: string): string => `
   alter table journals disable trigger journals_sealed;
@@ -71,7 +75,7 @@ const rebuildBalancesSql = (sequence: number): string => `
   insert into balances
   select group_id, member_id, currency, sum(amount_minor),
     ('01990000-0000-7000-8000-' || lpad(
-      to_hex(${(sequence - 1) * GROUPS} + ('x' || right(group_id::text, 12))::bit(48)::bigint), 12, '0'
+      to_hex(${(sequence - 1) * groupCount} + ('x' || right(group_id::text, 12))::bit(48)::bigint), 12, '0'
     ))::uuid
   from postings
   group by group_id, member_id, currency`;
@@ -79,7 +83,11 @@ const rebuildBalancesSql = (sequence: number): string => `
 /** The numbers of journals per group at which to measure, as the ledger grows to a million journals. */
 const ledgerSizes = [5, 15, 50];
 
-/** The timed tasks. `scan` is the baseline, the least that any audit must do: sum one column. */
+/**
+ * The timed tasks. `scan` is the baseline: it sums one column, which is the least that any audit must do. `sums` runs
+ * only the checks of sums and balances, `whole` runs the full verification, and `rebuild` recomputes the balances.
+ * These keys appear in the published figure ids.
+ */
 const tasks = {
   scan: (ledger) => runAsReader(ledger, "select sum(amount_minor) from postings"),
   sums: (ledger) => ledger.transaction("snapshot", (session) => verifySums(session)),
@@ -89,7 +97,7 @@ const tasks = {
 
 type TaskName = keyof typeof tasks;
 /** The seconds that each task took in each round. */
-type Times = Readonly<Record<TaskName, readonly number[]>>;
+type TaskTimes = Readonly<Record<TaskName, readonly number[]>>;
 
 const auditFigures: readonly (BilingualText & {
   name: Exclude<TaskName, "scan">;
@@ -148,6 +156,7 @@ export const auditBenchmark: BenchmarkDefinition = {
     {
       id: "ledger/postings",
       title: { en: "Verifying a ledger", ja: "台帳の検証" },
+      // `along` is the label of the x-axis.
       along: { en: "postings", ja: "明細の件数" },
       unit: "s",
       series: [{ en: "verify", ja: "検証" }, { en: "rebuild", ja: "再構築" }, scanTitle],
@@ -158,7 +167,7 @@ export const auditBenchmark: BenchmarkDefinition = {
 
 async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Measurements> {
   const peakMemory: number[] = [];
-  const timings: Times[] = [];
+  const timings: TaskTimes[] = [];
   let journalsPerGroup = 0;
   for (const targetSize of ledgerSizes) {
     await growLedger(ledger, journalsPerGroup, targetSize);
@@ -166,12 +175,13 @@ async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Me
     peakMemory.push(await measurePeakMemory(ledger));
     timings.push(await timeTasks(ledger, rounds));
   }
-  const last = timings.at(-1);
+  const largestLedgerTimes = timings.at(-1);
   const [smallestPeak, largestPeak] = [peakMemory[0], peakMemory.at(-1)];
   if (smallestPeak === undefined || largestPeak === undefined) throw new Error("there is no level");
   const toSeries = (task: TaskName) =>
     timings.map((times, index) => ({
-      at: (ledgerSizes[index] ?? 0) * GROUPS * LINES,
+      // `at` is the x-coordinate of a point: the number of postings.
+      at: (ledgerSizes[index] ?? 0) * groupCount * postingsPerJournal,
       values: times[task],
     }));
   return {
@@ -179,7 +189,7 @@ async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Me
       ...Object.fromEntries(
         auditFigures.map(({ name }) => [
           `ledger/audit-${name}`,
-          pairSamples(last?.[name], last?.scan),
+          pairSamples(largestLedgerTimes?.[name], largestLedgerTimes?.scan),
         ]),
       ),
       "ledger/memory-client": [{ value: largestPeak / 1e6, reference: smallestPeak / 1e6 }],
@@ -196,7 +206,7 @@ async function growLedger(ledger: Database, from: number, to: number): Promise<v
   await runAsOwner(ledger, `${rebuildBalancesSql(to)}; analyze`);
 }
 
-async function timeTasks(ledger: Database, rounds: number): Promise<Times> {
+async function timeTasks(ledger: Database, rounds: number): Promise<TaskTimes> {
   const times: Record<TaskName, number[]> = {
     scan: [],
     sums: [],
@@ -223,8 +233,8 @@ async function measurePeakMemory(ledger: Database): Promise<number> {
 }
 
 async function assertLedgerVerifies(ledger: Database): Promise<void> {
-  const findings = countFindings(await verifyLedger(ledger));
-  if (findings > 0) throw new Error(`verify found ${findings} where nothing is wrong`);
+  const problemCount = countFindings(await verifyLedger(ledger));
+  if (problemCount > 0) throw new Error(`verify found ${problemCount} where nothing is wrong`);
 }
 
 function runAsOwner(ledger: Database, sql: string): Promise<void> {

@@ -33,7 +33,10 @@ const sharedFields = {
   target: { of: "ratio", limit: 0.5 },
 } as const;
 
-/** Measures whole commands, from process start to exit, on new events. */
+/**
+ * Measures the throughput of `evenly apply` and `evenly relay` on new events, from process start to exit. The baseline
+ * (`reference`) appends the same number of journals through the library.
+ */
 export const deliveryBenchmark: BenchmarkDefinition = {
   name: "handing",
   slow: true,
@@ -83,7 +86,7 @@ async function measureDelivery(server: BenchServer, rounds: number): Promise<Mea
 }
 
 async function measureAppendRate({ ledger }: BenchServer): Promise<number> {
-  const ms = await measureWallTime(async () => {
+  const elapsedMs = await measureWallTime(async () => {
     for (let appendedCount = 0; appendedCount < eventCount; appendedCount += batchSize) {
       const drafts = Array.from({ length: batchSize }, createRandomDraft);
       await ledger.transaction("append", (session) =>
@@ -91,7 +94,7 @@ async function measureAppendRate({ ledger }: BenchServer): Promise<number> {
       );
     }
   });
-  return (eventCount / ms) * 1000;
+  return (eventCount / elapsedMs) * 1000;
 }
 
 /** Runs a command as a process, and returns its throughput in events per second. */
@@ -100,27 +103,27 @@ async function measureCommandRate(
   ...args: readonly string[]
 ): Promise<number> {
   const program = path.join(import.meta.dirname, "../../ledger/evenly.mjs");
-  const ms = await measureWallTime(async () => {
-    const command = spawn(process.execPath, [program, ...args, "--database", url], {
+  const elapsedMs = await measureWallTime(async () => {
+    const child = spawn(process.execPath, [program, ...args, "--database", url], {
       stdio: ["ignore", "ignore", "inherit"],
     });
-    const [status] = await once(command, "exit");
+    const [status] = await once(child, "exit");
     if (status !== 0) throw new Error(`evenly ${args[0]} ended with ${status}`);
   });
-  return (eventCount / ms) * 1000;
+  return (eventCount / elapsedMs) * 1000;
 }
 
-/** Returns expenses in which one member paid for three, like the baseline's journals. */
+/** Generates expenses in which one member paid for three people, like the journals that the baseline appends. */
 function generateExpenses(): EventsFile {
   const groups = listEventGroups();
-  const at = new Date().toISOString();
+  const timestamp = new Date().toISOString();
   const events = Array.from({ length: eventCount }, (): EventsFile["events"][number] => {
     const { id: group, members } = groups[randomBelow(groups.length)] ?? { id: "", members: [] };
     const memberIds = members.map(({ id }) => id);
     return {
       type: "expense.created",
       id: newId(),
-      at,
+      at: timestamp,
       group,
       expense: newId(),
       version: 1,

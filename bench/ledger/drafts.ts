@@ -4,27 +4,30 @@ import { createUuidv7Generator, seededBits } from "../../ledger/journal/uuidv7.t
 import type { Group as EventGroup } from "../../lib/formats/ledger/events.ts";
 import { toMinor } from "../../lib/formats/ledger/minor.ts";
 
-const bits = seededBits("bench");
+const randomBits = seededBits("bench");
 
-export const idsAndClock = createIdsAndClock(Date.now, bits);
-export const newId = createUuidv7Generator(Date.now, bits);
+export const idsAndClock = createIdsAndClock(Date.now, randomBits);
+export const newId = createUuidv7Generator(Date.now, randomBits);
 
-/** Returns a random whole number below `count`. */
+/** Returns a random non-negative integer below `count`. */
 export function randomBelow(count: number): number {
-  return Number(bits(32)) % count;
+  return Number(randomBits(32)) % count;
 }
 
 type Group = { readonly group: string; readonly members: readonly [string, string, string] };
 
-const groups = Array.from({ length: 2000 }, newGroup);
+const groups = Array.from({ length: 2000 }, createGroup);
 
-function newGroup(): Group {
+function createGroup(): Group {
   return { group: newId(), members: [newId(), newId(), newId()] };
 }
 
-/** Returns a journal in a random group: one member paid for all three. */
+/**
+ * Returns a draft journal (a double-entry transaction that is not yet appended) for a random group, in which one
+ * member paid for all three.
+ */
 export function createRandomDraft(): JournalDraft {
-  return createDraft(groups[randomBelow(groups.length)] ?? newGroup());
+  return createDraft(groups[randomBelow(groups.length)] ?? createGroup());
 }
 
 /** Returns the groups in the form in which an events file declares them. */
@@ -37,7 +40,7 @@ export function listEventGroups(): EventGroup[] {
 }
 
 /** Returns a first journal for every group. Appending these creates each group's balance rows. */
-export function createOpeningDrafts(): readonly JournalDraft[] {
+export function createInitialDrafts(): readonly JournalDraft[] {
   return groups.map(createDraft);
 }
 

@@ -4,7 +4,7 @@ import { createBarePool } from "../../ledger/testing/bare-pool.ts";
 import { randomBelow } from "./drafts.ts";
 
 /** The SQL files of pgledger (github.com/pgr0ss/pgledger), in the order in which it loads them. */
-const files = [
+const sqlFiles = [
   "vendor/scoville-pgsql-ulid/ulid-to-uuid.sql",
   "vendor/scoville-pgsql-ulid/uuid-to-ulid.sql",
   "pgledger.sql",
@@ -21,7 +21,7 @@ export type Pgledger = {
 
 /** Installs pgledger from a checkout into a database, and connects to it with the plain `pg` driver. */
 export async function openPgledger(checkout: string, url: string): Promise<Pgledger> {
-  const scripts = files.map((file) => readFileSync(path.join(checkout, file), "utf8"));
+  const scripts = sqlFiles.map((file) => readFileSync(path.join(checkout, file), "utf8"));
   const pool = createBarePool(url);
   for (const script of scripts) await pool.query(script);
   const { rows } = await pool.query<{ id: string }>(

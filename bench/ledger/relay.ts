@@ -4,11 +4,14 @@ import type { BenchmarkDefinition, Measurements, Sample } from "../harness/defin
 import { measureWallTime } from "../harness/timing.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
-const events = 100_000;
+const eventCount = 100_000;
 const batchSize = 1000;
-const firstId = "00000000-0000-0000-0000-000000000000";
+const nilUuid = "00000000-0000-0000-0000-000000000000";
 
-/** Measures relaying the outbox to a no-op consumer, in the relay's order and with its checkpoints. */
+/**
+ * Measures relaying the events in the outbox table to a no-op consumer, including the relay's ordering and checkpoint
+ * writes. The baseline (`reference`) only reads the same rows.
+ */
 export const relayBenchmark: BenchmarkDefinition = {
   name: "relaying",
   slow: true,
@@ -36,7 +39,7 @@ async function measureRelay({ ledger }: BenchServer, rounds: number): Promise<Me
     session.script(`
       insert into outbox (event_id, group_id, event_type, payload)
       select gen_random_uuid(), gen_random_uuid(), 'expense.created', '{"version": 1}'
-      from generate_series(1, ${events});
+      from generate_series(1, ${eventCount});
       analyze outbox`),
   );
   const samples: Sample[] = [];
@@ -46,25 +49,31 @@ async function measureRelay({ ledger }: BenchServer, rounds: number): Promise<Me
       while ((await relayBatch(ledger, options, async () => undefined)) > 0);
     });
     const readMs = await measureWallTime(async () => {
-      let after: string | undefined = firstId;
-      while (after !== undefined) after = await readPage(ledger, after);
+      let afterId: string | undefined = nilUuid;
+      while (afterId !== undefined) afterId = await readPage(ledger, afterId);
     });
-    const perSecond = (ms: number) => (events / ms) * 1000;
+    const perSecond = (ms: number) => (eventCount / ms) * 1000;
     samples.push({ value: perSecond(relayMs), reference: perSecond(readMs) });
   }
   return { figures: { "ledger/relay": samples } };
 }
 
-/** Reads the page of rows that follows the id `after`, with the relay's order and columns. Returns its last id. */
-async function readPage(ledger: BenchServer["ledger"], after: string): Promise<string | undefined> {
+/**
+ * Reads the page of rows that follows `afterId`, with the relay's ordering and columns. Returns the id of the last
+ * row, or undefined if the page is empty.
+ */
+async function readPage(
+  ledger: BenchServer["ledger"],
+  afterId: string,
+): Promise<string | undefined> {
   const rows = await ledger.transaction("snapshot", (session) =>
     session.query(
       `select event_id::text as event, group_id::text as "group", event_type as type,
          payload::text as payload, epoch, inserted_xid::text as xid
        from outbox where event_id > $1::uuid order by event_id limit $2::integer`,
-      [after, batchSize],
+      [afterId, batchSize],
     ),
   );
-  const last = rows.at(-1);
-  return last === undefined ? undefined : getText(last, "event");
+  const lastRow = rows.at(-1);
+  return lastRow === undefined ? undefined : getText(lastRow, "event");
 }

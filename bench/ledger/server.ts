@@ -13,9 +13,9 @@ export type BenchServer = { readonly ledger: Database; readonly url: string };
  */
 export async function withLedgerServer(
   measure: (server: BenchServer) => Promise<Measurements>,
-  find: typeof listInstallations = listInstallations,
+  findInstallations: typeof listInstallations = listInstallations,
 ): Promise<Measurements> {
-  const [installation] = await find();
+  const [installation] = await findInstallations();
   if (installation === undefined) throw new MissingRequirementError("no-server");
   const server = await startServer(installation, {
     settings: {

@@ -15,12 +15,15 @@ import { timeAlternatingWallClock } from "../harness/timing.ts";
 
 // Benchmarks the packaged `receipts` command in projects of a realistic size.
 
-const steps = 200;
-const largeBytes = 2 * 2 ** 30;
+const stepCount = 200;
+const largeInputBytes = 2 * 2 ** 30;
 
-const dvcRepro = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
+const dvcReproTitle = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
 
-/** Compares `receipts rerun` with `dvc repro`, on independent steps that each turn one file into another. */
+/**
+ * Compares `receipts rerun` with `dvc repro` (the baseline, or `reference`) on independent steps that each turn one
+ * file into another.
+ */
 export const stepsBenchmark: BenchmarkDefinition = {
   name: "steps",
   slow: true,
@@ -28,18 +31,21 @@ export const stepsBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/no-change",
-      title: { en: `${steps} runs, no change`, ja: `${steps} 件の実行、変更なし` },
+      title: { en: `${stepCount} runs, no change`, ja: `${stepCount} 件の実行、変更なし` },
       unit: "ms",
       better: "less",
-      reference: dvcRepro,
+      reference: dvcReproTitle,
       target: { of: "ratio", limit: 0.3 },
     },
     {
       id: "manifest/one-change",
-      title: { en: `${steps} runs, one changed input`, ja: `${steps} 件の実行、入力を一つ変更` },
+      title: {
+        en: `${stepCount} runs, one changed input`,
+        ja: `${stepCount} 件の実行、入力を一つ変更`,
+      },
       unit: "ms",
       better: "less",
-      reference: dvcRepro,
+      reference: dvcReproTitle,
       target: { of: "ratio", limit: 0.15 },
     },
   ],
@@ -51,28 +57,31 @@ export const stepsBenchmark: BenchmarkDefinition = {
         createStepsProject(root, "ours"),
         createStepsProject(root, "theirs"),
       ];
-      const receipts = (status: number, ...args: readonly string[]) =>
-        runCommand([process.execPath, program, ...args], receiptsProject, status);
-      const dvc = (...args: readonly string[]) => runCommand(["dvc", ...args], dvcProject, 0);
-      receipts(0, "accept");
-      dvc("init", "--no-scm");
+      const runReceipts = (expectedExitCode: number, ...args: readonly string[]) =>
+        runCommand([process.execPath, program, ...args], receiptsProject, expectedExitCode);
+      const runDvc = (...args: readonly string[]) => runCommand(["dvc", ...args], dvcProject, 0);
+      runReceipts(0, "accept");
+      runDvc("init", "--no-scm");
       // Recording existing outputs gives the same state as a first `dvc repro`, in a fraction of its time.
       runCommand(["sh", "-c", allSteps.map(({ script }) => script).join(";")], dvcProject, 0);
-      dvc("commit", "--force");
-      const repro = () => dvc("repro");
-      repro();
+      runDvc("commit", "--force");
+      const runDvcRepro = () => runDvc("repro");
+      runDvcRepro();
       const unchangedTimes = await timeAlternatingWallClock(
-        [() => receipts(0, "rerun"), repro],
+        [() => runReceipts(0, "rerun"), runDvcRepro],
         rounds,
       );
-      let edits = 0;
-      const afterEdit = (project: string, work: () => void) => () => {
-        edits += 1;
-        fs.writeFileSync(path.join(project, "data/7.txt"), `edit ${edits}\n`);
-        work();
+      let editCount = 0;
+      const createEditTask = (project: string, callback: () => void) => () => {
+        editCount += 1;
+        fs.writeFileSync(path.join(project, "data/7.txt"), `edit ${editCount}\n`);
+        callback();
       };
       const changedTimes = await timeAlternatingWallClock(
-        [afterEdit(receiptsProject, () => receipts(1, "rerun")), afterEdit(dvcProject, repro)],
+        [
+          createEditTask(receiptsProject, () => runReceipts(1, "rerun")),
+          createEditTask(dvcProject, runDvcRepro),
+        ],
         rounds,
       );
       const figures = {
@@ -84,7 +93,10 @@ export const stepsBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Measures the peak memory of `receipts rerun --all`, which hashes a sparse file and executes a run on it. */
+/**
+ * Measures the peak memory of `receipts rerun --all` when it hashes a large sparse file and runs a command that reads
+ * it.
+ */
 export const largeInputBenchmark: BenchmarkDefinition = {
   name: "large-input",
   slow: true,
@@ -102,14 +114,15 @@ export const largeInputBenchmark: BenchmarkDefinition = {
   async measure(rounds): Promise<Measurements> {
     return withTempDirectory(async (root) => {
       const program = await writeReceiptsBundle(root);
-      const report =
+      const peakMemoryHook =
         "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))";
       const measurePeak = (bytes: number) => {
         fs.writeFileSync(path.join(root, "large.bin"), "");
         fs.truncateSync(path.join(root, "large.bin"), bytes);
-        // The run has no accepted result, which makes no difference to its execution.
+        // The command exits with code 1 because no expected result was recorded for the run. The run is executed in
+        // the same way regardless.
         const output = runCommand(
-          [process.execPath, `--import=${report}`, program, "rerun", "--all"],
+          [process.execPath, `--import=${peakMemoryHook}`, program, "rerun", "--all"],
           root,
           1,
         );
@@ -123,14 +136,14 @@ export const largeInputBenchmark: BenchmarkDefinition = {
       writeProject(root, [createRun("large/size", "wc -c < large.bin", "large.bin")]);
       const samples = Array.from(
         { length: rounds },
-        (): Sample => ({ value: measurePeak(largeBytes), reference: measurePeak(0) }),
+        (): Sample => ({ value: measurePeak(largeInputBytes), reference: measurePeak(0) }),
       );
       return { figures: { "manifest/large-input": samples } };
     });
   },
 };
 
-const allSteps = Array.from({ length: steps }, (_, index) => {
+const allSteps = Array.from({ length: stepCount }, (_, index) => {
   const [input, output] = [`data/${index}.txt`, `out/${index}.txt`];
   return { name: `step-${index}`, input, output, script: `sort ${input} > ${output}` };
 });
@@ -138,7 +151,8 @@ const allSteps = Array.from({ length: steps }, (_, index) => {
 /** Creates a project that both tools can run. */
 function createStepsProject(root: string, name: string): string {
   const project = path.join(root, name);
-  for (const each of ["data", "out"]) fs.mkdirSync(path.join(project, each), { recursive: true });
+  for (const directory of ["data", "out"])
+    fs.mkdirSync(path.join(project, directory), { recursive: true });
   for (const { input } of allSteps) fs.writeFileSync(path.join(project, input), `${input}\nb\na\n`);
   const stages = allSteps.map(({ name, input, output, script }) => [
     name,
@@ -183,8 +197,12 @@ function writeProject(project: string, runs: Run[]): void {
   fs.writeFileSync(path.join(project, "deploy-manifest.json"), manifest);
 }
 
-/** Runs a command and returns its output. Throws unless it exits with `status`. */
-function runCommand([file = "", ...args]: readonly string[], cwd: string, status: number): string {
+/** Runs a command and returns its standard output. Throws unless it exits with `expectedExitCode`. */
+function runCommand(
+  [file = "", ...args]: readonly string[],
+  cwd: string,
+  expectedExitCode: number,
+): string {
   const { CI: _ci, GITHUB_ACTIONS: _actions, RECEIPTS_DEPLOY: _deploy, ...inherited } = process.env;
   const env = {
     ...inherited,
@@ -193,13 +211,13 @@ function runCommand([file = "", ...args]: readonly string[], cwd: string, status
     DVC_SITE_CACHE_DIR: path.join(cwd, "../dvc-cache"),
   };
   const result = spawnSync(file, args, { cwd, env, encoding: "utf8" });
-  if (result.status === status) return result.stdout;
+  if (result.status === expectedExitCode) return result.stdout;
   throw new Error(
     `${args.join(" ")} exited with code ${result.status}: ${result.stdout}${result.stderr}`,
   );
 }
 
-/** Writes the program as it is packaged, and returns its path. */
+/** Writes the bundled `receipts` command, as shipped in its npm package, and returns its path. */
 async function writeReceiptsBundle(root: string): Promise<string> {
   fs.mkdirSync(path.join(root, "bin"));
   for (const [name, bytes] of (await bundleEngine()).files)
@@ -208,11 +226,11 @@ async function writeReceiptsBundle(root: string): Promise<string> {
 }
 
 async function withTempDirectory(
-  work: (root: string) => Promise<Measurements>,
+  callback: (root: string) => Promise<Measurements>,
 ): Promise<Measurements> {
   const root = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "receipts-bench-")));
   try {
-    return await work(root);
+    return await callback(root);
   } finally {
     fs.rmSync(root, { recursive: true, force: true });
   }

@@ -4,7 +4,7 @@ import { execute, judge, readManifest } from "receipts/runs/index.ts";
 import { forShortRuns } from "receipts/runs/starting/index.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
-import { toNodeProgram } from "../../scripts/programs/provided.ts";
+import { toNodeProgram } from "../../scripts/programs/provider.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,
@@ -15,7 +15,11 @@ import { measureCommandCpuTime, timeAlternatingWallClock } from "../harness/timi
 
 const sampleRunId = "admission/escrow";
 
-/** Measures the overhead that the fresh directory, the permissions and the comparison add to the bundled program. */
+/**
+ * Measures the overhead that the engine adds to one run (a command listed in the manifest): creating a fresh
+ * directory, restricting permissions and comparing the outputs. The baseline (`reference`) is the bundled program
+ * alone.
+ */
 export const overheadBenchmark: BenchmarkDefinition = {
   name: "overhead",
   figures: [
@@ -32,9 +36,9 @@ export const overheadBenchmark: BenchmarkDefinition = {
     },
   ],
   async measure(rounds): Promise<Measurements> {
-    const sampleCase = await loadSampleRun();
+    const sampleRun = await loadSampleRun();
     const [withEngine, withoutEngine] = await timeAlternatingWallClock(
-      [() => runWithEngine(sampleCase), () => runDirectly(sampleCase)],
+      [() => runWithEngine(sampleRun), () => runDirectly(sampleRun)],
       rounds * 2,
     );
     return { figures: { "manifest/overhead": pairSamples(withEngine, withoutEngine) } };
@@ -64,31 +68,35 @@ export const fullRerunBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     const { manifest } = await readManifest();
-    const seconds = (...args: readonly string[]) =>
+    const measureCpuSeconds = (...args: readonly string[]) =>
       measureCommandCpuTime([process.execPath, ...args], inRoot()) / 1000;
     const samples: Sample[] = [];
     for (let round = 0; round < rounds; round += 1) {
-      const reference = manifest.runs.reduce((sum) => sum + seconds("-e", "0"), 0);
-      samples.push({ value: seconds("scripts/rerun.ts"), reference });
+      const reference = manifest.runs.reduce((sum) => sum + measureCpuSeconds("-e", "0"), 0);
+      samples.push({ value: measureCpuSeconds("scripts/rerun.ts"), reference });
     }
     return { figures: { "manifest/all-once": samples } };
   },
 };
 
-type SampleRun = { readonly run: Run; readonly program: string; readonly text: string };
+type SampleRun = { readonly run: Run; readonly program: string; readonly manifestText: string };
 
 async function loadSampleRun(): Promise<SampleRun> {
-  const { manifest, text } = await readManifest();
+  const { manifest, text: manifestText } = await readManifest();
   const run = manifest.runs.find(({ id }) => id === sampleRunId);
   const program = (await bundlePrograms(["yichus"])).get("yichus");
   if (run === undefined || program === undefined)
     throw new Error(`there is no ${sampleRunId} to run`);
-  return { run, program, text };
+  return { run, program, manifestText };
 }
 
-/** Executes a run as `rerun` does. Throws unless it gives the accepted results. */
-async function runWithEngine({ run, program, text }: SampleRun): Promise<void> {
-  const { verdict } = await judge(run, await execute(run, toNodeProgram(program)), text);
+/**
+ * Executes a run as `npm run rerun` does. Throws unless the verdict is `good`, which means that the outputs match the
+ * accepted (recorded) results.
+ */
+async function runWithEngine({ run, program, manifestText }: SampleRun): Promise<void> {
+  // `judge` compares the outputs of the execution with the accepted ones.
+  const { verdict } = await judge(run, await execute(run, toNodeProgram(program)), manifestText);
   if (verdict !== "good") throw new Error(`${run.id} is ${verdict}`);
 }
 
@@ -98,6 +106,7 @@ async function runWithEngine({ run, program, text }: SampleRun): Promise<void> {
  */
 function runDirectly({ run, program }: SampleRun): void {
   const resultOverride = ["--result", inRoot("build", "bench-result.json")];
+  // `forShortRuns` holds the V8 flags with which the engine starts Node.
   const args = [...forShortRuns, program, ...run.command.slice(1), ...resultOverride];
   const { status } = spawnSync(process.execPath, args, { cwd: inRoot(run.directory) });
   if (status !== run.exitCode) throw new Error(`${run.id} ended with ${status}`);

@@ -4,8 +4,11 @@ import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/bench
 import { expect, test } from "vitest";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
-/** The published results may omit whole benchmarks, but must not contain figures that have since been removed. */
-test("published.json contains only figures that still exist, and every figure of each benchmark that it includes", async () => {
+/**
+ * The published results may omit whole benchmarks, but must not contain figures (measured quantities) that have since
+ * been removed.
+ */
+test("published.json lists exactly the measurements that its benchmarks currently define", async () => {
   const file = path.join(import.meta.dirname, "published.json");
   const { figures, curves } = decodeBenchmark(readFileSync(file, "utf8"));
   const publishedIds = new Set(figures.map(({ id }) => id));

@@ -3,10 +3,10 @@ import path from "node:path";
 import type { RepositoryCopy } from "../../tests/support/repository-copy.ts";
 import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
 import { measureWallTime } from "../harness/timing.ts";
-import { getSharedCopy, runInCopy } from "./copy.ts";
+import { getSharedCopy, runInCopy } from "./repository-copy.ts";
 
-/** The builds that an author waits for, in the order in which they run. */
-const builds = [
+/** The build scenarios to measure, in the order in which they run. `limit` is the target time in seconds. */
+const buildScenarios = [
   {
     id: "site/build",
     title: {
@@ -35,12 +35,12 @@ const builds = [
   },
 ];
 
-/** Measures the full site build against rendering its pages alone. */
+/** Measures the full site build. The baseline (`reference`) is `astro build` alone, which only renders the pages. */
 export const buildTimeBenchmark: BenchmarkDefinition = {
   name: "building",
   slow: true,
   roundsMax: 3,
-  figures: builds.map(({ id, title, limit }) => ({
+  figures: buildScenarios.map(({ id, title, limit }) => ({
     id,
     title,
     unit: "s",
@@ -53,14 +53,14 @@ export const buildTimeBenchmark: BenchmarkDefinition = {
     const figures: Record<string, Sample[]> = {};
     for (let round = 0; round < rounds; round += 1) {
       const durations = new Map<string, number>();
-      for (const { id, prepare } of builds) {
+      for (const { id, prepare } of buildScenarios) {
         prepare(copy);
         durations.set(id, (await measureWallTime(() => runInCopy("build.ts"))) / 1000);
       }
-      const astro = "../node_modules/astro/bin/astro.mjs";
+      const astroBin = "../node_modules/astro/bin/astro.mjs";
       const reference =
         (await measureWallTime(() =>
-          runInCopy(astro, "build", "--silent", "--outDir", "build/alone"),
+          runInCopy(astroBin, "build", "--silent", "--outDir", "build/alone"),
         )) / 1000;
       for (const [id, value] of durations)
         figures[id] = [...(figures[id] ?? []), { value, reference }];

@@ -7,12 +7,15 @@ import {
   MissingRequirementError,
   type Sample,
 } from "../harness/definition.ts";
-import { ensureSiteBuilt } from "./copy.ts";
+import { ensureSiteBuilt } from "./repository-copy.ts";
 
-/** The warm clicks per round. They follow a first click that loads everything. */
-const pressesPerRound = 5;
+/**
+ * The number of measured clicks per round. They follow a first click, which loads everything and serves as the
+ * baseline (`reference`).
+ */
+const clicksPerRound = 5;
 
-/** Measures the admission demo's response time to a button press in a browser. */
+/** Measures how long the admission demo takes to respond to a button click in a browser. */
 export const interactionBenchmark: BenchmarkDefinition = {
   name: "using",
   slow: true,
@@ -37,16 +40,16 @@ export const interactionBenchmark: BenchmarkDefinition = {
     });
     const server = await serveSite(site, "/");
     try {
-      const presses: Sample[] = [];
+      const samples: Sample[] = [];
       for (let round = 0; round < rounds; round += 1) {
         const page = await openDemo(browser, server.origin);
-        const reference = await measurePress(page);
-        for (let index = 0; index < pressesPerRound; index += 1) {
-          presses.push({ value: await measurePress(page), reference });
+        const reference = await measureClick(page);
+        for (let index = 0; index < clicksPerRound; index += 1) {
+          samples.push({ value: await measureClick(page), reference });
         }
         await page.context().close();
       }
-      return { figures: { "site/press": presses } };
+      return { figures: { "site/press": samples } };
     } finally {
       await browser.close();
       await server.close();
@@ -63,7 +66,7 @@ async function openDemo(browser: Browser, origin: string): Promise<Page> {
 }
 
 /** Clicks the run button once, and returns the milliseconds until the verdict is shown. */
-function measurePress(page: Page): Promise<number> {
+function measureClick(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const button = document.querySelector<HTMLElement>(
       'admission-workbench button[data-does="run"]',

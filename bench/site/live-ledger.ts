@@ -9,9 +9,12 @@ import {
   type Sample,
 } from "../harness/definition.ts";
 import { measureWallTime } from "../harness/timing.ts";
-import { ensureSiteBuilt } from "./copy.ts";
+import { ensureSiteBuilt } from "./repository-copy.ts";
 
-/** Measures the live ledger's startup, from the button press to the first response of PostgreSQL in the tab. */
+/**
+ * Measures the startup of the in-browser ledger demo, from pressing its start button to the first response from the
+ * PostgreSQL that runs inside the browser tab.
+ */
 export const liveLedgerBenchmark: BenchmarkDefinition = {
   name: "opening",
   slow: true,

@@ -3,7 +3,7 @@ import path from "node:path";
 import { listBuiltFiles, readBuiltPages } from "../../scripts/pages/built-pages.ts";
 import { measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import type { BenchmarkDefinition, BilingualText, Measurements } from "../harness/definition.ts";
-import { ensureSiteBuilt } from "./copy.ts";
+import { ensureSiteBuilt } from "./repository-copy.ts";
 
 type SizeBudget = BilingualText & {
   readonly id: string;
@@ -25,7 +25,10 @@ const budgets: readonly SizeBudget[] = [
   },
 ];
 
-/** Measures download sizes, compressed as a host sends them. Sizes are deterministic, so one round is enough. */
+/**
+ * Measures download sizes, compressed as a web server would send them. Sizes are deterministic, so one round is
+ * enough.
+ */
 export const pageSizeBenchmark: BenchmarkDefinition = {
   name: "weighing",
   slow: true,
@@ -44,13 +47,15 @@ export const pageSizeBenchmark: BenchmarkDefinition = {
     const getFileSize = (name: string) => statSync(path.join(site, name)).size;
     const totalKilobytes =
       listBuiltFiles(site).reduce((sum, name) => sum + getFileSize(name), 0) / 1000;
-    const bytes = {
-      "site/weight-reading": Math.max(...pages.map(({ reading }) => reading)),
-      "site/weight-scripts": Math.max(...pages.map(({ scripts }) => scripts)),
+    const bytesByFigureId = {
+      "site/weight-reading": Math.max(
+        ...pages.map(({ reading: htmlAndCssBytes }) => htmlAndCssBytes),
+      ),
+      "site/weight-scripts": Math.max(...pages.map(({ scripts: scriptBytes }) => scriptBytes)),
     };
     return {
       figures: Object.fromEntries(
-        Object.entries(bytes).map(([id, size]) => [
+        Object.entries(bytesByFigureId).map(([id, size]) => [
           id,
           [{ value: size / 1000, reference: totalKilobytes }],
         ]),

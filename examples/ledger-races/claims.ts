@@ -101,8 +101,9 @@ const ordered: Claim = {
 };
 
 /**
- * A counterexample that uses a pattern that no ledger function uses: the program writes before it takes the group's
- * lock, so its transaction id is assigned before the lock is held.
+ * A claim that is expected to fail. Unlike every ledger function, this program writes before it takes the group's
+ * lock. Its transaction id is therefore assigned before the lock is held, so its event can be delivered ahead of an
+ * earlier one.
  */
 const overtaken: Claim = {
   title: "two corrections by a program that writes before it takes the group's lock",
@@ -124,8 +125,8 @@ const overtaken: Claim = {
 export const claims = { once, delivered, corrected, ordered, overtaken } as const;
 
 /**
- * Wraps a pool as a ledger database. The role is hard-coded, because looking it up would send an extra statement in
- * the first interleaving only.
+ * Wraps a pool as a ledger database. The role is hard-coded, because looking it up would send an extra statement, and
+ * only in the first interleaving.
  */
 function wrapPool(pool: pg.Pool): Database {
   const resolveRole = async (mode: string) => (mode === "owner" ? undefined : "ledger_app");
@@ -166,7 +167,7 @@ async function readRelayedEventIds(db: pg.Pool): Promise<readonly string[]> {
   return eventIds;
 }
 
-/** Writes a diary row, then locks the group and records the next version of the expense. */
+/** Writes a row to the unrelated `diary` table, then locks the group and records the next version of the expense. */
 function recordNextVersion(pool: pg.Pool, author: string): Promise<void> {
   return wrapPool(pool).transaction("append", async (session) => {
     await session.query("insert into diary values ($1)", [author]);

@@ -7,7 +7,7 @@ import { isPassingLevel } from "../../solver/race/result/outcomes.ts";
 import { useServer } from "../../solver/race/server/use-server.ts";
 import { claims } from "./claims.ts";
 
-const width = 100;
+const reportWidth = 100;
 
 type RaceClaimArgs = {
   /** The source file of the claims. Its digest is included in the result. */
@@ -16,7 +16,7 @@ type RaceClaimArgs = {
   readonly result: string | undefined;
 };
 
-/** Runs the race of one claim, and returns the exit code. */
+/** Checks one claim by running every interleaving of its concurrent calls, and returns the exit code. */
 export async function raceClaim(
   { claims: path, claim, result }: RaceClaimArgs,
   { files, out, error, write }: CommandContext,
@@ -42,6 +42,6 @@ export async function raceClaim(
     return 2;
   }
   write([{ path: result, text: encodeRace(race) }]);
-  out(renderRaceText(race, width));
+  out(renderRaceText(race, reportWidth));
   return race.levels.every(isPassingLevel) ? 0 : 1;
 }

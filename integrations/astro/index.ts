@@ -10,19 +10,19 @@ import { createVirtualModules } from "./integration/virtual-modules.ts";
 export type { Options };
 
 /**
- * Returns the integration for `astro.config.mjs`. `astro build` first executes the runs that changed, fails if a
- * result differs from the accepted one, and publishes every result along with its pages. `astro dev` reruns a program
- * whenever one of its inputs changes.
+ * Returns the integration for `astro.config.mjs`. `astro build` first reruns the commands whose inputs changed, fails
+ * if a result differs from the accepted (recorded) one, and then publishes every result along with its pages. `astro
+ * dev` reruns a command whenever one of its inputs changes.
  */
 export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
   let settings: Settings | undefined;
-  let rerun: Rerun | undefined;
+  let rerunResult: Rerun | undefined;
   let hasAdapter = false;
   const publish = async (dir: URL): Promise<string | undefined> => {
-    if (rerun === undefined || settings === undefined) return undefined;
+    if (rerunResult === undefined || settings === undefined) return undefined;
     const directory = fileURLToPath(new URL(`${settings.path}/`, dir));
-    const { files, bytes } = await publishInto(directory, rerun, { startedOn });
+    const { files, bytes } = await publishInto(directory, rerunResult, { startedOn });
     return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`;
   };
   /** Runs after all other integrations, so that their files exist. */
@@ -50,7 +50,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
             ? new URL("./layouts/plain.astro", import.meta.url)
             : new URL(options.layout, config.root);
         for (const { prefix } of resolved.languages) {
-          for (const [pattern, entrypoint] of pages) {
+          for (const [pattern, entrypoint] of routes) {
             injectRoute({
               pattern: `/${prefix}${resolved.path}${pattern}`,
               entrypoint: new URL(entrypoint, import.meta.url),
@@ -67,7 +67,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
         });
       },
       "astro:build:start": async ({ logger }) => {
-        rerun = await refresh({ log: (line) => logger.info(line) });
+        rerunResult = await refresh({ log: (line) => logger.info(line) });
       },
       // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
@@ -81,7 +81,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
 }
 
 /** The integration's routes, relative to the `path` option, with their entry points. */
-const pages = [
+const routes = [
   ["", "./pages/runs.astro"],
   ["/audit", "./pages/audit.astro"],
   ["/runs/[...id]", "./pages/run.astro"],

@@ -5,15 +5,15 @@ import path from "node:path";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { packExtension } from "./archive.ts";
-import self from "./package.json" with { type: "json" };
-import { createVscode } from "./vscode-api.testing.ts";
+import packageJson from "./package.json" with { type: "json" };
+import { createFakeVscode } from "./vscode-api.testing.ts";
 
 type Extension = { activate(): Promise<void>; deactivate(): Promise<void> };
 
 const root = mkdtempSync(path.join(realpathSync(tmpdir()), "vsix-"));
 let packedFiles: readonly string[] = [];
 
-function write(name: string, content: string | Uint8Array): string {
+function writeTempFile(name: string, content: string | Uint8Array): string {
   const file = path.join(root, name);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, content);
@@ -22,26 +22,29 @@ function write(name: string, content: string | Uint8Array): string {
 
 /** Loads the unpacked extension as VS Code does, with `api` as its `vscode` module. */
 function loadExtension(api: object): Extension {
-  const main = path.join(root, "extension", self.main);
-  const load = createRequire(main);
-  write("node_modules/vscode/index.js", "exports.provide = (api) => { module.exports = api; };");
-  load("vscode").provide(api);
-  return load(main);
+  const main = path.join(root, "extension", packageJson.main);
+  const requireFromExtension = createRequire(main);
+  writeTempFile(
+    "node_modules/vscode/index.js",
+    "exports.provide = (api) => { module.exports = api; };",
+  );
+  requireFromExtension("vscode").provide(api);
+  return requireFromExtension(main);
 }
 
 beforeAll(async () => {
   const entries = Object.entries(unzipSync(await packExtension()));
-  packedFiles = entries.map(([name, content]) => write(name, content));
+  packedFiles = entries.map(([name, content]) => writeTempFile(name, content));
 });
 
 afterAll(() => rmSync(root, { recursive: true }));
 
 test("the archive contains every file that the extension's manifest names", () => {
-  const { languages, grammars } = self.contributes;
+  const { languages, grammars } = packageJson.contributes;
   const referencedFiles = [
-    self.main,
-    ...languages.map((it) => it.configuration),
-    ...grammars.map((it) => it.path),
+    packageJson.main,
+    ...languages.map((entry) => entry.configuration),
+    ...grammars.map((entry) => entry.path),
   ];
   for (const file of referencedFiles)
     expect(packedFiles).toContain(path.join(root, "extension", file));
@@ -53,24 +56,24 @@ test("the extension's README is the editor manual, without relative links", () =
   expect(readme).not.toMatch(/\]\((?!https?:|#)/);
 });
 
-test("the packed extension starts its server through vscode-languageclient, shows diagnostics and renames", async () => {
+test("the packed extension starts its language server and serves diagnostics and renames through vscode-languageclient", async () => {
   const text = "package Lib\nexport price\nunused = 4\nprice = 3\n";
-  const lib = write("project/lib.bosatsu", text);
-  const use = write(
+  const libFile = writeTempFile("project/lib.bosatsu", text);
+  const consumerFile = writeTempFile(
     "project/use.bosatsu",
     "package Use\r\nfrom Lib import price\r\nexport total\r\n\r\ntotal = price\r\n",
   );
-  const editor = createVscode(path.dirname(lib), lib, text);
+  const editor = createFakeVscode(path.dirname(libFile), libFile, text);
   const extension = loadExtension(editor.api);
   await extension.activate();
   try {
     await expect
-      .poll(() => editor.diagnostics.get(lib))
+      .poll(() => editor.diagnostics.get(libFile))
       .toEqual([expect.stringContaining("`unused`")]);
     expect(editor.watchedPatterns).toEqual(["**/*.bosatsu"]);
     expect(await editor.rename(3, 1, "cost")).toEqual({
-      [lib]: ["1:7-1:12 cost", "3:0-3:5 cost"],
-      [use]: ["1:16-1:21 cost", "4:8-4:13 cost"],
+      [libFile]: ["1:7-1:12 cost", "3:0-3:5 cost"],
+      [consumerFile]: ["1:16-1:21 cost", "4:8-4:13 cost"],
     });
     expect(editor.errors).toEqual([]);
   } finally {

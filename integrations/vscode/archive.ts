@@ -7,25 +7,30 @@ import { assembleReadme } from "../../scripts/pack/readme.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
 import { toTextMate } from "../../site/highlight/textmate.ts";
-import self from "./package.json" with { type: "json" };
+import packageJson from "./package.json" with { type: "json" };
 import { type ArchiveEntry, buildVsixEntries } from "./vsix.ts";
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {
   const resolveLocal = (name: string) => path.join(import.meta.dirname, name);
-  const text = (name: string) => readFile(resolveLocal(name), "utf8");
-  const { peerDependencies: _, private: __, ...manifest } = self;
+  const readLocalFile = (name: string) => readFile(resolveLocal(name), "utf8");
+  const { peerDependencies: _, private: __, ...manifest } = packageJson;
   const files: readonly ArchiveEntry[] = [
     { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
     { path: "README.md", text: await buildReadme() },
     { path: "LICENSE.txt", text: await readFile(inRoot("LICENSE"), "utf8") },
-    { path: "language-configuration.json", text: await text("language-configuration.json") },
+    {
+      path: "language-configuration.json",
+      text: await readLocalFile("language-configuration.json"),
+    },
     { path: "bosatsu.tmLanguage.json", text: JSON.stringify(toTextMate(bosatsuTokens)) },
     { path: "extension.cjs", text: await bundle(resolveLocal("extension.cjs"), "cjs") },
     { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
   ];
 
-  const entries = buildVsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
+  const entries = buildVsixEntries(packageJson, files).map(
+    (entry) => [entry.path, strToU8(entry.text)] as const,
+  );
   // This is the oldest time that a zip archive can store. A fixed time makes the build reproducible.
   return zipSync(Object.fromEntries(entries), { mtime: "1980-01-01T00:00:00" });
 }
@@ -33,7 +38,7 @@ export async function packExtension(): Promise<Uint8Array> {
 async function buildReadme(): Promise<string> {
   const file = "docs/bosatsu/editors.md";
   const page = { file, text: await readFile(inRoot(file), "utf8") };
-  return assembleReadme(self.displayName, [page], getRepositoryUrl());
+  return assembleReadme(packageJson.displayName, [page], getRepositoryUrl());
 }
 
 async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {

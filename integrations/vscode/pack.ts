@@ -5,14 +5,14 @@ import { printLine } from "@receipts/command-line/terminal.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { runAsScript } from "../../scripts/run-command.ts";
 import { packExtension } from "./archive.ts";
-import self from "./package.json" with { type: "json" };
+import packageJson from "./package.json" with { type: "json" };
 
 await runAsScript(
   command({
     name: "vscode",
     description:
       "Builds build/packages/bosatsu-VERSION.vsix, a VS Code extension that includes the language server.",
-    notes: `Install it with: code --install-extension build/packages/bosatsu-${self.version}.vsix
+    notes: `Install it with: code --install-extension build/packages/bosatsu-${packageJson.version}.vsix
 
 Exit codes: 0 on success, non-zero on failure.`,
     run: pack,
@@ -20,9 +20,9 @@ Exit codes: 0 on success, non-zero on failure.`,
 );
 
 async function pack(): Promise<number> {
-  const target = inRoot("build", "packages");
-  await mkdir(target, { recursive: true });
-  const file = path.join(target, `${self.name}-${self.version}.vsix`);
+  const outputDirectory = inRoot("build", "packages");
+  await mkdir(outputDirectory, { recursive: true });
+  const file = path.join(outputDirectory, `${packageJson.name}-${packageJson.version}.vsix`);
   await writeFile(file, await packExtension());
   printLine(
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,

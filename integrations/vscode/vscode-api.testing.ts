@@ -20,7 +20,9 @@ class Position {
 class WorkspaceEdit {
   readonly edits: Record<string, readonly string[]> = {};
   set(uri: Uri, edits: readonly (TextEdit | readonly [TextEdit, unknown])[]): void {
-    this.edits[uri.fsPath] = edits.map((it) => (it instanceof TextEdit ? it : it[0]).description);
+    this.edits[uri.fsPath] = edits.map(
+      (edit) => (edit instanceof TextEdit ? edit : edit[0]).description,
+    );
   }
 }
 
@@ -58,9 +60,12 @@ function parseUri(uri: string) {
   return { scheme: "file", fsPath: fileURLToPath(uri), toString: () => uri };
 }
 
-/** Creates the API of an editor with one folder and one document open, and records the calls that it receives. */
-export function createVscode(directory: string, file: string, text: string) {
-  const toUri = (it: string) => parseUri(pathToFileURL(it).href);
+/**
+ * Creates a fake `vscode` API for an editor that has one workspace folder and one document open. It records the calls
+ * that it receives.
+ */
+export function createFakeVscode(directory: string, file: string, text: string) {
+  const toUri = (filePath: string) => parseUri(pathToFileURL(filePath).href);
   const document = { uri: toUri(file), languageId: "bosatsu", version: 1, getText: () => text };
   const diagnostics = new Map<string, readonly string[]>();
   const watchedPatterns: unknown[] = [];
@@ -93,7 +98,7 @@ export function createVscode(directory: string, file: string, text: string) {
           set: (uri: Uri, published: readonly Diagnostic[]) =>
             diagnostics.set(
               uri.fsPath,
-              published.map((it) => it.message),
+              published.map((diagnostic) => diagnostic.message),
             ),
         }),
       registerRenameProvider: (_: unknown, provider: RenameProvider) => {

@@ -1,6 +1,6 @@
 import { escapeHtml } from "../../lib/formats/text/escape-html.ts";
 
-/** A file of an archive. */
+/** A file in an archive. */
 export type ArchiveEntry = { readonly path: string; readonly text: string };
 
 export type ExtensionMetadata = {

@@ -56,7 +56,7 @@ export function rename(
 }
 
 /**
- * Marks a member as having left. Their balances must be zero. New expenses are not shared with them until `addPeople`
+ * Marks a member as having left. Their balances must be zero. They get no share of new expenses unless `addPeople`
  * adds them again.
  */
 export function leave(
@@ -142,8 +142,8 @@ export function remove(
 }
 
 /**
- * Undoes the last call that is still in effect, or only the given entry. Repeated calls undo earlier and earlier
- * changes.
+ * Undoes the last change that is still in effect, or only the given entry. Each further call undoes the change before
+ * that one.
  */
 export function undo(
   ledger: Ledger,
@@ -153,7 +153,7 @@ export function undo(
   return withLedgerDatabase(ledger, (database) => undoCommandOrEntry(database, selector, options));
 }
 
-/** Returns the entries, newest first. Each has a number that selects it for corrections. */
+/** Returns the entries, newest first. Each entry has a number, which you can pass to `edit`, `remove` and `undo`. */
 export function log(
   ledger: Ledger,
   filter: { readonly group?: string } = {},

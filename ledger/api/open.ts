@@ -1,7 +1,7 @@
 import { success } from "@receipts/formats/result.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import {
-  formatFindProblem,
+  formatFindLedgerProblem,
   formatMigrationDenied,
   formatMigrationProblem,
 } from "../report/database-messages.ts";
@@ -13,7 +13,7 @@ import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
 import {
   apiFailure,
   catchServerErrors,
-  getProblemPlace,
+  getProblemLocation,
   type OperationResult,
   registerDatabase,
   toPublicResult,
@@ -28,15 +28,15 @@ import {
  */
 export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
   const isNew = "memory" in location;
-  const opened = await openDatabase(location, isNew ? "make" : "read");
+  const opened = await openDatabase(location, isNew ? "create" : "read");
   if (!opened.ok) return toPublicResult(opened);
   const database = opened.value;
-  const ready = isNew
+  const setupResult = isNew
     ? await runMigrations(database, location)
     : await checkLedgerExists(database, location);
-  if (!ready.ok) {
+  if (!setupResult.ok) {
     await database.close();
-    return toPublicResult(ready);
+    return toPublicResult(setupResult);
   }
   const ledger: Ledger = { close: () => database.close() };
   registerDatabase(ledger, database);
@@ -65,7 +65,7 @@ export async function join(client: Client): Promise<Ledger> {
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
 export async function migrate(location: LedgerLocation): Promise<Result<readonly string[]>> {
-  const opened = await openDatabase(location, "make");
+  const opened = await openDatabase(location, "create");
   if (!opened.ok) return toPublicResult(opened);
   try {
     return toPublicResult(await runMigrations(opened.value, location));
@@ -76,7 +76,7 @@ export async function migrate(location: LedgerLocation): Promise<Result<readonly
 
 async function openDatabase(
   location: LedgerLocation,
-  mode: "read" | "make",
+  mode: "read" | "create",
 ): Promise<OperationResult<Database>> {
   if ("memory" in location) {
     const { openPglite } = await import("../store/pglite.ts");
@@ -87,7 +87,7 @@ async function openDatabase(
   const target = "server" in location ? { database: location.server } : { data: location.folder };
   const opened = await openLocation(target, mode);
   if (opened.ok) return opened;
-  return apiFailure(opened.error.code, opened.error.message, getProblemPlace(location));
+  return apiFailure(opened.error.code, opened.error.message, getProblemLocation(location));
 }
 
 async function checkLedgerExists(
@@ -98,7 +98,11 @@ async function checkLedgerExists(
     const result = await findLedger(database, migrationSources);
     return result.ok
       ? result
-      : apiFailure(result.error.code, formatFindProblem(result.error), getProblemPlace(location));
+      : apiFailure(
+          result.error.code,
+          formatFindLedgerProblem(result.error),
+          getProblemLocation(location),
+        );
   });
 }
 
@@ -113,14 +117,14 @@ async function runMigrations(
       return apiFailure(
         migrated.error.code,
         formatMigrationProblem(migrated.error),
-        getProblemPlace(location),
+        getProblemLocation(location),
       );
     } catch (error) {
       if (!(error instanceof Error) || getSqlState(error) !== SQL_STATE.notPermitted) throw error;
       return apiFailure(
         "not_permitted",
         formatMigrationDenied(error.message),
-        getProblemPlace(location),
+        getProblemLocation(location),
       );
     }
   });

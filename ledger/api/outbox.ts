@@ -25,8 +25,12 @@ export function consume(
         consumer,
       );
     }
-    const checked = await checkTransactionIds(database);
-    if (!checked.ok) return apiFailure(checked.error.code, formatForeignIdsProblem(checked.error));
+    const transactionIdCheck = await checkTransactionIds(database);
+    if (!transactionIdCheck.ok)
+      return apiFailure(
+        transactionIdCheck.error.code,
+        formatForeignIdsProblem(transactionIdCheck.error),
+      );
     let total = 0;
     for (;;) {
       const count = await relayBatch(database, { consumer, size }, (rows) =>

@@ -3,7 +3,7 @@ import { formatServerError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
 import type { Ledger, LedgerLocation, Problem, Result as PublicResult } from "../types.ts";
 
-/** The result of an operation. `toPublicResult` converts it for the callers of the library. */
+/** The result of an internal operation. `toPublicResult` converts it to the type that the public API returns. */
 export type OperationResult<Value> = Result<Value, Problem>;
 
 /** The database behind each open ledger, hidden from the library's callers. */
@@ -24,7 +24,7 @@ export function withLedgerDatabase<Value>(
   return catchServerErrors(undefined, () => work(database)).then(toPublicResult);
 }
 
-/** Converts a result to the shape of the public API, which calls its failure `problem`. */
+/** Converts a result to the shape of the public API, in which the `error` field is named `problem`. */
 export function toPublicResult<Value>(result: OperationResult<Value>): PublicResult<Value> {
   return result.ok ? result : { ok: false, problem: result.error };
 }
@@ -42,16 +42,20 @@ export async function catchServerErrors<Value>(
     return apiFailure(
       "database",
       message,
-      location === undefined ? null : getProblemPlace(location),
+      location === undefined ? null : getProblemLocation(location),
     );
   }
 }
 
-/** Returns the directory for a problem's `place`. A server URL is omitted, because it may contain a password. */
-export function getProblemPlace(location: LedgerLocation): string | null {
+/**
+ * Returns the location that a problem reports in its `place` field, which is the ledger's directory. Returns null for
+ * a server, because its URL may contain a password.
+ */
+export function getProblemLocation(location: LedgerLocation): string | null {
   return "folder" in location ? location.folder : null;
 }
 
+/** Creates a failed result. `place` is the public API's name for the location of the problem. */
 export function apiFailure(
   code: string,
   message: string,

@@ -18,8 +18,9 @@ import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { verifyLedger } from "./verify.ts";
 
 /**
- * Applies every kind of corruption at once, each in two groups that were written in reverse order. No finding may hide
- * another, the intact group must have none, and the findings must be sorted.
+ * Tests a ledger that has every kind of corruption at once. Each kind is applied to two groups, which are written in
+ * descending id order. `verifyLedger` must report every problem (a "finding"), in sorted order, and must report none
+ * for intact data.
  */
 export function combinedCorruptionConformance({ fresh }: TestLedgers): void {
   describe("a ledger with every kind of corruption at once", () => {
@@ -104,7 +105,7 @@ function buildCorruptionSql(): string {
   ].join(";\n");
 }
 
-/** Disables the guards that would block the corrupting statements. */
+/** Statements that disable the triggers and constraints ("guards") that would block the corrupting statements. */
 const disableGuardsSql: readonly string[] = [
   "alter table journals disable trigger journals_append_only",
   "alter table journals disable trigger journals_sealed",

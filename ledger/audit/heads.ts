@@ -3,7 +3,10 @@ import type { Anchor } from "@receipts/formats/ledger/verification.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
 
-/** Reads the last journal of every group, for the caller to store outside the ledger. */
+/**
+ * Reads the head of each group's hash chain, which is its last journal. The caller stores the heads outside the
+ * ledger, to detect later changes to history.
+ */
 export function readHeads(database: Database): Promise<ChainHeads> {
   return database.transaction("snapshot", async (session) => {
     const rows = await session.query(`
@@ -23,8 +26,8 @@ export function readHeads(database: Database): Promise<ChainHeads> {
 }
 
 /**
- * Returns the saved heads that the ledger no longer has, because a chain was truncated or rewritten.
- * `findBrokenChains` checks that the digests match the rows.
+ * Returns the saved chain heads that the ledger no longer contains, because a chain was truncated or rewritten. It
+ * compares stored digests only; `findBrokenChains` checks that those digests match the rows.
  */
 export async function findLostHeads(
   session: Session,

@@ -1,6 +1,6 @@
 /**
- * SQL fragments that compute balances from postings, shared by verify and rebuild. `scope` is a WHERE clause
- * over `group_id`, or empty for all groups.
+ * SQL fragments that compute balances from postings. Both verifying and rebuilding the balances use them. `scope` is a
+ * WHERE clause on `group_id`, or an empty string for all groups.
  */
 
 /** Builds a query that sums the postings of each balance, in one pass over the postings. */
@@ -14,7 +14,8 @@ export const buildSumsQuery = (scope = ""): string => `
  * Builds a query like `buildSumsQuery` that adds `last_journal_id`: the last journal that changed the balance, as an
  * append would record it. That is nearly always the group's last journal, which is looked up once per group. Otherwise
  * the query searches backwards through the group's journals. That search ends quickly, because most journals involve
- * most members. A posting that has no journal in its group supplies its own journal id.
+ * most members. If none of a balance's postings belongs to a journal of the group, the query uses the journal id that
+ * is stored on the posting.
  */
 export const buildBalancesQuery = (scope = ""): string => `
   with sums as materialized (${buildSumsQuery(scope)}), moved_by_the_last as (
@@ -69,7 +70,7 @@ export const WHOLE_LEDGER_SETTINGS = `
   set local jit = off`;
 
 /**
- * A lower memory limit for the deep checks. Their query plans run more nodes at once, so this keeps the total memory
- * use the same.
+ * A lower memory limit for the checks of history and hash chains (the "deep" checks). Their query plans run more nodes
+ * at once, so this keeps the total memory use the same.
  */
 export const DEEP_CHECK_SETTINGS = "set local work_mem = '24MB'";

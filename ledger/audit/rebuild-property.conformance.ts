@@ -26,47 +26,50 @@ import { verifyLedger } from "./verify.ts";
 export function rebuildPropertyConformance({ withFresh }: TestLedgers): void {
   test("property: after any events, the live balances equal the rebuilt ones and the sums of the active entries", async () => {
     await fc.assert(
-      fc.asyncProperty(steps, fc.array(fc.nat(), { maxLength: 4 }), (generatedSteps, damage) =>
-        withFresh(async (ledger) => {
-          const { events, active } = buildEvents(generatedSteps);
-          const outcome = await applyEventsFile(ledger, eventsFile(...events), {
-            live: testIdsAndClock("law"),
-          });
-          expect(outcome.ok && outcome.value.filter(({ tag }) => tag !== "applied")).toEqual([]);
+      fc.asyncProperty(
+        stepsArbitrary,
+        fc.array(fc.nat(), { maxLength: 4 }),
+        (generatedSteps, corruptionSeeds) =>
+          withFresh(async (ledger) => {
+            const { events, active } = buildEvents(generatedSteps);
+            const outcome = await applyEventsFile(ledger, eventsFile(...events), {
+              live: testIdsAndClock("law"),
+            });
+            expect(outcome.ok && outcome.value.filter(({ tag }) => tag !== "applied")).toEqual([]);
 
-          const live = await readBalanceRows(ledger);
-          const balances = live.map((row): [string, unknown] => [
-            `${String(row["member_id"])} ${String(row["currency"])}`,
-            row["amount_minor"],
-          ]);
-          expect(new Map(balances.filter(([, amount]) => amount !== 0n).sort())).toEqual(
-            sumPostings(active),
-          );
-          expect(countFindings(await verifyLedger(ledger))).toBe(0);
-          expect((await rebuildBalances(ledger)).changed).toEqual([]);
+            const balanceRows = await readBalanceRows(ledger);
+            const balances = balanceRows.map((row): [string, unknown] => [
+              `${String(row["member_id"])} ${String(row["currency"])}`,
+              row["amount_minor"],
+            ]);
+            expect(new Map(balances.filter(([, amount]) => amount !== 0n).sort())).toEqual(
+              sumPostings(active),
+            );
+            expect(countFindings(await verifyLedger(ledger))).toBe(0);
+            expect((await rebuildBalances(ledger)).changed).toEqual([]);
 
-          await corruptBalances(ledger, live, damage);
-          await rebuildBalances(ledger);
-          expect(await readBalanceRows(ledger)).toEqual(live);
-        }),
+            await corruptBalances(ledger, balanceRows, corruptionSeeds);
+            await rebuildBalances(ledger);
+            expect(await readBalanceRows(ledger)).toEqual(balanceRows);
+          }),
       ),
       { numRuns: 8 },
     );
   });
 }
 
-/** Deletes or changes the balance rows that `damage` selects, and inserts one that has no postings. */
+/** Deletes or changes one balance row per seed, and inserts a balance that has no postings. */
 async function corruptBalances(
   ledger: Database,
-  live: readonly Row[],
-  damage: readonly number[],
+  balanceRows: readonly Row[],
+  corruptionSeeds: readonly number[],
 ): Promise<void> {
   await ledger.transaction("owner", async (session) => {
-    for (const selector of damage) {
-      const row = live[selector % Math.max(1, live.length)];
+    for (const seed of corruptionSeeds) {
+      const row = balanceRows[seed % Math.max(1, balanceRows.length)];
       if (row === undefined) continue;
       await session.query(
-        selector % 2 === 0
+        seed % 2 === 0
           ? "delete from balances where member_id = $1::uuid and currency = $2"
           : "update balances set amount_minor = amount_minor + 1 where member_id = $1::uuid and currency = $2",
         [String(row["member_id"]), String(row["currency"])],
@@ -80,27 +83,37 @@ async function corruptBalances(
 }
 
 type Step = {
-  readonly action: "spend" | "amend" | "delete" | "settle" | "unsettle" | "write off" | "repeat";
-  readonly pick: number;
+  readonly action:
+    | "add expense"
+    | "amend"
+    | "delete"
+    | "settle"
+    | "reverse settlement"
+    | "write off"
+    | "repeat";
+  /** Selects the earlier entry or event that the step corrects or repeats, modulo the number of candidates. */
+  readonly targetIndex: number;
+  /** The amount, in minor units such as cents. */
   readonly minor: bigint;
   readonly currency: string;
   readonly payer: string;
+  /** The members who share the expense. */
   readonly among: readonly string[];
 };
 
-const steps = fc.array(
+const stepsArbitrary = fc.array(
   fc.record({
     action: fc.constantFrom<Step["action"][]>(
-      "spend",
-      "spend",
+      "add expense",
+      "add expense",
       "amend",
       "delete",
       "settle",
-      "unsettle",
+      "reverse settlement",
       "write off",
       "repeat",
     ),
-    pick: fc.nat(),
+    targetIndex: fc.nat(),
     minor: fc.bigInt({ min: -5000n, max: 100_000n }).filter((minor) => minor !== 0n),
     currency: fc.constantFrom("EUR", "JPY"),
     payer: fc.constantFrom(ANN, BEA, CAL),
@@ -144,7 +157,7 @@ function toStepEvent(step: Step, index: number, history: History): StepEvent | u
   const entryId = id(`${index.toString(16).padStart(3, "0")}1`);
   const magnitude = step.minor < 0n ? -step.minor : step.minor;
   switch (step.action) {
-    case "spend": {
+    case "add expense": {
       const expenseEvent = expense({ ...step, event, expense: entryId });
       return { event: expenseEvent, update: { key: `expense ${entryId}`, entry: expenseEvent } };
     }
@@ -167,7 +180,7 @@ function toStepEvent(step: Step, index: number, history: History): StepEvent | u
       };
     }
     case "repeat": {
-      const earlierEvent = history.events[step.pick % Math.max(1, history.events.length)];
+      const earlierEvent = history.events[step.targetIndex % Math.max(1, history.events.length)];
       return earlierEvent && { event: earlierEvent };
     }
     default:
@@ -176,12 +189,12 @@ function toStepEvent(step: Step, index: number, history: History): StepEvent | u
 }
 
 function toCorrection(step: Step, event: string, { active }: History): StepEvent | undefined {
-  const type = step.action === "unsettle" ? "settlement" : "expense";
+  const type = step.action === "reverse settlement" ? "settlement" : "expense";
   const keys = [...active.keys()].filter((key) => key.startsWith(type));
-  const key = keys[step.pick % Math.max(1, keys.length)];
+  const key = keys[step.targetIndex % Math.max(1, keys.length)];
   const [, entryId] = key?.split(" ") ?? [];
   if (key === undefined || entryId === undefined) return undefined;
-  if (step.action === "unsettle") {
+  if (step.action === "reverse settlement") {
     return { event: settlementReversal(event, entryId), update: { key, entry: null } };
   }
   const version = active.get(key)?.version ?? 0;

@@ -76,14 +76,14 @@ export function rebuildConformance(ledgers: TestLedgers): void {
 
       test("restores every row of a truncated balances table", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const rows = () =>
+        const readBalanceRows = () =>
           ledger.transaction("snapshot", (session) =>
             session.query("select * from balances order by group_id, member_id, currency"),
           );
-        const before = await rows();
+        const before = await readBalanceRows();
         await tamper(ledger, "truncate balances");
         expect(await rebuildBalances(ledger)).toMatchObject({ groups: 1, rows: 6 });
-        expect(await rows()).toEqual(before);
+        expect(await readBalanceRows()).toEqual(before);
         expect((await rebuildBalances(ledger)).changed).toEqual([]);
       });
 

@@ -3,10 +3,16 @@ import type { Database, Row, Session } from "../store/database.ts";
 import { getBigInt, getBigIntOrNull, getOnlyRow, getText, getTextOrNull } from "../store/row.ts";
 import { buildBalancesQuery, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 
-/** Up to this many groups are locked individually. Above it, the whole balances table is locked. */
+/**
+ * The maximum number of groups that are locked individually. If more groups need repair, the whole balances table is
+ * locked instead.
+ */
 const MAX_LOCKED_GROUPS = 1000;
 
-/** Selects the balances whose stored amount or last journal differs from the computed one. */
+/**
+ * Builds a query for the balances that have drifted: their stored amount or last journal differs from the one computed
+ * from the postings. The SQL below calls these rows `departed`.
+ */
 const buildDriftQuery = (scope: string): string => `
   with computed as (${buildBalancesQuery(scope)}), projected as (
     select group_id, member_id, currency, amount_minor::numeric as amount, last_journal_id
@@ -37,8 +43,8 @@ const driftedGroupsSql = `
   order by 1`;
 
 /**
- * Stores the differences in a temporary table. The server can fill it in parallel, unlike an UPDATE, and the
- * rows need no trip to the client.
+ * Builds a statement that stores the drifted balances in a temporary table. The server can fill that table with
+ * parallel workers, which it cannot use for an UPDATE, and the rows do not have to be sent to the client.
  */
 const buildDriftTableSql = (scope: string): string => `
   create temporary table departed on commit drop as ${buildDriftQuery(scope)}`;
@@ -70,19 +76,19 @@ const sortedDriftSql = `
   order by departed.group_id, departed.member_id, departed.currency collate "C"`;
 
 /**
- * Recomputes balances from postings, for one group or all. Only rows that differ are written, so a second run
- * changes nothing.
+ * Recomputes balances from postings, for one group or for all groups. Only rows that differ are written, so a second
+ * run changes nothing.
  *
- * Compares all groups in one snapshot first, unless the balances table is empty. Then locks the groups that
- * differ, so that no append falls between sum and write, compares them again and repairs them.
+ * It first compares all groups in one snapshot, unless the balances table is empty. It then locks the groups that
+ * differ, so that no journal is appended between summing and writing, compares them again and repairs them.
  *
- * Even one group takes a pass over all postings: an index lookup by journal would miss stray postings, which
- * count here as they do in `verify`.
+ * Even a single group needs a scan of all postings. An index lookup by journal would miss postings that have no
+ * journal, and those count here as they do in `verifyLedger`.
  */
 export async function rebuildBalances(
   database: Database,
   onlyGroup?: string,
-  { lockedMax = MAX_LOCKED_GROUPS }: { readonly lockedMax?: number } = {},
+  { lockedGroupsMax = MAX_LOCKED_GROUPS }: { readonly lockedGroupsMax?: number } = {},
 ): Promise<RebuildReport> {
   if (onlyGroup !== undefined) {
     const changed = await repairGroups(database, [onlyGroup]);
@@ -93,7 +99,7 @@ export async function rebuildBalances(
       changed,
     };
   }
-  const drift = await findDriftedGroups(database, lockedMax);
+  const drift = await findDriftedGroups(database, lockedGroupsMax);
   const changed =
     drift.drifted === "all"
       ? await repairAll(database)
@@ -113,7 +119,7 @@ type DriftedGroups = {
   readonly drifted: readonly string[] | "all";
 };
 
-function findDriftedGroups(database: Database, lockedMax: number): Promise<DriftedGroups> {
+function findDriftedGroups(database: Database, lockedGroupsMax: number): Promise<DriftedGroups> {
   return database.transaction("snapshot", async (session) => {
     if ((await session.query("select from balances limit 1")).length === 0) {
       return { drifted: "all" };
@@ -125,7 +131,7 @@ function findDriftedGroups(database: Database, lockedMax: number): Promise<Drift
       Number(getBigInt(row, "departed")),
     ];
     if (driftedCount === 0) return { groupCount, drifted: [] };
-    if (driftedCount > lockedMax) return { groupCount, drifted: "all" };
+    if (driftedCount > lockedGroupsMax) return { groupCount, drifted: "all" };
     const groups = await session.query(driftedGroupsSql);
     return { groupCount, drifted: groups.map((groupRow) => getText(groupRow, "group")) };
   });
@@ -157,8 +163,8 @@ async function repairGroups(
 }
 
 /**
- * Repairs all balances under a table lock. It waits for appends that have moved balances; later appends wait
- * for it, and add to the repaired sums.
+ * Repairs all balances under a table lock. The repair waits for transactions that have already updated balances. Later
+ * transactions wait for the repair, and then add their amounts to the repaired sums.
  */
 function repairAll(database: Database): Promise<ChangedBalance[]> {
   return database.transaction("append", async (session) => {
@@ -167,7 +173,10 @@ function repairAll(database: Database): Promise<ChangedBalance[]> {
   });
 }
 
-/** Repairs the balances in `scope`. The caller holds the locks that keep appends out. */
+/**
+ * Repairs the balances that the WHERE clause `scope` selects. The caller must hold the locks that block concurrent
+ * appends.
+ */
 async function repairBalances(session: Session, scope: string): Promise<ChangedBalance[]> {
   await session.script(
     `${WHOLE_LEDGER_SETTINGS}; ${buildDriftTableSql(scope)}; ${deleteExtraSql}; ${updateDriftedSql}; ${insertMissingSql}`,

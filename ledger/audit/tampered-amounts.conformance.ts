@@ -156,14 +156,19 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
         );
         const { unbalancedJournals, unbalancedGroups } = await verifyLedger(ledger);
         expect(unbalancedJournals).toHaveLength(400);
-        expect(new Set(unbalancedJournals.map(({ journal: each }) => each)).size).toBe(400);
+        expect(new Set(unbalancedJournals.map(({ journal: journalId }) => journalId)).size).toBe(
+          400,
+        );
         expect(unbalancedGroups).toEqual([{ group: GROUP, currency: "EUR", sum: 400n }]);
       });
     });
   });
 }
 
-/** Returns SQL that inserts a journal with these postings while the sealing trigger is disabled. */
+/**
+ * Returns SQL that inserts a journal with these postings, while disabling the trigger that checks that a journal is
+ * complete and balanced.
+ */
 function forgeJournalSql(lines: string): string {
   return `
     alter table journals disable trigger journals_sealed;

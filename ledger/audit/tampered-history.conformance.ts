@@ -206,7 +206,7 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
         expect(findings.brokenChains?.[0]?.journal).not.toBe(firstJournal);
       });
 
-      test("detects the deletion of the newest journals only when given saved chain heads", async () => {
+      test("detects the deletion of the newest journals only when given previously saved hash chain heads", async () => {
         const ledger = await createSeededLedger(ledgers);
         const { schema, heads } = await readHeads(ledger);
         expect(schema).toBe("evenly.heads/1");

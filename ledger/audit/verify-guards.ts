@@ -43,8 +43,9 @@ const OTHER_TABLES = [
 ] as const;
 
 /**
- * Finds guards that differ from what the migrations set up: a trigger that is missing, disabled or fires at the wrong
- * time, a privilege to rewrite history, an application role that owns its tables, or another role that may write.
+ * Checks the guards, which are the triggers, constraints and privileges that keep the ledger append-only. Returns
+ * those that differ from what the migrations set up: a trigger that is missing, disabled or fires at the wrong time, a
+ * privilege to rewrite history, an application role that owns its tables, or another role that may write.
  */
 export async function findWeakGuards(session: Session): Promise<DeepFindings["weakGuards"]> {
   const role = (await session.query(LEDGER_ROLE_QUERY))[0]?.["role"] ?? APP_ROLE;
@@ -158,7 +159,7 @@ async function readLatestMigration(session: Session): Promise<string> {
   return getText(getOnlyRow(rows), "name");
 }
 
-/** Finds currencies whose number of decimals differs between database and program. */
+/** Finds currencies whose exponent (number of decimals) in the database differs from the one in this program. */
 export async function findExponentMismatches(
   session: Session,
 ): Promise<DeepFindings["exponentFaults"]> {

@@ -5,7 +5,7 @@ import { getBigInt, getInt, getText, getTextOrNull } from "../store/row.ts";
 import { buildBalancesQuery } from "./projection.ts";
 
 /** Finds journals whose number of postings differs from the `line_count` that they declared when they were written. */
-export async function findUnsealedJournals(
+export async function findIncompleteJournals(
   session: Session,
 ): Promise<DeepFindings["unsealedJournals"]> {
   const rows = await session.query(`
@@ -146,7 +146,10 @@ export async function findInvalidVersions(
   }));
 }
 
-/** Finds balances with the right amount but the wrong last journal. Wrong amounts are reported as drift. */
+/**
+ * Finds balances with the right amount but the wrong `last_journal_id`. Wrong amounts are reported by a separate
+ * check. `projected` is the stored id, and `computed` is the expected one.
+ */
 export async function findWrongLastJournals(
   session: Session,
 ): Promise<DeepFindings["misstampedBalances"]> {
@@ -186,7 +189,10 @@ export async function findJournalsWithoutEvent(
   }));
 }
 
-/** Finds outbox rows of the current epoch whose transaction ids this database has not assigned yet. */
+/**
+ * Finds outbox rows of the current epoch whose transaction ids this database has not assigned yet. This happens after
+ * a restore from a dump, until `rebaseOutbox` starts a new epoch.
+ */
 export async function findFutureEvents(session: Session): Promise<DeepFindings["futureEvents"]> {
   const rows = await session.query(`
     select group_id::text as "group", event_id::text as event

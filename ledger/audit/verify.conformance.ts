@@ -7,17 +7,20 @@ import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { createSeededLedger, getNonEmptyFindings, tamper } from "../testing/seeded-ledger.ts";
 import { verifyLedger } from "./verify.ts";
 
-/** Tests the verification of an intact ledger, and the text report for a corrupted one. */
+/**
+ * Tests the verification of an intact ledger, and the text report for a corrupted one. A finding is one problem that
+ * verification reports.
+ */
 export function verifyConformance(ledgers: TestLedgers): void {
   describe("verify and rebuild", () => {
-    test("reports no findings for an untouched ledger", async () => {
+    test("verifyLedger reports no problems for an untouched ledger", async () => {
       const verification = await verifyLedger(await createSeededLedger(ledgers));
       expect(getNonEmptyFindings(verification)).toEqual({});
       expect(countFindings(verification)).toBe(0);
       expect(verification.scanned).toEqual({ journals: 6, postings: 20, balances: 6 });
     });
 
-    test("reports no findings and zero scanned rows for an empty ledger", async () => {
+    test("verifyLedger reports no problems and zero scanned rows for an empty ledger", async () => {
       const verification = await verifyLedger(await ledgers.fresh());
       expect(getNonEmptyFindings(verification)).toEqual({});
       expect(verification.scanned).toEqual({ journals: 0, postings: 0, balances: 0 });

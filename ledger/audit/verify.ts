@@ -8,24 +8,28 @@ import { findBrokenChains } from "./verify-chain.ts";
 import { findExponentMismatches, findWeakGuards } from "./verify-guards.ts";
 import {
   findFutureEvents,
+  findIncompleteJournals,
   findInvalidReversals,
   findInvalidVersions,
   findJournalsWithoutEvent,
   findOrphanPostings,
-  findUnsealedJournals,
   findWrongLastJournals,
 } from "./verify-history.ts";
 
-/** The check that is currently running, for progress reporting. */
+/**
+ * The check that is currently running, for progress reporting. `stamps` checks each balance's last journal id, and
+ * `guards` checks the triggers and privileges that keep the ledger append-only.
+ */
 export type VerifyStep = "journals" | "balances" | "stamps" | "history" | "chains" | "guards";
 
 type ProgressCallback = (step: VerifyStep) => void;
 
 /**
- * Checks the balances, hash chains and guards against the postings. All checks use one snapshot, so concurrent appends
- * cannot look like drift. Every sum is per currency: +500 in one currency and −500 in another do not cancel out. Only
- * findings leave the server, so memory use does not grow with the ledger. `heads` are chain heads that were read
- * earlier and stored elsewhere; the ledger must still contain them.
+ * Checks the balances and hash chains against the postings, and checks the append-only triggers and privileges. All
+ * checks use one snapshot, so a concurrent append cannot make a balance look wrong. Every sum is per currency: +500 in
+ * one currency and −500 in another do not cancel out. The server sends back only the problems that it finds, so memory
+ * use does not grow with the ledger. `heads` are hash chain heads that were read earlier and stored elsewhere; the
+ * ledger must still contain them.
  */
 export function verifyLedger(
   database: Database,
@@ -41,7 +45,10 @@ export function verifyLedger(
   }));
 }
 
-/** Finds unbalanced journals and groups, drifted balances and parked events, in two passes over the postings. */
+/**
+ * Finds unbalanced journals and groups, balances that differ from their postings, and parked events (which could not
+ * be applied). Scans the postings twice.
+ */
 export async function verifySums(
   session: Session,
   progress: ProgressCallback = () => undefined,
@@ -59,13 +66,17 @@ export async function verifySums(
   };
 }
 
+/**
+ * Runs the checks that go beyond sums: the history, the hash chains and the database configuration. The keys are those
+ * of the published JSON report.
+ */
 async function runDeepChecks(session: Session, progress: ProgressCallback): Promise<DeepFindings> {
   await session.script(DEEP_CHECK_SETTINGS);
   progress("stamps");
   const wrongLastJournals = await findWrongLastJournals(session);
   progress("history");
   const history = {
-    unsealedJournals: await findUnsealedJournals(session),
+    unsealedJournals: await findIncompleteJournals(session),
     strayPostings: await findOrphanPostings(session),
     faultyReversals: await findInvalidReversals(session),
     faultyVersions: await findInvalidVersions(session),
@@ -127,7 +138,10 @@ async function findUnbalancedJournals(
   }));
 }
 
-/** Returns SQL for journals that do not sum to zero, or that need a check per currency. */
+/**
+ * Builds a query for the journals that may be unbalanced: those that do not sum to zero, and those with several
+ * currencies, which need a check per currency.
+ */
 function buildCandidatesQuery(conditions: readonly string[]): string {
   return `
     select journal_id
@@ -137,6 +151,7 @@ function buildCandidatesQuery(conditions: readonly string[]): string {
     having sum(amount_minor) <> 0 or min(currency) <> max(currency)`;
 }
 
+/** Selects the journal ids that split the postings into ranges of similar size, from the planner's statistics. */
 const boundsQuery = `
   select bound::text as bound
   from (

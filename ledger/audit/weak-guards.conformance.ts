@@ -4,7 +4,10 @@ import type { Database } from "../store/database.ts";
 import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { findExponentMismatches, findWeakGuards } from "./verify-guards.ts";
 
-/** Tests the detection of triggers, privileges and roles that differ from what the migrations set up. */
+/**
+ * Tests the detection of weakened guards: triggers, privileges and roles that protect the ledger's history and no
+ * longer match what the migrations set up.
+ */
 export function weakGuardsConformance(ledgers: TestLedgers): void {
   describe("verify and rebuild", () => {
     describe("findWeakGuards", () => {
@@ -127,7 +130,7 @@ export function weakGuardsConformance(ledgers: TestLedgers): void {
         expect(findings).toEqual([{ guard: "members", problem: "anon may update" }]);
       });
 
-      test("checks the ledger's own application role if it has one", async () => {
+      test("checks the ledger's custom application role, if it has one, instead of ledger_app", async () => {
         const findings = await findWeakGuardsAfter(`create role ledger_app_own superuser;
           revoke insert on journals from ledger_app; grant insert on journals to ledger_app_own`);
         expect(findings).toContainEqual({

@@ -1,7 +1,7 @@
-import { encodeApplications } from "@receipts/formats/ledger/application.ts";
+import { encodeApplyReport } from "@receipts/formats/ledger/application.ts";
 import { formatApplications, toApplicationsDocument } from "../report/command-output.ts";
 import type { LedgerCommandContext } from "./context.ts";
-import { applyOrCannotRun, readEvents, withLedgerMode } from "./open-ledger.ts";
+import { applyEventsOrThrow, readEvents, withLedgerMode } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, readSnapshotIfRequested } from "./output.ts";
@@ -14,17 +14,17 @@ export async function applyCommand(
   const events = readEvents(context, file);
   const wantsJson = options.format === "json" || options.result !== undefined;
   const { results, ...report } = await withLedgerMode(
-    "make",
+    "create",
     context,
     options,
     async (database) => {
-      const applications = toApplicationsDocument(
-        await applyOrCannotRun(context, database, events),
+      const applyReport = toApplicationsDocument(
+        await applyEventsOrThrow(context, database, events),
       );
       return {
-        results: applications.events,
-        text: formatApplications(applications),
-        json: wantsJson ? encodeApplications(applications) : "",
+        results: applyReport.events,
+        text: formatApplications(applyReport),
+        json: wantsJson ? encodeApplyReport(applyReport) : "",
         ...(await readSnapshotIfRequested(database, options)),
       };
     },

@@ -24,7 +24,7 @@ export async function attemptCommand(
     await applyEventsFile(
       database,
       { schema: "evenly.events/1", groups, events: [] },
-      { live: context.stamps },
+      { live: context.idsAndClock },
     );
     const attempts = await attemptSteps(database, script);
     const verification = await verifyLedger(database);
@@ -50,12 +50,12 @@ function formatAttempt({
   title,
   expected,
   outcome,
-  at,
+  at: failedStatement,
   sqlstate,
   message,
   rows,
 }: StepAttempt): string {
-  const location = at === null ? "" : ` at ${at}`;
+  const location = failedStatement === null ? "" : ` at ${failedStatement}`;
   const state = sqlstate === null ? "" : ` (SQLSTATE ${sqlstate})`;
   return [
     `${outcome}${location}${state}: ${title}`,

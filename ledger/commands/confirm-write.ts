@@ -5,7 +5,7 @@ import type { WriteOptions, WriteResult } from "../types.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { withLedgerMode } from "./open-ledger.ts";
 import type { LocationFlags, OpenMode } from "./open-location.ts";
-import { orCannotRun } from "./output.ts";
+import { unwrapOrThrow } from "./output.ts";
 
 export type ConfirmWriteOptions = LocationFlags & {
   /** Write without asking. */
@@ -26,14 +26,14 @@ export async function confirmAndWrite(
   options: ConfirmWriteOptions,
   {
     mode = "change",
-    work,
-  }: { readonly mode?: Exclude<OpenMode, "read">; readonly work: WriteOperation },
+    operation,
+  }: { readonly mode?: Exclude<OpenMode, "read">; readonly operation: WriteOperation },
 ): Promise<number> {
   const location = resolveWriteLocation(context, options, mode);
-  const writeOptions = { at: context.stamps.now(), seed: context.stamps.newId() };
+  const writeOptions = { at: context.idsAndClock.now(), seed: context.idsAndClock.newId() };
   return withLedgerMode(mode, context, location, async (database) => {
     const guessOptions = { ...writeOptions, guess: true };
-    const firstResult = await work(
+    const firstResult = await operation(
       database,
       options.yes ? writeOptions : { ...guessOptions, preview: true },
     );
@@ -41,7 +41,7 @@ export async function confirmAndWrite(
       context.out(`${firstResult.error.message}\n`);
       return 0;
     }
-    const preview = orCannotRun(firstResult);
+    const preview = unwrapOrThrow(firstResult);
     if (options.yes) {
       printWriteResult(context, preview);
       return 0;
@@ -51,7 +51,7 @@ export async function confirmAndWrite(
       context.error("nothing was written\n");
       return 1;
     }
-    const writeResult = orCannotRun(await work(database, guessOptions));
+    const writeResult = unwrapOrThrow(await operation(database, guessOptions));
     // The preview already showed this text, unless another writer changed the ledger in between.
     if (writeResult.text === preview.text) context.error("written\n");
     else printWriteResult(context, writeResult);
@@ -70,7 +70,7 @@ function resolveWriteLocation(
   if (defaultDirectory === undefined)
     throw new CannotRunError("no ledger specified: pass --database URL or --data FOLDER");
   if (defaultDirectory.hasLedger) return { data: defaultDirectory.path };
-  if (mode !== "make") {
+  if (mode !== "create") {
     throw new CannotRunError(
       `no ledger in ${defaultDirectory.path} yet: \`evenly group add Trip Asha Jonas\` creates one, or pass --database URL or --data FOLDER`,
     );

@@ -7,12 +7,12 @@ import type { LocationFlags, OpenMode } from "./open-location.ts";
 
 /** The services that an `evenly` command needs besides files and a terminal. */
 export type LedgerServices = {
-  /** Opens a database. A missing directory is created only in the `make` mode. */
+  /** Opens a database. A missing directory is created only in the `create` mode. */
   readonly open: (location: LocationFlags, mode: OpenMode) => Promise<Database>;
   /** Waits for the given time and returns true. Returns false early if the process is asked to exit. */
   readonly pause: (milliseconds: number) => Promise<boolean>;
   /** The clock and the id generator. */
-  readonly stamps: IdsAndClock;
+  readonly idsAndClock: IdsAndClock;
   /** Absent in the browser, which has neither a default directory nor a terminal. */
   readonly user?: ShellUser | undefined;
 };
@@ -27,7 +27,7 @@ export type ShellUser = {
   readonly ask: (question: string) => Promise<string | undefined>;
 };
 
-/** Everything outside the program that a command may use. */
+/** The command's access to the outside world: files, the terminal, databases and the clock. */
 export type LedgerCommandContext = CommandWorld & LedgerServices;
 
 /** Reads a text file. Throws `CannotRunError` on failure. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Server } from "../../scripts/servers/postgres.ts";
+import type { PostgresServer } from "../../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { migrate, open, orThrow, verify } from "../index.ts";
 import { migrationSources } from "../migrations/sources.ts";
@@ -45,7 +45,7 @@ const servers = await Promise.all(
 afterAll(() => Promise.all(servers.map(({ server }) => server.stop())));
 
 /** Runs the statements outside a transaction, because CREATE DATABASE cannot run inside one. */
-async function runSql(server: Server, database: string, script: string): Promise<void> {
+async function runSql(server: PostgresServer, database: string, script: string): Promise<void> {
   const client = new pg.Client(server.url("postgres", database));
   await client.connect();
   for (const statement of script.split(";\n")) await client.query(statement);
@@ -56,7 +56,11 @@ async function runSql(server: Server, database: string, script: string): Promise
  * Applies the migrations whose names sort at or before `lastMigration`, as the role that owns the database. The
  * default applies all of them.
  */
-async function createLedger(server: Server, name: string, lastMigration = "9"): Promise<void> {
+async function createLedger(
+  server: PostgresServer,
+  name: string,
+  lastMigration = "9",
+): Promise<void> {
   const connection = await openPostgres(server.url("owner", name));
   const migrations = migrationSources.filter((migration) => migration.name <= lastMigration);
   expect(await migrateTo(connection, migrations)).toMatchObject({ ok: true });
@@ -64,7 +68,7 @@ async function createLedger(server: Server, name: string, lastMigration = "9"): 
 }
 
 /** Returns a text that changes whenever a table, function or privilege does. */
-async function readSchemaFingerprint(server: Server, database: string): Promise<string> {
+async function readSchemaFingerprint(server: PostgresServer, database: string): Promise<string> {
   const connection = await openPostgres(server.url("postgres", database));
   const rows = await connection.transaction("owner", (session) =>
     session.query(`
@@ -81,14 +85,17 @@ async function readSchemaFingerprint(server: Server, database: string): Promise<
   return getText(rows[0] ?? {}, "content");
 }
 
+/** A state of the database in which a command must fail. */
 type DatabaseState = {
   readonly title: string;
   /** SQL that a superuser runs on the database. */
   readonly script?: string;
   /** The last migration to apply beforehand. If omitted, the database stays empty. */
-  readonly ledger?: string;
+  readonly migratedUpTo?: string;
+  /** The role that the command connects as. */
   readonly login?: string;
   readonly args?: readonly string[];
+  /** The text that the error output must contain. */
   readonly message: string | RegExp;
 };
 
@@ -112,25 +119,25 @@ const states: readonly DatabaseState[] = [
   },
   {
     title: "an older schema, read by its owner",
-    ledger: "0013",
+    migratedUpTo: "0013",
     message: `the ledger schema is at 0012_2026-11-30_cluster.sql, but this version needs ${OLDEST_READABLE_MIGRATION} or newer: ask its owner to run \`evenly migrate\``,
   },
   {
     title: "an older schema, read by the application",
-    ledger: "0013",
+    migratedUpTo: "0013",
     login: "shop",
     message: "ask its owner to run `evenly migrate`",
   },
   {
     title: "a newer schema",
-    ledger: newestMigration,
+    migratedUpTo: newestMigration,
     script: "insert into schema_migrations values ('9999_later.sql', 'x')",
     message:
       "the database has the migration 9999_later.sql, which this version does not know: upgrade evenly",
   },
   {
     title: "a login that can read every table but lacks the application role",
-    ledger: newestMigration,
+    migratedUpTo: newestMigration,
     script: "grant select on all tables in schema public to reader",
     login: "reader",
     message:
@@ -138,21 +145,21 @@ const states: readonly DatabaseState[] = [
   },
   {
     title: "a login without usage of the schema",
-    ledger: newestMigration,
+    migratedUpTo: newestMigration,
     script: "revoke usage on schema public from public",
     login: "reader",
     message: '"reader" has no permission to read this ledger',
   },
   {
     title: "an owner without the application role, as after restoring a dump",
-    ledger: newestMigration,
+    migratedUpTo: newestMigration,
     script: "alter database DATABASE owner to reader;\nreassign owned by owner to reader",
     login: "reader",
     message: "ask its owner to run `grant ledger_app to",
   },
   {
     title: "a ledger with a missing table",
-    ledger: newestMigration,
+    migratedUpTo: newestMigration,
     script: "drop table parked_events",
     message:
       'database error: relation "parked_events" does not exist. Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup',
@@ -181,7 +188,7 @@ const states: readonly DatabaseState[] = [
   },
   {
     title: "migrate of an older schema by the application",
-    ledger: "0013",
+    migratedUpTo: "0013",
     login: "shop",
     args: ["migrate"],
     message:
@@ -229,10 +236,10 @@ create role reader login`,
     return name;
   }
 
-  async function createDatabase({ ledger, script }: Partial<DatabaseState>): Promise<string> {
+  async function createDatabase({ migratedUpTo, script }: Partial<DatabaseState>): Promise<string> {
     databaseCount += 1;
     const name = `state_${databaseCount}`;
-    const template = ledger === undefined ? "template1" : await getTemplate(ledger);
+    const template = migratedUpTo === undefined ? "template1" : await getTemplate(migratedUpTo);
     const copy = `create database ${name} owner owner template ${template} strategy file_copy`;
     await runSql(server, "postgres", copy);
     if (script !== undefined) await runSql(server, name, script.replaceAll("DATABASE", name));
@@ -276,7 +283,7 @@ create role reader login`,
   });
 
   test(`the owner and the application can read a ledger at ${OLDEST_READABLE_MIGRATION} without migrating it`, async () => {
-    const name = await createDatabase({ ledger: OLDEST_READABLE_MIGRATION });
+    const name = await createDatabase({ migratedUpTo: OLDEST_READABLE_MIGRATION });
     const before = await readSchemaFingerprint(server, name);
     for (const login of ["owner", "shop"]) {
       for (const args of readCommands) {
@@ -290,7 +297,7 @@ create role reader login`,
   test("--tamper and --events are rejected for a stored ledger", async () => {
     const locationArgs = [
       "--database",
-      server.url("owner", await createDatabase({ ledger: newestMigration })),
+      server.url("owner", await createDatabase({ migratedUpTo: newestMigration })),
     ];
     expect(
       await runEvenly("verify-ledger", "--tamper", "/dev/null", ...locationArgs),
@@ -304,8 +311,8 @@ create role reader login`,
     });
   });
 
-  test("status shows the transaction that blocks the relay, and its duration only to a privileged role", async () => {
-    const name = await createDatabase({ ledger: newestMigration });
+  test("status shows the transaction that blocks event delivery, and shows its duration only to a privileged role", async () => {
+    const name = await createDatabase({ migratedUpTo: newestMigration });
     const blockingClient = new pg.Client(server.url("postgres", name));
     await blockingClient.connect();
     await blockingClient.query("begin; select pg_current_xact_id()");

@@ -71,22 +71,25 @@ async function spawnLockHolder(directory: string, ...wrapper: readonly string[])
   return { child, output: String(output).trimEnd() };
 }
 
-/** Simulates a container with a separate PID namespace. Its processes end when it does. */
-const container = ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc"];
+/**
+ * A command prefix that simulates a container with a separate PID namespace. The processes inside it are killed when
+ * it exits.
+ */
+const containerCommand = ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc"];
 
 test("a second container on the same volume cannot lock the directory until the first is killed", async ({
   skip,
 }) => {
-  const [unshare = "", ...flags] = container;
+  const [unshare = "", ...flags] = containerCommand;
   if (spawnSync(unshare, [...flags, "true"]).status !== 0) skip("this user may make no namespaces");
   const directory = newDirectory();
-  const first = await spawnLockHolder(directory, ...container);
+  const first = await spawnLockHolder(directory, ...containerCommand);
   // Both processes have PID 1 in their own container.
   expect(first.output).toBe("open as 1");
-  const second = await spawnLockHolder(directory, ...container);
+  const second = await spawnLockHolder(directory, ...containerCommand);
   expect(second.output).toMatch(/ is in use by process 1 on \S+: wait for it to exit$/);
   await killAndWait(first.child);
-  expect((await spawnLockHolder(directory, ...container)).output).toBe("open as 1");
+  expect((await spawnLockHolder(directory, ...containerCommand)).output).toBe("open as 1");
 });
 
 test("a locked directory cannot be opened again, even by the same process, until the holder closes it or is killed", async () => {
@@ -121,8 +124,8 @@ test("a directory written by another PostgreSQL version is reported and left unc
 });
 
 /**
- * One hour, for the modification times of legacy lock files. evenly 0.1.0 used a lock file with a process id, next to
- * the directory.
+ * One hour, used to backdate legacy lock files. evenly 0.1.0 locked a directory with a file next to it that contained
+ * a process id.
  */
 const HOUR_MS = 3_600_000;
 const legacyLocks: readonly (readonly [string, () => number | string, number, boolean])[] = [

@@ -19,9 +19,9 @@ export async function openLocked(
     throw new CannotRunError(`${directory} is not a directory: pass the ledger's directory`);
   }
   assertEngineVersion(directory);
-  const unlock = lockOrCannotRun(directory);
+  const unlock = lockOrThrow(directory);
   try {
-    const database = await openOrCannotRun(directory, open);
+    const database = await openOrThrow(directory, open);
     const close = async () => {
       await database.close();
       unlock();
@@ -43,7 +43,7 @@ function assertEngineVersion(directory: string): void {
   );
 }
 
-async function openOrCannotRun(
+async function openOrThrow(
   directory: string,
   open: (directory: string) => Promise<Database>,
 ): Promise<Database> {
@@ -57,7 +57,7 @@ async function openOrCannotRun(
   }
 }
 
-function lockOrCannotRun(directory: string): () => void {
+function lockOrThrow(directory: string): () => void {
   try {
     return lockDirectory(directory);
   } catch (error) {

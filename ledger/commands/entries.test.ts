@@ -21,11 +21,11 @@ function simulateUser(answers: readonly string[] | undefined, schema: string) {
   const remainingAnswers = [...(answers ?? [])];
   let hasLedger = false;
   const services: Partial<LedgerServices> = {
-    stamps: testIdsAndClock(schema),
+    idsAndClock: testIdsAndClock(schema),
     open: async ({ data }, mode) => {
       expect(data).toBe("/home/asha/evenly");
       if (!hasLedger) {
-        expect(mode).toBe("make");
+        expect(mode).toBe("create");
         await engine.transaction("owner", (session) => session.script(`create schema ${schema}`));
         await migrate(inSchema(engine, schema), migrationSources);
       }
@@ -44,7 +44,7 @@ function simulateUser(answers: readonly string[] | undefined, schema: string) {
   return { questions, run: (...args: readonly string[]) => runEvenlyWith(services, args) };
 }
 
-test("the default ledger is created and announced by the first group add, and never by a read command", async () => {
+test('the first "group add" creates the default ledger and says so, and a read command never creates it', async () => {
   const { run } = simulateUser([], "own");
   for (const line of ["balances", "feed", "settle-up", "verify-ledger", "status", "parked list"]) {
     const { status, err } = await run(...line.split(" "));
@@ -69,7 +69,7 @@ test("the default ledger is created and announced by the first group add, and ne
   expect((await run("balances")).out).toContain("Jonas  -6.00 EUR");
 });
 
-test("amounts, dates, names and answers are accepted as people type them", async () => {
+test("commands accept amounts, dates, names and confirmations in localized and informal formats", async () => {
   const { run } = simulateUser(["ｙ"], "typed");
   const runLine = async (line: string) => {
     const { status, out, err } = await run(...line.split(" "));

@@ -37,7 +37,7 @@ export function addCommand(
     for: sharedWith.length === 0 ? undefined : sharedWith,
   };
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => addExpense(database, input, writeOptions),
+    operation: (database, writeOptions) => addExpense(database, input, writeOptions),
   });
 }
 
@@ -48,7 +48,7 @@ export function payCommand(
 ): Promise<number> {
   const input = { ...withLocalDate(context, args), amount: joinAmountOperands(amount, currency) };
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => addPayment(database, input, writeOptions),
+    operation: (database, writeOptions) => addPayment(database, input, writeOptions),
   });
 }
 
@@ -59,7 +59,7 @@ export function forgiveCommand(
 ): Promise<number> {
   const input = { ...withLocalDate(context, args), amount: joinAmountOperands(amount, currency) };
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => addForgiveness(database, input, writeOptions),
+    operation: (database, writeOptions) => addForgiveness(database, input, writeOptions),
   });
 }
 
@@ -90,7 +90,7 @@ export function editCommand(
     for: sharedWith.length === 0 ? undefined : sharedWith,
   };
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => editEntry(database, input, writeOptions),
+    operation: (database, writeOptions) => editEntry(database, input, writeOptions),
   });
 }
 
@@ -100,7 +100,7 @@ export function deleteCommand(
   args: ConfirmWriteOptions & EntrySelector & { readonly entry: string },
 ): Promise<number> {
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => deleteEntry(database, args, writeOptions),
+    operation: (database, writeOptions) => deleteEntry(database, args, writeOptions),
   });
 }
 
@@ -110,7 +110,7 @@ export function undoCommand(
   args: ConfirmWriteOptions & EntrySelector,
 ): Promise<number> {
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => undoCommandOrEntry(database, args, writeOptions),
+    operation: (database, writeOptions) => undoCommandOrEntry(database, args, writeOptions),
   });
 }
 
@@ -120,8 +120,8 @@ export function groupAddCommand(
   args: ConfirmWriteOptions & AddPeopleInput,
 ): Promise<number> {
   return confirmAndWrite(context, args, {
-    mode: "make",
-    work: (database, writeOptions) => addPeople(database, args, writeOptions),
+    mode: "create",
+    operation: (database, writeOptions) => addPeople(database, args, writeOptions),
   });
 }
 
@@ -132,7 +132,7 @@ export function groupLeaveCommand(
 ): Promise<number> {
   const input = withLocalDate(context, args);
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => leave(database, input, writeOptions),
+    operation: (database, writeOptions) => leave(database, input, writeOptions),
   });
 }
 
@@ -146,6 +146,7 @@ export async function groupListCommand(
     database.transaction("snapshot", readAllGroups),
   );
   const lines = groups.map((group) => {
+    // `left` is the date on which the member left the group.
     const formerMembers = group.members.filter(
       ({ left, isRemoved }) => left !== undefined && !isRemoved,
     );
@@ -174,7 +175,7 @@ export function groupRenameCommand(
 ): Promise<number> {
   const input = group === undefined ? { group: from, to } : { group, member: from, to };
   return confirmAndWrite(context, args, {
-    work: (database, writeOptions) => rename(database, input, writeOptions),
+    operation: (database, writeOptions) => rename(database, input, writeOptions),
   });
 }
 

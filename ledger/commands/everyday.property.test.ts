@@ -16,7 +16,10 @@ beforeAll(async () => {
 });
 afterAll(() => engine.close());
 
-/** Each property run executes dozens of commands, so only the nightly workflow, which sets `TEST_SEED`, does many runs. */
+/**
+ * Each property run executes dozens of commands, so the number of runs is high only in the nightly workflow, which
+ * sets `TEST_SEED`.
+ */
 const numRuns = process.env["TEST_SEED"] === undefined ? 2 : 12;
 
 /** Each property run gets its own group, which is cheaper than a new ledger. */
@@ -28,7 +31,9 @@ function newGroup(): string {
 
 const people = ["Ann", "Bea", "Carl"];
 const person = fc.constantFrom(...people);
-const pair = fc.shuffledSubarray(people, { minLength: 2, maxLength: 2 }).map((it) => it.join(" "));
+const memberPair = fc
+  .shuffledSubarray(people, { minLength: 2, maxLength: 2 })
+  .map((names) => names.join(" "));
 const title = fc.constantFrom("Rent", "Tea", "Bus");
 const date = fc.constantFrom("2026-10-01", "2026-10-02", "2026-11-20");
 const amount = fc.constantFrom("100 EUR", "0.05 EUR", "1000 JPY", "1.001 KWD");
@@ -54,8 +59,8 @@ const expense = commandLine(
 );
 const command = fc.oneof(
   expense,
-  commandLine("pay", pair, amount),
-  commandLine("forgive", pair, amount),
+  commandLine("pay", memberPair, amount),
+  commandLine("forgive", memberPair, amount),
   commandLine("edit", entry, "--amount", amount),
   commandLine("edit", entry, "--for", split),
   commandLine("delete", entry),
@@ -90,8 +95,8 @@ const splitwiseFile = fc
   )
   .map((rows) => {
     const lines = rows.map(({ sign, payer, share, isPayment, ...row }) => {
-      const nets = isPayment ? [share, -share, 0] : [2 * share, -share, -share];
-      const cells = people.map((_, index) => (sign * (nets[(index + payer) % 3] ?? 0)) / 100);
+      const netAmounts = isPayment ? [share, -share, 0] : [2 * share, -share, -share];
+      const cells = people.map((_, index) => (sign * (netAmounts[(index + payer) % 3] ?? 0)) / 100);
       const kind = isPayment ? `Payment,${share / 100}` : `General,${sign * 1000}`;
       return `${row.date},${row.title},${kind},${row.currency},${cells}`;
     });
@@ -121,7 +126,7 @@ test("undoing commands one at a time restores the balances from before each comm
   );
 });
 
-/** Adds up each member's column of an exported table, in the form of `shell.balances`. */
+/** Adds up each member's column of an exported table, and formats the sums as `shell.balances` does. */
 function sumColumns(table: string): readonly string[] {
   const [heading = [], ...rows] = parseCsvRows(table);
   return [...Map.groupBy(rows, (cells) => cells[4] ?? "")]
@@ -137,7 +142,7 @@ function sumColumns(table: string): readonly string[] {
     .sort();
 }
 
-test("export then import changes no balance, and each column of the table adds up to a balance", async () => {
+test("exporting a table and importing it again changes no balance, and each member's column adds up to their balance", async () => {
   await fc.assert(
     fc.asyncProperty(commands, async (lines) => {
       const [group, copy] = [newGroup(), newGroup()];

@@ -14,7 +14,7 @@ import { createConnector } from "../schedules/connect.ts";
 import { executeSchedule } from "../schedules/execute-schedule.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { readText } from "./context.ts";
-import { migrateOrCannotRun, toUserError } from "./open-ledger.ts";
+import { migrateOrThrow, toUserError } from "./open-ledger.ts";
 import { emitReport, type OutputOptions } from "./output.ts";
 
 export type ScheduleOptions = OutputOptions & {
@@ -24,16 +24,19 @@ export type ScheduleOptions = OutputOptions & {
   readonly database?: string | undefined;
 };
 
-/** Runs `evenly execute-schedules`. Returns exit code 0 if the server behaved as the model predicts, and 1 otherwise. */
+/**
+ * Runs `evenly execute-schedules`, which replays the schedules (interleavings) found by the model checker on a real
+ * server. Returns exit code 0 if the server behaved as the model predicts, and 1 otherwise.
+ */
 export async function executeSchedulesCommand(
   context: LedgerCommandContext,
   options: ScheduleOptions,
 ): Promise<number> {
   const { scenario, model } = options;
   const texts = { scenario: readText(context, scenario), model: readText(context, model) };
-  const statements = parseOrCannotRun(scenario, () => parseScenarioDatabase(texts.scenario));
+  const statements = parseOrThrow(scenario, () => parseScenarioDatabase(texts.scenario));
   if (statements === undefined) throw new CannotRunError(`${scenario} has no SQL statements`);
-  const interleaving = parseOrCannotRun(model, () => decodeInterleaving(texts.model));
+  const interleaving = parseOrThrow(model, () => decodeInterleaving(texts.model));
   const digest = await sha256OfText(texts.scenario);
   if (interleaving.scenario.sha256 !== digest) {
     throw new CannotRunError(`${model} was not generated from ${scenario}`);
@@ -53,9 +56,9 @@ export async function executeSchedulesCommand(
 
 /** Migrates the server, because a scenario may use evenly's tables and functions. */
 async function migrateServer(context: LedgerCommandContext, url: string): Promise<void> {
-  const database = await context.open({ database: url }, "make");
+  const database = await context.open({ database: url }, "create");
   try {
-    await migrateOrCannotRun(context, database);
+    await migrateOrThrow(context, database);
   } catch (error) {
     throw toUserError(error);
   } finally {
@@ -85,6 +88,7 @@ async function executeAll(
 function formatSchedules({ schedules }: ExecutedSchedules): string {
   const lines = schedules.map(({ property, shows, steps, difference }) => {
     const operations = steps.map(({ operation }) => operation).join(", ");
+    // `shows` says whether the schedule violates the property or is an example that satisfies it.
     const verb = shows === "violation" ? "breaks" : "reaches";
     if (difference !== null) return `DIFFERS  ${property}: ${difference}\n`;
     return `same     ${verb} "${property}" on the server as in the model: ${operations}\n`;
@@ -92,7 +96,7 @@ function formatSchedules({ schedules }: ExecutedSchedules): string {
   return lines.join("");
 }
 
-function parseOrCannotRun<Result>(path: string, read: () => Result): Result {
+function parseOrThrow<Result>(path: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {

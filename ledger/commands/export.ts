@@ -13,6 +13,7 @@ import { printOrWrite, requireLedger } from "./output.ts";
 type ExportOptions = LedgerOptions &
   GroupFilter & {
     readonly to: ExportFormat | "table";
+    /** Whether account names use the members' names instead of their ids. */
     readonly names?: boolean;
     readonly result?: string | undefined;
   };

@@ -9,9 +9,9 @@ export type FileLockResult =
   | { readonly acquired: false; readonly holder: string };
 
 /**
- * Takes an operating system lock on a file. The lock ends with the process, and is visible across containers
- * on one kernel. The file is created if missing and never deleted, since two processes could then each lock
- * their own. Throws if the file cannot be opened or locked.
+ * Takes an operating system lock on a file. The lock is released when the process exits, and is visible to all
+ * containers that share a kernel. The file is created if it is missing. It is never deleted, because two processes
+ * could then each lock a different file at the same path. Throws if the file cannot be opened or locked.
  */
 export function tryLockFile(path: string): FileLockResult {
   const descriptor = process.platform === "linux" ? lockWithFlock(path) : openExclusively(path);
@@ -33,7 +33,7 @@ function lockWithFlock(path: string): number | undefined {
   });
   if (status === 0) return descriptor;
   closeSync(descriptor);
-  // `flock` is silent when another process holds the lock, and prints any other failure.
+  // `flock` prints nothing when another process holds the lock, and prints a message for any other failure.
   if (error === undefined && status === 1 && stderr === "") return undefined;
   if (error !== undefined && "code" in error && error.code === "ENOENT") {
     throw new CannotRunError(

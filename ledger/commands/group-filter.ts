@@ -1,6 +1,6 @@
 import { resolveGroupId } from "../operations/explain-balance.ts";
 import type { Database } from "../store/database.ts";
-import { orCannotRun } from "./output.ts";
+import { unwrapOrThrow } from "./output.ts";
 
 /** Limits a command to one group. The default is all groups. */
 export type GroupFilter = { readonly group?: string | undefined };
@@ -10,5 +10,5 @@ export async function resolveGroupFlag(
   database: Database,
   { group }: GroupFilter,
 ): Promise<string | undefined> {
-  return orCannotRun(await resolveGroupId(database, group));
+  return unwrapOrThrow(await resolveGroupId(database, group));
 }

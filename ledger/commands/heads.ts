@@ -9,7 +9,10 @@ import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, requireLedger } from "./output.ts";
 
-/** Runs `evenly heads`: prints the head of each group's hash chain, to be stored outside this database. */
+/**
+ * Runs `evenly heads`: prints the head (the last digest) of each group's hash chain, so that the user can store it
+ * outside the database.
+ */
 export async function headsCommand(
   context: LedgerCommandContext,
   options: LedgerOptions & OutputOptions,

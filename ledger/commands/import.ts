@@ -29,19 +29,22 @@ import { withLedgerMode } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
 import { printOrWrite, requireLocation } from "./output.ts";
 
-type TableHints = {
+type CsvHints = {
   readonly dates?: "day-first" | "month-first" | undefined;
   readonly payments?: string | undefined;
   readonly encoding?: string | undefined;
 };
 
-type ImportOptions = TableHints &
+type ImportOptions = CsvHints &
   LocationFlags & {
     readonly file: string;
     readonly group: string;
+    /** Name mappings from `--as`, such as `Ann R.=Ann Rao`. */
     readonly as?: readonly string[];
+    /** What to do with a row that looks like a correction of an existing entry. */
     readonly changed?: ChangeDecision | undefined;
     readonly dropMissing?: boolean;
+    /** Whether to import into the user's default ledger. */
     readonly own?: boolean;
     readonly result?: string | undefined;
   };
@@ -55,15 +58,15 @@ export async function importCommand(
   context: LedgerCommandContext,
   options: ImportOptions,
 ): Promise<number> {
-  const table = await readTable(context, options);
+  const csvFile = await readCsvFile(context, options);
   const { own = false, database, data, file } = options;
   const hasLedger = own || database !== undefined || data !== undefined;
   const location = hasLedger ? requireLocation(context, options) : assertNoLedgerFlags(options);
-  const parsed = readSplitwise(table.text, toHints(options));
+  const parsed = readSplitwise(csvFile.text, toHints(options));
   if (!parsed.ok) throw new CannotRunError(formatImportProblem(file, parsed.error));
   if (location !== undefined)
     return importIntoLedger(context, parsed.value, { ...options, ...location });
-  const converted = exportToEvents(parsed.value, options.group, table.digest);
+  const converted = exportToEvents(parsed.value, options.group, csvFile.digest);
   if (!converted.ok) throw new CannotRunError(formatImportProblem(file, converted.error));
   const { events, rounding } = converted.value;
   printOrWrite(context, encodeEvents(events), options.result);
@@ -97,7 +100,7 @@ function importIntoLedger(
   const { file, group, as = [], changed, dropMissing = false } = options;
   const aliases = new Map(as.map((alias) => parseAlias(alias, exportFile.people)));
   const answers: ImportAnswers = { aliases, decisions: new Map() };
-  return withLedgerMode("make", context, options, async (database) => {
+  return withLedgerMode("create", context, options, async (database) => {
     // Questions are asked between attempts, so that no transaction waits for the user.
     for (;;) {
       const imported = await importIntoGroup(database, exportFile, {
@@ -105,13 +108,13 @@ function importIntoLedger(
         aliases,
         dropMissing,
         decide: ({ key }) => changed ?? answers.decisions.get(key),
-        writeOptions: { at: context.stamps.now(), seed: context.stamps.newId() },
-        progress: (count, total) => context.progress(`applied ${count} of ${total} events`),
+        writeOptions: { at: context.idsAndClock.now(), seed: context.idsAndClock.newId() },
+        onProgress: (count, total) => context.progress(`applied ${count} of ${total} events`),
       });
       context.progress("");
       if (imported.ok) return reportImport(context, exportFile, imported.value, options);
       const outcome = await askQuestions(context, buildQuestions(file, imported.error, answers));
-      if (outcome === "unasked")
+      if (outcome === "not_asked")
         throw new CannotRunError(formatGroupImportProblem(file, imported.error));
       if (outcome === "cancelled") {
         context.error("nothing was written\n");
@@ -128,14 +131,14 @@ function reportImport(
   options: ImportOptions,
 ): number {
   const { file, dropMissing = false, result } = options;
-  const { group, events, rounding, differences, missing, warnings } = imported;
+  const { group, events, roundingEntries, differences, missing, warnings } = imported;
   const text = encodeEvents({ schema: "evenly.events/2", groups: [group], events: [...events] });
   context.write([{ path: result, text }]);
   const isFileInconsistent = !exportFile.sums.every(matchesStatedTotal);
   context.out(
     joinLines([
       ...formatImportSummary(imported, dropMissing),
-      ...formatRoundingNotes(exportFile, rounding),
+      ...formatRoundingNotes(exportFile, roundingEntries),
       ...formatBalanceDifferences(imported, isFileInconsistent),
     ]),
   );
@@ -145,12 +148,15 @@ function reportImport(
       ...warnings.map((warning) => `warning: ${warning}`),
     ]),
   );
-  const hasLeftovers = differences.length > 0 && missing.length > 0 && !dropMissing;
-  return isFileInconsistent || hasLeftovers ? 1 : 0;
+  const hasStaleEntries = differences.length > 0 && missing.length > 0 && !dropMissing;
+  return isFileInconsistent || hasStaleEntries ? 1 : 0;
 }
 
 /** A terminal prompt. `choices` maps each accepted answer to its effect. The user may type any prefix of an answer. */
-type Question = { readonly text: string; readonly choices: Readonly<Record<string, () => void>> };
+type ImportPrompt = {
+  readonly text: string;
+  readonly choices: Readonly<Record<string, () => void>>;
+};
 
 /**
  * Returns the questions whose answers would resolve an import problem. Returns none if the user has to change the
@@ -160,7 +166,7 @@ function buildQuestions(
   file: string,
   problem: GroupImportProblem,
   answers: ImportAnswers,
-): readonly Question[] {
+): readonly ImportPrompt[] {
   if (problem.code === "undecided") {
     return problem.changes.map((change) => ({
       text: `${formatRowChange(file, change, problem.members)}\n[u]pdate the entry, [a]dd the row as well, or [c]ancel? `,
@@ -170,9 +176,11 @@ function buildQuestions(
       },
     }));
   }
-  if (problem.code !== "doubts") return [];
-  const similarNames = problem.doubts.filter((doubt) => doubt.code === "near");
-  if (similarNames.length < problem.doubts.length) return [];
+  // Only ambiguous names (`ambiguous_names`) remain, and a prompt can resolve only those that resemble a member's name
+  // (`similar_name`).
+  if (problem.code !== "ambiguous_names") return [];
+  const similarNames = problem.ambiguities.filter((doubt) => doubt.code === "similar_name");
+  if (similarNames.length < problem.ambiguities.length) return [];
   return similarNames.map(({ name, member }) => ({
     text: `${file}: ${quoteInput(name)} may be ${member}, a member of ${problem.group}\n[s]ame person, [a]dd a new member, or [c]ancel? `,
     choices: {
@@ -185,16 +193,16 @@ function buildQuestions(
 /** Asks at the terminal. Enter, Ctrl-C and any unknown answer cancel, because no choice is a safe default. */
 async function askQuestions(
   { user }: LedgerCommandContext,
-  questions: readonly Question[],
-): Promise<"answered" | "cancelled" | "unasked"> {
+  questions: readonly ImportPrompt[],
+): Promise<"answered" | "cancelled" | "not_asked"> {
   for (const { text, choices } of questions) {
     const answer = (await user?.ask(text))?.normalize("NFKC").trim().toLowerCase();
-    if (answer === undefined) return "unasked";
+    if (answer === undefined) return "not_asked";
     const matchingChoice = Object.entries(choices).find(([choice]) => choice.startsWith(answer));
     if (answer === "" || matchingChoice === undefined) return "cancelled";
     matchingChoice[1]();
   }
-  return questions.length === 0 ? "unasked" : "answered";
+  return questions.length === 0 ? "not_asked" : "answered";
 }
 
 function joinLines(lines: readonly string[]): string {
@@ -214,15 +222,15 @@ function parseAlias(mapping: string, people: readonly string[]): readonly [strin
   return [mapping.slice(0, separatorIndex), name];
 }
 
-function toHints({ dates, payments }: TableHints): ImportHints {
+function toHints({ dates, payments }: CsvHints): ImportHints {
   if (dates === undefined) return { payments };
   return { payments, dates: dates === "day-first" ? "day" : "month" };
 }
 
-/** Reads and decodes a table, and reports the encoding if it had to be guessed. */
-async function readTable(
+/** Reads and decodes the CSV file, and prints the encoding if it had to be guessed. */
+async function readCsvFile(
   { files, error }: LedgerCommandContext,
-  { file, encoding }: TableHints & { readonly file: string },
+  { file, encoding }: CsvHints & { readonly file: string },
 ): Promise<{ readonly text: string; readonly digest: string }> {
   const contents = files.readBytes(file);
   if (!contents.ok) throw new CannotRunError(`cannot read ${file}: ${contents.error}`);

@@ -1,9 +1,9 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 
 /**
- * Returns the id of an evenly 0.1.0 process that has the ledger open, from that version's lock file next to the
- * directory. Process ids are reused, so the id counts only if its process is older than the file. Deletes a stale
- * file.
+ * Reads the lock file that evenly 0.1.0 kept next to the ledger directory, and returns the id of the process that
+ * still holds it, if any. Process ids are reused, so the lock is honored only if that process is older than the file.
+ * A stale lock file is deleted.
  */
 export function findLegacyLockHolder(path: string): number | undefined {
   const modifiedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs;

@@ -1,11 +1,14 @@
 import { parseDateInput } from "../operations/parse-date.ts";
 import type { LedgerCommandContext } from "./context.ts";
-import { orCannotRun } from "./output.ts";
+import { unwrapOrThrow } from "./output.ts";
 
-/** Parses a date relative to the user's local day rather than the UTC day. An omitted date defaults to the local day. */
+/**
+ * Parses a date such as `yesterday` relative to the user's local date rather than the UTC date. An omitted date
+ * defaults to the local date.
+ */
 export function resolveLocalDay(
   { user }: LedgerCommandContext,
   date: string | undefined,
 ): string | undefined {
-  return user === undefined ? date : orCannotRun(parseDateInput(date, { today: user.today() }));
+  return user === undefined ? date : unwrapOrThrow(parseDateInput(date, { today: user.today() }));
 }

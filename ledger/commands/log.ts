@@ -6,7 +6,7 @@ import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { emitReport, orCannotRun, requireLedger } from "./output.ts";
+import { emitReport, requireLedger, unwrapOrThrow } from "./output.ts";
 
 type LogOptions = LedgerOptions & OutputOptions & { readonly group?: string | undefined };
 
@@ -16,7 +16,7 @@ export async function logCommand(
   options: LogOptions,
 ): Promise<number> {
   const location = requireLedger(context, options);
-  const logs = orCannotRun(
+  const logs = unwrapOrThrow(
     await withLedger(context, location, (database) => readLog(database, options)),
   );
   const groups = logs.map(({ group, groupName, entries }) => ({
@@ -38,7 +38,7 @@ export async function whyCommand(
   options: LogOptions & WhyQuery,
 ): Promise<number> {
   const location = requireLedger(context, options);
-  const explanations = orCannotRun(
+  const explanations = unwrapOrThrow(
     await withLedger(context, location, (database) => explainBalance(database, options)),
   );
   const balances = explanations.map(({ text: _, parts, ...explanation }) => ({

@@ -4,7 +4,7 @@ import { LEDGER_ROLE_QUERY } from "../store/app-role.ts";
 import { APP_ROLE } from "../store/database.ts";
 import { describeSchema } from "../store/describe-schema.ts";
 import type { LedgerCommandContext } from "./context.ts";
-import { migrateOrCannotRun, toUserError } from "./open-ledger.ts";
+import { migrateOrThrow, toUserError } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
 
 /** Runs `evenly migrate`: upgrades a ledger to the latest schema, and optionally writes that schema to a file. */
@@ -18,9 +18,9 @@ export async function migrateCommand(
     );
   }
   context.progress("starting the database");
-  const database = await context.open(location, "make");
+  const database = await context.open(location, "create");
   try {
-    const names = await migrateOrCannotRun(context, database);
+    const names = await migrateOrThrow(context, database);
     const text = schema === undefined ? undefined : await describeSchema(database);
     context.progress("");
     if (text !== undefined) context.write([{ path: schema, text }]);

@@ -53,7 +53,7 @@ function runCronJob() {
   };
 }
 
-test("the nightly cron line mails findings and errors, and is silent for a clean ledger", async () => {
+test("the documented nightly cron job mails verification problems and errors, and is silent for an intact ledger", async () => {
   // cron treats % as the end of the command.
   expect(cronLine).not.toContain("%");
   writeExecutable("evenly", `exec "${process.execPath}" "${resolve("ledger/evenly.mjs")}" "$@"`);

@@ -17,7 +17,7 @@ export function createNodeServices(): LedgerServices {
       return opened.value;
     },
     pause: createInterruptiblePause(),
-    stamps: createIdsAndClock(Date.now, randomBits),
+    idsAndClock: createIdsAndClock(Date.now, randomBits),
     user: createShellUser(),
   };
 }

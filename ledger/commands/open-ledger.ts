@@ -5,7 +5,7 @@ import { applyEventsFile } from "../delivery/apply.ts";
 import { decodeEvents } from "../delivery/decode-events.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import {
-  formatFindProblem,
+  formatFindLedgerProblem,
   formatMigrationDenied,
   formatMigrationProblem,
   formatServerError,
@@ -24,7 +24,10 @@ import type { LocationFlags, OpenMode } from "./open-location.ts";
 export type LedgerOptions = LocationFlags & {
   /** An events file that is applied first. */
   readonly events?: string | undefined;
-  /** SQL files that the owner then runs, each in its own transaction. Scenarios use them to corrupt a ledger. */
+  /**
+   * SQL files that are run next as the ledger's owner, each in its own transaction. Demos and tests use them to
+   * corrupt a ledger.
+   */
   readonly tamper?: readonly string[];
 };
 
@@ -45,19 +48,19 @@ export async function withLedgerMode<Result>(
   work: (database: Database) => Promise<Result>,
 ): Promise<Result> {
   const isStored = options.database !== undefined || options.data !== undefined;
-  if (isStored) assertNoScenarioFlags(options);
+  if (isStored) assertNoInMemoryFlags(options);
   // A ledger in memory always has to be created.
-  const mode = isStored ? requestedMode : "make";
+  const mode = isStored ? requestedMode : "create";
   // Read the files first, so that a missing one is reported without waiting seconds for the database to start.
   const events = options.events === undefined ? undefined : readEvents(context, options.events);
   const scripts = (options.tamper ?? []).map((path) => ({ path, sql: readText(context, path) }));
   context.progress("starting the database");
   const database = await context.open(options, mode);
   try {
-    const isCurrent = mode !== "make" && (await assertLedgerExists(database, mode));
-    if (mode !== "read" && !isCurrent) await migrateOrCannotRun(context, database);
+    const isSchemaCurrent = mode !== "create" && (await assertLedgerExists(database, mode));
+    if (mode !== "read" && !isSchemaCurrent) await migrateOrThrow(context, database);
     if (events !== undefined)
-      assertNoneRejected(options, await applyOrCannotRun(context, database, events));
+      assertNoneRejected(options, await applyEventsOrThrow(context, database, events));
     for (const script of scripts) await runTamperScript(database, script);
     const result = await work(database);
     context.progress("");
@@ -71,7 +74,7 @@ export async function withLedgerMode<Result>(
 }
 
 /** Rejects `--tamper` and `--events` for a stored ledger, which they would change permanently. */
-function assertNoScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
+function assertNoInMemoryFlags({ events, tamper = [] }: LedgerOptions): void {
   if (tamper.length > 0) {
     throw new CannotRunError(
       "--tamper corrupts the ledger, so it only works in memory: remove --database and --data",
@@ -84,15 +87,18 @@ function assertNoScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
   }
 }
 
-/** Throws unless the database holds a ledger that is readable or about to be migrated. Returns whether it has every migration. */
+/**
+ * Throws unless the database holds a ledger that is readable or is about to be migrated. Returns whether all
+ * migrations have been applied to it.
+ */
 async function assertLedgerExists(
   database: Database,
-  mode: Exclude<OpenMode, "make">,
+  mode: Exclude<OpenMode, "create">,
 ): Promise<boolean> {
   const lookup = await findLedger(database, migrationSources);
   if (lookup.ok) return migrationSources.every(({ name }) => name <= lookup.value);
   if (lookup.error.code === "older" && mode === "change") return false;
-  throw new CannotRunError(formatFindProblem(lookup.error));
+  throw new CannotRunError(formatFindLedgerProblem(lookup.error));
 }
 
 /** Turns a known server error into a message for the user. Returns other errors unchanged. */
@@ -103,7 +109,7 @@ export function toUserError(error: unknown): unknown {
 }
 
 /** Applies the pending migrations and returns their names. */
-export async function migrateOrCannotRun(
+export async function migrateOrThrow(
   context: LedgerCommandContext,
   database: Database,
 ): Promise<readonly string[]> {
@@ -125,26 +131,26 @@ export function readEvents(context: LedgerCommandContext, path: string): EventsF
   return decoded.value;
 }
 
-/** Applies a file of events. */
-export async function applyOrCannotRun(
+/** Applies a file of events. Throws if the file gives an existing group or member a different name. */
+export async function applyEventsOrThrow(
   context: LedgerCommandContext,
   database: Database,
   events: EventsFile,
 ): Promise<readonly ApplyResult[]> {
   const total = events.events.length;
   const outcome = await applyEventsFile(database, events, {
-    live: context.stamps,
+    live: context.idsAndClock,
     progress: (count) => context.progress(`applied ${count} of ${total} events`),
   });
   if (outcome.ok) return outcome.value;
   throw new CannotRunError(formatRenamedProblem(outcome.error));
 }
 
-/** Throws on the first rejected event. Parked events are a valid state of the ledger. */
-function assertNoneRejected({ events }: LedgerOptions, applications: readonly ApplyResult[]): void {
-  for (const application of applications) {
-    if (application.tag === "refused") {
-      const { event, problem } = application;
+/** Throws on the first rejected event. An event that was parked (set aside for an operator) is not an error. */
+function assertNoneRejected({ events }: LedgerOptions, results: readonly ApplyResult[]): void {
+  for (const result of results) {
+    if (result.tag === "refused") {
+      const { event, problem } = result;
       throw new CannotRunError(
         `${events}: event ${event.id} was rejected: ${formatLedgerProblem(problem)}`,
       );

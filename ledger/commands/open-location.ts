@@ -9,15 +9,17 @@ import { openLocked } from "./directory-lock.ts";
 
 /** The location of a ledger: a server, a directory, or by default memory. */
 export type LocationFlags = {
+  /** The URL of a PostgreSQL server. */
   readonly database?: string | undefined;
+  /** The directory of a local ledger. */
   readonly data?: string | undefined;
 };
 
 /**
- * How a command opens a ledger: `read` leaves it unchanged, `change` requires an existing ledger, and `make` creates
- * one if there is none. The last two upgrade it to the latest schema.
+ * How a command opens a ledger: `read` leaves it unchanged, `change` requires an existing ledger, and `create` creates
+ * one if there is none. Both `change` and `create` upgrade it to the latest schema.
  */
-export type OpenMode = "read" | "change" | "make";
+export type OpenMode = "read" | "change" | "create";
 
 /** The reason why a database could not be opened. */
 export type OpenProblem = {
@@ -25,7 +27,7 @@ export type OpenProblem = {
   readonly message: string;
 };
 
-/** Opens the database at a location. A missing directory is created only in the `make` mode. */
+/** Opens the database at a location. A missing directory is created only in the `create` mode. */
 export async function openLocation(
   { database, data }: LocationFlags,
   mode: OpenMode,
@@ -49,7 +51,7 @@ async function openDirectory(
   directory: string,
   mode: OpenMode,
 ): Promise<Result<Database, OpenProblem>> {
-  const missingMessage = mode === "make" ? undefined : describeMissingLedger(directory);
+  const missingMessage = mode === "create" ? undefined : describeMissingLedger(directory);
   if (missingMessage !== undefined) return failure({ code: "no_ledger", message: missingMessage });
   try {
     return success(await openLocked(directory, openPglite));

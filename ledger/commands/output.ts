@@ -9,11 +9,13 @@ import type { LocationFlags } from "./open-location.ts";
 
 export type OutputOptions = {
   readonly format: "text" | "json";
+  /** The file to which the JSON result is written. */
   readonly result?: string | undefined;
+  /** The file to which a snapshot of the whole ledger is written. */
   readonly book?: string | undefined;
 };
 
-/** A command's result as text and as JSON, with the ledger snapshot if `--book` was given. */
+/** A command's result as text and as JSON. `book` is the encoded ledger snapshot, present only if `--book` was given. */
 export type CommandReport = {
   readonly text: string;
   readonly json: string;
@@ -87,8 +89,8 @@ function requireDefaultLedger(
   throw new CannotRunError(`${missingMessage}${hint}`);
 }
 
-/** Unwraps a result, or ends the command with the problem's message. */
-export function orCannotRun<Value>(result: OperationResult<Value>): Value {
+/** Returns a result's value, or throws a `CannotRunError` with the problem's message. */
+export function unwrapOrThrow<Value>(result: OperationResult<Value>): Value {
   if (result.ok) return result.value;
   throw new CannotRunError(result.error.message);
 }

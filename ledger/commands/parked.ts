@@ -18,7 +18,10 @@ import { emitReport, requireLocation } from "./output.ts";
 type ParkedOptions = LocationFlags & OutputOptions;
 type ParkedEventOptions = ParkedOptions & { readonly event: string };
 
-/** Runs `evenly parked list`. Returns exit code 1 if any event is parked. */
+/**
+ * Runs `evenly parked list`. A parked event is one that could not be applied and was set aside for an operator.
+ * Returns exit code 1 if there are any.
+ */
 export async function parkedListCommand(
   context: LedgerCommandContext,
   options: ParkedOptions,
@@ -34,7 +37,7 @@ export async function parkedShowCommand(
   context: LedgerCommandContext,
   options: ParkedEventOptions,
 ): Promise<number> {
-  const location = requireEvent(context, options);
+  const location = requireEventIdAndLocation(context, options);
   const events = await withLedger(context, location, listParked);
   const matchingEvents = events.filter(({ event }) => event === options.event);
   if (matchingEvents.length === 0)
@@ -51,13 +54,13 @@ export async function parkedRetryCommand(
   context: LedgerCommandContext,
   options: ParkedEventOptions,
 ): Promise<number> {
-  const location = requireEvent(context, options);
+  const location = requireEventIdAndLocation(context, options);
   const { retried, remaining } = await withLedgerMode(
     "change",
     context,
     location,
     async (database) => {
-      const outcome = await retryParked(database, options.event, context.stamps);
+      const outcome = await retryParked(database, options.event, context.idsAndClock);
       if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.error));
       return { retried: outcome.value, remaining: await listParked(database) };
     },
@@ -71,10 +74,10 @@ export async function parkedDropCommand(
   context: LedgerCommandContext,
   options: ParkedEventOptions & { readonly because: string },
 ): Promise<number> {
-  const location = requireEvent(context, options);
+  const location = requireEventIdAndLocation(context, options);
   const { event, because } = options;
   const remaining = await withLedgerMode("change", context, location, async (database) => {
-    const outcome = await dropParked(database, event, { because, now: context.stamps.now() });
+    const outcome = await dropParked(database, event, { because, now: context.idsAndClock.now() });
     if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.error));
     return listParked(database);
   });
@@ -92,7 +95,11 @@ function reportParked(
   emitReport(context, { text, json }, options);
 }
 
-function requireEvent(context: LedgerCommandContext, options: ParkedEventOptions): LocationFlags {
+/** Checks that the event id is a UUID, and returns the location of the ledger. */
+function requireEventIdAndLocation(
+  context: LedgerCommandContext,
+  options: ParkedEventOptions,
+): LocationFlags {
   if (!idSchema.safeParse(options.event).success) {
     throw new CannotRunError(`"${options.event}" is not an event id: expected a lowercase UUID`);
   }

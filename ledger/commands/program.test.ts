@@ -80,7 +80,7 @@ async function evenly(...args: readonly string[]) {
       return ledgers.fresh();
     },
     pause: async () => false,
-    stamps: testIdsAndClock("commands"),
+    idsAndClock: testIdsAndClock("commands"),
   };
   const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
   const result = await runEvenlyWith({ ...services, files: inputFiles }, args);
@@ -122,7 +122,7 @@ describe("verify-ledger", () => {
   });
 });
 
-test("rebuild-balances repairs a tampered ledger, so that its snapshot equals that of an untouched one", async () => {
+test("rebuild-balances repairs a tampered ledger, so that its snapshot equals that of an untouched ledger", async () => {
   const clean = await evenly("verify-ledger", "--events", "events.json", "--book", "book.json");
   const rebuilt = await evenly(
     "rebuild-balances",
@@ -152,7 +152,7 @@ test("apply reports the outcome of each event, and exits with 1 if one is reject
   ]);
 });
 
-test("verify-ledger --anchor accepts the ledger whose heads were saved, and reports a truncated one", async () => {
+test("verify-ledger --anchor accepts a ledger that matches the saved hash chain heads, and reports a truncated ledger", async () => {
   const saved = await evenly("heads", "--events", "events.json", "--result", "heads.json");
   expect(saved.status).toBe(0);
   expect(saved.out).toMatch(/^01990000-\S+ 6 [0-9a-f]{64}\n$/);
@@ -297,7 +297,7 @@ describe("evenly as a child process", () => {
     ]);
   });
 
-  test("PGlite's WebAssembly is compiled only by Liftoff, because commands are too short to gain from optimization", () => {
+  test("PGlite's WebAssembly is compiled only by V8's baseline compiler, Liftoff", () => {
     const args = ["verify-ledger", "--data", "ledger"];
     const { stdout } = spawnEvenlyWithFlags(["--trace-wasm-compilation-times"], args);
     const compiled = [...stdout.matchAll(/^Compiled function (\S+)#(\d+) using (\w+)/gm)];

@@ -16,16 +16,17 @@ type RelayOptions = LocationFlags &
 
 /**
  * Runs `evenly relay`: delivers the events in the outbox and, with `--follow`, those that arrive later. Returns exit
- * code 1 if an event was parked, because that needs an operator's attention.
+ * code 1 if an event could not be applied and was parked, because that needs an operator's attention.
  */
 export async function relayCommand(
   context: LedgerCommandContext,
   options: RelayOptions,
 ): Promise<number> {
   const location = requireLocation(context, options);
-  const report = await withLedgerMode("make", context, location, async (database) => {
-    const checked = await checkTransactionIds(database);
-    if (!checked.ok) throw new CannotRunError(formatForeignIdsProblem(checked.error));
+  const report = await withLedgerMode("create", context, location, async (database) => {
+    const transactionIdCheck = await checkTransactionIds(database);
+    if (!transactionIdCheck.ok)
+      throw new CannotRunError(formatForeignIdsProblem(transactionIdCheck.error));
     return relayAll(context, database, options);
   });
   emitReport(context, { text: formatRelayReport(report), json: encodeRelay(report) }, options);
@@ -35,11 +36,12 @@ export async function relayCommand(
 async function relayAll(
   context: LedgerCommandContext,
   database: Database,
-  { follow, every, batch }: RelayOptions,
+  { follow, every: pollIntervalMs, batch: batchSize }: RelayOptions,
 ): Promise<RelayReport> {
+  // `known` counts the events that had already been delivered.
   let totals = { read: 0, applied: 0, known: 0, waiting: 0, parked: 0 };
   for (;;) {
-    const round = await relayRound(database, { stamps: context.stamps, size: batch });
+    const round = await relayRound(database, { idsAndClock: context.idsAndClock, size: batchSize });
     totals = {
       read: totals.read + round.read,
       applied: totals.applied + round.applied,
@@ -48,12 +50,16 @@ async function relayAll(
       parked: totals.parked + round.parked,
     };
     context.progress(`delivered ${totals.read} events`);
-    if (round.read === batch) continue;
-    if (!follow || !(await context.pause(every))) return { schema: "evenly.relay/1", ...totals };
+    if (round.read === batchSize) continue;
+    if (!follow || !(await context.pause(pollIntervalMs)))
+      return { schema: "evenly.relay/1", ...totals };
   }
 }
 
-/** Runs `evenly relay rebase`, which requires the ledger's owner. */
+/**
+ * Runs `evenly relay rebase`, which resumes delivery after the database was restored from a dump. Only the ledger's
+ * owner may run it.
+ */
 export async function rebaseCommand(
   context: LedgerCommandContext,
   options: LocationFlags,

@@ -15,20 +15,25 @@ import { resolveLocalDay } from "./local-day.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { emitReport, orCannotRun, requireLedger } from "./output.ts";
+import { emitReport, requireLedger, unwrapOrThrow } from "./output.ts";
 
 type SettleUpOptions = LedgerOptions &
   OutputOptions &
   GroupFilter &
   ConfirmWriteOptions & {
+    /** The currency into which all debts are converted. */
     readonly in?: string | undefined;
     readonly rate: readonly string[];
     readonly record: boolean;
+    /** If not empty, only the payments made by these members are recorded. */
     readonly by: readonly string[];
     readonly date?: string | undefined;
   };
 
-/** Runs `evenly settle-up`: finds the fewest payments that settle all debts. With `--record`, it records them as made. */
+/**
+ * Runs `evenly settle-up`: finds the fewest payments that settle all debts. With `--record`, it also records those
+ * payments in the ledger.
+ */
 export async function settleUpCommand(
   context: LedgerCommandContext,
   options: SettleUpOptions,
@@ -55,7 +60,7 @@ function parseRateFlags({ in: into, rate: rates }: SettleUpOptions): Rates | und
 function convertBalances(currentBalances: Balances, rates: Rates): Balances {
   const groups = currentBalances.groups.map((group) => ({
     ...group,
-    balances: [...orCannotRun(convertToSingleCurrency(group.balances, rates)).balances],
+    balances: [...unwrapOrThrow(convertToSingleCurrency(group.balances, rates)).balances],
   }));
   return { ...currentBalances, groups };
 }
@@ -77,6 +82,6 @@ function recordPayments(
     date: resolveLocalDay(context, date),
   };
   return confirmAndWrite(context, options, {
-    work: (database, writeOptions) => settleGroup(database, input, writeOptions),
+    operation: (database, writeOptions) => settleGroup(database, input, writeOptions),
   });
 }

@@ -26,11 +26,15 @@ export function getDefaultDirectory(
   environment: Environment,
   home: string,
 ): string {
-  const { XDG_DATA_HOME: xdg = "", LOCALAPPDATA: local = join(home, "AppData", "Local") } =
-    environment;
-  if (isAbsolute(xdg)) return join(xdg, "evenly");
+  const {
+    XDG_DATA_HOME: xdgDataHome = "",
+    LOCALAPPDATA: localAppData = join(home, "AppData", "Local"),
+  } = environment;
+  if (isAbsolute(xdgDataHome)) return join(xdgDataHome, "evenly");
   if (platform === "darwin") return join(home, "Library", "Application Support", "evenly");
-  return platform === "win32" ? join(local, "evenly") : join(home, ".local", "share", "evenly");
+  return platform === "win32"
+    ? join(localAppData, "evenly")
+    : join(home, ".local", "share", "evenly");
 }
 
 /** Returns the date in the local time zone. */

@@ -7,7 +7,10 @@ import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, requireLocation } from "./output.ts";
 
-/** Runs `evenly status`. Returns exit code 1 if the oldest undelivered event is too old, or if an event is parked. */
+/**
+ * Runs `evenly status`. Returns exit code 1 if the oldest undelivered event is older than `--alert-after`, or if an
+ * event is parked (it could not be applied and was set aside).
+ */
 export async function statusCommand(
   context: LedgerCommandContext,
   options: LocationFlags & OutputOptions & { readonly alertAfter: number },

@@ -13,6 +13,7 @@ beforeAll(async () => {
 afterAll(() => engine.close());
 const ledgers = reuseLedgers(createTestLedgers(() => engine, "undone"));
 
+/** Creates a ledger with a group named "Flat", and runs the given command lines on it. */
 async function setUpFlatGroup(...lines: readonly string[]) {
   const ledger = await ledgers.fresh();
   const shell = createTestShell(ledger);
@@ -50,7 +51,7 @@ describe("undo", () => {
     expect(await balances()).toEqual(balancesAfterRent);
   });
 
-  test("after group leave, restores the member and keeps their payment", async () => {
+  test('undoing "group leave" restores the member and keeps their payment', async () => {
     const { write, run, balances } = await setUpFlatGroup(...carlLeavesCommands);
     expect(await write("undo")).toBe("Rejoined Flat: Carl.\n");
     expect((await run("group list")).out).toBe("Flat: Ann, Bea and Carl\n");
@@ -114,7 +115,7 @@ describe("undo", () => {
     expect(await balances()).toEqual(balancesAfterRent);
   });
 
-  test("leaves nothing for the relay to park or for verify-ledger to find", async () => {
+  test("leaves a ledger on which the relay and verify-ledger commands both succeed", async () => {
     const { run } = await setUpFlatGroup(
       ...carlLeavesCommands,
       "group add Flat Dora",
@@ -174,7 +175,7 @@ describe("guards against user mistakes", () => {
     }
   });
 
-  test("a message about an edited entry cites the number that log shows", async () => {
+  test("the error for an entry that was already edited cites the entry number that the log command shows", async () => {
     const { run } = await setUpFlatGroup(rent, "edit 1 --amount 5");
     expect((await run("edit 1 --title X --yes")).err).toContain("edited or reversed by entry 3\n");
     expect((await run("log")).out).toMatch(/^ {2}3 .*Corrected/m);

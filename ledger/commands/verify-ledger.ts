@@ -9,7 +9,7 @@ import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
 import { emitReport, readSnapshotIfRequested, requireLedger } from "./output.ts";
 
-/** Runs `evenly verify-ledger`. Returns exit code 0 if there are no findings, and 1 otherwise. */
+/** Runs `evenly verify-ledger`. Returns exit code 0 if verification finds no problems, and 1 otherwise. */
 export async function verifyCommand(
   context: LedgerCommandContext,
   options: LedgerOptions & OutputOptions & { readonly anchor?: string | undefined },

@@ -25,7 +25,10 @@ import { consumeEvent } from "./consume.ts";
 import { deliverEvent } from "./deliver.ts";
 import { recordEvent } from "./record.ts";
 
-/** Tests the outcome of applying events in any order and any number of times. */
+/**
+ * Tests the outcome of applying events in any order and any number of times. An event that is recorded but cannot be
+ * applied is "parked": it is set aside for an operator.
+ */
 export function applyConformance({ fresh }: TestLedgers): void {
   describe("apply", () => {
     const live = testIdsAndClock("apply");
@@ -46,10 +49,10 @@ export function applyConformance({ fresh }: TestLedgers): void {
     ): Promise<readonly string[]> {
       const outcome = await applyEventsFile(ledger, eventsFile(...events), { live });
       if (!outcome.ok) return [outcome.error.code];
-      return outcome.value.map((application): string => {
-        if (application.tag === "parked") return `parked ${application.reason.code}`;
-        if (application.tag === "refused") return `refused ${application.problem.code}`;
-        const keys = application.journals.map(
+      return outcome.value.map((result): string => {
+        if (result.tag === "parked") return `parked ${result.reason.code}`;
+        if (result.tag === "refused") return `refused ${result.problem.code}`;
+        const keys = result.journals.map(
           ({ key, replayed }) => `${key.replace(/[0-9a-f-]{36}/, "…")}${replayed ? " again" : ""}`,
         );
         return keys.join(", ");
@@ -88,7 +91,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         expect(await formatBalances(ledger)).toBe("Ann 600 Bea -300 Cal -300");
       });
 
-      test("amendment adds a reversal and a new version, and a repeated amendment adds nothing", async () => {
+      test("adds a reversal and a new version when it is amended, and nothing when the amendment is repeated", async () => {
         const ledger = await fresh();
         expect(await applyAndSummarize(ledger, dinner, amendedDinner, amendedDinner)).toEqual([
           "expense:…:v1",
@@ -99,7 +102,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         expect(await formatBalances(ledger)).toBe("Ann 666 Bea -333 Cal -333");
       });
 
-      test("amendment is rejected if another amendment already took its version number", async () => {
+      test("cannot be amended with a version number that another amendment has already used", async () => {
         const ledger = await fresh();
         const competingAmendment = expense({
           event: id("e3"),
@@ -115,7 +118,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         expect(await formatBalances(ledger)).toBe("Ann 666 Bea -333 Cal -333");
       });
 
-      test("deletion adds a reversal, and a repeated deletion adds nothing", async () => {
+      test("adds a reversal when it is deleted, and nothing when the deletion is repeated", async () => {
         const ledger = await fresh();
         expect(
           await applyAndSummarize(
@@ -321,7 +324,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         ]);
       });
 
-      test("an amount that would overflow a balance is parked, and nothing is written", async () => {
+      test("an event whose amount would overflow a balance is parked, and writes no journal", async () => {
         const ledger = await fresh();
         const maximal = expense({
           event: id("e1"),

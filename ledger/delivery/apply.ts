@@ -25,6 +25,7 @@ export type ApplyResult = { readonly event: Event } & (
   | { readonly tag: "refused"; readonly problem: RecordProblem }
 );
 
+/** A group or member is already stored under another name. `offered` is the name in the file. */
 export type GroupProblem = {
   readonly code: "renamed";
   readonly id: string;
@@ -33,10 +34,11 @@ export type GroupProblem = {
 };
 
 /**
- * Declares the groups of a file and applies its events. It uses few transactions, but gives the same results as
- * applying the events one by one: each is recorded with its outbox row and delivered to the ledger, as a relay would
- * deliver it. A rejected or parked event does not stop later ones.
- * \n`live` is the real clock and id generator. `progress` receives the number of finished events.
+ * Declares the groups of a file and applies its events. It batches the events into a few transactions, but gives the
+ * same results as applying them one by one: each event is recorded with its outbox row and then delivered to the
+ * ledger, as a relay would deliver it. A rejected or parked event does not stop later ones.
+ * \n`live` is the real clock and id generator, which is used unless the file is a replay. `progress` receives the
+ * number of finished events.
  */
 export async function applyEventsFile(
   database: Database,
@@ -45,7 +47,7 @@ export async function applyEventsFile(
 ): Promise<Result<readonly ApplyResult[], GroupProblem>> {
   const declared = await declareGroups(database, events.groups);
   if (!declared.ok) return declared;
-  const stampsFor = createIdsAndClockFactory(events, live);
+  const getIdsAndClock = createIdsAndClockFactory(events, live);
   const results: ApplyResult[] = [];
   const members = new Map(
     events.groups.map((group) => [group.id, new Set(group.members.map(({ id }) => id))]),
@@ -55,14 +57,14 @@ export async function applyEventsFile(
   for (const [index, batch] of batches.entries()) {
     const prepared = nextPrepared ?? batch.map(prepareEvent);
     nextPrepared = undefined;
-    const whileAppending = () => {
+    const prepareNextBatch = () => {
       nextPrepared ??= batches[index + 1]?.map(prepareEvent);
     };
     results.push(
       ...(await applyBatch(database, prepared, {
-        stampsFor,
+        getIdsAndClock,
         retryMs: 0,
-        whileAppending,
+        whileAppending: prepareNextBatch,
         members,
       })),
     );
@@ -98,25 +100,25 @@ async function applyBatch(
   const events = prepared.map(({ event }) => event);
   const applied = await tryTransaction(database, "append", async (session) => {
     await lockGroups(session, events.map(getEventGroup));
-    const recordings = await recordInSession(session, prepared, options.members);
-    const recorded = events.filter((_, index) => recordings[index]?.ok);
+    const recordResults = await recordInSession(session, prepared, options.members);
+    const recorded = events.filter((_, index) => recordResults[index]?.ok);
     const delivered = await deliverInSession(session, recorded, options);
     if (!delivered.ok) return delivered;
     const deliveries = delivered.value.values();
     return success(
       events.map((event, index) => {
-        const recording = recordings[index];
-        const delivery = recording?.ok ? deliveries.next().value : undefined;
-        return toApplyResult(event, recording, delivery);
+        const recordResult = recordResults[index];
+        const delivery = recordResult?.ok ? deliveries.next().value : undefined;
+        return toApplyResult(event, recordResult, delivery);
       }),
     );
   });
   if (applied.ok) return applied.value;
   const [onlyEvent, ...others] = events;
   if (onlyEvent !== undefined && others.length === 0) {
-    const [recording] = await recordAll(database, [onlyEvent]);
+    const [recordResult] = await recordAll(database, [onlyEvent]);
     const [delivery] = await deliverAll(database, [onlyEvent], options);
-    return [toApplyResult(onlyEvent, recording, delivery)];
+    return [toApplyResult(onlyEvent, recordResult, delivery)];
   }
   const half = events.length >> 1;
   return [
@@ -127,10 +129,10 @@ async function applyBatch(
 
 function toApplyResult(
   event: Event,
-  recording: RecordResult | undefined,
+  recordResult: RecordResult | undefined,
   delivery: DeliveryResult | WaitingResult | undefined,
 ): ApplyResult {
-  if (recording?.ok === false) return { event, tag: "refused", problem: recording.error };
+  if (recordResult?.ok === false) return { event, tag: "refused", problem: recordResult.error };
   if (delivery === undefined || delivery.tag === "waiting") {
     throw new Error(`event ${event.id} has no outcome`);
   }

@@ -49,7 +49,7 @@ function generateEvents(seed: number): EventsFile {
   const randomBelow = (count: number) => Number(bits(16)) % count;
   const histories = Array.from({ length: 3 }, () => generateHistory(bits));
   const events = histories
-    .flatMap(({ facts }) => facts)
+    .flatMap(({ groupEvents }) => groupEvents)
     .flatMap((event): readonly Event[] => {
       switch (randomBelow(12)) {
         case 0:
@@ -74,7 +74,7 @@ function generateEvents(seed: number): EventsFile {
     const index = randomBelow(Math.max(1, events.length - 1));
     events.splice(index, 0, ...events.splice(index + 1, 1));
   }
-  const groups = histories.flatMap(({ events: { groups: historyGroups } }) => historyGroups);
+  const groups = histories.flatMap(({ groupFile: { groups: historyGroups } }) => historyGroups);
   return { schema: "evenly.events/1", replay: { seed: "law" }, groups, events };
 }
 
@@ -89,13 +89,13 @@ async function applyOneByOne(
   events: EventsFile,
 ): Promise<readonly ApplyResult[]> {
   await declareGroups(ledger, events.groups);
-  const stampsFor = createIdsAndClockFactory(events, live);
+  const getIdsAndClock = createIdsAndClockFactory(events, live);
   const results: ApplyResult[] = [];
   for (const event of events.events) {
     const recorded = await recordEvent(ledger, event);
     results.push(
       recorded.ok
-        ? { event, ...(await deliverEvent(ledger, event, stampsFor(event))) }
+        ? { event, ...(await deliverEvent(ledger, event, getIdsAndClock(event))) }
         : { event, tag: "refused", problem: recorded.error },
     );
   }
@@ -141,14 +141,14 @@ export function batchingConformance({ fresh }: TestLedgers): void {
           const events = generateEvents(seed);
           for (const ledger of [batchLedger, singleLedger])
             await declareGroups(ledger, events.groups);
-          const options = { stampsFor: createIdsAndClockFactory(events, live), retryMs: 1000 };
+          const options = { getIdsAndClock: createIdsAndClockFactory(events, live), retryMs: 1000 };
           const singleResults: unknown[] = [];
           for (const event of events.events) {
             singleResults.push(
               await deliverWithRetry(
                 singleLedger,
                 event,
-                options.stampsFor(event),
+                options.getIdsAndClock(event),
                 options.retryMs,
               ),
             );

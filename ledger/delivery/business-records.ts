@@ -12,7 +12,10 @@ export type BusinessRecords = {
   /** The members of each declared group. */
   readonly groups: ReadonlyMap<string, ReadonlySet<string>>;
   readonly expenses: Map<string, ExpenseRecord>;
-  /** Settlements, write-offs and exchanges, by subject key (see `getSubjectKey`). */
+  /**
+   * Settlements, write-offs and exchanges, which are collectively called movements. The keys look like
+   * `settlement:<id>` (see `getSubjectKey`).
+   */
   readonly movements: Map<string, MovementRecord>;
 };
 
@@ -30,7 +33,10 @@ type MovementRecord = {
   readonly reversal: string | null;
 };
 
-/** The prefix of the event types of every entry but an expense. It also names the entry's tables. */
+/**
+ * The kinds of entry other than expenses: `settlement`, `write_off` and `exchange`. Each is the prefix of its event
+ * types, and of the names of its tables.
+ */
 type MovementType<Type = Event["type"]> = Type extends `${infer Prefix}.recorded` ? Prefix : never;
 
 const MOVEMENT_TYPES = Object.values({
@@ -41,7 +47,7 @@ const MOVEMENT_TYPES = Object.values({
 
 /**
  * Reads the records needed to validate these events. `storedMembers` lists, by group, the members that the caller
- * knows to be stored. If it covers all events, the members are not queried.
+ * knows to be stored. If it includes every member that the events name, the members table is not queried.
  */
 export async function readBusinessRecords(
   session: Session,
@@ -234,7 +240,7 @@ function validateReversal({ movements }: BusinessRecords, event: Event): RecordP
 }
 
 /** Adds the change that an accepted event describes to the records, so that later events of the batch see it. */
-export function addFact({ expenses, movements }: BusinessRecords, event: Event): void {
+export function addEventToRecords({ expenses, movements }: BusinessRecords, event: Event): void {
   if ("expense" in event) {
     const deleted = event.type === "expense.deleted";
     const version = deleted ? event.version + 1 : event.version;

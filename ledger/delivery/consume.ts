@@ -3,17 +3,17 @@ import { isOriginalKind, reversalKinds } from "@receipts/formats/ledger/journal-
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
-import type { StampedDraft } from "../journal/append-all.ts";
-import { appendStamped } from "../journal/append-all.ts";
+import type { DraftWithId } from "../journal/append-all.ts";
+import { appendWithIds } from "../journal/append-all.ts";
 import { buildPostings, negateLines, type PostingEvent } from "../journal/build-postings.ts";
 import type { JournalDraft, StoredJournal } from "../journal/draft.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import {
-  exchangeKey,
-  expenseKey,
-  reversalKey,
-  settlementKey,
-  writeOffKey,
+  getExchangeKey,
+  getExpenseKey,
+  getReversalKey,
+  getSettlementKey,
+  getWriteOffKey,
 } from "../journal/keys.ts";
 import { findFirstDifference, readJournalsByKeys } from "../journal/stored-journal.ts";
 import type { Session } from "../store/database.ts";
@@ -28,6 +28,7 @@ export type ConsumeProblem =
 
 /** The effect of an event on the ledger: reverse the journal with a given key, create a journal, or both. */
 type JournalPlan = {
+  /** `successor` is the key of the next version of an expense. A deletion is invalid if that version exists. */
   readonly reverse?: { readonly key: string; readonly successor?: string };
   readonly create?: {
     readonly key: string;
@@ -37,15 +38,15 @@ type JournalPlan = {
   };
 };
 
-/** A journal that an event creates, or created in an earlier delivery. */
-export type EventJournal = StampedDraft & { readonly replayed: boolean };
+/** A journal that belongs to an event. `replayed` is true if an earlier delivery of the event already stored it. */
+export type EventJournal = DraftWithId & { readonly replayed: boolean };
 
 /** Returns the keys of the stored journals that `buildJournals` needs for this event. */
 export function getJournalKeys(event: Event): readonly string[] {
   const { reverse, create } = planJournals(event);
   return [
     reverse?.key,
-    reverse && reversalKey(reverse.key),
+    reverse && getReversalKey(reverse.key),
     reverse?.successor,
     create?.key,
   ].filter((key) => key !== undefined);
@@ -59,7 +60,7 @@ export function getJournalKeys(event: Event): readonly string[] {
 export function buildJournals(
   event: Event,
   stored: ReadonlyMap<string, StoredJournal>,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Result<readonly EventJournal[], ConsumeProblem> {
   const { reverse, create } = planJournals(event);
   const drafts: JournalDraft[] = [];
@@ -75,12 +76,12 @@ export function buildJournals(
     const { group, id } = event;
     drafts.push({ group, kind, key, event: id, date, reverses: null, lines: lines.value });
   }
-  return stampDrafts(drafts, stored, stamps);
+  return assignIdsAndTimestamps(drafts, stored, idsAndClock);
 }
 
 const postingsCache = new WeakMap<PostingEvent, ReturnType<typeof buildPostings>>();
 
-/** Returns an event's postings, built once for both its recording and its delivery. */
+/** Returns an event's postings. They are cached, so that recording and delivering the event build them only once. */
 export function getPostings(event: PostingEvent): ReturnType<typeof buildPostings> {
   const lines = postingsCache.get(event) ?? buildPostings(event);
   postingsCache.set(event, lines);
@@ -91,12 +92,12 @@ export function getPostings(event: PostingEvent): ReturnType<typeof buildPosting
 export async function consumeEvent(
   session: Session,
   event: Event,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<Result<readonly AppendResult[], ConsumeProblem>> {
   const stored = await readJournalsByKeys(session, getJournalKeys(event));
-  const eventJournals = buildJournals(event, stored, stamps);
+  const eventJournals = buildJournals(event, stored, idsAndClock);
   if (!eventJournals.ok) return eventJournals;
-  const appended = await appendStamped(
+  const appended = await appendWithIds(
     session,
     eventJournals.value.filter(({ replayed }) => !replayed),
   );
@@ -113,41 +114,41 @@ function planJournals(event: Event): JournalPlan {
       return { create: planExpense(event) };
     case "expense.amended":
       return {
-        reverse: { key: expenseKey(event.expense, event.version - 1) },
+        reverse: { key: getExpenseKey(event.expense, event.version - 1) },
         create: planExpense(event),
       };
     case "expense.deleted":
       return {
         reverse: {
-          key: expenseKey(event.expense, event.version),
-          successor: expenseKey(event.expense, event.version + 1),
+          key: getExpenseKey(event.expense, event.version),
+          successor: getExpenseKey(event.expense, event.version + 1),
         },
       };
     case "settlement.recorded": {
-      const key = settlementKey(event.settlement);
+      const key = getSettlementKey(event.settlement);
       return { create: { key, kind: "SETTLEMENT", date: event.date, event } };
     }
     case "settlement.reversed":
-      return { reverse: { key: settlementKey(event.settlement) } };
+      return { reverse: { key: getSettlementKey(event.settlement) } };
     case "write_off.recorded": {
-      const key = writeOffKey(event.writeOff);
+      const key = getWriteOffKey(event.writeOff);
       return { create: { key, kind: "WRITE_OFF", date: event.date, event } };
     }
     case "write_off.reversed":
-      return { reverse: { key: writeOffKey(event.writeOff) } };
+      return { reverse: { key: getWriteOffKey(event.writeOff) } };
     case "exchange.recorded": {
-      const key = exchangeKey(event.exchange);
+      const key = getExchangeKey(event.exchange);
       return { create: { key, kind: "EXCHANGE", date: event.date, event } };
     }
     case "exchange.reversed":
-      return { reverse: { key: exchangeKey(event.exchange) } };
+      return { reverse: { key: getExchangeKey(event.exchange) } };
   }
 }
 
 function planExpense(
   event: Extract<Event, { readonly type: "expense.created" | "expense.amended" }>,
 ): NonNullable<JournalPlan["create"]> {
-  const key = expenseKey(event.expense, event.version);
+  const key = getExpenseKey(event.expense, event.version);
   return { key, kind: "EXPENSE", date: event.date, event };
 }
 
@@ -161,14 +162,15 @@ function draftReversal(
   if (stored === undefined || stored.group !== event.group) {
     return failure({ code: "predecessor_missing", key });
   }
-  // An amendment produces the same reversal as a deletion. Only its new version distinguishes the two.
+  // An amendment produces the same reversal as a deletion. If the next version exists, this version was amended, and
+  // the deletion must not be mistaken for a repeated event.
   if (successor !== undefined && journals.has(successor)) {
     return failure({ code: "undone_already", key });
   }
   return success({
     group: event.group,
     kind: toReversalKind(stored.kind),
-    key: reversalKey(key),
+    key: getReversalKey(key),
     event: event.id,
     date: stored.date,
     reverses: stored.journal,
@@ -182,14 +184,14 @@ function toReversalKind(kind: JournalKind): JournalKind {
 }
 
 /** Assigns ids and timestamps to an event's drafts. Fails unless all of them are new or all are already stored. */
-function stampDrafts(
+function assignIdsAndTimestamps(
   drafts: readonly JournalDraft[],
   stored: ReadonlyMap<string, StoredJournal>,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Result<readonly EventJournal[], ConsumeProblem> {
   const eventJournals: EventJournal[] = [];
   for (const draft of drafts) {
-    const [journal, now] = [stamps.newId(), stamps.now()];
+    const [journal, now] = [idsAndClock.newId(), idsAndClock.now()];
     const storedJournal = stored.get(draft.key);
     const difference = storedJournal && findFirstDifference(storedJournal, draft);
     if (storedJournal !== undefined && difference !== undefined) {

@@ -24,7 +24,7 @@ test("an events file round-trips byte for byte, including amounts above 2^53", (
   expect(event?.type === "expense.created" && event.total.minor).toBe(9_007_199_254_740_993n);
 });
 
-test("version 2 accepts a version 1 file, and also exchange events", () => {
+test("version 2 of the events format accepts the events of version 1, and also exchange events", () => {
   expect(decodeEvents(validFile.replace("events/1", "events/2")).ok).toBe(true);
   const details = { event: id("e3"), minor: 2000n, into: "INR" };
   const version2File = encodeEvents({
@@ -35,7 +35,7 @@ test("version 2 accepts a version 1 file, and also exchange events", () => {
   expect(decoded.ok && encodeEvents(decoded.value)).toBe(version2File);
 });
 
-describe("decodeEvents reports the path, the expected and found values, and a hint for an invalid file", () => {
+describe("decodeEvents reports the JSON path, the expected value, the actual value and a hint for an invalid file", () => {
   test.each([
     [
       '"minor": "9007199254740993"',
@@ -106,8 +106,8 @@ describe("decodeEvents reports the path, the expected and found values, and a hi
     expect(validFile).toContain(before);
     const decoded = decodeEvents(validFile.replace(before, after));
     if (decoded.ok || decoded.error.code !== "shape") throw new Error("it was read");
-    const { path, expected, found, mend } = decoded.error;
-    expect(`${path}: expected ${expected}, found ${found}. ${mend}`).toBe(message);
+    const { path, expected, found, mend: hint } = decoded.error;
+    expect(`${path}: expected ${expected}, found ${found}. ${hint}`).toBe(message);
   });
 
   test("invalid JSON is reported with its line and column", () => {

@@ -20,6 +20,7 @@ export type DecodeProblem =
       readonly path: string;
       readonly expected: string;
       readonly found: string;
+      /** A hint that tells the user how to fix the file. */
       readonly mend: string;
     };
 
@@ -79,7 +80,8 @@ function toShapeProblem(issue: z.core.$ZodIssue, document: unknown): DecodeProbl
 function describeExpected(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case "invalid_type":
-      // Our own messages name what is expected. Zod's default messages begin like this.
+      // Our custom messages already describe the expected value. Only Zod's default messages begin with "Invalid
+      // input".
       return issue.message.startsWith("Invalid input")
         ? `${/^[aeiou]/.test(issue.expected) ? "an" : "a"} ${issue.expected}`
         : issue.message;

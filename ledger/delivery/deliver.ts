@@ -2,7 +2,7 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
-import { appendStamped } from "../journal/append-all.ts";
+import { appendWithIds } from "../journal/append-all.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import { readJournalsByKeys } from "../journal/stored-journal.ts";
 import type { Database, Session } from "../store/database.ts";
@@ -20,6 +20,7 @@ import {
   writePendingEvents,
 } from "./pending-events.ts";
 
+/** The outcome of delivering an event. A parked event could not be applied, and is set aside for an operator. */
 export type DeliveryResult =
   | { readonly tag: "applied"; readonly journals: readonly AppendResult[] }
   | { readonly tag: "parked"; readonly reason: ParkReason };
@@ -30,10 +31,13 @@ export type WaitingResult = { readonly tag: "waiting"; readonly reason: ParkReas
 /** Options for delivering events. */
 export type DeliveryOptions = {
   /** Returns the id generator and clock for an event. Called again when a rolled-back batch is retried. */
-  readonly stampsFor: (event: Event) => IdsAndClock;
+  readonly getIdsAndClock: (event: Event) => IdsAndClock;
   /** How many milliseconds to keep retrying an event whose predecessor is missing. With 0, it is parked at once. */
   readonly retryMs: number;
-  /** Called once the journals are sent, so that the caller can compute while the server appends them. */
+  /**
+   * Called once the journals have been sent to the server, so that the caller can do other work while the server
+   * appends them.
+   */
   readonly whileAppending?: () => void;
 };
 
@@ -41,32 +45,36 @@ export type DeliveryOptions = {
 export async function deliverEvent(
   database: Database,
   event: Event,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<DeliveryResult> {
-  const delivery = await deliverWithRetry(database, event, stamps, 0);
+  const delivery = await deliverWithRetry(database, event, idsAndClock, 0);
   if (delivery.tag === "waiting")
     throw new Error(`event ${event.id} is waiting although waiting is disabled`);
   return delivery;
 }
 
 /**
- * Works like `deliverEvent`, but a correction that arrives before its original waits for `retryMs` milliseconds from
- * its first delivery before it is parked. A dropped event produces no journals.
+ * Works like `deliverEvent`, but does not immediately park a correction that arrives before the event that it
+ * corrects. The correction can be retried for `retryMs` milliseconds after its first delivery, and is then parked. An
+ * event that an operator has dropped produces no journals.
  */
 export async function deliverWithRetry(
   database: Database,
   event: Event,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
   retryMs: number,
 ): Promise<DeliveryResult | WaitingResult> {
-  const [delivery] = await deliverAll(database, [event], { stampsFor: () => stamps, retryMs });
+  const [delivery] = await deliverAll(database, [event], {
+    getIdsAndClock: () => idsAndClock,
+    retryMs,
+  });
   if (delivery === undefined) throw new Error(`event ${event.id} has no outcome`);
   return delivery;
 }
 
 /**
- * Delivers events in few transactions, with the same results as one by one. If the database rejects a batch, for
- * example on overflow, bisection finds the one event to defer.
+ * Delivers events in batches, with the same results as delivering them one by one. If the database rejects a batch,
+ * for example on overflow, the batch is bisected to find the offending event, and only that event is deferred.
  */
 export async function deliverAll(
   database: Database,
@@ -126,7 +134,7 @@ export async function lockGroups(session: Session, groups: readonly string[]): P
 export async function deliverInSession(
   session: Session,
   events: readonly Event[],
-  { stampsFor, retryMs, whileAppending }: DeliveryOptions,
+  { getIdsAndClock, retryMs, whileAppending }: DeliveryOptions,
 ): Promise<Result<readonly (DeliveryResult | WaitingResult)[], AppendProblem>> {
   const pending = await readPendingEvents(session, events);
   const journals = new Map(await readJournalsByKeys(session, events.flatMap(getJournalKeys)));
@@ -138,14 +146,16 @@ export async function deliverInSession(
       deliveries.push({ tag: "applied", journals: [] });
       continue;
     }
-    const stamps = stampsFor(event);
+    const idsAndClock = getIdsAndClock(event);
     const blockReason = findBlockingEvent(pending, event);
     const buildResult =
-      blockReason === undefined ? buildJournals(event, journals, stamps) : failure(blockReason);
+      blockReason === undefined
+        ? buildJournals(event, journals, idsAndClock)
+        : failure(blockReason);
     if (!buildResult.ok) {
       const reason = buildResult.error;
       deliveries.push({
-        tag: deferEvent(pending, event, { reason, now: stamps.now(), retryMs }),
+        tag: deferEvent(pending, event, { reason, now: idsAndClock.now(), retryMs }),
         reason,
       });
       continue;
@@ -154,7 +164,7 @@ export async function deliverInSession(
       newJournals.push(entry);
       journals.set(entry.draft.key, { ...entry.draft, journal: entry.journal });
     }
-    acknowledged.push({ event, now: stamps.now() });
+    acknowledged.push({ event, now: idsAndClock.now() });
     releaseEvent(pending, event);
     deliveries.push({ tag: "applied", journals: buildResult.value.map(toAppendResult) });
   }
@@ -164,7 +174,7 @@ export async function deliverInSession(
       : undefined;
   if (overflowProblem !== undefined) return failure(overflowProblem);
   const [appended] = await Promise.all([
-    appendStamped(session, newJournals),
+    appendWithIds(session, newJournals),
     Promise.resolve().then(whileAppending),
   ]);
   if (!appended.ok) return appended;
@@ -174,8 +184,8 @@ export async function deliverInSession(
 }
 
 /**
- * Returns an overflow problem if a balance could leave its range partway through the batch, which the batch's
- * total would hide. The caller then splits the batch.
+ * Returns an overflow problem if a balance could overflow partway through the batch, even though its final value would
+ * be in range. The caller then splits the batch.
  */
 async function checkOverflowRisk(
   session: Session,
@@ -201,12 +211,12 @@ async function checkOverflowRisk(
 function deferRejectedEvent(
   database: Database,
   event: Event,
-  { reason, stampsFor, retryMs }: DeliveryOptions & { readonly reason: ParkReason },
+  { reason, getIdsAndClock, retryMs }: DeliveryOptions & { readonly reason: ParkReason },
 ): Promise<DeliveryResult | WaitingResult> {
   return database.transaction("append", async (session) => {
     await lockGroups(session, [event.group]);
     const pending = await readPendingEvents(session, [event]);
-    const tag = deferEvent(pending, event, { reason, now: stampsFor(event).now(), retryMs });
+    const tag = deferEvent(pending, event, { reason, now: getIdsAndClock(event).now(), retryMs });
     await writePendingEvents(session, pending);
     return { tag, reason };
   });

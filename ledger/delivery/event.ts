@@ -26,7 +26,10 @@ export function getSubjectId(event: Event): string {
   return "writeOff" in event ? event.writeOff : event.exchange;
 }
 
-/** Returns the event's position, from 1, in its subject's history. Mirrors the SQL function `place_in_subject`. */
+/**
+ * Returns the event's 1-based position among the events of the same expense, settlement, write-off or exchange.
+ * Mirrors the SQL function `place_in_subject`.
+ */
 export function getSubjectPosition(event: Event): number {
   switch (event.type) {
     case "expense.created":

@@ -14,8 +14,9 @@ export type OutboxRow = {
 /**
  * Selects the rows after the consumer's checkpoint and below the watermark. The watermark is the oldest running
  * transaction id, so no new row can still appear before the selected ones. One statement reads both the rows and the
- * watermark, so that they share a snapshot. Rows of older epochs (see `rebaseOutbox`) always qualify. A new consumer
- * starts at transaction id 0, which no transaction has.
+ * watermark, so that they share a snapshot. The epoch is incremented after a restore from a dump (see `rebaseOutbox`),
+ * and the watermark does not apply to rows of older epochs. A new consumer starts at transaction id 0, which no
+ * transaction has.
  */
 const batchQuery = `
   with checkpoint as (
@@ -133,9 +134,9 @@ export async function checkTransactionIds(
 }
 
 /**
- * Starts the next epoch: existing rows become visible, and new rows are ordered by this cluster's ids. Every
- * consumer starts over and must skip duplicates, since a row written after the restore may lie before its
- * checkpoint. Runs as the owner, and waits for active writers.
+ * Starts the next epoch, for use after a restore from a dump. All existing rows become deliverable, and new rows are
+ * ordered by this cluster's transaction ids. Every consumer starts over and must skip duplicates, because a row
+ * written after the restore may lie before its checkpoint. Runs as the owner, and waits for active writers.
  */
 export async function rebaseOutbox(database: Database, reason: string): Promise<number> {
   return database.transaction("owner", async (session) => {

@@ -1,9 +1,15 @@
 import type { ConsumeProblem } from "./consume.ts";
 
-/** Why an event is not in the ledger yet. */
+/**
+ * The reason why an event could not be applied, and is either waiting for a retry or parked (set aside for an
+ * operator).
+ */
 export type ParkReason =
   | ConsumeProblem
-  /** An earlier event with the same subject is not in the ledger yet, and later events must not overtake it. */
+  /**
+   * An earlier event for the same expense, settlement, write-off or exchange has not been applied yet, and later
+   * events must not overtake it.
+   */
   | {
       readonly code: "waits_behind";
       readonly event: string;

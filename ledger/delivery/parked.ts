@@ -7,7 +7,10 @@ import type { DeliveryResult } from "./deliver.ts";
 import { deliverEvent } from "./deliver.ts";
 import { parseEventPayload } from "./relay.ts";
 
-/** Lists the parked events, oldest first. */
+/**
+ * Lists the parked events, oldest first. A parked event is one that could not be applied and was set aside for an
+ * operator.
+ */
 export async function listParked(database: Database): Promise<readonly ParkedEvent[]> {
   const rows = await database.transaction("snapshot", (session) =>
     session.query(`
@@ -43,7 +46,7 @@ export type RetryResult = { readonly event: string; readonly delivery: DeliveryR
 export async function retryParked(
   database: Database,
   id: string,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<Result<readonly RetryResult[], ParkedProblem>> {
   const parked = await listParked(database);
   const target = parked.find(({ event }) => event === id);
@@ -53,14 +56,17 @@ export async function retryParked(
   for (const { event: eventId, payload } of [target, ...blocked]) {
     const event = parseEventPayload(JSON.stringify(payload));
     if (event === undefined) return failure({ code: "unreadable", event: eventId });
-    const delivery = await deliverEvent(database, event, stamps);
+    const delivery = await deliverEvent(database, event, idsAndClock);
     retried.push({ event: eventId, delivery });
     if (delivery.tag === "parked") break;
   }
   return success(retried);
 }
 
-/** Moves a parked event to the dropped events, with the reason. Later deliveries of it are ignored. */
+/**
+ * Moves a parked event to the `dropped_events` table, and stores the operator's reason (`because`). Later deliveries
+ * of the event are ignored.
+ */
 export async function dropParked(
   database: Database,
   id: string,
@@ -72,7 +78,7 @@ export async function dropParked(
       [id],
     );
     if (parked === undefined) return failure({ code: "not_parked", event: id });
-    // The first statement only read, so the lock is still taken before a transaction id is assigned.
+    // The statement above only reads, so the lock is still taken before this transaction is assigned an id.
     await session.query("select lock_group($1::uuid)", [getText(parked, "group")]);
     const dropped = await session.query(
       `insert into dropped_events (

@@ -4,16 +4,21 @@ import { getBoolean, getInt, getText } from "../store/row.ts";
 import { encodePayload, getSubjectKey, getSubjectPosition } from "./event.ts";
 import type { ParkReason } from "./park-reason.ts";
 
-/** An event that is not in the ledger yet. It is either waiting for a retry or parked for an operator. */
+/**
+ * An event that has not been applied to the ledger yet. It is either waiting for a retry or parked (set aside for an
+ * operator).
+ */
 type PendingEvent = {
   readonly event: string;
+  /** The key of the expense, settlement, write-off or exchange that the event is about. */
   readonly subject: string;
+  /** The event's 1-based position among the events with the same subject. */
   readonly position: number;
   readonly parked: boolean;
   /** The time when the event was first delivered, or when it was parked. */
   readonly since: string;
-  /** The change to write; undefined while the stored row is up to date. */
-  readonly change?: { readonly source: Event; readonly reason: ParkReason };
+  /** The event and reason that still have to be written to the database. Undefined if the stored row is up to date. */
+  readonly unsavedChange?: { readonly source: Event; readonly reason: ParkReason };
 };
 
 /** The pending and dropped events for a batch, including the transaction's changes so far. */
@@ -85,8 +90,8 @@ export function findBlockingEvent({ byId }: PendingEvents, event: Event): ParkRe
 }
 
 /**
- * Defers an event that the ledger could not accept. It waits while a retry may succeed, and is then parked. A parked
- * event never goes back to waiting.
+ * Defers an event that the ledger could not accept. The event is marked as waiting for as long as a retry may succeed,
+ * and is parked after that. A parked event never goes back to waiting.
  */
 export function deferEvent(
   { byId, released }: PendingEvents,
@@ -105,7 +110,7 @@ export function deferEvent(
     position: getSubjectPosition(event),
     parked: !shouldWait,
     since: shouldWait || isParked ? since : now,
-    change: { source: event, reason },
+    unsavedChange: { source: event, reason },
   });
   return shouldWait ? "waiting" : "parked";
 }
@@ -139,7 +144,7 @@ export async function writePendingEvents(
     if (events.size === 0) continue;
     await session.query(`delete from ${table} where event_id = any($1::uuid[])`, [[...events]]);
   }
-  const changed = [...byId.values()].filter((entry) => entry.change !== undefined);
+  const changed = [...byId.values()].filter((entry) => entry.unsavedChange !== undefined);
   for (const table of ["waiting_events", "parked_events"] as const) {
     const tableEntries = changed.filter(({ parked }) => parked === (table === "parked_events"));
     if (tableEntries.length > 0)
@@ -157,9 +162,9 @@ type PendingRow = {
   readonly since: string;
 };
 
-function toPendingRow({ event, subject, since, change }: PendingEvent): PendingRow {
-  if (change === undefined) throw new Error(`event ${event} has no new hold reason`);
-  const { source, reason } = change;
+function toPendingRow({ event, subject, since, unsavedChange }: PendingEvent): PendingRow {
+  if (unsavedChange === undefined) throw new Error(`event ${event} has no new hold reason`);
+  const { source, reason } = unsavedChange;
   const { group, type } = source;
   return {
     event,

@@ -5,17 +5,23 @@ export type RecordProblem =
   | PostingProblem
   | { readonly code: "unknown_group"; readonly group: string }
   | { readonly code: "unknown_member"; readonly member: string }
-  /** The event is based on a version other than the current one. `current` is null if there is no version. */
+  /**
+   * The event is based on a version (`offered`) other than the current one. `current` is null if the expense does not
+   * exist.
+   */
   | {
       readonly code: "version_conflict";
       readonly subject: string;
       readonly current: number | null;
       readonly offered: number;
     }
+  // The expense was already deleted. Here and below, `subject` is the key of the affected entry, such as
+  // `expense:<id>`.
   | { readonly code: "deleted_already"; readonly subject: string }
+  // The entry that the event reverses does not exist.
   | { readonly code: "not_there"; readonly subject: string }
   | { readonly code: "other_group"; readonly subject: string; readonly group: string }
-  /** The same event or fact was recorded before with different content. */
+  /** The same event or change was recorded before with different content. `offered` is the new value of `field`. */
   | {
       readonly code: "told_differently";
       readonly event: string;

@@ -8,7 +8,7 @@ import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { splitIntoBatches } from "./batches.ts";
 import {
-  addFact,
+  addEventToRecords,
   type BusinessRecords,
   findPriorEventId,
   readBusinessRecords,
@@ -18,7 +18,7 @@ import { getPostings } from "./consume.ts";
 import { lockGroups } from "./deliver.ts";
 import { getEventGroup } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
-import { type EncodedRow, encodeEventRows, writeFacts } from "./write-facts.ts";
+import { type EncodedRow, encodeEventRows, writeEventRows } from "./write-event-rows.ts";
 
 /** `replayed` means that the same content was recorded before. */
 export type RecordStatus = "recorded" | "replayed";
@@ -33,8 +33,8 @@ export async function recordEvent(database: Database, event: Event): Promise<Rec
 }
 
 /**
- * Records events in few transactions, with the same results as one by one. A rejected event does not stop later ones.
- * A relay delivers each group's events in this order.
+ * Records events in batches, with the same results as recording them one by one. A rejected event does not stop later
+ * ones. The relay later delivers each group's events in the order given here.
  */
 export async function recordAll(
   database: Database,
@@ -42,7 +42,7 @@ export async function recordAll(
 ): Promise<readonly RecordResult[]> {
   const results: RecordResult[] = [];
   for (const batch of splitIntoBatches(events, getEventGroup)) {
-    // A batch without any valid postings needs no transaction.
+    // If every event of the batch is invalid, no transaction is needed.
     const prepared = batch.map(prepareEvent);
     const invalid = prepared.flatMap(({ rows }) => (rows.ok ? [] : rows));
     if (invalid.length === batch.length) {
@@ -89,12 +89,12 @@ export async function recordInSession(
     if (priorId !== undefined) return compareWithStored(knownEvents.get(priorId), event, priorId);
     const problem = validateEvent(records, event);
     if (problem !== undefined) return failure(problem);
-    addFact(records, event);
+    addEventToRecords(records, event);
     knownEvents.set(event.id, event);
     newRows.push(...rows.value);
     return success("recorded");
   });
-  await writeFacts(session, newRows);
+  await writeEventRows(session, newRows);
   return results;
 }
 

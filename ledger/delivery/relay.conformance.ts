@@ -32,7 +32,7 @@ const amended = expense({ event: id("e2"), expense: EXPENSE_ID, minor: 1000n, ve
 const deleted = deletion(id("e3"), EXPENSE_ID, 2);
 const unrelated = expense({ event: id("e4"), expense: id("4"), minor: 30n });
 
-/** Inserts an event into the outbox without its business row, as a buggy application might. */
+/** Inserts an event into the outbox without the matching expense or settlement row, as a buggy application might. */
 export async function insertOutboxEvent(
   database: Database,
   event: Event,
@@ -49,9 +49,9 @@ export async function insertOutboxEvent(
 }
 
 /** Creates a clock that the test advances. */
-function createManualClock(start: string): { nowMs: number; readonly stamps: IdsAndClock } {
-  const clock = { nowMs: Date.parse(start), stamps: testIdsAndClock("unset") };
-  clock.stamps = createIdsAndClock(() => clock.nowMs, seededBits("relay"));
+function createManualClock(start: string): { nowMs: number; readonly idsAndClock: IdsAndClock } {
+  const clock = { nowMs: Date.parse(start), idsAndClock: testIdsAndClock("unset") };
+  clock.idsAndClock = createIdsAndClock(() => clock.nowMs, seededBits("relay"));
   return clock;
 }
 
@@ -61,8 +61,8 @@ export function relayConformance({ fresh }: TestLedgers): void {
     const ledger = await fresh();
     await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("relay") });
     const clock = createManualClock("2026-10-03T10:00:00.000Z");
-    const runRound = () => relayRound(ledger, { stamps: clock.stamps });
-    return { ledger, clock, round: runRound };
+    const runRound = () => relayRound(ledger, { idsAndClock: clock.idsAndClock });
+    return { ledger, clock, runRound };
   };
   const readJournalKeys = async (ledger: Database) =>
     (
@@ -73,7 +73,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
 
   describe("the relay", () => {
     test("delivers events in transaction order, and does not redeliver acknowledged ones", async () => {
-      const { ledger, round: runRound } = await setUp();
+      const { ledger, runRound } = await setUp();
       // The event ids sort in the opposite order.
       await insertOutboxEvent(ledger, { ...created, id: id("e9") });
       await insertOutboxEvent(ledger, { ...amended, id: id("e8") });
@@ -139,7 +139,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("applies an event only once, even if its acknowledgement and the checkpoint are lost", async () => {
-      const { ledger, round: runRound } = await setUp();
+      const { ledger, runRound } = await setUp();
       await insertOutboxEvent(ledger, created);
       await deliverEvent(ledger, created, testIdsAndClock("before the crash"));
       expect(await runRound()).toMatchObject({ read: 1, known: 1 });
@@ -151,7 +151,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("parks a row that is not a valid event, and delivers the rest", async () => {
-      const { ledger, round: runRound } = await setUp();
+      const { ledger, runRound } = await setUp();
       await ledger.transaction("owner", (session) =>
         session.query(
           `insert into outbox (event_id, group_id, event_type, payload)
@@ -172,7 +172,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
 
   describe("retrying and parking", () => {
     test("a correction that arrives early waits, and is applied in order after its original", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+      const { ledger, clock, runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await insertOutboxEvent(ledger, deleted);
       await insertOutboxEvent(ledger, unrelated);
@@ -190,8 +190,8 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect((await readStatus(ledger)).waiting).toBe(0);
     });
 
-    test("a waiting event is parked after exactly two minutes, together with the events behind it", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+    test("an event that waits for its predecessor is parked after exactly two minutes, together with the events that it blocks", async () => {
+      const { ledger, clock, runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       expect(await runRound()).toMatchObject({ waiting: 1 });
       clock.nowMs += 60_000;
@@ -212,8 +212,8 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect((await verifyLedger(ledger)).parkedEvents).toHaveLength(2);
     });
 
-    test("a parked event stays parked when the outbox is read again after a rebase", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+    test("a parked event stays parked when rebaseOutbox makes the relay read the outbox again", async () => {
+      const { ledger, clock, runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await runRound();
       clock.nowMs += 120_000;
@@ -225,20 +225,20 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect(await listParked(ledger)).toEqual([parked]);
     });
 
-    test("retrying a parked event after its predecessor arrives also applies the events behind it", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+    test("retrying a parked event after its predecessor arrives also applies the events that it blocked", async () => {
+      const { ledger, clock, runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await insertOutboxEvent(ledger, deleted);
       await runRound();
       clock.nowMs += 120_000;
       await runRound();
-      expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
+      expect(await retryParked(ledger, amended.id, clock.idsAndClock)).toMatchObject({
         ok: true,
         value: [{ event: amended.id, delivery: { tag: "parked" } }],
       });
       await insertOutboxEvent(ledger, created);
       expect(await runRound()).toMatchObject({ applied: 1 });
-      expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
+      expect(await retryParked(ledger, amended.id, clock.idsAndClock)).toMatchObject({
         value: [
           { event: amended.id, delivery: { tag: "applied" } },
           { event: deleted.id, delivery: { tag: "applied" } },
@@ -246,24 +246,27 @@ export function relayConformance({ fresh }: TestLedgers): void {
       });
       expect(await listParked(ledger)).toEqual([]);
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
-      expect(await retryParked(ledger, amended.id, clock.stamps)).toEqual({
+      expect(await retryParked(ledger, amended.id, clock.idsAndClock)).toEqual({
         ok: false,
         error: { code: "not_parked", event: amended.id },
       });
     });
 
     test("a dropped event is stored permanently, and ignored when it is delivered again", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+      const { ledger, clock, runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await runRound();
       clock.nowMs += 120_000;
       await runRound();
       const drop = () =>
-        dropParked(ledger, amended.id, { because: "told by mistake", now: clock.stamps.now() });
+        dropParked(ledger, amended.id, {
+          because: "told by mistake",
+          now: clock.idsAndClock.now(),
+        });
       expect(await drop()).toEqual({ ok: true, value: undefined });
       expect(await drop()).toMatchObject({ error: { code: "not_parked" } });
       expect(await listParked(ledger)).toEqual([]);
-      expect(await deliverEvent(ledger, amended, clock.stamps)).toEqual({
+      expect(await deliverEvent(ledger, amended, clock.idsAndClock)).toEqual({
         tag: "applied",
         journals: [],
       });
@@ -277,13 +280,13 @@ export function relayConformance({ fresh }: TestLedgers): void {
   describe("a database restored from a dump", () => {
     const futureXid = "999999999999";
 
-    test("is detected, and after a rebase every event is applied exactly once", async () => {
-      const { ledger, clock, round: runRound } = await setUp();
+    test("is detected, and after rebaseOutbox every event is applied exactly once", async () => {
+      const { ledger, clock, runRound } = await setUp();
       // Simulate a dump: rows with another cluster's transaction ids, one of which is already delivered.
       await insertOutboxEvent(ledger, created, { xid: "999999999990" });
       await insertOutboxEvent(ledger, amended, { xid: "999999999998" });
       await insertOutboxEvent(ledger, deleted, { xid: futureXid });
-      await deliverEvent(ledger, created, clock.stamps);
+      await deliverEvent(ledger, created, clock.idsAndClock);
       await ledger.transaction("owner", (session) =>
         session.query(
           "insert into relay_checkpoints values ('ledger', 1, '999999999990', $1::uuid)",
@@ -296,7 +299,8 @@ export function relayConformance({ fresh }: TestLedgers): void {
         error: { code: "ids_went_backwards", outbox: futureXid },
       });
       expect((await verifyLedger(ledger)).deep.futureEvents.length).toBeGreaterThan(0);
-      // Without the check, the old rows stay above the watermark and the new row falls below the checkpoint.
+      // This is what the check detects: the old rows have ids above every running transaction, and the new row sorts
+      // before the checkpoint, so the relay reads nothing.
       expect(await runRound()).toMatchObject({ read: 0 });
 
       expect(await rebaseOutbox(ledger, "restored")).toBe(2);
@@ -314,7 +318,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
-    test("is detected even if the new cluster has assigned as many transaction ids", async () => {
+    test("is detected even if the new cluster's transaction ids have caught up with those in the outbox", async () => {
       const { ledger } = await setUp();
       // A restore inserts each row again, so its xmin differs from its inserted_xid.
       await insertOutboxEvent(ledger, created, { xid: "5" });
@@ -333,7 +337,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("is not reported for a ledger that was never moved", async () => {
-      const { ledger, round: runRound } = await setUp();
+      const { ledger, runRound } = await setUp();
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
       await insertOutboxEvent(ledger, created);
       await runRound();
@@ -342,7 +346,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
   });
 
   test("status counts undelivered, waiting and parked events", async () => {
-    const { ledger, clock, round: runRound } = await setUp();
+    const { ledger, clock, runRound } = await setUp();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, oldestMs: null, holders: [] });
     await insertOutboxEvent(ledger, amended);
     await insertOutboxEvent(ledger, unrelated);

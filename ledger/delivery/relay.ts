@@ -12,7 +12,7 @@ import { parkUnreadable } from "./pending-events.ts";
 /** The consumer name of the ledger itself. */
 const CONSUMER = "ledger";
 
-/** How long an event may wait for the event that it corrects before it is parked. */
+/** How long an event may wait for the event that it corrects. After that it is parked (set aside for an operator). */
 export const DEFAULT_RETRY_MS = 120_000;
 
 /** The event counts of one relay round. */
@@ -20,26 +20,26 @@ export type RelayRoundCounts = {
   /** The number of outbox rows read. */
   readonly read: number;
   readonly applied: number;
-  /** Events that were skipped because they had been processed before. */
+  /** The number of duplicates: events that were skipped because they had been delivered before. */
   readonly known: number;
   readonly waiting: number;
   readonly parked: number;
 };
 
 export type RelayRoundOptions = {
-  readonly stamps: IdsAndClock;
+  readonly idsAndClock: IdsAndClock;
   /** How many events are read at once. */
   readonly size?: number;
   readonly retryMs?: number;
 };
 
 /**
- * Delivers the next outbox events, then retries the waiting events, ordered by subject. `read` is 0 when the relay has
- * reached the watermark, the oldest transaction that is still running.
+ * Delivers the next outbox events, then retries the waiting events, grouped by the entry that they concern. `read` is
+ * 0 when the relay has caught up with the oldest transaction that is still running.
  */
 export async function relayRound(
   database: Database,
-  { stamps, size = 1000, retryMs = DEFAULT_RETRY_MS }: RelayRoundOptions,
+  { idsAndClock, size = 1000, retryMs = DEFAULT_RETRY_MS }: RelayRoundOptions,
 ): Promise<RelayRoundCounts> {
   const counts = { applied: 0, known: 0, waiting: 0, parked: 0 };
   const deliverRows = async (rows: readonly OutboxRow[]) => {
@@ -50,11 +50,14 @@ export async function relayRound(
         events.push(event);
         continue;
       }
-      // An unreadable row has no subject, so it blocks no other event.
-      await parkUnreadable(database, row, { payload: row.payload, now: stamps.now() });
+      // An unreadable row cannot be linked to an expense or payment, so it blocks no other event.
+      await parkUnreadable(database, row, { payload: row.payload, now: idsAndClock.now() });
       counts.parked += 1;
     }
-    const deliveries = await deliverAll(database, events, { stampsFor: () => stamps, retryMs });
+    const deliveries = await deliverAll(database, events, {
+      getIdsAndClock: () => idsAndClock,
+      retryMs,
+    });
     for (const { tag } of deliveries) counts[tag] += 1;
   };
   const read = await relayBatch(database, { consumer: CONSUMER, size }, async (rows) => {

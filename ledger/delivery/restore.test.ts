@@ -68,7 +68,7 @@ async function populateSource(fixture: Fixture): Promise<void> {
   expect((await migrate(ledger, migrationSources)).ok).toBe(true);
   await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("restore") });
   await recordEvent(ledger, expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n }));
-  const firstRound = await relayRound(ledger, { stamps: testIdsAndClock("before") });
+  const firstRound = await relayRound(ledger, { idsAndClock: testIdsAndClock("before") });
   expect(firstRound).toMatchObject({ read: 1, applied: 1 });
   await recordEvent(
     ledger,
@@ -81,7 +81,7 @@ async function populateSource(fixture: Fixture): Promise<void> {
 beforeAll(() => fixture && populateSource(fixture));
 
 test.for(restoreTargets)(
-  "a ledger dumped and restored in %s is detected, and loses no event after a rebase",
+  "a ledger dumped and restored in %s fails the transaction id check, and loses no event after rebaseOutbox",
   async ([, restore], { skip }) => {
     if (fixture === undefined) return skip("no PostgreSQL here has pg_dump and psql beside it");
     const restored = await restore(fixture);
@@ -89,15 +89,15 @@ test.for(restoreTargets)(
     expect(await checkTransactionIds(restored)).toMatchObject({
       error: { code: "ids_went_backwards" },
     });
-    const stamps = testIdsAndClock("after");
-    // This is the problem that the check detects: the undelivered events are above the watermark and the new one is
-    // below the checkpoint, so the relay reads nothing.
-    expect(await relayRound(restored, { stamps })).toMatchObject({ read: 0 });
+    const idsAndClock = testIdsAndClock("after");
+    // This is the problem that the check detects: the undelivered events have ids above every running transaction, and
+    // the new event sorts before the checkpoint, so the relay reads nothing.
+    expect(await relayRound(restored, { idsAndClock })).toMatchObject({ read: 0 });
 
     await rebaseOutbox(restored, "restored from a dump");
     expect(await checkTransactionIds(restored)).toEqual({ ok: true, value: undefined });
     await recordEvent(restored, expense({ event: id("e5"), expense: id("5"), minor: 30n }));
-    expect(await relayRound(restored, { stamps })).toEqual({
+    expect(await relayRound(restored, { idsAndClock })).toEqual({
       read: 5,
       applied: 4,
       known: 1,

@@ -13,8 +13,8 @@ import { relayBatch } from "./outbox.ts";
 
 const createEvent = (suffix: string) =>
   expense({ event: id(suffix), expense: id(suffix), minor: 3n });
-const v2 = createEvent("e2");
-const v3 = createEvent("e3");
+const version2Event = createEvent("e2");
+const version3Event = createEvent("e3");
 
 /** An open transaction that a test advances step by step. */
 type OpenTransaction = {
@@ -108,22 +108,24 @@ export function transactionOrderConformance(
     test("the relay delivers nothing past a transaction that is still open", async () => {
       const ledger = await createLedger();
       const slow = await beginTransaction(ledger);
-      await slow.step((session) => insertOutboxEvent(session, v3));
-      await ledger.transaction("append", (session) => insertOutboxEvent(session, v2));
+      await slow.step((session) => insertOutboxEvent(session, version3Event));
+      await ledger.transaction("append", (session) => insertOutboxEvent(session, version2Event));
       expect(await relayEventIds(ledger)).toEqual([]);
       await slow.commit();
-      expect(await relayEventIds(ledger)).toEqual([v3.id, v2.id]);
+      expect(await relayEventIds(ledger)).toEqual([version3Event.id, version2Event.id]);
     });
 
     test("the relay skips the event of a transaction that rolled back", async () => {
       const ledger = await createLedger();
       const failed = ledger.transaction("append", async (session) => {
-        await insertOutboxEvent(session, v3);
-        await ledger.transaction("append", (otherSession) => insertOutboxEvent(otherSession, v2));
+        await insertOutboxEvent(session, version3Event);
+        await ledger.transaction("append", (otherSession) =>
+          insertOutboxEvent(otherSession, version2Event),
+        );
         throw new Error("forced rollback");
       });
       await expect(failed).rejects.toThrow("forced rollback");
-      expect(await relayEventIds(ledger)).toEqual([v2.id]);
+      expect(await relayEventIds(ledger)).toEqual([version2Event.id]);
     });
 
     test("an event written in a savepoint keeps the position of its outer transaction", async () => {
@@ -131,21 +133,21 @@ export function transactionOrderConformance(
       const outer = await beginTransaction(ledger);
       await outer.step(async (session) => {
         await session.script("savepoint a");
-        await insertOutboxEvent(session, v3);
+        await insertOutboxEvent(session, version3Event);
         await session.script("release savepoint a");
       });
-      await ledger.transaction("append", (session) => insertOutboxEvent(session, v2));
+      await ledger.transaction("append", (session) => insertOutboxEvent(session, version2Event));
       expect(await relayEventIds(ledger)).toEqual([]);
       await outer.commit();
-      expect(await relayEventIds(ledger)).toEqual([v3.id, v2.id]);
+      expect(await relayEventIds(ledger)).toEqual([version3Event.id, version2Event.id]);
     });
 
     test("a read-only transaction does not block the relay", async () => {
       const ledger = await createLedger();
       const reader = await beginTransaction(ledger, "snapshot");
       await reader.step((session) => session.query("select count(*) from journals"));
-      await ledger.transaction("append", (session) => insertOutboxEvent(session, v2));
-      expect(await relayEventIds(ledger)).toEqual([v2.id]);
+      await ledger.transaction("append", (session) => insertOutboxEvent(session, version2Event));
+      expect(await relayEventIds(ledger)).toEqual([version2Event.id]);
       expect((await readStatus(ledger)).holders).toEqual([]);
       await reader.commit();
     });
@@ -158,7 +160,7 @@ export function transactionOrderConformance(
         await session.query("select pg_current_xact_id()::text as xid");
         return getBackendPid(session);
       });
-      await ledger.transaction("append", (session) => insertOutboxEvent(session, v2));
+      await ledger.transaction("append", (session) => insertOutboxEvent(session, version2Event));
       expect(await relayEventIds(ledger)).toEqual([]);
       const status = await readStatus(ledger);
       expect(status).toMatchObject({
@@ -169,7 +171,7 @@ export function transactionOrderConformance(
       expect(BigInt(status.next) - BigInt(status.oldestRunning)).toBeGreaterThan(0n);
       await expect.poll(async () => (await readStatus(ledger)).oldestMs).toBeGreaterThanOrEqual(20);
       await writer.commit();
-      expect(await relayEventIds(ledger)).toEqual([v2.id]);
+      expect(await relayEventIds(ledger)).toEqual([version2Event.id]);
       await otherDatabase.close();
     });
 
@@ -182,18 +184,18 @@ export function transactionOrderConformance(
       await ledger.transaction("owner", (session) =>
         session.script("create table diary (line text); grant insert on diary to ledger_app"),
       );
-      const winner = await beginTransaction(ledger);
+      const lockHolder = await beginTransaction(ledger);
       const waiter = await beginTransaction(ledger);
       await waiter.step(waiterFirstStep);
-      await winner.step(lockGroup);
+      await lockHolder.step(lockGroup);
       const waiterDone = waiter.step(async (session) => {
         await lockGroup(session);
         await session.query("insert into diary values ('v3')");
-        await insertOutboxEvent(session, v3);
+        await insertOutboxEvent(session, version3Event);
       });
       await waitForBlockedLock(ledger, waiterDone);
-      await winner.step((session) => insertOutboxEvent(session, v2));
-      await winner.commit();
+      await lockHolder.step((session) => insertOutboxEvent(session, version2Event));
+      await lockHolder.commit();
       await waiterDone;
       await waiter.commit();
       return relayEventIds(ledger);
@@ -201,12 +203,12 @@ export function transactionOrderConformance(
 
     test("a transaction that writes before waiting for the group lock is delivered before its predecessor", async () => {
       const writeFirst = (session: Session) => session.query("insert into diary values ('hello')");
-      expect(await raceForGroupLock(writeFirst)).toEqual([v3.id, v2.id]);
+      expect(await raceForGroupLock(writeFirst)).toEqual([version3Event.id, version2Event.id]);
     });
 
     test("transactions that take the group lock before any write are delivered in commit order", async () => {
       const readFirst = (session: Session) => session.query("select count(*) from members");
-      expect(await raceForGroupLock(readFirst)).toEqual([v2.id, v3.id]);
+      expect(await raceForGroupLock(readFirst)).toEqual([version2Event.id, version3Event.id]);
     });
 
     test("a deadlocked transaction is retried and succeeds", async () => {

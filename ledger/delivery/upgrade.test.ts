@@ -32,7 +32,7 @@ test("the relay continues after pg_upgrade, although the cluster's identifier ch
   expect((await migrate(oldLedger, migrationSources)).ok).toBe(true);
   const events = eventsFile(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
   await applyEventsFile(oldLedger, events, { live: testIdsAndClock("before") });
-  await relayRound(oldLedger, { stamps: testIdsAndClock("relayed") });
+  await relayRound(oldLedger, { idsAndClock: testIdsAndClock("relayed") });
   await recordEvent(oldLedger, expense({ event: id("e2"), expense: id("2"), minor: 30n }));
   await oldLedger.close();
   const [oldIdentifier] = psql(oldServer.url(), identifierQuery).split("\n");
@@ -49,7 +49,7 @@ test("the relay continues after pg_upgrade, although the cluster's identifier ch
     "-d",
     join(oldServer.directory, "data"),
     "-D",
-    newCluster.data,
+    newCluster.dataDirectory,
   ];
   const upgraded = spawnSync(
     pgUpgradePath,
@@ -69,7 +69,7 @@ test("the relay continues after pg_upgrade, although the cluster's identifier ch
   const newLedger = await openPostgres(newServer.url());
   expect(await checkTransactionIds(newLedger)).toEqual({ ok: true, value: undefined });
   await recordEvent(newLedger, expense({ event: id("e3"), expense: id("3"), minor: 30n }));
-  const round = await relayRound(newLedger, { stamps: testIdsAndClock("after") });
+  const round = await relayRound(newLedger, { idsAndClock: testIdsAndClock("after") });
   expect(round).toMatchObject({ read: 2, applied: 2 });
   expect(countFindings(await verifyLedger(newLedger))).toBe(0);
   await newLedger.close();

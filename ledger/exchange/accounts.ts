@@ -14,7 +14,7 @@ type AccountNamingRules = {
   readonly root: string;
   /** Converts a name to a valid component of an account name. */
   readonly sanitize: (name: string) => string;
-  /** Returns the suffix for a duplicate name. */
+  /** Returns the suffix that makes a duplicate name unique. `count` is 2 for the second use of the name. */
   readonly duplicateSuffix: (count: number) => string;
 };
 

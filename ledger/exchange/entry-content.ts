@@ -3,22 +3,23 @@ import { isExpense } from "../operations/revise.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
 import { normalizeLabel } from "./splitwise-labels.ts";
 
-/** The fields by which a row is compared with an entry. */
+/** The fields by which a row of an imported file is compared with an entry in the ledger. */
 export type EntryContent = {
   readonly kind: ImportEntry["kind"];
   readonly day: string;
-  /** Only expenses have one. */
+  /** The title of an expense. It is empty for other kinds of entry. */
   readonly title: string;
   /** The text used for fuzzy matching: an expense's normalized title, or the two members of any other entry. */
   readonly subject: string;
   readonly currency: string;
   /** Negative for a refund. */
   readonly cost: bigint;
+  /** The ids of the paying members, joined into one string for comparison. */
   readonly payers: string;
   /** What each member paid minus their share. Zeros are left out. */
   readonly nets: readonly NetAmount[];
-  /** Two entries move the same money if they have one of these keys in common. */
-  readonly moneyKeys: readonly string[];
+  /** Strings that encode the entry's amounts. Two entries have the same amounts if they share at least one key. */
+  readonly amountKeys: readonly string[];
 };
 
 export type NetAmount = {
@@ -46,7 +47,7 @@ export function getEntryContent(event: PostingEvent): EntryContent {
   const common = { kind: entryKindByEventType[event.type], day: event.date, currency, cost, nets };
   if (!isExpense(event)) {
     const [from, to] = "debtor" in event ? [event.debtor, event.creditor] : [event.from, event.to];
-    return { ...common, title: "", subject: `${from} ${to}`, payers: from, moneyKeys: [netKey] };
+    return { ...common, title: "", subject: `${from} ${to}`, payers: from, amountKeys: [netKey] };
   }
   const { title, paidBy, split } = event;
   const paid = paidBy.map(({ member, minor }) => `${member} ${absAmount(minor)}`).sort();
@@ -58,23 +59,23 @@ export function getEntryContent(event: PostingEvent): EntryContent {
     title: title.normalize("NFC").replaceAll(/\s+/g, " ").trim(),
     subject: normalizeLabel(title),
     payers: `${paidBy.map(({ member }) => member).sort()}`,
-    moneyKeys: weights.length === 0 ? [netKey] : [`${total} ${paid} by ${weights.sort()}`, netKey],
+    amountKeys: weights.length === 0 ? [netKey] : [`${total} ${paid} by ${weights.sort()}`, netKey],
   };
 }
 
 /** Returns lookup keys. Two entries with equal content have at least one key in common. */
-export function getContentKeys({ kind, day, title, moneyKeys }: EntryContent): readonly string[] {
-  return moneyKeys.map((money) => JSON.stringify([kind, day, title, money]));
+export function getContentKeys({ kind, day, title, amountKeys }: EntryContent): readonly string[] {
+  return amountKeys.map((amountKey) => JSON.stringify([kind, day, title, amountKey]));
 }
 
-export function isSameMoney(one: EntryContent, other: EntryContent): boolean {
-  return one.moneyKeys.some((key) => other.moneyKeys.includes(key));
+export function hasSameAmounts(one: EntryContent, other: EntryContent): boolean {
+  return one.amountKeys.some((key) => other.amountKeys.includes(key));
 }
 
 export function isSameContent(one: EntryContent, other: EntryContent): boolean {
   const isSameHeader =
     one.kind === other.kind && one.day === other.day && one.title === other.title;
-  return isSameHeader && isSameMoney(one, other);
+  return isSameHeader && hasSameAmounts(one, other);
 }
 
 export function absAmount(amount: bigint): bigint {

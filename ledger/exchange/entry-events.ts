@@ -10,14 +10,20 @@ import type { ImportEntry, ImportTransfer, PersonAmount } from "./splitwise-entr
 /** The group, members and id source for the events of an imported file. */
 export type ImportEventContext = {
   readonly group: string;
-  /** In the order of the file's people. */
+  /** The group's members, in the order of the file's columns. */
   readonly members: readonly { readonly id: string }[];
   readonly newId: () => string;
-  /** Whether remainders rotate among members, which `evenly.events/1` cannot express. */
+  /**
+   * Whether the minor units left over by a split rotate among the members. Version 1 of the events format cannot
+   * express this.
+   */
   readonly rotatesRemainders?: boolean;
 };
 
-/** Returns the events for a row: one, or one per payment. */
+/**
+ * Converts an imported entry to events. An entry with several transfers produces one event for each, and any other
+ * entry produces one.
+ */
 export function entryToEvents(
   entry: ImportEntry,
   context: ImportEventContext,
@@ -78,7 +84,7 @@ function buildRawEvents(entry: ImportEntry, context: ImportEventContext): readon
 }
 
 function buildRawExpense(
-  { title, currency, cost, paid, used, shares }: Extract<ImportEntry, { readonly kind: "expense" }>,
+  { title, currency, cost, paid, owed, shares }: Extract<ImportEntry, { readonly kind: "expense" }>,
   {
     members,
     newId,
@@ -105,28 +111,31 @@ function buildRawExpense(
     split:
       rotatesRemainders && shares !== undefined
         ? { mode: "shares", shares: toMemberAmounts(shares, "weight"), remainder: "in_turns" }
-        : { mode: "exact", amounts: toMemberAmounts(used, "minor") },
+        : { mode: "exact", amounts: toMemberAmounts(owed, "minor") },
   };
 }
 
-/** Returns the shortest decimal rate that converts `amount` to exactly `worth`. */
+/** Returns the shortest decimal rate that converts `amount` to exactly `receivedAmount`. */
 function findExchangeRate({
   currency,
   amount,
   into,
-  worth,
+  receivedAmount,
 }: Extract<ImportEntry, { readonly kind: "exchange" }>): string | undefined {
-  const [from = 0n, to = 0n] = [getCurrencyExponent(currency), getCurrencyExponent(into)];
+  const [sourceExponent = 0n, targetExponent = 0n] = [
+    getCurrencyExponent(currency),
+    getCurrencyExponent(into),
+  ];
   for (let decimals = 0n; decimals <= 30n; decimals += 1n) {
     const scale = 10n ** decimals;
-    const denominator = amount * 10n ** to;
-    const rate = (worth * 10n ** from * scale + denominator / 2n) / denominator;
+    const denominator = amount * 10n ** targetExponent;
+    const rate = (receivedAmount * 10n ** sourceExponent * scale + denominator / 2n) / denominator;
     const digits = rate.toString().padStart(Number(decimals) + 1, "0");
     const pointIndex = digits.length - Number(decimals);
     const text =
       decimals === 0n ? digits : `${digits.slice(0, pointIndex)}.${digits.slice(pointIndex)}`;
     const converted = convertAmount({ currency, minor: toMinor(amount) }, into, text);
-    if (converted.ok && converted.value.minor === worth) return text;
+    if (converted.ok && converted.value.minor === receivedAmount) return text;
   }
   return undefined;
 }

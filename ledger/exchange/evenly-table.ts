@@ -17,7 +17,7 @@ export const payersHeader = "Paid by";
  */
 export const entryIdHeader = "Entry ID";
 
-/** The category of each kind of entry. */
+/** The text in the Category column for each kind of entry. */
 export const entryCategories = {
   expense: "Expense",
   payment: "Payment",
@@ -36,16 +36,16 @@ export function formatPayers(
 }
 
 /** Returns the title of an exchange: `2000 JPY for 1160.00 INR`. */
-export function formatExchangeTitle(amount: string, worth: string): string {
-  return `${amount} for ${worth}`;
+export function formatExchangeTitle(amount: string, receivedAmount: string): string {
+  return `${amount} for ${receivedAmount}`;
 }
 
-/** Reads a row of a table that evenly exported, except an exchange. */
+/** Parses a row of a table that evenly exported. Exchanges span two rows, so `parseExchanges` handles them instead. */
 export function parseEvenlyRow(
-  line: ParsedRow,
+  parsedRow: ParsedRow,
   people: readonly string[],
 ): Result<ImportEntry | undefined, RowProblem> {
-  const { row, id, day, description: title, currency, category, digits, exponent, net } = line;
+  const { row, id, day, description: title, currency, category, digits, exponent, net } = parsedRow;
   const sum = sumAmounts(net);
   if (sum !== 0n) {
     return failure({ row, code: "not_zero", sum: formatDecimal(sum, digits), currency });
@@ -53,40 +53,40 @@ export function parseEvenlyRow(
   const common = { row, id, day, title, currency };
   const kind = normalizeLabel(category);
   if (kind === normalizeLabel(entryCategories.payment)) {
-    return success({ ...common, kind: "payment", transfers: deriveTransfers(line) });
+    return success({ ...common, kind: "payment", transfers: deriveTransfers(parsedRow) });
   }
   if (kind === normalizeLabel(entryCategories.forgiven)) {
-    return success({ ...common, kind: "forgiven", transfers: deriveTransfers(line) });
+    return success({ ...common, kind: "forgiven", transfers: deriveTransfers(parsedRow) });
   }
-  const unit = 10n ** (digits - exponent);
-  const { cost } = line;
+  const minorUnitSize = 10n ** (digits - exponent);
+  const { cost } = parsedRow;
   if (cost === undefined) return failure({ row, code: "amount", text: "" });
   const names = people.map(normalizeLabel);
-  const paid = parsePayers(normalizeLabel(line.paidBy), { people: names, cost, digits });
-  if (paid === undefined) return failure({ row, code: "payers", text: line.paidBy });
+  const paid = parsePayers(normalizeLabel(parsedRow.paidBy), { people: names, cost, digits });
+  if (paid === undefined) return failure({ row, code: "payers", text: parsedRow.paidBy });
   const shares = people.map((_, person) => ({
     person,
     amount: findAmount(paid, person) - findAmount(net, person),
   }));
-  const fraction = [...paid, ...shares].find(({ amount }) => amount % unit !== 0n);
-  if (fraction !== undefined) {
-    return failure({ row, code: "amount", text: formatDecimal(fraction.amount, digits) });
+  const fractionalAmount = [...paid, ...shares].find(({ amount }) => amount % minorUnitSize !== 0n);
+  if (fractionalAmount !== undefined) {
+    return failure({ row, code: "amount", text: formatDecimal(fractionalAmount.amount, digits) });
   }
-  const toMinorUnits = (parts: readonly PersonAmount[]) =>
-    parts
+  const toMinorUnits = (amounts: readonly PersonAmount[]) =>
+    amounts
       .filter(({ amount }) => amount !== 0n)
-      .map(({ person, amount }) => ({ person, amount: amount / unit }));
+      .map(({ person, amount }) => ({ person, amount: amount / minorUnitSize }));
   return success({
     ...common,
     kind: "expense",
-    cost: cost / unit,
+    cost: cost / minorUnitSize,
     paid: toMinorUnits(paid),
-    used: toMinorUnits(shares),
+    owed: toMinorUnits(shares),
   });
 }
 
-function findAmount(parts: readonly PersonAmount[], person: number): bigint {
-  return parts.find((part) => part.person === person)?.amount ?? 0n;
+function findAmount(amounts: readonly PersonAmount[], person: number): bigint {
+  return amounts.find((personAmount) => personAmount.person === person)?.amount ?? 0n;
 }
 
 type PayerContext = {
@@ -118,7 +118,7 @@ function parsePayers(
       return parseFrom(start + numberText.length + 2).map((rest) => [{ person, amount }, ...rest]);
     });
   };
-  return parseFrom(0).find((parts) => sumAmounts(parts) === cost);
+  return parseFrom(0).find((amounts) => sumAmounts(amounts) === cost);
 }
 
 export function isExchangeRow({ category }: ParsedRow): boolean {
@@ -127,20 +127,20 @@ export function isExchangeRow({ category }: ParsedRow): boolean {
 
 /** Reads the exchanges of a table. Each has two rows with the same id, one for each currency. */
 export function parseExchanges(
-  lines: readonly ParsedRow[],
+  parsedRows: readonly ParsedRow[],
 ): readonly Result<ImportEntry, RowProblem>[] {
   const outcomes: Result<ImportEntry, RowProblem>[] = [];
   const unpaired: ParsedRow[] = [];
-  for (const line of lines) {
-    const index = unpaired.findIndex((other) => isOtherSide(other, line));
+  for (const parsedRow of parsedRows) {
+    const index = unpaired.findIndex((other) => isSameExchange(other, parsedRow));
     const [first] = index === -1 ? [] : unpaired.splice(index, 1);
-    if (first === undefined) unpaired.push(line);
-    else outcomes.push(parseExchangePair(first, line));
+    if (first === undefined) unpaired.push(parsedRow);
+    else outcomes.push(parseExchangePair(first, parsedRow));
   }
   return [...outcomes, ...unpaired.map(parseLegacyExchange)];
 }
 
-function isOtherSide(one: ParsedRow, other: ParsedRow): boolean {
+function isSameExchange(one: ParsedRow, other: ParsedRow): boolean {
   if (one.currency === other.currency || one.id !== other.id) return false;
   return one.id !== undefined || (one.day === other.day && one.description === other.description);
 }
@@ -149,27 +149,44 @@ function parseExchangePair(first: ParsedRow, second: ParsedRow): Result<ImportEn
   const { row, id, day, description: title, currency } = first;
   const [outgoing, incoming] = [getSingleTransfer(first), getSingleTransfer(second)];
   if (outgoing === undefined || incoming?.from !== outgoing.to || incoming.to !== outgoing.from) {
-    return failure({ row, code: "exchange_side" });
+    return failure({ row, code: "unpaired_exchange" });
   }
-  const received = { into: second.currency, worth: incoming.amount };
+  const received = { into: second.currency, receivedAmount: incoming.amount };
   return success({ row, id, day, title, currency, kind: "exchange", ...outgoing, ...received });
 }
 
-/** Tables of release 0.2.0 have no ids, and one row per exchange with the other side in its title. */
-function parseLegacyExchange(line: ParsedRow): Result<ImportEntry, RowProblem> {
-  const { row, day, description: title, currency } = line;
-  const transfer = getSingleTransfer(line);
+/**
+ * Parses an exchange in a table exported by release 0.2.0. Those tables have no ids and only one row per exchange,
+ * whose title contains the received amount.
+ */
+function parseLegacyExchange(parsedRow: ParsedRow): Result<ImportEntry, RowProblem> {
+  const { row, day, description: title, currency } = parsedRow;
+  const transfer = getSingleTransfer(parsedRow);
   const [, number = "", into = ""] = / for (\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(title) ?? [];
   const exponent = getCurrencyExponent(into);
-  const worth = exponent === undefined ? undefined : parseScaledAmount(number, exponent);
-  if (transfer === undefined || worth === undefined || into === currency || line.id !== undefined) {
-    return failure({ row, code: "exchange_side" });
+  const receivedAmount = exponent === undefined ? undefined : parseScaledAmount(number, exponent);
+  if (
+    transfer === undefined ||
+    receivedAmount === undefined ||
+    into === currency ||
+    parsedRow.id !== undefined
+  ) {
+    return failure({ row, code: "unpaired_exchange" });
   }
-  return success({ row, day, title, currency, kind: "exchange", ...transfer, into, worth });
+  return success({
+    row,
+    day,
+    title,
+    currency,
+    kind: "exchange",
+    ...transfer,
+    into,
+    receivedAmount,
+  });
 }
 
-function getSingleTransfer(line: ParsedRow): ImportTransfer | undefined {
-  return line.net.length === 2 && sumAmounts(line.net) === 0n
-    ? deriveTransfers(line)[0]
+function getSingleTransfer(parsedRow: ParsedRow): ImportTransfer | undefined {
+  return parsedRow.net.length === 2 && sumAmounts(parsedRow.net) === 0n
+    ? deriveTransfers(parsedRow)[0]
     : undefined;
 }

@@ -164,10 +164,10 @@ describe("import from Splitwise", () => {
     const names = new Map(groups[0]?.members.map((each) => [each.id, each.name]));
     const balances = events.map((event) => {
       if (!createsPostings(event)) return event.type;
-      const lines = buildPostings(event);
-      if (!lines.ok) return lines.error.code;
+      const postings = buildPostings(event);
+      if (!postings.ok) return postings.error.code;
       const sums = new Map<string, bigint>();
-      for (const { member, amount } of lines.value) {
+      for (const { member, amount } of postings.value) {
         const name = names.get(member) ?? member;
         sums.set(name, (sums.get(name) ?? 0n) + amount);
       }
@@ -182,7 +182,7 @@ describe("import from Splitwise", () => {
     expect(events[2]).toMatchObject({ total: { currency: "JPY", minor: 500n } });
   });
 
-  test("with several payers, each paid what they lent and the largest lender also paid the rest", async () => {
+  test("infers that each of several payers paid what they lent, and that the largest lender paid the rest of the cost", async () => {
     const { events } = await importRows("2026-10-03,Boat,General,100.00,EUR,20.00,30.00,-50.00");
     expect(events[0]).toMatchObject({
       paidBy: [{ minor: 2000n }, { minor: 8000n }],
@@ -190,7 +190,7 @@ describe("import from Splitwise", () => {
     });
   });
 
-  test("the same file gives the same ids", async () => {
+  test("importing the same file twice generates the same ids", async () => {
     const row = "2026-10-03,Boat,General,100.00,EUR,20.00,30.00,-50.00";
     expect(await importRows(row)).toEqual(await importRows(row));
   });
@@ -238,7 +238,7 @@ describe("import from Splitwise", () => {
     "rejects the invalid group name %j",
     async (name) => {
       const outcome = await importSplitwise(file(), name);
-      expect(outcome).toEqual({ ok: false, error: { code: "name", of: "group", name } });
+      expect(outcome).toEqual({ ok: false, error: { code: "name", owner: "group", name } });
     },
   );
 });

@@ -107,8 +107,9 @@ function exportJsonLines(snapshot: LedgerSnapshot): string {
 }
 
 /**
- * Writes an hledger journal, with full names in comments because account names allow fewer characters. hledger
- * reads tags and dates from a trailing comment, so a name that looks like one gets a separate comment line.
+ * Writes an hledger journal. The members' full names go in comments, because account names allow fewer characters.
+ * hledger parses tags and dates in a trailing comment, so a name that resembles a tag or a date gets a separate
+ * comment line.
  */
 function exportHledger(snapshot: LedgerSnapshot, getAccount: AccountNamer): string {
   const commodities = snapshot.currencies.map(
@@ -141,7 +142,10 @@ function isSafeTrailingComment(text: string): boolean {
   return !/[:[]/.test(text);
 }
 
-/** Escapes a title for hledger, where a semicolon starts a comment and a leading parenthesis a code. */
+/**
+ * Escapes a title for hledger, in which a semicolon starts a comment and a leading parenthesis starts a transaction
+ * code.
+ */
 function formatDescription({ title, kind }: SnapshotJournal): string {
   const text = collapseWhitespace(title ?? kind).replaceAll(";", ",");
   return /^ ?\(/.test(text) ? `() ${text}` : text;

@@ -95,56 +95,59 @@ const snapshots = fc
     }),
   );
 
-describe.each(tools)("the real $format", ({ format, check, print, columns }) => {
-  const isInstalled = check("").status === 0;
-  const skipReason = `${format} is not installed here`;
+describe.each(tools)(
+  "exports checked with the installed $format",
+  ({ format, check, print, columns }) => {
+    const isInstalled = check("").status === 0;
+    const skipReason = `${format} is not installed here`;
 
-  /** Returns the postings as the tool parsed them. */
-  const readPostings = (text: string): readonly PostingTuple[] => {
-    const [header = [], ...rows] = parseCsvRows(print(text).output.replaceAll("\r\n", "\n"));
-    const columnIndexes = columns.map((name) => header.findIndex((cell) => cell.trim() === name));
-    return rows.map((row) => {
-      // Beancount pads its cells, and prints all digits of a number only in the form `Decimal('...')`.
-      const [date = "", account = "", amount = "", currency = ""] = columnIndexes.map(
-        (columnIndex) => (row[columnIndex] ?? "").trim().replace(/^Decimal\('(.*)'\)$/, "$1"),
+    /** Returns the postings as the tool parsed them. */
+    const readPostings = (text: string): readonly PostingTuple[] => {
+      const [header = [], ...rows] = parseCsvRows(print(text).output.replaceAll("\r\n", "\n"));
+      const columnIndexes = columns.map((name) => header.findIndex((cell) => cell.trim() === name));
+      return rows.map((row) => {
+        // Beancount pads its cells, and prints all digits of a number only in the form `Decimal('...')`.
+        const [date = "", account = "", amount = "", currency = ""] = columnIndexes.map(
+          (columnIndex) => (row[columnIndex] ?? "").trim().replace(/^Decimal\('(.*)'\)$/, "$1"),
+        );
+        const minor = parseAmount(amount, currency);
+        if (!minor.ok) throw new Error(`${amount} ${currency}: ${minor.error.code}`);
+        return [
+          date,
+          account.slice(-"00000000-0000-0000-0000-000000000000".length),
+          currency,
+          minor.value,
+        ];
+      });
+    };
+    const sorted = (lines: readonly PostingTuple[]) => lines.map((line) => line.join(" ")).sort();
+
+    test("accepts any exported ledger without warnings and reads the same postings", ({ skip }) => {
+      skip(!isInstalled, skipReason);
+      fc.assert(
+        fc.property(snapshots, (snapshot) => {
+          const text = exportLedger(snapshot, format);
+          expect(check(text)).toEqual({ status: 0, errorOutput: "", output: "" });
+          expect(sorted(readPostings(text))).toEqual(sorted(listPostings(snapshot)));
+        }),
+        { numRuns: 3, seed: 1, examples: [[sampleSnapshot]] },
       );
-      const minor = parseAmount(amount, currency);
-      if (!minor.ok) throw new Error(`${amount} ${currency}: ${minor.error.code}`);
-      return [
-        date,
-        account.slice(-"00000000-0000-0000-0000-000000000000".length),
-        currency,
-        minor.value,
-      ];
     });
-  };
-  const sorted = (lines: readonly PostingTuple[]) => lines.map((line) => line.join(" ")).sort();
 
-  test("accepts any exported ledger without warnings and reads the same postings", ({ skip }) => {
-    skip(!isInstalled, skipReason);
-    fc.assert(
-      fc.property(snapshots, (snapshot) => {
-        const text = exportLedger(snapshot, format);
-        expect(check(text)).toEqual({ status: 0, errorOutput: "", output: "" });
-        expect(sorted(readPostings(text))).toEqual(sorted(listPostings(snapshot)));
-      }),
-      { numRuns: 3, seed: 1, examples: [[sampleSnapshot]] },
-    );
-  });
-
-  test("rejects an export in which one amount is off by one minor unit", ({ skip }) => {
-    skip(!isInstalled, skipReason);
-    for (const [amount, increased] of [
-      ["100005 JPY", "100006 JPY"],
-      ["100.005 KWD", "100.006 KWD"],
-      ["1000.05 USD", "1000.06 USD"],
-    ] as const) {
-      const text = exportLedger(sampleSnapshot, format).replace(`  ${amount}`, `  ${increased}`);
-      const { status, errorOutput } = check(text);
-      expect([status, errorOutput]).toEqual([1, expect.stringMatching(/balance/)]);
-    }
-  });
-});
+    test("rejects an export in which one amount is off by one minor unit", ({ skip }) => {
+      skip(!isInstalled, skipReason);
+      for (const [amount, increased] of [
+        ["100005 JPY", "100006 JPY"],
+        ["100.005 KWD", "100.006 KWD"],
+        ["1000.05 USD", "1000.06 USD"],
+      ] as const) {
+        const text = exportLedger(sampleSnapshot, format).replace(`  ${amount}`, `  ${increased}`);
+        const { status, errorOutput } = check(text);
+        expect([status, errorOutput]).toEqual([1, expect.stringMatching(/balance/)]);
+      }
+    });
+  },
+);
 
 test("hledger reads titles and names as plain text, not as codes, tags or dates", ({ skip }) => {
   skip(runTool("", "hledger", "-f", "FILE", "check").status !== 0, "hledger is not installed here");

@@ -5,7 +5,7 @@ import { entryToEvents } from "./entry-events.ts";
 import type { RowProblem } from "./import-problem.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
 
-/** One entry of a file, with the group's members in place of its columns. */
+/** One entry of an imported file, with the file's person columns resolved to the group's members. */
 export type FileRow = {
   readonly row: number;
   /** The entry id, if the file is a table exported by evenly. */
@@ -35,14 +35,14 @@ export function toFileRows(
       problems.push(events.error);
       continue;
     }
-    // An import without a ledger rounds fractional shares to exact amounts, so a row must match both its weighted and
-    // its rounded form.
+    // An import that only prints events rounds fractional shares to exact amounts, and those events may have been
+    // applied to this ledger. The row therefore gets the keys of both its weighted and its rounded form.
     const exact = "shares" in entry ? entryToEvents(entry, context) : undefined;
     const [rounded] = exact?.ok ? exact.value.filter(createsPostings).map(getEntryContent) : [];
     for (const event of events.value.filter(createsPostings)) {
       const content = getEntryContent(event);
-      const moneyKeys = [...content.moneyKeys.slice(0, 1), ...(rounded?.moneyKeys ?? [])];
-      rows.push({ row: entry.row, id: entry.id, event, content: { ...content, moneyKeys } });
+      const amountKeys = [...content.amountKeys.slice(0, 1), ...(rounded?.amountKeys ?? [])];
+      rows.push({ row: entry.row, id: entry.id, event, content: { ...content, amountKeys } });
     }
   }
   return problems.length > 0 ? failure(problems) : success(rows);

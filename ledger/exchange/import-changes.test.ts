@@ -21,13 +21,13 @@ async function createEmptyLedger() {
 
 const header = "Date,Description,Category,Cost,Currency,Ann Rao,Bea Lind,Carl Moe";
 const file = (...rows: readonly string[]) => `${[header, ...rows].join("\n")}\n`;
-const rent = "2026-10-01,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00";
-const total = "2026-10-31,Total balance, , ,EUR,600.00,-300.00,-300.00";
-const october = file(rent, total);
-const retitled = october.replace("Rent,", "Rent October,");
+const rentRow = "2026-10-01,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00";
+const totalRow = "2026-10-31,Total balance, , ,EUR,600.00,-300.00,-300.00";
+const octoberCsv = file(rentRow, totalRow);
+const retitledCsv = octoberCsv.replace("Rent,", "Rent October,");
 const rentBalances = ["Ann Rao 600.00 EUR", "Bea Lind -300.00 EUR", "Carl Moe -300.00 EUR"];
 
-describe("a row that changed since the last import", () => {
+describe("importing a row that changed since the last import", () => {
   test.each([
     ["title", "2026-10-01,October,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
     ["date", "2026-10-03,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
@@ -35,10 +35,10 @@ describe("a row that changed since the last import", () => {
     ["payer", "2026-10-01,Rent,Rent,900.00,EUR,-300.00,600.00,-300.00", "-300.00"],
     ["title and cost", "2026-10-01,Flat,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
   ])(
-    "is rejected non-interactively if its %s changed, and counts once with --changed update",
+    "fails without a terminal if the row's %s changed, and corrects the entry with --changed update",
     async (_, row, annBalance) => {
       const { importCsv, balances } = await createEmptyLedger();
-      await importCsv(october);
+      await importCsv(octoberCsv);
       const rejected = await importCsv(file(row));
       expect(rejected).toMatchObject({ status: 2, out: "" });
       expect(rejected.err).toMatch(/row 2 looks like a correction of entry 1\n.*--changed update/s);
@@ -57,11 +57,11 @@ describe("a row that changed since the last import", () => {
     ["", 1, "600.00"],
     ["no", 1, "600.00"],
   ])(
-    "prompts at a terminal, where the answer %j exits with %i and leaves Ann with %s",
+    "prompts at a terminal, and the answer %j gives exit code %i and a payer balance of %s",
     async (answer, status, annBalance) => {
       const { importCsv, balances } = await createEmptyLedger();
-      await importCsv(october);
-      const imported = await importCsv(retitled, "", [answer]);
+      await importCsv(octoberCsv);
+      const imported = await importCsv(retitledCsv, "", [answer]);
       expect(imported.status).toBe(status);
       expect(imported.prompts).toEqual([
         expect.stringMatching(/ledger: 2026-10-01 Rent, .*\n {2}file: +2026-10-01 Rent October, /),
@@ -70,21 +70,21 @@ describe("a row that changed since the last import", () => {
     },
   );
 
-  test("is not confused with next month's equal row", async () => {
+  test("treats an identical row dated a month later as a new entry", async () => {
     const { importCsv } = await createEmptyLedger();
-    await importCsv(october);
-    const november = rent.replace("10-01", "11-01");
+    await importCsv(octoberCsv);
+    const november = rentRow.replace("10-01", "11-01");
     expect((await importCsv(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
   });
 
   test.each([
-    ["Splitwise", october],
+    ["Splitwise", octoberCsv],
     [
       "Spliit",
       "Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea\n2026-10-01,Rent,Rent,EUR,9,No,Evenly,4.5,-4.5",
     ],
   ])(
-    "is recognized as a correction if the first row of a complete %s export moves by a month",
+    "reports a likely correction if the date of the first row in a complete %s export moves by a month",
     async (_, csv) => {
       const { importCsv } = await createEmptyLedger();
       await importCsv(csv);
@@ -94,50 +94,50 @@ describe("a row that changed since the last import", () => {
     },
   );
 
-  test("when deleted from the file, stays in the balances until --drop-missing, and is imported again when it returns", async () => {
+  test("keeps the entry of a removed row until --drop-missing is passed, and imports the row again if it reappears", async () => {
     const { importCsv, balances } = await createEmptyLedger();
-    const csvWithBothRows = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
+    const csvWithBothRows = file(rentRow, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
     await importCsv(csvWithBothRows);
-    const withoutRow = await importCsv(october);
+    const withoutRow = await importCsv(octoberCsv);
     expect(withoutRow.status).toBe(1);
     expect(withoutRow.out).toContain(
       "no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;",
     );
-    expect(await importCsv(retitled, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await importCsv(retitledCsv, "--drop-missing")).toMatchObject({ status: 0 });
     expect(await balances()).toEqual(rentBalances);
     expect((await importCsv(csvWithBothRows, "--changed update")).out).toContain(
       "1 new entry, 1 corrected",
     );
   });
 
-  test("keeps an edit or deletion made in evenly on the next import, which reports the skipped row", async () => {
+  test("skips and reports a row whose entry was edited or deleted in evenly", async () => {
     const { importCsv, write, balances } = await createEmptyLedger();
-    await importCsv(october);
+    await importCsv(octoberCsv);
     await write("edit Rent --title Flat");
-    expect((await importCsv(october)).out).toContain(
+    expect((await importCsv(octoberCsv)).out).toContain(
       "skipped row 2: it was edited in evenly (entry 3)",
     );
     await write("delete Flat");
-    const { status, out } = await importCsv(october);
+    const { status, out } = await importCsv(octoberCsv);
     expect(status).toBe(0);
     expect(out).toContain("skipped row 2: it was deleted in evenly (entry 4)");
     expect(out).toContain("Ann Rao: 0.00 EUR in the ledger, 600.00 EUR in the file");
     expect(await balances()).toEqual([]);
   });
 
-  test("needs --changed if it resembles a manually added entry, even with --drop-missing", async () => {
+  test("requires --changed if the row resembles a manually added entry, even with --drop-missing", async () => {
     const { importCsv, write } = await createEmptyLedger();
     await write(
       'group add Flat "Ann Rao" "Bea Lind" "Carl Moe"',
       "add Miete 900 EUR --paid Ann --date 2026-10-01",
     );
-    expect(await importCsv(october, "--drop-missing")).toMatchObject({ status: 2 });
+    expect(await importCsv(octoberCsv, "--drop-missing")).toMatchObject({ status: 2 });
   });
 
-  test("is reverted by one undo together with the import's new members, and can be imported again", async () => {
+  test("one undo reverts both the correction and the members that the import added, and the file can be imported again", async () => {
     const { importCsv, write, run, balances } = await createEmptyLedger();
-    await importCsv(october);
-    const laterCsv = `${header},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
+    await importCsv(octoberCsv);
+    const laterCsv = `${header},Dora\n${rentRow.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
     await importCsv(laterCsv, "--changed update");
     const after = await balances();
     await write("undo");
@@ -149,13 +149,13 @@ describe("a row that changed since the last import", () => {
   });
 });
 
-describe("a renamed member", () => {
+describe("importing a file after a member was renamed", () => {
   test.each(["Bea Sato", "Trixi"])(
-    "whose new name is %s is rejected non-interactively and prompted for at a terminal",
+    "a column renamed to %s is rejected without a terminal, and causes a prompt at a terminal",
     async (name) => {
       const { importCsv, balances } = await createEmptyLedger();
-      await importCsv(october);
-      const renamed = october.replace("Bea Lind", name);
+      await importCsv(octoberCsv);
+      const renamed = octoberCsv.replace("Bea Lind", name);
       expect(await importCsv(renamed)).toMatchObject({
         status: 2,
         err: expect.stringContaining(`pass --as "${name}=Bea Lind"`),
@@ -167,15 +167,15 @@ describe("a renamed member", () => {
     },
   );
 
-  test("who was renamed in evenly keeps their column", async () => {
+  test("a member who was renamed in evenly is still matched to their column", async () => {
     const { importCsv, write } = await createEmptyLedger();
-    await importCsv(october);
+    await importCsv(octoberCsv);
     await write("group rename Bea Trixi --group Flat");
-    expect((await importCsv(october)).out).toBe("Flat: 0 new entries, 1 already imported\n");
+    expect((await importCsv(octoberCsv)).out).toBe("Flat: 0 new entries, 1 already imported\n");
   });
 });
 
-describe("an exported table that was edited in a spreadsheet", () => {
+describe("importing an exported table that was edited in a spreadsheet", () => {
   async function setUpExportedTable() {
     const shell = await createEmptyLedger();
     await shell.write("group add Flat Ann Bea Carl", "add Soap 9 EUR --paid Ann --date 2026-10-02");
@@ -192,7 +192,7 @@ describe("an exported table that was edited in a spreadsheet", () => {
     expect(await balances()).toEqual(["Bea 5.00 EUR", "Carl -5.00 EUR"]);
   });
 
-  test("corrects the resembling entry if the table has no ids", async () => {
+  test("corrects the most similar entry if the table has no ids", async () => {
     const { importCsv, balances } = await setUpExportedTable();
     const table = `Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Carl
 2026-10-02,Soap,Expense,12.00,EUR,Ann,8.00,-4.00,-4.00\n`;
@@ -235,8 +235,8 @@ describe("an exported table that was edited in a spreadsheet", () => {
   });
 });
 
-describe("reconciliation", () => {
-  const incomplete = file(rent, "2026-10-31,Total balance, , ,EUR,700.00,-350.00,-350.00");
+describe("reconciling an import with the file's totals", () => {
+  const incomplete = file(rentRow, "2026-10-31,Total balance, , ,EUR,700.00,-350.00,-350.00");
 
   test("a file whose rows do not sum to its total row exits with code 1, with or without a ledger", async () => {
     const { importCsv, run } = await createEmptyLedger();
@@ -251,9 +251,9 @@ describe("reconciliation", () => {
     }
   });
 
-  test("an unreadable total does not prevent the import, which says that it was not checked", async () => {
+  test("an unreadable total row causes a warning, but does not prevent the import", async () => {
     const { importCsv } = await createEmptyLedger();
-    expect(await importCsv(file(rent, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
+    expect(await importCsv(file(rentRow, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
       status: 0,
       err: expect.stringContaining('a.csv: row 3: the total was not checked: "#REF!"'),
     });
@@ -272,7 +272,7 @@ describe("reconciliation", () => {
     "2026-10-31,Total balance, , ,JPY,0.00,0.00,0.00",
   );
 
-  test("a group that is settled in fractional yen stays settled, also over several imports", async () => {
+  test("a group whose fractional yen amounts sum to zero has no balances, even when imported in several steps", async () => {
     const { importCsv, balances } = await createEmptyLedger();
     await importCsv(file(...meals));
     expect(await importCsv(settledCsv)).toMatchObject({
@@ -285,7 +285,7 @@ describe("reconciliation", () => {
     );
   });
 
-  test("a group that is settled in fractional yen stays settled when its events are printed without a ledger and then applied", async () => {
+  test("a group whose fractional yen amounts sum to zero has no balances after its printed events are applied", async () => {
     const { run, importCsv, balances } = await createEmptyLedger();
     const { out, err } = await run("import a.csv --group Flat", { csv: settledCsv });
     expect(err).toContain("added “Rounding of fractional JPY”");
@@ -296,7 +296,7 @@ describe("reconciliation", () => {
   });
 
   test.each(["30.00", "-30.00"])(
-    "a refund with the cost %s is logged as money that Ann got back",
+    "a refund with the cost %s appears in the log as money returned to the payer",
     async (cost) => {
       const { importCsv, run, balances } = await createEmptyLedger();
       await importCsv(file(`2026-10-01,Deposit back,General,${cost},EUR,-20.00,10.00,10.00`));

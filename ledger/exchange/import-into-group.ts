@@ -26,7 +26,7 @@ import {
   type RowChange,
 } from "./plan-import.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
-import { createSharedRowCounter } from "./renamed-columns.ts";
+import { createMatchingRowCounter } from "./renamed-columns.ts";
 import { findNameProblem } from "./splitwise.ts";
 import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
 
@@ -38,7 +38,7 @@ export type ImportResult = ImportPlan & {
   readonly members: readonly Person[];
   readonly isNewGroup: boolean;
   /** The names of the members that the import adds to the group. */
-  readonly joining: readonly string[];
+  readonly joiningNames: readonly string[];
   /** The balances that differ from the file's `Total balance` rows. */
   readonly differences: readonly BalanceDifference[];
   readonly warnings: readonly string[];
@@ -52,7 +52,12 @@ export type BalanceDifference = NetAmount & { readonly stated: bigint; readonly 
 
 export type GroupImportProblem =
   | { readonly code: "file"; readonly problem: ImportProblem }
-  | { readonly code: "doubts"; readonly group: string; readonly doubts: readonly NameAmbiguity[] }
+  | {
+      readonly code: "ambiguous_names";
+      readonly group: string;
+      readonly ambiguities: readonly NameAmbiguity[];
+    }
+  // Some rows look like corrections of existing entries, and the user has not chosen how to treat them.
   | {
       readonly code: "undecided";
       readonly changes: readonly RowChange[];
@@ -69,7 +74,7 @@ export type GroupImportOptions = ImportPlanOptions & {
   /** Maps names in the file to names in the group. */
   readonly aliases: ReadonlyMap<string, string>;
   readonly writeOptions: WriteOptions;
-  readonly progress: (applied: number, total: number) => void;
+  readonly onProgress: (applied: number, total: number) => void;
 };
 
 /** Imports a file into a group in one transaction, which one `undo` reverses. A rejected import writes nothing. */
@@ -98,10 +103,17 @@ async function importLocked(
 ): Promise<Result<ImportResult, GroupImportProblem>> {
   const { session, group: existingGroup } = context;
   const history = await readGroupHistory(session, existingGroup.id);
-  const stored = await readStoredEntries(history, file.source);
-  const people = await resolveMembers(context, file, { stored, aliases: options.aliases });
+  const storedEntries = await readStoredEntries(history, file.source);
+  const people = await resolveMembers(context, file, {
+    stored: storedEntries,
+    aliases: options.aliases,
+  });
   if (!people.ok)
-    return failure({ code: "doubts", group: existingGroup.name, doubts: people.error });
+    return failure({
+      code: "ambiguous_names",
+      group: existingGroup.name,
+      ambiguities: people.error,
+    });
   const group = { id: existingGroup.id, name: existingGroup.name, members: people.value };
   const columns = { group: group.id, members: group.members };
   const rows = toFileRows(file.entries, columns);
@@ -119,7 +131,7 @@ async function importLocked(
     context,
     columns,
     history,
-    stored,
+    stored: storedEntries,
   });
   if (!plan.ok) return failure({ code: "undecided", changes: plan.error, members });
   const { events, rowByEventId } = plan.value;
@@ -131,11 +143,11 @@ async function importLocked(
   const recorded = await recordEvents(
     { ...context, group: { ...existingGroup, members: rejoined } },
     events,
-    (count) => options.progress(count, events.length),
+    (count) => options.onProgress(count, events.length),
   );
   if (!recorded.ok) {
-    const { place, message } = recorded.error;
-    return failure({ code: "rejected", row: rowByEventId.get(place ?? ""), message });
+    const { place: eventId, message } = recorded.error;
+    return failure({ code: "rejected", row: rowByEventId.get(eventId ?? ""), message });
   }
   if (events.length > 0) {
     const header = await context.createEventHeader("import");
@@ -146,7 +158,7 @@ async function importLocked(
     group,
     members,
     isNewGroup,
-    joining: joining.map(({ name }) => name),
+    joiningNames: joining.map(({ name }) => name),
     differences: await findBalanceDifferences(session, file, group),
     warnings: recorded.value.warnings,
   });
@@ -157,8 +169,8 @@ function findMember(members: readonly GroupMember[], id: string): GroupMember | 
 }
 
 /**
- * Finds the group, or picks the id and name of a new one. The id derives from the input, so two concurrent imports
- * create one group.
+ * Finds the group, or chooses the id and name of a new one. The id is derived from the input, so that two concurrent
+ * imports create the same group.
  */
 async function resolveGroup(
   session: Session,
@@ -209,7 +221,7 @@ async function resolveMembers(
   }
   const matched = matchPeople(people, group.members, {
     aliases: names,
-    sharedRows: createSharedRowCounter(entries, stored),
+    countMatchingRows: createMatchingRowCounter(entries, stored),
   });
   if (!matched.ok) return matched;
   return success(
@@ -238,7 +250,7 @@ async function findBalanceDifferences(
 ): Promise<readonly BalanceDifference[]> {
   const balances = (await readBalances(withinTransaction(session), undefined, group.id)).groups[0]
     ?.balances;
-  return sums.flatMap(({ currency, digits, unit, stated: total }) =>
+  return sums.flatMap(({ currency, digits, unit, statedTotal: total }) =>
     (total?.amounts ?? []).flatMap((stated, person) => {
       const member = group.members[person]?.id ?? "";
       const balance = balances?.find((it) => it.member === member && it.currency === currency);

@@ -5,23 +5,26 @@ export type Person = { readonly id: string; readonly name: string };
 
 /** The reason that a name in the file cannot be matched to a member with certainty. */
 export type NameAmbiguity =
-  /** A member without a column has a similar name, or the same amounts. */
-  | { readonly code: "near"; readonly name: string; readonly member: string }
+  /** The name is new, but a member who has no column in the file has a similar name or the same amounts. */
+  | { readonly code: "similar_name"; readonly name: string; readonly member: string }
   /** Several members have this name. */
-  | { readonly code: "several"; readonly name: string }
+  | { readonly code: "several_matches"; readonly name: string }
   /** Two people in the file match the same member. */
-  | { readonly code: "same"; readonly name: string; readonly member: string }
+  | { readonly code: "same_member"; readonly name: string; readonly member: string }
   /** `--as` names a person who is not in the file. */
-  | { readonly code: "not_there"; readonly name: string };
+  | { readonly code: "unknown_alias"; readonly name: string };
 
-/** The file's people: existing members with their ids, and new names without. */
+/** The file's people. An existing member has an id, and a person who is new to the group has none. */
 export type MatchedPeople = readonly (Person | { readonly id: undefined; readonly name: string })[];
 
 type MatchHints = {
   /** Maps names in the file to names in the group. */
   readonly aliases: ReadonlyMap<string, string>;
-  /** Counts the rows in which a column has the amount that a member has in the ledger. */
-  readonly sharedRows: (person: number, member: string) => number;
+  /**
+   * Counts the rows in which the column at index `person` has the same amount as `member` has in the corresponding
+   * ledger entry.
+   */
+  readonly countMatchingRows: (person: number, member: string) => number;
 };
 
 /**
@@ -31,19 +34,19 @@ type MatchHints = {
 export function matchPeople(
   people: readonly string[],
   members: readonly Person[],
-  { aliases, sharedRows }: MatchHints,
+  { aliases, countMatchingRows }: MatchHints,
 ): Result<MatchedPeople, readonly NameAmbiguity[]> {
   const ambiguities: NameAmbiguity[] = [...aliases.keys()]
     .filter((name) => !people.includes(name))
-    .map((name) => ({ code: "not_there", name }));
+    .map((name) => ({ code: "unknown_alias", name }));
   const usedKeys = new Set<string>();
   const matched = people.map((name) => {
     const memberName = aliases.get(name) ?? name;
     const [member, ...otherMatches] = findMembersByName(memberName, members);
-    if (otherMatches.length > 0) ambiguities.push({ code: "several", name: memberName });
+    if (otherMatches.length > 0) ambiguities.push({ code: "several_matches", name: memberName });
     const match = member ?? { id: undefined, name: memberName };
     const key = match.id ?? foldName(memberName);
-    if (usedKeys.has(key)) ambiguities.push({ code: "same", name, member: match.name });
+    if (usedKeys.has(key)) ambiguities.push({ code: "same_member", name, member: match.name });
     usedKeys.add(key);
     return match;
   });
@@ -55,7 +58,7 @@ export function matchPeople(
   const absentMembers = new Set(members.filter(({ id }) => !usedKeys.has(id)));
   const findByAmounts = (index: number) =>
     [...absentMembers]
-      .map((member) => ({ member, count: sharedRows(index, member.id) }))
+      .map((member) => ({ member, count: countMatchingRows(index, member.id) }))
       .filter(({ count }) => count > 0)
       .sort((one, other) => other.count - one.count)[0]?.member;
   for (const find of [
@@ -65,7 +68,7 @@ export function matchPeople(
     for (const [index, name] of unmatchedNames) {
       const member = find(index);
       if (member === undefined) continue;
-      ambiguities.push({ code: "near", name, member: member.name });
+      ambiguities.push({ code: "similar_name", name, member: member.name });
       unmatchedNames.delete(index);
       absentMembers.delete(member);
     }
@@ -83,17 +86,17 @@ function findMembersByName(name: string, members: readonly Person[]): readonly P
 /** Finds a member whose name resembles `name`: Ann Rao for `Ann R.`, `Ann`, `Ann Sato` or a typo. */
 function findSimilarMember(name: string, members: readonly Person[]): Person | undefined {
   const words = splitWords(name);
-  const abbreviated = members.find((member) => {
+  const prefixMatch = members.find((member) => {
     const memberWords = splitWords(member.name);
     const count = Math.min(words.length, memberWords.length);
     return words
       .slice(0, count)
       .every((word, index) => isEitherPrefix(word, memberWords[index] ?? ""));
   });
-  if (abbreviated !== undefined) return abbreviated;
+  if (prefixMatch !== undefined) return prefixMatch;
   const names = members.map((member) => foldName(member.name));
-  const typo = members[names.indexOf(findClosestName(foldName(name), names) ?? "")];
-  return typo ?? members.find((member) => splitWords(member.name)[0] === words[0]);
+  const closestMember = members[names.indexOf(findClosestName(foldName(name), names) ?? "")];
+  return closestMember ?? members.find((member) => splitWords(member.name)[0] === words[0]);
 }
 
 function isEitherPrefix(one: string, other: string): boolean {

@@ -2,38 +2,47 @@ import {
   absAmount,
   type EntryContent,
   getContentKeys,
+  hasSameAmounts,
   isSameContent,
-  isSameMoney,
 } from "./entry-content.ts";
 import type { FileRow } from "./file-rows.ts";
 import { isRoundingEntry } from "./rounding.ts";
 import type { StoredEntry } from "./stored-entries.ts";
 
-/** How a row relates to the group's entries. A row without a match is new. */
+/** How a row of an imported file relates to the group's existing entries. A row without a match is new. */
 export type RowMatch =
   /** The entry has the row's content, or had it before it was edited or deleted in evenly. */
-  | { readonly kind: "known"; readonly stored: StoredEntry; readonly version: EntryContent }
-  /** The row has the entry's id, or resembles an entry that no other row accounts for. */
-  | { readonly kind: "changed"; readonly stored: StoredEntry; readonly isById: boolean };
+  | { readonly kind: "unchanged"; readonly stored: StoredEntry; readonly version: EntryContent }
+  /**
+   * The row differs from the entry, but it has the entry's id, or it resembles the entry and no other row matches that
+   * entry.
+   */
+  | { readonly kind: "changed"; readonly stored: StoredEntry; readonly isMatchedById: boolean };
 
-/** What a file is expected to list. */
+/** Determines which existing entries an imported file is expected to contain. */
 export type FileCoverage = {
-  /** Returns whether an earlier import added the entry, and it is not older than the file's first row. */
+  /**
+   * Returns whether the file should contain the entry: an earlier import added it, and it is not older than the file's
+   * first row.
+   */
   readonly isExpected: (stored: StoredEntry) => boolean;
-  /** Returns whether the file may list the entry under any date. */
+  /**
+   * Returns whether the entry is within the file's scope, so that a similar row with any date can be a correction of
+   * it.
+   */
   readonly isCovered: (stored: StoredEntry) => boolean;
 };
 
 type MatchOptions = FileCoverage & {
   /** Returns the entries that a row's id refers to. */
-  readonly byId: (row: FileRow) => readonly StoredEntry[];
+  readonly findById: (row: FileRow) => readonly StoredEntry[];
 };
 
 /** Pairs rows with entries, each at most once: by id, then by content, then by resemblance. */
 export function matchRows(
   rows: readonly FileRow[],
   stored: readonly StoredEntry[],
-  { byId, ...coverage }: MatchOptions,
+  { findById, ...coverage }: MatchOptions,
 ): ReadonlyMap<FileRow, RowMatch> {
   const matches = new Map<FileRow, RowMatch>();
   const unmatched = new Set(stored);
@@ -45,30 +54,30 @@ export function matchRows(
       unmatched.delete(match.stored);
     }
   };
-  const findFirstKnown = (row: FileRow, candidates: readonly StoredEntry[]) => {
+  const findUnchangedMatch = (row: FileRow, candidates: readonly StoredEntry[]) => {
     const entry = candidates.find(
       (each) => unmatched.has(each) && findMatchingVersion(row, each) !== undefined,
     );
     const version = entry && findMatchingVersion(row, entry);
-    return entry && version && ({ kind: "known", stored: entry, version } as const);
+    return entry && version && ({ kind: "unchanged", stored: entry, version } as const);
   };
-  runPass((row) => findFirstKnown(row, byId(row)));
+  runPass((row) => findUnchangedMatch(row, findById(row)));
   runPass((row) => {
-    const entry = byId(row).find((each) => unmatched.has(each));
+    const entry = findById(row).find((each) => unmatched.has(each));
     if (entry === undefined) return undefined;
     return entry.current === undefined
-      ? { kind: "known", stored: entry, version: row.content }
-      : { kind: "changed", stored: entry, isById: true };
+      ? { kind: "unchanged", stored: entry, version: row.content }
+      : { kind: "changed", stored: entry, isMatchedById: true };
   });
   for (const index of buildIndexes(stored)) {
     runPass((row) =>
-      findFirstKnown(
+      findUnchangedMatch(
         row,
         getContentKeys(row.content).flatMap((key) => index.get(key) ?? []),
       ),
     );
   }
-  for (const resembles of [isClose, isLooselyClose]) {
+  for (const resembles of [isSimilar, isLooselySimilar]) {
     runPass((row) =>
       findClosest(row, unmatched, (version, each) =>
         resembles(row.content, version, { stored: each, ...coverage }),
@@ -115,7 +124,7 @@ function indexBy(
   return index;
 }
 
-/** Finds the resembling entry whose date is nearest to the row's. */
+/** Among the unmatched entries that resemble the row, finds the one whose date is nearest to the row's. */
 function findClosest(
   { content }: FileRow,
   unmatched: ReadonlySet<StoredEntry>,
@@ -129,34 +138,34 @@ function findClosest(
     const days = daysBetween(content, current);
     if (best === undefined || days < best.days) best = { stored, days };
   }
-  return best && { kind: "changed", stored: best.stored, isById: false };
+  return best && { kind: "changed", stored: best.stored, isMatchedById: false };
 }
 
 type CandidateContext = FileCoverage & { readonly stored: StoredEntry };
 
 /**
- * Equal entries that are more days apart than this are treated as a recurring expense, unless the file covers both
- * dates.
+ * If a row and an entry with the same subject and cost are more than this many days apart, they are treated as two
+ * occurrences of a recurring expense, unless the entry is within the file's scope.
  */
 const maxDaysApart = 7;
 
-/** Returns whether two of the date, the title and the amount agree. */
-function isClose(
+/** Returns whether a row and an entry agree in at least two of these: the date, the title and the amount. */
+function isSimilar(
   row: EntryContent,
   entry: EntryContent,
   { stored, isCovered }: CandidateContext,
 ): boolean {
-  if (row.kind !== entry.kind) return row.day === entry.day && isSameMoney(row, entry);
+  if (row.kind !== entry.kind) return row.day === entry.day && hasSameAmounts(row, entry);
   if (row.day === entry.day) return isSameCost(row, entry) || isSameSubject(row, entry);
   if (!isSameCost(row, entry) || !isSameSubject(row, entry)) return false;
   return isCovered(stored) || daysBetween(row, entry) <= maxDaysApart;
 }
 
 /**
- * Applies a looser test to an imported entry that has disappeared from the file: the same payers, and the same date,
- * cost or subject.
+ * Applies a looser test to an imported entry that has disappeared from the file. The row must have the same payers,
+ * and also the same date, the same cost or the same subject.
  */
-function isLooselyClose(
+function isLooselySimilar(
   row: EntryContent,
   entry: EntryContent,
   { stored, isExpected }: CandidateContext,

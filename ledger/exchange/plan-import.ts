@@ -9,8 +9,8 @@ import {
   type EntryContent,
   getContentKeys,
   getEntryContent,
+  hasSameAmounts,
   isSameContent,
-  isSameMoney,
 } from "./entry-content.ts";
 import { type FileColumns, type FileRow, toFileRows } from "./file-rows.ts";
 import { type FileCoverage, matchRows, type RowMatch } from "./match-rows.ts";
@@ -26,6 +26,7 @@ export type RowChange = {
   /** Identifies the pair of row and entry. */
   readonly key: string;
   readonly row: number;
+  /** The number of the entry in the group's log. */
   readonly number: number;
   readonly before: EntryContent;
   readonly after: EntryContent;
@@ -44,17 +45,17 @@ export type ImportPlan = {
   readonly added: number;
   readonly alreadyImported: number;
   readonly corrected: readonly RowChange[];
-  /** Rows whose entries were edited or deleted in evenly. The import keeps those edits. */
-  readonly overridden: readonly { readonly row: number; readonly stored: StoredEntry }[];
+  /** Rows whose entries were edited or deleted in evenly. The import skips these rows, so that the edits are kept. */
+  readonly overriddenRows: readonly { readonly row: number; readonly stored: StoredEntry }[];
   /** Entries that an earlier import added and that the file no longer has. */
   readonly missing: readonly StoredEntry[];
   /**
    * Entries that no import added and that are absent from the file. They are listed only for a table that evenly
    * exported.
    */
-  readonly unlisted: readonly StoredEntry[];
-  /** The entries that offset the rounding of fractional amounts. */
-  readonly rounding: readonly EntryContent[];
+  readonly unlistedEntries: readonly StoredEntry[];
+  /** The extra entries that cancel out the errors from rounding fractional amounts. */
+  readonly roundingEntries: readonly EntryContent[];
 };
 
 type PlanningContext = ImportPlanOptions & {
@@ -71,8 +72,8 @@ export async function planImport(
   planning: PlanningContext,
 ): Promise<Result<ImportPlan, readonly RowChange[]>> {
   const coverage = getCoverage(file);
-  const byId = await createIdLookup(rows, planning);
-  const matches = new Map(matchRows(rows, planning.stored, { ...coverage, byId }));
+  const findById = await createIdLookup(rows, planning);
+  const matches = new Map(matchRows(rows, planning.stored, { ...coverage, findById }));
   const corrected = resolveChanges(file, matches, { ...planning, ...coverage });
   if (!corrected.ok) return corrected;
   const writer = createEventWriter(planning);
@@ -80,40 +81,42 @@ export async function planImport(
   for (const row of rows) recordedContents.push(await writer.write(row, matches.get(row)));
   const matched = new Set([...matches.values()].map(({ stored }) => stored));
   const fractionalCurrencies = file.sums
-    .filter((it) => it.fractional.length > 0)
+    .filter((it) => it.fractionalRows.length > 0)
     .map((it) => it.currency);
-  const isOffset = ({ current }: StoredEntry) =>
+  const isRoundingCorrection = ({ current }: StoredEntry) =>
     current !== undefined &&
     isRoundingEntry(current) &&
     fractionalCurrencies.includes(current.currency);
   const otherEntries = planning.stored.filter(
     (each) => each.current !== undefined && !matched.has(each),
   );
-  const unmatched = otherEntries.filter((each) => !isOffset(each));
+  const unmatched = otherEntries.filter((each) => !isRoundingCorrection(each));
   const missing = unmatched.filter(coverage.isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
   const firstDay = getFirstDay(file);
-  const earlierOffsets = otherEntries
-    .filter(isOffset)
+  const earlierCorrections = otherEntries
+    .filter(isRoundingCorrection)
     .flatMap(({ current }) => (current !== undefined && current.day >= firstDay ? [current] : []));
-  const offsets = buildRoundingEntries(
+  const roundingEntries = buildRoundingEntries(
     file,
-    [...recordedContents, ...earlierOffsets],
+    [...recordedContents, ...earlierCorrections],
     planning.columns.members,
   );
-  const offsetRows = toFileRows(offsets, planning.columns);
+  const roundingRows = toFileRows(roundingEntries, planning.columns);
   const rounding: EntryContent[] = [];
-  for (const row of offsetRows.ok ? offsetRows.value : []) rounding.push(await writer.write(row));
+  for (const row of roundingRows.ok ? roundingRows.value : [])
+    rounding.push(await writer.write(row));
   return success({
     events: writer.events,
     rowByEventId: writer.rowByEventId,
     added: rows.length - matches.size,
     alreadyImported: matches.size - corrected.value.length,
     corrected: corrected.value,
-    overridden: findOverridden(matches),
+    overriddenRows: findOverridden(matches),
     missing,
-    unlisted: file.source === "table" ? unmatched.filter((it) => !coverage.isExpected(it)) : [],
-    rounding,
+    unlistedEntries:
+      file.source === "table" ? unmatched.filter((it) => !coverage.isExpected(it)) : [],
+    roundingEntries: rounding,
   });
 }
 
@@ -138,16 +141,16 @@ function hasIds({ entries }: ParsedExport): boolean {
 }
 
 /**
- * Derives a deterministic id for the `count`th entry that imports have created from the same row id or row content,
- * given as `name`.
+ * Derives a deterministic id for an imported entry. `name` is the row's id or its content key, and `count` numbers the
+ * entries that imports have created from that same name.
  */
 function deriveEntryId(group: string, name: string, count: number): Promise<string> {
   return createSeededIdSource(`import into ${group}`)(`${name} ${count}`);
 }
 
 /**
- * Returns a lookup by a table's row id, which refers to an entry of this group or to the entries that earlier imports
- * created from that row.
+ * Returns a function that finds the entries for a row's id. The id either belongs to an entry of this group, or was
+ * used by earlier imports to derive the ids of the entries that they created.
  */
 async function createIdLookup(
   rows: readonly FileRow[],
@@ -178,8 +181,13 @@ function resolveChanges(
 ): Result<readonly RowChange[], readonly RowChange[]> {
   const isTableWithoutIds = file.source === "table" && !hasIds(file);
   // Dropping the entry and adding the row has the same effect as correcting the entry.
-  const defaultDecision = ({ stored, isById }: Extract<RowMatch, { readonly kind: "changed" }>) =>
-    dropMissing && (isById || isTableWithoutIds || isExpected(stored)) ? "update" : undefined;
+  const getDefaultDecision = ({
+    stored,
+    isMatchedById,
+  }: Extract<RowMatch, { readonly kind: "changed" }>) =>
+    dropMissing && (isMatchedById || isTableWithoutIds || isExpected(stored))
+      ? "update"
+      : undefined;
   const updates: RowChange[] = [];
   const undecided: RowChange[] = [];
   for (const [fileRow, match] of matches) {
@@ -187,7 +195,7 @@ function resolveChanges(
     if (match.kind !== "changed" || before === undefined) continue;
     const { row, content: after } = fileRow;
     const change = { key: `${row} ${number}`, row, number, before, after };
-    const decision = decide(change) ?? defaultDecision(match);
+    const decision = decide(change) ?? getDefaultDecision(match);
     if (decision === "add") matches.delete(fileRow);
     else if (decision === "update") updates.push(change);
     else undecided.push(change);
@@ -196,11 +204,11 @@ function resolveChanges(
   return undecided.length > 0 ? failure(undecided.sort(byRow)) : success(updates.sort(byRow));
 }
 
-function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["overridden"] {
+function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["overriddenRows"] {
   return [...matches]
     .filter(([{ content }, { kind, stored }]) => {
       return (
-        kind === "known" &&
+        kind === "unchanged" &&
         (stored.current === undefined || !isSameContent(content, stored.current))
       );
     })
@@ -208,7 +216,10 @@ function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["ov
     .sort((one, other) => one.row - other.row);
 }
 
-/** Collects the events of an import. `write` returns the content that the ledger has for a row. */
+/**
+ * Creates a collector for the events of an import. Its `write` method adds the events for a row, and returns the row's
+ * content as the ledger will store it.
+ */
 function createEventWriter({ context, history, columns }: PlanningContext) {
   const events: Event[] = [];
   const rowByEventId = new Map<string, number>();
@@ -225,7 +236,7 @@ function createEventWriter({ context, history, columns }: PlanningContext) {
     return copyWithNewIds(event, await context.createEventHeader(`import ${subject}`), subject);
   };
   const write = async (row: FileRow, match?: RowMatch): Promise<EntryContent> => {
-    if (match?.kind === "known") return match.version;
+    if (match?.kind === "unchanged") return match.version;
     const rowEvents =
       match === undefined
         ? [await createEntryEvent(row)]
@@ -250,7 +261,7 @@ function buildCorrection(
   const before = getCurrentEvent(thread);
   if (before === undefined || current === undefined) return event;
   if (!isExpense(before) || !isExpense(event)) return event;
-  return isSameMoney(content, current)
+  return hasSameAmounts(content, current)
     ? { ...before, date: event.date, title: event.title }
     : { ...event, expense: before.expense };
 }

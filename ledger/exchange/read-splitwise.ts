@@ -20,7 +20,7 @@ import type { ColumnLayout } from "./splitwise-layout.ts";
 import { findLayout, unescapeCell } from "./splitwise-layout.ts";
 import { createPaymentClassifier } from "./splitwise-payments.ts";
 
-/** The user's answers to ambiguities in a file. */
+/** Options with which the user resolves ambiguities in a file. */
 export type ImportHints = {
   /** Whether the day or the month comes first in dates such as 10/4/2026. */
   readonly dates?: DayOrder | undefined;
@@ -63,8 +63,8 @@ export function readSplitwise(
   if (!entries.ok) return failure({ code: "rows", rows: entries.error });
   const firstDay = days.map((day) => normalizeDate(day, context.hints.dates)).find((day) => day);
   const people = layout.people.map(({ name }) => name);
-  const source = layout.payers === undefined || layout.spliit !== undefined ? "app" : "table";
-  const hasTotals = entries.value.sums.some(({ stated }) => stated !== undefined);
+  const source = layout.payersIndex === undefined || layout.spliit !== undefined ? "app" : "table";
+  const hasTotals = entries.value.sums.some(({ statedTotal }) => statedTotal !== undefined);
   const isComplete = hasTotals || layout.spliit !== undefined;
   return success({ source, isComplete, people, firstDay, ...entries.value });
 }
@@ -72,7 +72,7 @@ export function readSplitwise(
 function toMixedDayOrderProblem(days: readonly string[]): ImportProblem {
   const findFirstDay = (order: DayOrder) =>
     days.find((day) => inferDayOrder([day]) === order) ?? "";
-  return { code: "day_orders", day: findFirstDay("day"), month: findFirstDay("month") };
+  return { code: "mixed_date_formats", day: findFirstDay("day"), month: findFirstDay("month") };
 }
 
 type ReadContext = { readonly layout: ColumnLayout; readonly hints: ImportHints };
@@ -82,8 +82,8 @@ type RowsResult = Result<
 >;
 
 /**
- * Parses the rows. If the decimal separator is ambiguous, both are tried and the one that parses wins, because a
- * misread row rarely sums to zero.
+ * Parses the rows. If the decimal separator is ambiguous, both separators are tried and the one that gives valid rows
+ * is used, because a misread row rarely sums to zero.
  */
 function readRows(context: ReadContext): RowsResult {
   const { table, positions, people } = context.layout;
@@ -111,40 +111,45 @@ function readRows(context: ReadContext): RowsResult {
 
 function parseRows(decimalMark: DecimalMark, context: ReadContext): RowsResult {
   const { layout } = context;
-  const { lines, totals, problems, unreadableTotals } = parseLines(decimalMark, context);
-  const outcomes = parseEntries(lines, context);
+  const {
+    lines: parsedRows,
+    totals,
+    problems,
+    unreadableTotals,
+  } = parseTableRows(decimalMark, context);
+  const outcomes = parseEntries(parsedRows, context);
   const rowProblems = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.error]))];
   if (rowProblems.length > 0) return failure(rowProblems.sort((a, b) => a.row - b.row));
   const entries = outcomes.flatMap((each) => (each.ok ? (each.value ?? []) : []));
-  const sums = computeSums(lines, totals, layout.people.length);
+  const sums = computeSums(parsedRows, totals, layout.people.length);
   return success({ entries: entries.sort((a, b) => a.row - b.row), sums, unreadableTotals });
 }
 
 /** Parses the cells of each row, and separates the rows of totals from the others. */
-function parseLines(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
+function parseTableRows(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
   const problems: RowProblem[] = [];
-  const lines: ParsedRow[] = [];
+  const parsedRows: ParsedRow[] = [];
   const totals: ParsedRow[] = [];
   const unreadableTotals: RowProblem[] = [];
   const sums = new Map<string, bigint>();
   for (const row of layout.table.rows) {
-    const isNamedTotal = isLabeledTotal(row, layout);
-    const failures = isNamedTotal ? unreadableTotals : problems;
-    const line = readLine(row, {
+    const hasTotalLabel = isLabeledTotal(row, layout);
+    const failures = hasTotalLabel ? unreadableTotals : problems;
+    const parsedRow = parseTableRow(row, {
       layout,
       dates: hints.dates,
       decimalMark,
-      isDated: !isNamedTotal,
+      parsesDate: !hasTotalLabel,
     });
-    const net = line.ok ? toNetLine(line.value, row, layout) : line;
+    const net = parsedRow.ok ? toNetAmountRow(parsedRow.value, row, layout) : parsedRow;
     if (!net.ok) failures.push(net.error);
-    else if (!isNamedTotal && !lacksCategoryAndCost(net.value)) {
-      lines.push(net.value);
+    else if (!hasTotalLabel && !lacksCategoryAndCost(net.value)) {
+      parsedRows.push(net.value);
       addToSums(sums, net.value);
-    } else if (isNamedTotal || isTotal(net.value, sums)) totals.push(net.value);
+    } else if (hasTotalLabel || isTotal(net.value, sums)) totals.push(net.value);
     else problems.push({ row: row.row, code: "total_unclear" });
   }
-  return { lines, totals, problems, unreadableTotals };
+  return { lines: parsedRows, totals, problems, unreadableTotals };
 }
 
 /**
@@ -159,44 +164,45 @@ function isLabeledTotal({ cells }: TableRow, { positions }: ColumnLayout): boole
   );
 }
 
-function toNetLine(
-  line: ParsedRow,
+function toNetAmountRow(
+  parsedRow: ParsedRow,
   { cells }: TableRow,
   layout: ColumnLayout,
 ): Result<ParsedRow, RowProblem> {
   const { spliit } = layout;
-  if (spliit === undefined || lacksCategoryAndCost(line)) return success(line);
+  if (spliit === undefined || lacksCategoryAndCost(parsedRow)) return success(parsedRow);
   const people = layout.people.map(({ name }) => name);
-  return convertSharesToNet(line, {
+  return convertSharesToNet(parsedRow, {
     people,
-    isEven: normalizeLabel(cells[spliit.mode] ?? "") === "evenly",
+    isEven: normalizeLabel(cells[spliit.splitModeIndex] ?? "") === "evenly",
   });
 }
 
 function parseEntries(
-  lines: readonly ParsedRow[],
+  parsedRows: readonly ParsedRow[],
   { layout, hints }: ReadContext,
 ): readonly Result<ImportEntry | undefined, RowProblem>[] {
   const { spliit, table } = layout;
   if (spliit !== undefined) {
     const paymentRows = table.rows.filter(
-      ({ cells }) => normalizeLabel(cells[spliit.isPayment] ?? "") === "yes",
+      ({ cells }) => normalizeLabel(cells[spliit.reimbursementIndex] ?? "") === "yes",
     );
     const payments = new Set(paymentRows.map(({ row }) => row));
-    return lines.map((line) => rowToEntry(line, payments.has(line.row)));
+    return parsedRows.map((parsedRow) => rowToEntry(parsedRow, payments.has(parsedRow.row)));
   }
   const people = layout.people.map(({ name }) => name);
-  const payments = createPaymentClassifier(lines, layout, hints.payments);
-  const isEvenlyExchange = (line: ParsedRow) => line.paidBy !== "" && isExchangeRow(line);
-  const nonExchangeEntries = lines
-    .filter((line) => !isEvenlyExchange(line))
-    .map((line): Result<ImportEntry | undefined, RowProblem> => {
-      if (line.paidBy !== "") return parseEvenlyRow(line, people);
-      const isPayment = payments.isPayment(line);
-      if (isPayment !== undefined) return rowToEntry(line, isPayment);
-      return failure({ row: line.row, code: "payment_unclear", category: line.category });
+  const payments = createPaymentClassifier(parsedRows, layout, hints.payments);
+  const isEvenlyExchange = (parsedRow: ParsedRow) =>
+    parsedRow.paidBy !== "" && isExchangeRow(parsedRow);
+  const nonExchangeEntries = parsedRows
+    .filter((parsedRow) => !isEvenlyExchange(parsedRow))
+    .map((parsedRow): Result<ImportEntry | undefined, RowProblem> => {
+      if (parsedRow.paidBy !== "") return parseEvenlyRow(parsedRow, people);
+      const isPayment = payments.isPayment(parsedRow);
+      if (isPayment !== undefined) return rowToEntry(parsedRow, isPayment);
+      return failure({ row: parsedRow.row, code: "payment_unclear", category: parsedRow.category });
     });
-  return [...nonExchangeEntries, ...parseExchanges(lines.filter(isEvenlyExchange))];
+  return [...nonExchangeEntries, ...parseExchanges(parsedRows.filter(isEvenlyExchange))];
 }
 
 /** Rows of totals have neither a category nor a cost. */
@@ -204,7 +210,10 @@ function lacksCategoryAndCost({ category, cost }: ParsedRow): boolean {
   return category === "" && cost === undefined;
 }
 
-/** Returns whether a row is the sum of the rows above, to detect totals in an unknown language. */
+/**
+ * Returns whether a row's amounts are the sums of the rows above it. This detects a row of totals whose label is in an
+ * unknown language.
+ */
 function isTotal({ currency, net }: ParsedRow, sums: ReadonlyMap<string, bigint>): boolean {
   const nonzeroSums = [...sums].filter(([key, sum]) => key.startsWith(currency) && sum !== 0n);
   return (
@@ -220,24 +229,24 @@ function addToSums(sums: Map<string, bigint>, { currency, net }: ParsedRow): voi
   }
 }
 
-type LineContext = {
+type RowContext = {
   readonly layout: ColumnLayout;
   readonly dates: DayOrder | undefined;
   readonly decimalMark: DecimalMark;
   /** Whether to parse the date. It is false for a total row, whose date is not used. */
-  readonly isDated: boolean;
+  readonly parsesDate: boolean;
 };
 
-function readLine(
+function parseTableRow(
   { row, cells }: TableRow,
-  { layout, dates, decimalMark, isDated }: LineContext,
+  { layout, dates, decimalMark, parsesDate }: RowContext,
 ): Result<ParsedRow, RowProblem> {
-  const { table, positions, people, payers, id } = layout;
+  const { table, positions, people, payersIndex, idIndex } = layout;
   const expected = table.heading.length;
   if (cells.length !== expected)
     return failure({ row, code: "cells", found: cells.length, expected });
   const text = (column: number) => (cells[column] ?? "").trim();
-  const day = isDated ? normalizeDate(text(positions.date), dates) : "";
+  const day = parsesDate ? normalizeDate(text(positions.date), dates) : "";
   if (day === undefined) {
     const code = isAmbiguousDate(text(positions.date)) ? "date_unclear" : "date";
     return failure({ row, code, text: text(positions.date) });
@@ -247,23 +256,24 @@ function readLine(
   if (exponent === undefined)
     return failure({ row, code: "currency", text: text(positions.currency) });
   const digits = exponent > 2n ? exponent : 2n;
-  const amountAt = (column: number) => parseScaledAmount(text(column) || "0", digits, decimalMark);
+  const parseAmountAt = (column: number) =>
+    parseScaledAmount(text(column) || "0", digits, decimalMark);
   const net: PersonAmount[] = [];
   for (const column of [positions.cost, ...people.map((person) => person.index)]) {
-    const amount = amountAt(column);
+    const amount = parseAmountAt(column);
     if (amount === undefined) return failure({ row, code: "amount", text: text(column) });
     const person = people.findIndex((each) => each.index === column);
     if (person !== -1 && amount !== 0n) net.push({ person, amount });
   }
-  const cost = text(positions.cost) === "" ? undefined : amountAt(positions.cost);
-  const unescapedText = (column: number | undefined) => unescapeCell(text(column ?? -1), layout);
+  const cost = text(positions.cost) === "" ? undefined : parseAmountAt(positions.cost);
+  const getUnescapedText = (column: number | undefined) => unescapeCell(text(column ?? -1), layout);
   return success({
     row,
     day,
-    description: unescapedText(positions.description),
+    description: getUnescapedText(positions.description),
     category: text(positions.category),
-    paidBy: unescapedText(payers),
-    id: unescapedText(id).toLowerCase() || undefined,
+    paidBy: getUnescapedText(payersIndex),
+    id: getUnescapedText(idIndex).toLowerCase() || undefined,
     currency,
     exponent,
     digits,

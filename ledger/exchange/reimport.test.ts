@@ -86,7 +86,7 @@ describe("importing a file again", () => {
     ).toMatch(/^2 .*pass --own/);
   });
 
-  test("requires --as for a name that resembles a member's, and adds an unrelated name as a new member", async () => {
+  test("requires --as for a name that resembles an existing member's name, and adds an unrelated name as a new member", async () => {
     const evenly = await createRunner();
     await evenly(importArgs, { "a.csv": file(...rows) });
     const abbreviatedNameFiles = { "a.csv": file(...rows).replace("Ann Rao", "Ann R.") };
@@ -104,19 +104,22 @@ describe("importing a file again", () => {
   });
 });
 
-test.each(splitwiseExports)("%s: a second import changes nothing", async (_name, text, lines) => {
-  const evenly = await createRunner();
-  const count = lines.length === 1 ? "1 new entry" : `${lines.length} new entries`;
-  expect(await evenly(importArgs, { "a.csv": text })).toContain(
-    `Flat: ${count}, 0 already imported`,
-  );
-  const balances = await evenly(["balances", "--data", "flat"]);
-  const secondOutput = await evenly(importArgs, { "a.csv": text });
-  expect(secondOutput.replace(roundingNotice, "")).toBe(
-    `Flat: 0 new entries, ${lines.length} already imported\n`,
-  );
-  expect(await evenly(["balances", "--data", "flat"])).toBe(balances);
-});
+test.each(splitwiseExports)(
+  "importing %s a second time changes nothing",
+  async (_name, text, lines) => {
+    const evenly = await createRunner();
+    const count = lines.length === 1 ? "1 new entry" : `${lines.length} new entries`;
+    expect(await evenly(importArgs, { "a.csv": text })).toContain(
+      `Flat: ${count}, 0 already imported`,
+    );
+    const balances = await evenly(["balances", "--data", "flat"]);
+    const secondOutput = await evenly(importArgs, { "a.csv": text });
+    expect(secondOutput.replace(roundingNotice, "")).toBe(
+      `Flat: 0 new entries, ${lines.length} already imported\n`,
+    );
+    expect(await evenly(["balances", "--data", "flat"])).toBe(balances);
+  },
+);
 
 describe("the import commands in the documentation", () => {
   const lines = [
@@ -125,7 +128,7 @@ describe("the import commands in the documentation", () => {
     ),
   ];
 
-  test("import October's export, then only the new row of November's", async () => {
+  test("import a first export, and then only the row that a later export adds", async () => {
     expect(lines).toHaveLength(2);
     const evenly = await createRunner();
     const files = { "october.csv": file(...rows), "november.csv": file(...rows, november) };

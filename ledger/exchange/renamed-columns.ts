@@ -2,8 +2,11 @@ import { absAmount } from "./entry-content.ts";
 import type { ImportEntry, PersonAmount } from "./splitwise-entry.ts";
 import type { StoredEntry } from "./stored-entries.ts";
 
-/** Returns a function that counts the rows in which a column has the amount that a member has in the ledger. */
-export function createSharedRowCounter(
+/**
+ * Returns a function that counts the rows in which a person's column has the same amount as a member has in a ledger
+ * entry with the same date and cost. A high count suggests that the column belongs to that member under a new name.
+ */
+export function createMatchingRowCounter(
   entries: readonly ImportEntry[],
   stored: readonly StoredEntry[],
 ): (person: number, member: string) => number {
@@ -31,9 +34,9 @@ function getPersonNets(
   person: number,
 ): readonly { readonly cost: bigint; readonly net: bigint }[] {
   if (entry.kind === "expense") {
-    const findAmount = (parts: readonly PersonAmount[]) =>
-      parts.find((it) => it.person === person)?.amount ?? 0n;
-    return [{ cost: entry.cost, net: findAmount(entry.paid) - findAmount(entry.used) }];
+    const findAmount = (amounts: readonly PersonAmount[]) =>
+      amounts.find((it) => it.person === person)?.amount ?? 0n;
+    return [{ cost: entry.cost, net: findAmount(entry.paid) - findAmount(entry.owed) }];
   }
   return (entry.kind === "exchange" ? [entry] : entry.transfers)
     .filter(({ from, to }) => from === person || to === person)

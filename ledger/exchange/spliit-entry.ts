@@ -11,53 +11,58 @@ import { normalizeLabel } from "./splitwise-labels.ts";
 
 /** Converts the shares of a Spliit row to net amounts, as Splitwise would have written them. */
 export function convertSharesToNet(
-  line: ParsedRow,
+  parsedRow: ParsedRow,
   { people, isEven }: { readonly people: readonly string[]; readonly isEven: boolean },
 ): Result<ParsedRow, RowProblem> {
-  const { row, cost, currency, digits, exponent, net: cells } = line;
+  const { row, cost, currency, digits, exponent, net: cells } = parsedRow;
   if (cost === undefined) return failure({ row, code: "amount", text: "" });
   const unit = 10n ** (digits - exponent);
   const shares = cells.map(({ person, amount }) => ({ person, amount: absAmount(amount) }));
-  // Versions before August 2026 rounded each share on its own.
+  // Spliit versions before August 2026 rounded each share separately, so the shares may not add up to the cost
+  // exactly.
   const tolerance = (BigInt(shares.length) * unit) / 2n;
   if (absAmount(sumAmounts(shares) - absAmount(cost)) > tolerance) {
     // Some forks of Spliit export net amounts.
-    if (sumAmounts(cells) === 0n) return success(line);
+    if (sumAmounts(cells) === 0n) return success(parsedRow);
     const [sum, total] = [
       formatDecimal(sumAmounts(shares), digits),
       formatDecimal(absAmount(cost), digits),
     ];
     return failure({ row, code: "spliit_shares", sum, total, currency });
   }
-  if (shares.length === 0) return success(line);
-  const payer = findPayer(line, people);
+  if (shares.length === 0) return success(parsedRow);
+  const payer = findPayer(parsedRow, people);
   if (!payer.ok) return payer;
   const sign = cost < 0n ? -1n : 1n;
   const owed = adjustShares(shares, { total: absAmount(cost), unit, isEven, payer: payer.value })
     .filter(({ person, amount }) => person !== payer.value && amount !== 0n)
     .map(({ person, amount }) => ({ person, amount: -sign * amount }));
   const lent = owed.length === 0 ? [] : [{ person: payer.value, amount: -sumAmounts(owed) }];
-  return success({ ...line, payer: payer.value, net: [...lent, ...owed] });
+  return success({ ...parsedRow, payer: payer.value, net: [...lent, ...owed] });
 }
 
 /**
- * Finds the payer of a row. A payer without a share has 0, like every non-participant, so the row alone may not
- * identify them.
+ * Finds the payer of a row. A payer who has no share is exported as 0, like everyone who did not take part, so the row
+ * alone may not identify the payer.
  */
 function findPayer(
   { row, cost = 0n, net: cells, paidBy }: ParsedRow,
   people: readonly string[],
 ): Result<number, RowProblem> {
-  const marked = cells.filter(({ amount }) => amount * cost > 0n).map(({ person }) => person);
-  const unmarked = [...people.keys()].filter((index) =>
+  const positiveShareHolders = cells
+    .filter(({ amount }) => amount * cost > 0n)
+    .map(({ person }) => person);
+  const peopleWithoutShare = [...people.keys()].filter((index) =>
     cells.every(({ person }) => person !== index),
   );
-  const candidates = marked.length > 0 ? marked : unmarked;
+  const candidates = positiveShareHolders.length > 0 ? positiveShareHolders : peopleWithoutShare;
   const [payer, ...others] = candidates.filter(
     (index) => paidBy === "" || normalizeLabel(people[index] ?? "") === normalizeLabel(paidBy),
   );
-  if (payer !== undefined && others.length === 0 && marked.length < 2) return success(payer);
-  const names = marked.length < 2 ? candidates.map((index) => people[index] ?? "") : [];
+  if (payer !== undefined && others.length === 0 && positiveShareHolders.length < 2)
+    return success(payer);
+  const names =
+    positiveShareHolders.length < 2 ? candidates.map((index) => people[index] ?? "") : [];
   return failure({ row, code: "spliit_payer", candidates: names });
 }
 
@@ -73,7 +78,7 @@ function adjustShares(
   shares: readonly PersonAmount[],
   { total, unit, isEven, payer }: SpliitSplit,
 ) {
-  // Spliit versions before August 2026 exported an expense that was changed to an even split with its previous
+  // If an expense was changed to an even split, Spliit versions before August 2026 still exported it with its previous
   // weights.
   const count = BigInt(shares.length);
   const isStale =

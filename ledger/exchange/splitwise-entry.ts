@@ -8,6 +8,7 @@ import type { RowProblem } from "./import-problem.ts";
 
 /** A parsed row before validation. */
 export type ParsedRow = {
+  /** The row number in the file, counted from 1. */
   readonly row: number;
   readonly day: string;
   readonly description: string;
@@ -21,7 +22,7 @@ export type ParsedRow = {
   readonly currency: string;
   /** How many decimals the currency has. */
   readonly exponent: bigint;
-  /** The decimals of this row's amounts. Splitwise uses two even for yen. */
+  /** The number of decimal places to which this row's amounts are scaled. Splitwise uses two even for yen. */
   readonly digits: bigint;
   /** Undefined where the cell is empty. */
   readonly cost: bigint | undefined;
@@ -42,14 +43,22 @@ export type ImportEntry = {
   readonly currency: string;
 } /** For a forgiven debt, the debtor is `from`, like the payer of a payment. */ & (
   | { readonly kind: "payment" | "forgiven"; readonly transfers: readonly ImportTransfer[] }
-  /** `from` gives an amount and receives its `worth` in the currency `into`. */
-  | ({ readonly kind: "exchange"; readonly into: string; readonly worth: bigint } & ImportTransfer)
+  /** `from` gives `amount` to `to`, and gets `receivedAmount` in the currency `into`. */
+  | ({
+      readonly kind: "exchange";
+      readonly into: string;
+      readonly receivedAmount: bigint;
+    } & ImportTransfer)
   | {
       readonly kind: "expense";
       readonly cost: bigint;
       readonly paid: readonly PersonAmount[];
-      readonly used: readonly PersonAmount[];
-      /** The weights of the shares, where these are not whole minor units, such as thirds of a yen. */
+      /** Each person's share of the cost. */
+      readonly owed: readonly PersonAmount[];
+      /**
+       * The unrounded shares, for use as weights. They are set only if a share is not a whole number of minor units,
+       * such as a third of a yen.
+       */
       readonly shares?: readonly PersonAmount[];
     }
 );
@@ -62,28 +71,31 @@ export type ImportTransfer = {
 
 /** Turns a row into an entry, or undefined if it moves no money. */
 export function rowToEntry(
-  line: ParsedRow,
+  parsedRow: ParsedRow,
   isPayment: boolean,
 ): Result<ImportEntry | undefined, RowProblem> {
-  const { row, day, currency, digits, net } = line;
+  const { row, day, currency, digits, net } = parsedRow;
   const sum = sumAmounts(net);
   if (sum !== 0n) {
     return failure({ row, code: "not_zero", sum: formatDecimal(sum, digits), currency });
   }
-  if (net.length === 0 && (line.cost ?? 0n) === 0n) return success(undefined);
-  const title = line.description === "" ? line.category : line.description;
-  const common = { row, id: line.id, day, title, currency };
+  if (net.length === 0 && (parsedRow.cost ?? 0n) === 0n) return success(undefined);
+  const title = parsedRow.description === "" ? parsedRow.category : parsedRow.description;
+  const common = { row, id: parsedRow.id, day, title, currency };
   if (!isPayment || net.length === 0) {
-    return (line.cost ?? 0n) < 0n || isReimbursement(line)
-      ? buildRefund(line, common)
-      : buildExpense(line, common);
+    return (parsedRow.cost ?? 0n) < 0n || isReimbursement(parsedRow)
+      ? buildRefund(parsedRow, common)
+      : buildExpense(parsedRow, common);
   }
-  const transfers = deriveTransfers(line);
+  const transfers = deriveTransfers(parsedRow);
   return success(transfers.length === 0 ? undefined : { ...common, kind: "payment", transfers });
 }
 
-/** Returns whether one person gave another the whole cost. Every payment does, and some expenses. */
-export function isPaymentShaped({ cost, net }: ParsedRow): boolean {
+/**
+ * Returns whether a row moves its whole cost from one person to one other person. This is true of every payment, and
+ * also of some expenses.
+ */
+export function looksLikePayment({ cost, net }: ParsedRow): boolean {
   const lent = sumAmounts(net.filter(({ amount }) => amount > 0n));
   return net.length === 2 && (cost === undefined || cost === lent);
 }
@@ -125,12 +137,12 @@ type CommonFields = Pick<ImportEntry, "row" | "day" | "title" | "currency">;
 type ExpenseEntry = Extract<ImportEntry, { readonly kind: "expense" }>;
 
 /** Builds a refund by building an expense from the opposite amounts and then negating it. */
-function buildRefund(line: ParsedRow, common: CommonFields): Result<ImportEntry, RowProblem> {
-  const negate = (parts: readonly PersonAmount[]) =>
-    parts.map(({ person, amount }) => ({ person, amount: -amount }));
-  const { cost = 0n, net } = line;
+function buildRefund(parsedRow: ParsedRow, common: CommonFields): Result<ImportEntry, RowProblem> {
+  const negate = (amounts: readonly PersonAmount[]) =>
+    amounts.map(({ person, amount }) => ({ person, amount: -amount }));
+  const { cost = 0n, net } = parsedRow;
   const expense = buildExpense(
-    { ...line, cost: cost < 0n ? -cost : cost, net: negate(net) },
+    { ...parsedRow, cost: cost < 0n ? -cost : cost, net: negate(net) },
     common,
   );
   if (!expense.ok) return expense;
@@ -139,22 +151,23 @@ function buildRefund(line: ParsedRow, common: CommonFields): Result<ImportEntry,
     ...value,
     cost: -value.cost,
     paid: negate(value.paid),
-    used: negate(value.used),
+    owed: negate(value.owed),
   });
 }
 
 /**
- * Builds an expense. Any part of the cost that the net amounts do not explain is added to both the payment and the
- * share of the largest payer.
+ * Builds an expense. The net amounts do not show what the payers spent on themselves, so that part of the cost is
+ * attributed to the largest payer, both as paid and as owed.
  */
 function buildExpense(
-  { row, day, currency, exponent, digits, net, ...line }: ParsedRow,
+  { row, day, currency, exponent, digits, net, ...parsedRow }: ParsedRow,
   common: CommonFields,
 ): Result<ExpenseEntry, RowProblem> {
-  const ended = findWithdrawalBefore(day, currency);
-  if (ended !== undefined) return failure({ row, code: "former_currency", currency, ended });
+  const withdrawnOn = findWithdrawalBefore(day, currency);
+  if (withdrawnOn !== undefined)
+    return failure({ row, code: "former_currency", currency, withdrawnOn });
   const lent = sumAmounts(net.filter(({ amount }) => amount > 0n));
-  const cost = line.cost ?? lent;
+  const cost = parsedRow.cost ?? lent;
   const unit = 10n ** (digits - exponent);
   const minorUnits = roundHalfUp(cost, digits - exponent);
   if (cost < lent || cost <= 0n || minorUnits === 0n) {
@@ -166,13 +179,13 @@ function buildExpense(
       currency,
     });
   }
-  if (line.cost !== undefined && cost % unit !== 0n) {
+  if (parsedRow.cost !== undefined && cost % unit !== 0n) {
     return failure({ row, code: "amount", text: formatDecimal(cost, digits).replace(/0+$/, "") });
   }
   const largestPayer =
-    line.payer ?? [...net].sort((a, b) => (a.amount > b.amount ? -1 : 1))[0]?.person ?? 0;
-  const addRemainder = (parts: readonly PersonAmount[]) => {
-    const sums = new Map(parts.map(({ person, amount }) => [person, amount]));
+    parsedRow.payer ?? [...net].sort((a, b) => (a.amount > b.amount ? -1 : 1))[0]?.person ?? 0;
+  const addRemainder = (amounts: readonly PersonAmount[]) => {
+    const sums = new Map(amounts.map(({ person, amount }) => [person, amount]));
     sums.set(largestPayer, (sums.get(largestPayer) ?? 0n) + cost - lent);
     return [...sums]
       .map(([person, amount]) => ({ person, amount }))
@@ -188,22 +201,22 @@ function buildExpense(
     ...common,
     kind: "expense",
     cost: minorUnits,
-    paid: roundParts(paid, minorUnits, unit),
-    used: roundParts(used, minorUnits, unit),
+    paid: roundToMinorUnits(paid, minorUnits, unit),
+    owed: roundToMinorUnits(used, minorUnits, unit),
     ...(used.every(({ amount }) => amount % unit === 0n) ? {} : { shares: used }),
   });
 }
 
-/** Rounds parts to whole minor units by largest remainder. */
-function roundParts(
-  parts: readonly PersonAmount[],
+/** Rounds amounts to whole minor units with the largest remainder method. */
+function roundToMinorUnits(
+  amounts: readonly PersonAmount[],
   total: bigint,
   unit: bigint,
 ): readonly PersonAmount[] {
-  if (parts.every(({ amount }) => amount % unit === 0n)) {
-    return parts.map(({ person, amount }) => ({ person, amount: amount / unit }));
+  if (amounts.every(({ amount }) => amount % unit === 0n)) {
+    return amounts.map(({ person, amount }) => ({ person, amount: amount / unit }));
   }
-  const weights = parts.map(({ person, amount }) => ({
+  const weights = amounts.map(({ person, amount }) => ({
     member: String(person).padStart(6, "0"),
     weight: amount,
   }));
@@ -218,8 +231,8 @@ function roundHalfUp(amount: bigint, digits: bigint): bigint {
   return (amount + unit / 2n) / unit;
 }
 
-export function sumAmounts(parts: readonly PersonAmount[]): bigint {
-  return parts.reduce((sum, { amount }) => sum + amount, 0n);
+export function sumAmounts(amounts: readonly PersonAmount[]): bigint {
+  return amounts.reduce((sum, { amount }) => sum + amount, 0n);
 }
 
 /** Reads an amount with `digits` decimals. Returns undefined if it is malformed, too precise or out of range. */

@@ -2,7 +2,7 @@
 // of totals. These labels come from files that people published. In other languages, columns are identified by
 // position, and `--payments` names the payment category.
 
-/** The columns of each export, in their order. After them comes a column for each person. */
+/** The fixed columns of every export, in order. They are followed by one column for each person. */
 export const splitwiseColumns = ["date", "description", "category", "cost", "currency"] as const;
 
 export type SplitwiseColumn = (typeof splitwiseColumns)[number];

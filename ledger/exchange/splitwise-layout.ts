@@ -15,11 +15,13 @@ export type ColumnLayout = {
   readonly positions: Readonly<Record<SplitwiseColumn, number>>;
   readonly people: readonly { readonly name: string; readonly index: number }[];
   /** The position of the payers column in evenly's tables. */
-  readonly payers: number | undefined;
+  readonly payersIndex: number | undefined;
   /** The position of the id column in evenly's tables. */
-  readonly id: number | undefined;
+  readonly idIndex: number | undefined;
   /** The positions of the columns that only Spliit has. */
-  readonly spliit: { readonly isPayment: number; readonly mode: number } | undefined;
+  readonly spliit:
+    | { readonly reimbursementIndex: number; readonly splitModeIndex: number }
+    | undefined;
   /** Whether the columns were recognized by their header text, and not only by position. */
   readonly isInKnownLanguage: boolean;
 };
@@ -40,22 +42,26 @@ export function findLayout(text: string): Result<ColumnLayout, TableProblem> {
   const normalized = heading.map(normalizeLabel);
   const payers = normalized.indexOf(normalizeLabel(payersHeader));
   const id = payers === -1 ? -1 : normalized.lastIndexOf(normalizeLabel(entryIdHeader));
-  const [isPayment = -1, mode = -1, ...conversionColumns] = spliitHeaders.map((it) =>
-    normalized.indexOf(it),
+  const [reimbursementIndex = -1, splitModeIndex = -1, ...conversionColumns] = spliitHeaders.map(
+    (it) => normalized.indexOf(it),
   );
-  const spliit = isPayment === -1 || mode === -1 ? undefined : { isPayment, mode };
-  const spliitColumns = spliit === undefined ? [] : [isPayment, mode, ...conversionColumns];
+  const spliit =
+    reimbursementIndex === -1 || splitModeIndex === -1
+      ? undefined
+      : { reimbursementIndex, splitModeIndex };
+  const spliitColumns =
+    spliit === undefined ? [] : [reimbursementIndex, splitModeIndex, ...conversionColumns];
   const reservedColumns = new Set([...Object.values(positions), payers, id, ...spliitColumns]);
   const people = heading
     .map((name, index) => ({ name, index }))
     .filter((person) => !reservedColumns.has(person.index) && isPersonColumn(person.index, table));
   if (people.length < 2) return failure({ code: "heading", row, found: heading });
-  const formats = { payers: payers === -1 ? undefined : payers, spliit };
+  const formats = { payersIndex: payers === -1 ? undefined : payers, spliit };
   return success({
     table,
     positions,
     people: people.map((each) => ({ ...each, name: unescapeCell(each.name, formats) })),
-    id: id === -1 ? undefined : id,
+    idIndex: id === -1 ? undefined : id,
     ...formats,
     isInKnownLanguage: byName !== undefined,
   });
@@ -64,10 +70,10 @@ export function findLayout(text: string): Result<ColumnLayout, TableProblem> {
 /** Removes the apostrophe with which evenly and Spliit keep a spreadsheet from reading text as a formula. */
 export function unescapeCell(
   cell: string,
-  { payers, spliit }: Pick<ColumnLayout, "payers" | "spliit">,
+  { payersIndex, spliit }: Pick<ColumnLayout, "payersIndex" | "spliit">,
 ): string {
   if (spliit !== undefined) return cell.replace(/^'(?=[=+\-@])/, "");
-  return payers === undefined ? cell : unescapeFormula(cell);
+  return payersIndex === undefined ? cell : unescapeFormula(cell);
 }
 
 /** Spliit's own columns. The last three are absent from older exports. */
@@ -98,7 +104,7 @@ function hasAllColumns(
   );
 }
 
-/** Recognises a heading in an unknown language by the date, currency and amounts in the next row. */
+/** Recognizes a header in an unknown language by the date, currency and amounts in the next row. */
 function isPositionalHeader(cells: readonly string[], next: readonly string[]): boolean {
   const [day = "", , , , currency = "", ...amounts] = next;
   return (
@@ -111,7 +117,7 @@ function isPositionalHeader(cells: readonly string[], next: readonly string[]): 
   );
 }
 
-/** Returns whether a column holds a person's amounts rather than added notes. */
+/** Returns whether a column holds a person's amounts, as opposed to notes that a user added. */
 function isPersonColumn(index: number, { heading, rows }: ParsedTable): boolean {
   const cells = rows.map((row) => (row.cells[index] ?? "").trim()).filter((cell) => cell !== "");
   if (cells.length === 0) return heading[index] !== "" || rows.length === 0;

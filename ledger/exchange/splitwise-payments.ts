@@ -1,18 +1,20 @@
 import type { ParsedRow } from "./splitwise-entry.ts";
-import { isPaymentShaped } from "./splitwise-entry.ts";
+import { looksLikePayment } from "./splitwise-entry.ts";
 import { normalizeLabel, paymentLabels } from "./splitwise-labels.ts";
 import type { ColumnLayout } from "./splitwise-layout.ts";
 
 /** Distinguishes payments from expenses. Returns undefined if a row could be either. */
-export type PaymentClassifier = { readonly isPayment: (line: ParsedRow) => boolean | undefined };
+export type PaymentClassifier = {
+  readonly isPayment: (parsedRow: ParsedRow) => boolean | undefined;
+};
 
 /**
- * Detects the file's category for payments. In an unknown language, that is a category whose rows all look
- * like payments and one of which names both people, as in "Ann R. paid Bea". The user has to resolve rows that
- * remain ambiguous.
+ * Creates a classifier from the category that the file uses for payments. In an unknown language, a category is
+ * assumed to mean payments if all its rows look like payments, and at least one description names both people, as in
+ * "Ann R. paid Bea". The user has to resolve the rows that remain ambiguous.
  */
 export function createPaymentClassifier(
-  lines: readonly ParsedRow[],
+  parsedRows: readonly ParsedRow[],
   { people, isInKnownLanguage }: Pick<ColumnLayout, "people" | "isInKnownLanguage">,
   paymentCategory: string | undefined,
 ): PaymentClassifier {
@@ -21,20 +23,22 @@ export function createPaymentClassifier(
       ? paymentLabels
       : [...paymentLabels, normalizeLabel(paymentCategory)],
   );
-  const isKnown = (line: ParsedRow) => knownCategories.has(normalizeLabel(line.category));
-  if (isInKnownLanguage || paymentCategory !== undefined || lines.some(isKnown))
-    return { isPayment: isKnown };
+  const hasPaymentCategory = (parsedRow: ParsedRow) =>
+    knownCategories.has(normalizeLabel(parsedRow.category));
+  if (isInKnownLanguage || paymentCategory !== undefined || parsedRows.some(hasPaymentCategory))
+    return { isPayment: hasPaymentCategory };
   const names = people.map(({ name }) => normalizeLabel(name).split(" ")[0] ?? "");
   const guessedCategories = new Set(
-    lines
-      .filter((line) => isPaymentShaped(line) && mentionsBothPeople(line, names))
-      .map((line) => line.category),
+    parsedRows
+      .filter((parsedRow) => looksLikePayment(parsedRow) && mentionsBothPeople(parsedRow, names))
+      .map((parsedRow) => parsedRow.category),
   );
-  for (const line of lines) if (!isPaymentShaped(line)) guessedCategories.delete(line.category);
+  for (const parsedRow of parsedRows)
+    if (!looksLikePayment(parsedRow)) guessedCategories.delete(parsedRow.category);
   return {
-    isPayment: (line) => {
-      if (guessedCategories.has(line.category)) return true;
-      return guessedCategories.size > 0 || !isPaymentShaped(line) ? false : undefined;
+    isPayment: (parsedRow) => {
+      if (guessedCategories.has(parsedRow.category)) return true;
+      return guessedCategories.size > 0 || !looksLikePayment(parsedRow) ? false : undefined;
     },
   };
 }

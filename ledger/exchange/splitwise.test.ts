@@ -7,7 +7,10 @@ import type { ImportHints } from "./read-splitwise.ts";
 import { readSplitwise } from "./read-splitwise.ts";
 import type { PersonAmount } from "./splitwise-entry.ts";
 
-/** Parses a file and returns one line per entry, with who paid and for whom, or else the lines of the error. */
+/**
+ * Parses a file and returns one line per entry, which says who paid and for whom. If parsing fails, returns the lines
+ * of the error message.
+ */
 function summarizeImport(
   bytes: Uint8Array | string,
   hints: ImportHints & { readonly encoding?: string } = {},
@@ -32,7 +35,7 @@ function summarizeImport(
         .map(({ person, amount }) => `${people[person]} ${formatMoney(amount, currency)}`)
         .sort()
         .join(", ");
-    return [`${day} ${title}: ${formatAmounts(entry.paid)} for ${formatAmounts(entry.used)}`];
+    return [`${day} ${title}: ${formatAmounts(entry.paid)} for ${formatAmounts(entry.owed)}`];
   });
 }
 
@@ -50,7 +53,7 @@ describe("Spliit exports", () => {
       "Ann 90.00 EUR for Ann 30.00 EUR, Bea 30.00 EUR, Carl 30.00 EUR",
     ],
     [
-      "shares that cancel out",
+      "an uneven split whose signed shares sum to zero",
       row("90.00", "-15,45,-30", uneven),
       "Bea 90.00 EUR for Ann 15.00 EUR, Bea 45.00 EUR, Carl 30.00 EUR",
     ],
@@ -59,14 +62,18 @@ describe("Spliit exports", () => {
       row("9.00", "-4.5,-4.5,0"),
       "Carl 9.00 EUR for Ann 4.50 EUR, Bea 4.50 EUR",
     ],
-    ["a payer alone", row("9.00", "0,9,0"), "Bea 9.00 EUR for Bea 9.00 EUR"],
     [
-      "income",
+      "an expense that only the payer shares",
+      row("9.00", "0,9,0"),
+      "Bea 9.00 EUR for Bea 9.00 EUR",
+    ],
+    [
+      "income with a negative cost",
       row("-9.00", "3,-3,3"),
       "Bea -9.00 EUR for Ann -3.00 EUR, Bea -3.00 EUR, Carl -3.00 EUR",
     ],
     [
-      "shares rounded one by one",
+      "an expense whose shares were rounded separately",
       row("10.00", "3.33,-3.33,-3.33"),
       "Ann 10.00 EUR for Ann 3.34 EUR, Bea 3.33 EUR, Carl 3.33 EUR",
     ],
@@ -117,7 +124,7 @@ describe("exchanges in evenly's tables", () => {
 });
 
 describe("Splitwise exports", () => {
-  test.each(splitwiseExports)("%s", (_name, text, lines) => {
+  test.each(splitwiseExports)("parses %s", (_name, text, lines) => {
     expect(summarizeImport(text)).toEqual(lines);
     expect(summarizeImport(`\ufeff${text.replaceAll("\n", "\r\n")}`)).toEqual(lines);
     expect(summarizeImport(Buffer.from(`\ufeff${text}`, "utf16le"))).toEqual(lines);
@@ -145,13 +152,13 @@ describe("Splitwise exports", () => {
     ]);
   });
 
-  test("the dates hint resolves an ambiguous date", () => {
+  test("the `dates` option resolves an ambiguous date", () => {
     const row = "10/4/2026,A,General,10.00,EUR,5.00,-5.00";
     expect(summarizeImport(header + row, { dates: "month" })[0]).toMatch(/^2026-10-04 /);
     expect(summarizeImport(header + row, { dates: "day" })[0]).toMatch(/^2026-04-10 /);
   });
 
-  test("in an unknown language, a row that may be a payment requires the payments hint", () => {
+  test("in an unknown language, a row that may be a payment requires the `payments` option", () => {
     const text = `日付,説明,カテゴリ,金額,通貨,Ann,Bea\n2026-10-03,ありがとう,支払,4.00,EUR,-4.00,4.00\n`;
     expect(summarizeImport(text)[1]).toContain('payment category, such as --payments "支払"');
     expect(summarizeImport(text, { payments: "支払" })).toEqual([expectedPayment]);

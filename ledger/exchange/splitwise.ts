@@ -10,10 +10,16 @@ import type { ParsedExport } from "./read-splitwise.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
 
-/** The events of a converted export. `rounding` describes those that offset the rounding of fractional amounts. */
+/**
+ * The events of a converted export. `rounding` describes the extra entries that cancel out the errors from rounding
+ * fractional amounts.
+ */
 type ConvertedExport = { readonly events: EventsFile; readonly rounding: readonly EntryContent[] };
 
-/** Turns an export into events. Ids derive from `seed`, the file's digest, so applying them again adds nothing. */
+/**
+ * Converts an export to events. Their ids are derived from `seed`, which is the file's digest, so applying the events
+ * again adds nothing.
+ */
 export function exportToEvents(
   file: ParsedExport,
   groupName: string,
@@ -22,8 +28,8 @@ export function exportToEvents(
   const { people, firstDay, entries } = file;
   const nameError = findNameProblem(groupName, people);
   if (nameError !== undefined) return failure(nameError);
-  const bits = seededBits(seed);
-  const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), bits)();
+  const randomBits = seededBits(seed);
+  const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), randomBits)();
   const startDay = firstDay ?? "2000-01-01";
   const members = people.map((name) => ({ id: createIdAt(startDay), name }));
   const group = createIdAt(startDay);
@@ -33,19 +39,19 @@ export function exportToEvents(
     if (!result.ok) problems.push(result.error);
     return result.ok ? result.value : [];
   };
-  const rows = entries.flatMap(convert);
-  const offsets = buildRoundingEntries(
+  const rowEvents = entries.flatMap(convert);
+  const roundingEvents = buildRoundingEntries(
     file,
-    rows.filter(createsPostings).map(getEntryContent),
+    rowEvents.filter(createsPostings).map(getEntryContent),
     members,
   ).flatMap(convert);
-  const events = [...rows, ...offsets];
+  const events = [...rowEvents, ...roundingEvents];
   if (problems.length > 0) return failure({ code: "rows", rows: problems });
   const groups = [{ id: group, name: groupName, members }];
   // Exchanges, which evenly's tables may have, need version 2.
   const needsVersion2 = events.some(({ type }) => type === "exchange.recorded");
   const schema = needsVersion2 ? "evenly.events/2" : "evenly.events/1";
-  const rounding = offsets.filter(createsPostings).map(getEntryContent);
+  const rounding = roundingEvents.filter(createsPostings).map(getEntryContent);
   return success({ events: { schema, replay: { seed }, groups, events }, rounding });
 }
 
@@ -54,11 +60,11 @@ export function findNameProblem(
   group: string,
   members: readonly string[],
 ): ImportProblem | undefined {
-  if (!isValidName(group)) return { code: "name", of: "group", name: group };
+  if (!isValidName(group)) return { code: "name", owner: "group", name: group };
   const seenNames = new Set<string>();
   for (const name of members) {
-    if (!isValidName(name)) return { code: "name", of: "member", name };
-    if (seenNames.has(name)) return { code: "name_twice", name };
+    if (!isValidName(name)) return { code: "name", owner: "member", name };
+    if (seenNames.has(name)) return { code: "duplicate_name", name };
     seenNames.add(name);
   }
   return undefined;

@@ -13,20 +13,24 @@ import type { ParsedExport } from "./read-splitwise.ts";
 
 /** An expense, payment, write-off or exchange of the group, in the form that an import compares with its rows. */
 export type StoredEntry = {
+  /** All log entries about it, oldest first: its creation, edits, deletions and restorations. */
   readonly thread: EntryThread;
   /** The number of its last entry in the log. */
   readonly number: number;
-  /** Undefined if it was deleted. */
+  /** Its current content, or undefined if it was deleted. */
   readonly current: EntryContent | undefined;
   /**
-   * The contents that an up-to-date row may have: the last one imported from this kind of file, and every edit since.
-   * An edit or deletion in evenly therefore survives the next import.
+   * The contents for which a row counts as already imported: the content that was last imported from this kind of
+   * file, and the content after each later edit. An edit or deletion in evenly therefore survives the next import.
    */
   readonly versions: readonly EntryContent[];
   readonly isImported: boolean;
 };
 
-/** Returns a group's entries. Leaves out those that an import dropped, or whose import was undone. */
+/**
+ * Returns a group's entries, except those that were removed by an import with `--drop-missing` or by undoing their
+ * import.
+ */
 export async function readStoredEntries(
   history: GroupHistory,
   source: ParsedExport["source"],

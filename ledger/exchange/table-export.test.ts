@@ -74,7 +74,7 @@ function withoutIds(table: string): string {
   return table.replaceAll(/,[0-9a-f-]{36}\r/g, "\r");
 }
 
-test("an exported table has a row per live entry and a column per member, and imports back without loss", async () => {
+test("an exported table has one row per unreversed entry and one column per member, and can be imported without loss", async () => {
   const runOnSource = await createRunner();
   await runOnSource("apply e.json", { "e.json": buildAllEntryKinds() });
   const table = await runOnSource("export --to table");

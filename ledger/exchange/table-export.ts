@@ -16,9 +16,9 @@ import {
 } from "./evenly-table.ts";
 
 /**
- * Formats a group's live entries as a human-readable table: one row per expense or payment, and one column per member
- * with what they paid minus their share. Reversed entries are omitted. An exchange has a row for each currency, so
- * that every column adds up to the member's balance. `evenly import` reads the table.
+ * Formats a group's entries as a human-readable table. It has one row per expense or payment, and one column per
+ * member with what they paid minus their share. Reversed entries are omitted. An exchange has a row for each currency,
+ * so that every column adds up to the member's balance. `evenly import` can read the table.
  */
 export function exportTable({ members, journals }: SnapshotGroup): string {
   const reversed = new Set(journals.map(({ reverses }) => reverses));

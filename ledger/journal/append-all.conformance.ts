@@ -8,7 +8,7 @@ import { tryTransaction } from "../store/try-transaction.ts";
 import { ANN, BEA, CAL, GROUP, id, testIdsAndClock } from "../testing/event-fixtures.ts";
 import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { appendJournal } from "./append.ts";
-import { appendAll, appendStamped } from "./append-all.ts";
+import { appendAll, appendWithIds } from "./append-all.ts";
 import type { JournalDraft } from "./draft.ts";
 import { createIdsAndClock } from "./ids-and-clock.ts";
 import { createUuidv7Generator, seededBits } from "./uuidv7.ts";
@@ -59,7 +59,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
     const drafts = fc.array(
       fc.record({
         group: fc.nat({ max: 2 }),
-        // A payer may also have a share, so one member often has two lines.
+        // A payer may also have a share, so the same member often appears in two lines.
         parts: fc.array(
           fc.record({
             payer: fc.constantFrom(ANN, BEA, CAL),
@@ -91,16 +91,19 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
               ]),
             }),
           );
-          const createStamps = () =>
+          const createTestIdsAndClock = () =>
             createIdsAndClock(() => 1_790_000_000_000, seededBits(`stamps ${run}`));
-          const [batchStamps, singleStamps] = [createStamps(), createStamps()];
+          const [batchIdsAndClock, singleIdsAndClock] = [
+            createTestIdsAndClock(),
+            createTestIdsAndClock(),
+          ];
           const batchResult = await tryTransaction(batchLedger, "append", (session) =>
-            appendAll(session, journals, batchStamps),
+            appendAll(session, journals, batchIdsAndClock),
           );
           const singleResults = await singleLedger.transaction("append", async (session) => {
             const results = [];
             for (const journal of journals)
-              results.push(await appendJournal(session, journal, singleStamps));
+              results.push(await appendJournal(session, journal, singleIdsAndClock));
             return results;
           });
           expect(batchResult.ok && batchResult.value.map((value) => ({ ok: true, value }))).toEqual(
@@ -112,12 +115,12 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
       );
     });
 
-    test("appendStamped appends all of its journals or none", async () => {
+    test("appendWithIds appends all of its journals or none", async () => {
       const ledger = await fresh();
       const { newId, now } = testIdsAndClock("stamped");
       const appendDrafts = (...list: readonly JournalDraft[]) => {
-        const stamped = list.map((item) => ({ draft: item, journal: newId(), now: now() }));
-        return tryTransaction(ledger, "append", (session) => appendStamped(session, stamped));
+        const draftsWithIds = list.map((item) => ({ draft: item, journal: newId(), now: now() }));
+        return tryTransaction(ledger, "append", (session) => appendWithIds(session, draftsWithIds));
       };
       for (const keys of [[], ["1"], ["2", "3"]]) {
         const appended = await appendDrafts(...keys.map((key) => draft(key, 5n)));
@@ -135,7 +138,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
       expect(await appendBatch(await fresh(), [])).toEqual({ ok: true, value: [] });
     });
 
-    test("replays known keys, appends new ones, and appends a repeated key only once", async () => {
+    test("returns the stored journal for an existing key, appends new keys, and appends a repeated key only once", async () => {
       const ledger = await fresh();
       const [original] =
         (await valueOrUndefined(appendBatch(ledger, [draft("1", 5n)], "before"))) ?? [];

@@ -3,10 +3,14 @@ import type { Row, Session, SqlParameter } from "../store/database.ts";
 import { getBoolean, getInt, getText } from "../store/row.ts";
 import type { AppendProblem, AppendResult } from "./append.ts";
 import { appendJournal, catchOverflow, describeConflict } from "./append.ts";
-import { imbalance } from "./build-postings.ts";
+import { validateLines } from "./build-postings.ts";
 import type { JournalDraft } from "./draft.ts";
 import type { IdsAndClock } from "./ids-and-clock.ts";
 
+/**
+ * Returns a row for each draft whose key already exists. `place` is the draft's 1-based index, and `same` says whether
+ * the stored content is identical.
+ */
 const appendJournalsQuery = `
   select place, journal::text as journal, same
   from append_journals(
@@ -17,24 +21,24 @@ const appendJournalsQuery = `
   order by place`;
 
 /**
- * Appends journals of any groups in the caller's transaction: all or none, in order, with one statement per table.
- * Returns the same result for each draft as `appendJournal` would, or the first problem. Holds the locks of all their
- * groups until the transaction ends.
+ * Appends journals, which may belong to different groups, in the caller's transaction. It appends all of them or none,
+ * in order, with one statement per table. Returns the same result for each draft as `appendJournal` would, or the
+ * first problem. The locks of all their groups are held until the transaction ends.
  */
 export async function appendAll(
   session: Session,
   drafts: readonly JournalDraft[],
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<Result<readonly AppendResult[], AppendProblem>> {
   for (const { lines } of drafts) {
-    const problem = imbalance(lines);
+    const problem = validateLines(lines);
     if (problem !== undefined) return failure(problem);
   }
   const results = new Map<JournalDraft, AppendResult>();
   // The second draft with the same key is deferred to a later pass, which finds the key already stored.
   for (let remaining = drafts; remaining.length > 0; ) {
     const { distinct, repeated } = splitRepeatedKeys(remaining);
-    const problem = await appendDistinct(session, distinct, { stamps, results });
+    const problem = await appendDistinct(session, distinct, { idsAndClock, results });
     if (problem !== undefined) return failure(problem);
     remaining = repeated;
   }
@@ -42,27 +46,27 @@ export async function appendAll(
 }
 
 type AppendContext = {
-  readonly stamps: IdsAndClock;
+  readonly idsAndClock: IdsAndClock;
   readonly results: Map<JournalDraft, AppendResult>;
 };
 
 /** A draft with its journal id and recording time. */
-export type StampedDraft = {
+export type DraftWithId = {
   readonly draft: JournalDraft;
   readonly journal: string;
   readonly now: string;
 };
 
 /**
- * Appends drafts that already have an id and a timestamp, and whose keys the caller found unused. It appends all of
- * them, or none if another group has used a key in the meantime. A single journal goes through the cheaper
- * `appendJournal`.
+ * Appends drafts that already have an id and a timestamp. The caller has checked that their keys are unused. If
+ * another group has used one of the keys in the meantime, nothing is appended. A single journal goes through the
+ * cheaper `appendJournal`.
  */
-export async function appendStamped(
+export async function appendWithIds(
   session: Session,
-  stamped: readonly StampedDraft[],
+  draftsWithIds: readonly DraftWithId[],
 ): Promise<Result<undefined, AppendProblem>> {
-  const [first, ...others] = stamped;
+  const [first, ...others] = draftsWithIds;
   if (first === undefined) return success(undefined);
   if (others.length === 0) {
     const { draft, journal, now } = first;
@@ -70,11 +74,11 @@ export async function appendStamped(
     return appended.ok ? success(undefined) : appended;
   }
   const queryResult = await catchOverflow(
-    session.query(appendJournalsQuery, toSqlParameters(stamped)),
+    session.query(appendJournalsQuery, toSqlParameters(draftsWithIds)),
   );
   if (!queryResult.ok) return queryResult;
   const [existingRow] = queryResult.value;
-  const conflicting = existingRow && stamped[getInt(existingRow, "place") - 1];
+  const conflicting = existingRow && draftsWithIds[getInt(existingRow, "place") - 1];
   return conflicting === undefined
     ? success(undefined)
     : failure(await describeConflict(session, conflicting.draft));
@@ -87,17 +91,21 @@ export async function appendStamped(
 async function appendDistinct(
   session: Session,
   drafts: readonly JournalDraft[],
-  { stamps, results }: AppendContext,
+  { idsAndClock, results }: AppendContext,
 ): Promise<AppendProblem | undefined> {
   if (drafts.length === 0) return undefined;
-  const stamped = drafts.map((draft) => ({ draft, journal: stamps.newId(), now: stamps.now() }));
+  const draftsWithIds = drafts.map((draft) => ({
+    draft,
+    journal: idsAndClock.newId(),
+    now: idsAndClock.now(),
+  }));
   const queryResult = await catchOverflow(
-    session.query(appendJournalsQuery, toSqlParameters(stamped)),
+    session.query(appendJournalsQuery, toSqlParameters(draftsWithIds)),
   );
   if (!queryResult.ok) return queryResult.error;
   const existingRows = new Map(queryResult.value.map((row) => [getInt(row, "place") - 1, row]));
   const newDrafts: JournalDraft[] = [];
-  for (const [index, { draft, journal }] of stamped.entries()) {
+  for (const [index, { draft, journal }] of draftsWithIds.entries()) {
     const row = existingRows.get(index);
     if (row === undefined) {
       newDrafts.push(draft);
@@ -109,7 +117,7 @@ async function appendDistinct(
   }
   return existingRows.size === 0
     ? undefined
-    : appendDistinct(session, newDrafts, { stamps, results });
+    : appendDistinct(session, newDrafts, { idsAndClock, results });
 }
 
 function toReplayedResult({ key }: JournalDraft, row: Row): AppendResult {
@@ -127,8 +135,8 @@ function splitRepeatedKeys(drafts: readonly JournalDraft[]): {
   };
 }
 
-function toSqlParameters(stamped: readonly StampedDraft[]): readonly SqlParameter[] {
-  const drafts = stamped.map(({ draft }) => draft);
+function toSqlParameters(draftsWithIds: readonly DraftWithId[]): readonly SqlParameter[] {
+  const drafts = draftsWithIds.map(({ draft }) => draft);
   const lines = drafts.flatMap(({ lines: draftLines }, index) =>
     draftLines.map((line, lineIndex) => ({
       ...line,
@@ -137,13 +145,13 @@ function toSqlParameters(stamped: readonly StampedDraft[]): readonly SqlParamete
     })),
   );
   return [
-    stamped.map(({ journal }) => journal),
+    draftsWithIds.map(({ journal }) => journal),
     drafts.map(({ event }) => event),
     drafts.map(({ group }) => group),
     drafts.map(({ kind }) => kind),
     drafts.map(({ key }) => key),
     drafts.map(({ date }) => date),
-    stamped.map(({ now }) => now),
+    draftsWithIds.map(({ now }) => now),
     drafts.map(({ reverses }) => reverses),
     drafts.map(({ lines: draftLines }) => `${draftLines.length}`),
     lines.map(({ journal }) => journal),

@@ -14,7 +14,7 @@ import { readJournalByKey } from "./stored-journal.ts";
 /** Tests that appends are idempotent, keep balances in range, and produce digests that can be recomputed independently. */
 export function appendConformance({ fresh }: TestLedgers): void {
   describe("append", () => {
-    const stamps = testIdsAndClock("append");
+    const idsAndClock = testIdsAndClock("append");
 
     /** Builds a settlement in which Ann pays Bea. `changes` overrides the defaults. */
     function draft(
@@ -37,7 +37,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
     }
 
     const appendDraft = (ledger: Database, journal: JournalDraft) =>
-      tryTransaction(ledger, "append", (session) => appendJournal(session, journal, stamps));
+      tryTransaction(ledger, "append", (session) => appendJournal(session, journal, idsAndClock));
 
     const summarizeTables = (ledger: Database) =>
       ledger.transaction("snapshot", async (session) => {
@@ -153,7 +153,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
         expect(await summarizeTables(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
       });
 
-      test("is enforced with an overflow problem for one more unit, and nothing is written", async () => {
+      test("ends at the largest int64 amount, so one more unit is rejected as an overflow and nothing is written", async () => {
         const ledger = await fresh();
         await appendDraft(ledger, draft({ minor: MAX }));
         expect(await appendDraft(ledger, draft({ key: "settlement:8", minor: 1n }))).toEqual({
@@ -188,7 +188,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
         await session.script("analyze journals, postings, balances");
         const initialScans = await countSeqScans(session);
         for (const key of ["1", "2", "3"]) {
-          await appendJournal(session, draft({ key: `settlement:${key}` }), stamps);
+          await appendJournal(session, draft({ key: `settlement:${key}` }), idsAndClock);
           await session.script("set constraints all immediate; set constraints all deferred");
         }
         return [initialScans, await countSeqScans(session)];

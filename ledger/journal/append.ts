@@ -4,15 +4,15 @@ import type { Row, Session, SqlParameter } from "../store/database.ts";
 import { getOnlyRow, getText } from "../store/row.ts";
 import { getErrorDetail, getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { PostingProblem } from "./build-postings.ts";
-import { imbalance } from "./build-postings.ts";
+import { validateLines } from "./build-postings.ts";
 import type { JournalDraft } from "./draft.ts";
 import type { IdsAndClock } from "./ids-and-clock.ts";
 import { findFirstDifference, readJournalByKey } from "./stored-journal.ts";
 
-/** Why a journal was not appended. Nothing of it was written. */
+/** The reason why a journal was not appended. No part of the journal was written. */
 export type AppendProblem =
   | PostingProblem
-  /** The key belongs to a journal with different content. */
+  /** The key belongs to a stored journal with different content. `offered` is the draft's value of `field`. */
   | {
       readonly code: "conflict";
       readonly key: string;
@@ -51,12 +51,12 @@ const appendJournalQuery = `
 export async function appendJournal(
   session: Session,
   draft: JournalDraft,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<Result<AppendResult, AppendProblem>> {
-  const problem = imbalance(draft.lines);
+  const problem = validateLines(draft.lines);
   if (problem !== undefined) return failure(problem);
   const result = await catchOverflow(
-    session.query(appendJournalQuery, toSqlParameters(draft, stamps)),
+    session.query(appendJournalQuery, toSqlParameters(draft, idsAndClock)),
   );
   if (!result.ok) return result;
   const row = getOnlyRow(result.value);
@@ -73,16 +73,16 @@ export async function appendJournal(
   }
 }
 
-function toSqlParameters(draft: JournalDraft, stamps: IdsAndClock): readonly SqlParameter[] {
+function toSqlParameters(draft: JournalDraft, idsAndClock: IdsAndClock): readonly SqlParameter[] {
   const { lines } = draft;
   return [
-    stamps.newId(),
+    idsAndClock.newId(),
     draft.event,
     draft.group,
     draft.kind,
     draft.key,
     draft.date,
-    stamps.now(),
+    idsAndClock.now(),
     draft.reverses,
     lines.map(({ member }) => member),
     lines.map(({ kind }) => kind),

@@ -15,9 +15,9 @@ import {
 import {
   buildPostings,
   createsPostings,
-  imbalance,
   negateLines,
   type PostingEvent,
+  validateLines,
 } from "./build-postings.ts";
 import type { JournalLine } from "./draft.ts";
 
@@ -94,7 +94,7 @@ describe("buildPostings", () => {
       ["Bea WRITE_OFF_DEBTOR JPY 70", "Ann WRITE_OFF_CREDITOR JPY -70"],
     ],
     [
-      "exchanges a debt out of a withdrawn currency",
+      "allows an exchange from a currency that is no longer in circulation",
       exchange(id("71"), {
         event: id("e1"),
         minor: 1000n,
@@ -158,7 +158,7 @@ describe("buildPostings rejects", () => {
       { code: "same_member", member: BEA },
     ],
     [
-      "an expense dated after its currency was withdrawn",
+      "an expense dated after its currency was withdrawn from circulation",
       { ...expenseEvent(900n, "HRK"), date: "2023-08-01" },
       { code: "former_currency", currency: "HRK", ended: "2023-01" },
     ],
@@ -236,7 +236,7 @@ describe("journal lines", () => {
       { code: "out_of_range", value: -MINOR_MAX - 1n, currency: "EUR" },
     ],
   ])("%s", ([, lines, expected]) => {
-    expect(imbalance(lines)).toEqual(expected);
+    expect(validateLines(lines)).toEqual(expected);
   });
 
   test("are reversed by negating every amount", () => {

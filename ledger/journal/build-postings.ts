@@ -31,13 +31,13 @@ export function createsPostings(event: Event): event is PostingEvent {
 type LinesResult = Result<readonly JournalLine[], PostingProblem>;
 
 /**
- * Builds an event's journal lines in a deterministic order. This is the first check that they sum to zero, and
- * needs no transaction.
+ * Builds an event's journal lines in a deterministic order, and checks that they sum to zero. This check needs no
+ * transaction; the database repeats it later.
  */
 export function buildPostings(event: PostingEvent): LinesResult {
   const lines = buildLines(event);
   if (!lines.ok) return lines;
-  const problem = imbalance(lines.value);
+  const problem = validateLines(lines.value);
   return problem === undefined ? lines : failure(problem);
 }
 
@@ -46,8 +46,11 @@ export function negateLines(lines: readonly JournalLine[]): readonly JournalLine
   return lines.map((line) => ({ ...line, amount: toMinor(-line.amount) }));
 }
 
-/** Returns why these lines may not become a journal, or undefined. Sums are per currency. */
-export function imbalance(lines: readonly JournalLine[]): PostingProblem | undefined {
+/**
+ * Returns the reason why these lines cannot form a journal, or undefined if they are valid. The lines must sum to zero
+ * in each currency.
+ */
+export function validateLines(lines: readonly JournalLine[]): PostingProblem | undefined {
   if (lines.length === 0) return { code: "no_lines" };
   const sums = new Map<string, bigint>();
   for (const { currency, amount } of lines) {
@@ -67,13 +70,13 @@ function buildLines(event: PostingEvent): LinesResult {
       return buildExpenseLines(event);
     case "settlement.recorded":
       return buildTransferLines(event.amount, {
-        plus: { member: event.from, kind: "SETTLE_PAY" },
-        minus: { member: event.to, kind: "SETTLE_RECEIVE" },
+        credit: { member: event.from, kind: "SETTLE_PAY" },
+        debit: { member: event.to, kind: "SETTLE_RECEIVE" },
       });
     case "write_off.recorded":
       return buildTransferLines(event.amount, {
-        plus: { member: event.debtor, kind: "WRITE_OFF_DEBTOR" },
-        minus: { member: event.creditor, kind: "WRITE_OFF_CREDITOR" },
+        credit: { member: event.debtor, kind: "WRITE_OFF_DEBTOR" },
+        debit: { member: event.creditor, kind: "WRITE_OFF_CREDITOR" },
       });
     case "exchange.recorded":
       return buildExchangeLines(event);
@@ -107,8 +110,8 @@ function buildExchangeLines({
 
 function buildExchangePair(amount: Money, from: string, to: string): LinesResult {
   return buildTransferLines(amount, {
-    plus: { member: from, kind: "EXCHANGE_GIVE" },
-    minus: { member: to, kind: "EXCHANGE_TAKE" },
+    credit: { member: from, kind: "EXCHANGE_GIVE" },
+    debit: { member: to, kind: "EXCHANGE_TAKE" },
   });
 }
 
@@ -158,14 +161,15 @@ type TransferParty = { readonly member: string; readonly kind: PostingKind };
 
 function buildTransferLines(
   { currency, minor }: Money,
-  { plus, minus }: { readonly plus: TransferParty; readonly minus: TransferParty },
+  { credit, debit }: { readonly credit: TransferParty; readonly debit: TransferParty },
 ): LinesResult {
   if (getCurrencyExponent(currency) === undefined)
     return failure({ code: "unknown_currency", currency });
-  if (plus.member === minus.member) return failure({ code: "same_member", member: plus.member });
+  if (credit.member === debit.member)
+    return failure({ code: "same_member", member: credit.member });
   if (minor <= 0n) return failure({ code: "not_positive", amount: minor });
   return success([
-    { ...plus, currency, amount: minor },
-    { ...minus, currency, amount: toMinor(-minor) },
+    { ...credit, currency, amount: minor },
+    { ...debit, currency, amount: toMinor(-minor) },
   ]);
 }

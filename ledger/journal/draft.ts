@@ -15,7 +15,7 @@ export type JournalDraft = {
   readonly kind: JournalKind;
   /** The idempotency key, derived from the event. See keys.ts. */
   readonly key: string;
-  /** The id of the event that caused it. */
+  /** The id of the event that caused this journal. */
   readonly event: string;
   /** The date that the user gave, such as `2026-10-03`. */
   readonly date: string;

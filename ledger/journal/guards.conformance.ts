@@ -13,9 +13,12 @@ import {
 } from "../testing/event-fixtures.ts";
 import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { tryScript } from "../testing/try-script.ts";
-import { buildPostings, imbalance } from "./build-postings.ts";
+import { buildPostings, validateLines } from "./build-postings.ts";
 
-/** Tests that each of the three layers that keep journals balanced and immutable rejects violations. */
+/**
+ * Tests the three layers that keep journals balanced and immutable: validation in code, database constraints, and
+ * append-only triggers with privileges. Each layer must reject violations.
+ */
 export function guardsConformance({ fresh }: TestLedgers): void {
   describe("ledger guards", () => {
     /** Returns SQL that inserts a journal row directly, bypassing this program. It declares two lines by default. */
@@ -64,7 +67,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
       ])("amounts %s -> %s", (amounts, expected) => {
         // Bypass the type checker, as a bug in our code might.
         const lines = amounts.map((amount) => ({ ...line, member: ANN, amount }) as never);
-        expect(imbalance(lines)?.code).toBe(expected);
+        expect(validateLines(lines)?.code).toBe(expected);
       });
 
       test("+5 of one currency and -5 of another do not cancel out", () => {
@@ -72,7 +75,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
           { ...line, member: ANN, currency: "USD" },
           { ...line, member: BEA, currency: "EUR", amount: -5n },
         ] as never;
-        expect(imbalance(lines)).toEqual({ code: "unbalanced", currency: "USD", sum: 5n });
+        expect(validateLines(lines)).toEqual({ code: "unbalanced", currency: "USD", sum: 5n });
       });
 
       test("an event whose payments do not sum to its total is rejected before any transaction", () => {
@@ -187,11 +190,14 @@ export function guardsConformance({ fresh }: TestLedgers): void {
           "23503",
           "postings_of_a_journal",
         ],
-      ])("reject a %s in a sealed journal", async (_name, sql, state, constraint) => {
-        const errorText = await tryScript(ledger, "append", sql);
-        expect(errorText).toContain(state);
-        expect(errorText).toContain(constraint);
-      });
+      ])(
+        "reject adding a %s to a journal that is already committed",
+        async (_name, sql, state, constraint) => {
+          const errorText = await tryScript(ledger, "append", sql);
+          expect(errorText).toContain(state);
+          expect(errorText).toContain(constraint);
+        },
+      );
     });
 
     test("a non-deferred completeness trigger would reject a valid journal at its first posting", async () => {
@@ -220,7 +226,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
         await applyEventsFile(ledger, events, { live: testIdsAndClock("guards") });
       });
 
-      const buildRewrites = (table: string) => [
+      const buildModifyingStatements = (table: string) => [
         `update ${table} set ${pickColumn(table)} = ${pickColumn(table)}`,
         `delete from ${table}`,
         `truncate ${table} cascade`,
@@ -231,11 +237,14 @@ export function guardsConformance({ fresh }: TestLedgers): void {
         ] ?? "event_id";
       const tables = APPEND_ONLY_TABLES.filter((table) => table !== "expenses");
 
-      test.each(tables.flatMap(buildRewrites))("deny the application: %s", async (sql) => {
-        expect(await tryScript(ledger, "append", sql)).toMatch(/^42501 permission denied/);
-      });
+      test.each(tables.flatMap(buildModifyingStatements))(
+        "deny the application: %s",
+        async (sql) => {
+          expect(await tryScript(ledger, "append", sql)).toMatch(/^42501 permission denied/);
+        },
+      );
 
-      test.each(tables.flatMap(buildRewrites))("deny the owner: %s", async (sql) => {
+      test.each(tables.flatMap(buildModifyingStatements))("deny the owner: %s", async (sql) => {
         expect(await tryScript(ledger, "owner", sql)).toMatch(/^LG001 .* is append-only/);
         // Replica mode disables ordinary triggers, but not these.
         const replicaModeSql = `set local session_replication_role = replica; ${sql}`;

@@ -16,7 +16,7 @@ function getTimeAndIds(
 }
 
 describe("ids and timestamps for an event", () => {
-  test("depend only on the seed and the event in a replay", () => {
+  test("depend only on the seed and the event, if the events file has a replay seed", () => {
     const replay = eventsFile(first, second);
     const otherSeed = { ...replay, replay: { seed: "another" } };
     expect(getTimeAndIds(replay, second)).toEqual(getTimeAndIds(eventsFile(second), second));
@@ -29,10 +29,10 @@ describe("ids and timestamps for an event", () => {
     expect(new Set(ids).size).toBe(6);
   });
 
-  test("come from the live generator, in sequence, outside a replay", () => {
+  test("come from the real clock and id generator, in sequence, if the events file has no replay seed", () => {
     const { replay: _, ...liveFile } = eventsFile(first);
-    const stamps = createIdsAndClockFactory(liveFile, testIdsAndClock("live"));
-    const [firstId, secondId] = [stamps(first).newId(), stamps(second).newId()];
+    const getIdsAndClock = createIdsAndClockFactory(liveFile, testIdsAndClock("live"));
+    const [firstId, secondId] = [getIdsAndClock(first).newId(), getIdsAndClock(second).newId()];
     const reference = testIdsAndClock("live");
     expect([firstId, secondId]).toEqual([reference.newId(), reference.newId()]);
   });

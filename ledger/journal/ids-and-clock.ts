@@ -18,8 +18,9 @@ export function createIdsAndClock(clock: Clock, random: RandomBits): IdsAndClock
 }
 
 /**
- * Returns a function that gives the id generator and clock for each event of a file. A replay uses the event's time
- * and seeds ids with the event's id, so its journal ids do not depend on other events.
+ * Returns a function that gives the id generator and clock for each event of a file. Normally that is `live`, the real
+ * one. If the file has a replay seed, the clock returns the event's own time and the ids are seeded with the event's
+ * id, so an event's journal ids do not depend on the other events.
  */
 export function createIdsAndClockFactory(
   events: EventsFile,

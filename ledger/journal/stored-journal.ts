@@ -14,7 +14,7 @@ const journalsByKeyQuery = `
   where j.idempotency_key = any($1::text[])
   order by j.idempotency_key, p.line`;
 
-/** Reads the journal with this key and its lines in their order, or undefined. */
+/** Reads the journal with this idempotency key, with its lines in order. Returns undefined if there is none. */
 export async function readJournalByKey(
   session: Session,
   key: string,
@@ -55,7 +55,7 @@ function toJournalLine(row: Row): JournalLine {
   };
 }
 
-/** A field in which two versions of a journal differ, formatted for a message. */
+/** A field in which a draft differs from the stored journal, formatted for a message. `offered` is the draft's value. */
 export type JournalDifference = {
   readonly field: string;
   readonly stored: string;

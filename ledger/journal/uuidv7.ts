@@ -34,9 +34,9 @@ function formatUuid(milliseconds: bigint, counter: bigint, rest: bigint): string
 const MASK_64 = 0xffff_ffff_ffff_ffffn;
 
 /**
- * Returns a seeded generator: SplitMix64 (Steele, Lea, Flood, "Fast Splittable Pseudorandom Number
- * Generators", 2014), started at the FNV-1a hash of the seed's UTF-8 bytes. For replays, never for ids that
- * must not be guessed.
+ * Returns a seeded generator: SplitMix64 (Steele, Lea, Flood, "Fast Splittable Pseudorandom Number Generators", 2014),
+ * started at the FNV-1a hash of the seed's UTF-8 bytes. Use it for reproducible runs, and never for ids that must be
+ * unguessable.
  */
 export function seededBits(seed: string): RandomBits {
   let state = 0xcbf2_9ce4_8422_2325n;

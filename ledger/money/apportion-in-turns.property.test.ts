@@ -1,7 +1,7 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { apportionInTurns } from "./apportion.ts";
+import { apportionRotating } from "./apportion.ts";
 import { splitAmount } from "./split.ts";
 
 /** Returns consecutive ids, as a program might generate them. */
@@ -25,7 +25,8 @@ function splitHundredExpenses(
   return totals;
 }
 
-const inTurns = { remainder: "in_turns" } as const;
+/** With this option, the member who gets a leftover cent rotates from expense to expense. */
+const rotatingRemainder = { remainder: "in_turns" } as const;
 const percents = (...texts: readonly string[]) =>
   texts.map((percent, index) => ({ member: "abc"[index] ?? "", percent }));
 
@@ -34,7 +35,7 @@ describe("splitting 100 expenses of 10.00", () => {
   test.for<readonly [string, Split, readonly (readonly [string, number])[]]>([
     [
       "equal",
-      { mode: "equal", among: ["a", "b", "c"], ...inTurns },
+      { mode: "equal", among: ["a", "b", "c"], ...rotatingRemainder },
       [
         ["a", 33333.3],
         ["b", 33333.3],
@@ -49,7 +50,7 @@ describe("splitting 100 expenses of 10.00", () => {
           { member: "a", weight: 1n },
           { member: "b", weight: 2n },
         ],
-        ...inTurns,
+        ...rotatingRemainder,
       },
       [
         ["a", 33333.3],
@@ -58,7 +59,11 @@ describe("splitting 100 expenses of 10.00", () => {
     ],
     [
       "percent",
-      { mode: "percent", percents: percents("33.333333", "33.333333", "33.333334"), ...inTurns },
+      {
+        mode: "percent",
+        percents: percents("33.333333", "33.333333", "33.333334"),
+        ...rotatingRemainder,
+      },
       [
         ["a", 33333.3],
         ["b", 33333.3],
@@ -67,7 +72,7 @@ describe("splitting 100 expenses of 10.00", () => {
     ],
     [
       "adjustments",
-      { mode: "adjustments", among: ["a", "b", "c"], adjustments: [], ...inTurns },
+      { mode: "adjustments", among: ["a", "b", "c"], adjustments: [], ...rotatingRemainder },
       [
         ["a", 33333.3],
         ["b", 33333.3],
@@ -75,7 +80,7 @@ describe("splitting 100 expenses of 10.00", () => {
       ],
     ],
   ])(
-    "%s: with in_turns, each member's total is within two cents of their exact share",
+    "%s: with a rotating remainder, each member's total is within two cents of their exact share",
     ([, rule, exact]) => {
       const totals = splitHundredExpenses(rule, sequentialId);
       for (const [member, exactShare] of exact) {
@@ -84,17 +89,21 @@ describe("splitting 100 expenses of 10.00", () => {
     },
   );
 
-  test("without in_turns, the same member gets every extra cent", () => {
+  test("without a rotating remainder, the same member gets every leftover cent", () => {
     const totals = splitHundredExpenses({ mode: "equal", among: ["a", "b", "c"] }, sequentialId);
     expect([...totals.values()]).toEqual([33400n, 33300n, 33300n]);
   });
 
-  test("random ids distribute the extra unit evenly, within statistical bounds", () => {
+  test("with random expense ids, the leftover cent is distributed evenly, within statistical bounds", () => {
     fc.assert(
       fc.property(fc.array(fc.uuid(), { minLength: 3000, maxLength: 3000 }), (ids) => {
         const extraUnits = { a: 0, b: 0, c: 0 };
         for (const id of ids) {
-          for (const { member, amount } of apportionInTurns(10n, equalWeights("a", "b", "c"), id)) {
+          for (const { member, amount } of apportionRotating(
+            10n,
+            equalWeights("a", "b", "c"),
+            id,
+          )) {
             if (amount === 4n) extraUnits[member as "a"] += 1;
           }
         }
@@ -110,7 +119,7 @@ describe("splitting 100 expenses of 10.00", () => {
 const equalWeights = (...members: readonly string[]) =>
   members.map((member) => ({ member, weight: 1n }));
 
-test("property: the parts sum to the total, are within one unit of their quotas, and are independent of order and sign", () => {
+test("property: the apportioned amounts sum to the total, are within one unit of the exact shares, and do not depend on member order or sign", () => {
   const weights = fc
     .uniqueArray(fc.record({ member: fc.uuid(), weight: fc.bigInt({ min: 0n, max: 9n }) }), {
       selector: ({ member }) => member,
@@ -120,7 +129,7 @@ test("property: the parts sum to the total, are within one unit of their quotas,
     .filter((entries) => entries.some(({ weight }) => weight > 0n));
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 300n }), weights, fc.uuid(), (units, entries, id) => {
-      const parts = apportionInTurns(units, entries, id);
+      const parts = apportionRotating(units, entries, id);
       const totalWeight = entries.reduce((sum, { weight }) => sum + weight, 0n);
       expect(parts.reduce((sum, { amount }) => sum + amount, 0n)).toBe(units);
       for (const { member, amount } of parts) {
@@ -128,8 +137,8 @@ test("property: the parts sum to the total, are within one unit of their quotas,
         const deviation = amount * totalWeight - units * weight;
         expect(deviation < totalWeight && deviation > -totalWeight).toBe(true);
       }
-      expect(apportionInTurns(units, entries.toReversed(), id)).toEqual(parts);
-      expect(apportionInTurns(-units, entries, id)).toEqual(
+      expect(apportionRotating(units, entries.toReversed(), id)).toEqual(parts);
+      expect(apportionRotating(-units, entries, id)).toEqual(
         parts.map(({ member, amount }) => ({ member, amount: -amount })),
       );
     }),
@@ -143,10 +152,10 @@ test.for([
   [[3n, 1n, 6n], "0-2", "c"],
   [[618_033_999n, 1n, 381_966_000n], "0-1", "b"],
 ] as const)(
-  "with weights %s, the id %s gives a single unit to %s",
+  "with weights %s, the expense id %s gives a total of one unit to member %s",
   ([weights, expenseId, member]) => {
     const memberWeights = weights.map((weight, index) => ({ member: "abc"[index] ?? "", weight }));
-    const parts = apportionInTurns(1n, memberWeights.toReversed(), expenseId);
+    const parts = apportionRotating(1n, memberWeights.toReversed(), expenseId);
     expect(parts.filter(({ amount }) => amount > 0n)).toEqual([{ member, amount: 1n }]);
   },
 );

@@ -29,10 +29,13 @@ function apportionUnitByUnit(
   while (sumAllocated() < units) {
     const owed = entries.map(({ member, weight }) => ({
       member,
-      rest: units * weight - (parts.get(member) ?? 0n) * totalWeight,
+      amountOwed: units * weight - (parts.get(member) ?? 0n) * totalWeight,
     }));
     const largest = owed.reduce((best, next) =>
-      next.rest > best.rest || (next.rest === best.rest && next.member < best.member) ? next : best,
+      next.amountOwed > best.amountOwed ||
+      (next.amountOwed === best.amountOwed && next.member < best.member)
+        ? next
+        : best,
     );
     parts.set(largest.member, (parts.get(largest.member) ?? 0n) + 1n);
   }
@@ -48,7 +51,7 @@ test("property: apportion equals giving one unit at a time to the member who is 
   );
 });
 
-test("property: the parts sum to the total, and each is less than one unit from its quota", () => {
+test("property: the apportioned amounts sum to the total, and each is less than one unit from the exact share", () => {
   fc.assert(
     fc.property(total, weights, (units, entries) => {
       const parts = apportion(units, entries);
@@ -64,7 +67,7 @@ test("property: the parts sum to the total, and each is less than one unit from 
   );
 });
 
-test("property: the order of members does not matter, and negating the total negates the parts", () => {
+test("property: apportion ignores the order of members, and negating the total negates every amount", () => {
   fc.assert(
     fc.property(
       total,

@@ -3,6 +3,7 @@ export type MemberWeight = { readonly member: string; readonly weight: bigint };
 
 export type MemberShare = { readonly member: string; readonly amount: bigint };
 
+/** A member's exact proportional share, as whole units and a remainder. */
 type Quota = { readonly member: string; readonly floor: bigint; readonly remainder: bigint };
 
 /**
@@ -22,9 +23,10 @@ export function apportion(total: bigint, weights: readonly MemberWeight[]): read
 
 /**
  * Works like `apportion`, but `expenseId`, a UUID, decides whose part is rounded up. A member's chance of an extra
- * unit equals their remainder, so rounding evens out over many expenses. (Systematic sampling, Madow 1949.)
+ * unit equals their remainder, so the extra units rotate among the members and even out over many expenses. This is
+ * systematic sampling (Madow, 1949).
  */
-export function apportionInTurns(
+export function apportionRotating(
   total: bigint,
   weights: readonly MemberWeight[],
   expenseId: string,

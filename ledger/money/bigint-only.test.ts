@@ -5,8 +5,8 @@ import ts from "typescript";
 import { expect, test } from "vitest";
 
 /**
- * Money is never a JavaScript number in this directory. The check walks the syntax tree and uses the compiler's types,
- * so it also finds a number behind a variable name.
+ * Checks that the code in this directory never uses a JavaScript number for money. The check walks the syntax tree and
+ * uses the compiler's types, so it also finds numbers that are held in variables.
  */
 
 const directory = dirname(fileURLToPath(import.meta.url));
@@ -65,7 +65,7 @@ function describeNumberUse(node: ts.Node, checker: ts.TypeChecker): string | und
 
 function findNumberUses(program: ts.Program, file: ts.SourceFile): readonly string[] {
   const checker = program.getTypeChecker();
-  const uses: string[] = /float/i.test(file.text) ? ["the word"] : [];
+  const uses: string[] = /float/i.test(file.text) ? ["the word float"] : [];
   const visit = (node: ts.Node): void => {
     const reason = describeNumberUse(node, checker);
     if (reason !== undefined) uses.push(`${reason}: ${node.getText()}`);
@@ -101,7 +101,7 @@ test("no file in money/ does arithmetic on JavaScript numbers", () => {
   }
 });
 
-test("the check detects every kind of number use in a sample file", () => {
+test("the bigint-only check detects every kind of JavaScript number use in a sample file", () => {
   expect(
     findNumberUsesInText(`
       export function f(minor: bigint, cents: number, items: readonly string[]): unknown {
@@ -115,7 +115,7 @@ test("the check detects every kind of number use in a sample file", () => {
       export const fine = (minor: bigint): readonly unknown[] => [minor * 2n, -minor, -1, \`\${minor}\`];
     `),
   ).toEqual([
-    "the word",
+    "the word float",
     "arithmetic on number: cents * 2",
     "arithmetic on number: half += 1",
     "arithmetic on number: half++",

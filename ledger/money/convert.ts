@@ -10,9 +10,9 @@ export type RoundingMode = "half_even" | "half_away_from_zero" | "toward_zero" |
 type Rate = { readonly digits: bigint; readonly scale: bigint };
 
 /**
- * Converts an amount at a rate quoted in major units. `rate` is decimal text: how much of `to` one unit of the
- * amount's currency buys. Currencies have different exponents, so minor units shift by the difference: 2000 JPY at
- * 0.58 INR is 116000 minor INR, which is 1,160.00.
+ * Converts an amount at a rate quoted in major units. `rate` is decimal text, and gives the value of one unit of the
+ * amount's currency in the currency `to`. Currencies have different numbers of decimals, and the result is scaled
+ * accordingly: 2000 JPY at 0.58 INR is 116000 minor units of INR, which is 1,160.00.
  */
 export function convertAmount(
   { currency, minor }: Money,

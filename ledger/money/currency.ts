@@ -91,12 +91,12 @@ export function findWithdrawalBefore(day: string, currency: string): string | un
 
 type Currency = { readonly code: string; readonly exponent: bigint };
 
-/** Lists every currency that is in use with its decimals, by code. */
+/** Lists every currency that is in use, with its number of decimals, sorted by code. */
 export function listCurrencies(): readonly Currency[] {
   return toCurrencies([...EXPONENTS.keys()]);
 }
 
-/** Lists every former currency with its decimals, by code. */
+/** Lists every withdrawn currency, with its number of decimals, sorted by code. */
 export function listFormerCurrencies(): readonly Currency[] {
   return toCurrencies([...WITHDRAWAL_MONTHS.keys()]);
 }

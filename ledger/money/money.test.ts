@@ -15,7 +15,7 @@ describe("currency exponents", () => {
     ["INR", 2n],
     ["KWD", 3n],
     ["UYW", 4n],
-    // Intl says 0 for these.
+    // `Intl` reports 0 decimals for these currencies, unlike ISO 4217.
     ["HUF", 2n],
     ["IDR", 2n],
     ["IQD", 3n],
@@ -42,10 +42,10 @@ describe("former currencies", () => {
     ["ITL", "2001-06-01", 0n, undefined],
     ["EUR", "2026-02-01", 2n, undefined],
   ] as const)(
-    "%s on %s has %s decimals, and its withdrawal before that day is %s",
-    (code, day, exponent, ended) => {
+    "%s on %s has %s decimals, and findWithdrawalBefore returns %s",
+    (code, day, exponent, withdrawalMonth) => {
       expect(getCurrencyExponent(code)).toBe(exponent);
-      expect(findWithdrawalBefore(day, code)).toBe(ended);
+      expect(findWithdrawalBefore(day, code)).toBe(withdrawalMonth);
     },
   );
 

@@ -1,7 +1,7 @@
 /** The reason why an amount could not be parsed, converted or split. All numbers are integer minor units. */
 export type MoneyProblem =
   | { readonly code: "unknown_currency"; readonly currency: string }
-  /** The currency was withdrawn in the month `ended`, before the date of the entry. */
+  /** The currency was withdrawn from circulation before the date of the entry. `ended` is the month of the withdrawal. */
   | { readonly code: "former_currency"; readonly currency: string; readonly ended: string }
   | { readonly code: "malformed_amount"; readonly text: string; readonly currency: string }
   | {
@@ -22,21 +22,24 @@ export type MoneyProblem =
       readonly into: string;
       readonly rate: string;
     }
+  // The total is zero.
   | { readonly code: "nothing_to_share" }
+  // The split has no members.
   | { readonly code: "nobody_to_share" }
   | { readonly code: "member_twice"; readonly member: string }
   | { readonly code: "negative_weight"; readonly member: string; readonly weight: bigint }
+  // All weights are zero.
   | { readonly code: "no_weight" }
   | { readonly code: "malformed_percent"; readonly member: string; readonly percent: string }
   | { readonly code: "percent_sum"; readonly sum: string; readonly difference: string }
-  /** Amounts that must add up to the total: `difference` = `sum` − `total`. */
+  /** The shares or the payments do not add up to the total. `difference` is `sum` − `total`. */
   | {
       readonly code: "exact_sum" | "payer_sum";
       readonly sum: bigint;
       readonly total: bigint;
       readonly difference: bigint;
     }
-  /** Every part must have the same sign as the total, for both expenses and refunds. */
+  /** A member's amount has the opposite sign to the total. The signs must match for both expenses and refunds. */
   | {
       readonly code: "wrong_sign";
       readonly member: string;

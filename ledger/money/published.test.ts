@@ -3,7 +3,10 @@ import { createRequire } from "node:module";
 import { expect, test } from "vitest";
 import { listCurrencies } from "./currency.ts";
 
-/** Reads list one of ISO 4217 from the currency-codes package, keeping the entries that have a number of decimals. */
+/**
+ * Reads the list of active currencies (ISO 4217 "list one") from the currency-codes package, keeping the entries that
+ * have a number of decimals.
+ */
 function readPublishedList(): {
   readonly date: string;
   readonly decimals: ReadonlyMap<string, bigint>;

@@ -3,7 +3,7 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { splitAmount, validatePayers } from "./split.ts";
 
-/** This id only affects splits whose remainder is `in_turns`. */
+/** The expense id. It affects only splits that rotate the leftover units among the members (`remainder: "in_turns"`). */
 const EXPENSE = "01990000-0000-7000-8000-000000000001";
 
 /** Splits a total and formats the result, such as `a 334, b 333`, or returns the problem code. */
@@ -129,7 +129,7 @@ describe("an exact split", () => {
   });
 });
 
-describe("when several members are invalid, the reported problem names the first one", () => {
+describe("when several members are invalid, the reported problem names the first member", () => {
   test("with a negative weight", () => {
     const shares = ["a", "b", "c"].map((member, index) => ({
       member,

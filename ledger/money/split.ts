@@ -1,25 +1,25 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { MemberShare, MemberWeight } from "./apportion.ts";
-import { apportion, apportionInTurns } from "./apportion.ts";
+import { apportion, apportionRotating } from "./apportion.ts";
 import type { MoneyProblem } from "./problem.ts";
 
 type SplitResult = Result<readonly MemberShare[], MoneyProblem>;
 
-/** Percentages have at most six decimals, so this many parts make one percent. */
+/** The number of weight units in one percent. Percentages have at most six decimals, so they convert to integers. */
 const PARTS_PER_PERCENT = 1_000_000n;
 
 /**
- * Splits a total into minor units per member, sorted by id and including zeros. The parts add up exactly in
- * every mode, and a refund is split like the positive amount. With `in_turns`, the expense's id decides who
- * gets the remainder.
+ * Splits a total into minor units per member, sorted by id and including zeros. The parts add up exactly in every
+ * mode, and a refund is split like the positive amount. With `remainder: "in_turns"`, the expense's id decides who
+ * gets the leftover units, so that they rotate among the members.
  */
 export function splitAmount(total: bigint, rule: Split, expense: string): SplitResult {
   if (total === 0n) return failure({ code: "nothing_to_share" });
   if (rule.mode === "exact") return splitExactly(total, rule.amounts, "exact_sum");
   const apportioner: Apportioner =
     rule.remainder === "in_turns"
-      ? (amount, weights) => apportionInTurns(amount, weights, expense)
+      ? (amount, weights) => apportionRotating(amount, weights, expense)
       : apportion;
   switch (rule.mode) {
     case "equal":
@@ -33,7 +33,7 @@ export function splitAmount(total: bigint, rule: Split, expense: string): SplitR
   }
 }
 
-/** Divides a total by weight: either `apportion` or `apportionInTurns`. */
+/** Divides a total by weight: either `apportion` or `apportionRotating`. */
 type Apportioner = (total: bigint, weights: readonly MemberWeight[]) => readonly MemberShare[];
 
 /** Checks that the payments of an expense sum to its total. */

@@ -1,5 +1,5 @@
-/** The currencies that a symbol can stand for, and the one that it means without any context. */
-export type CurrencySymbol = { readonly codes: readonly string[]; readonly usual?: string };
+/** The currencies that a symbol can stand for. `defaultCode` is the one that is assumed when there is no other context. */
+export type CurrencySymbol = { readonly codes: readonly string[]; readonly defaultCode?: string };
 
 const dollarCodes =
   "USD ARS AUD BBD BMD BND BRL BSD BZD CAD CLP COP CUP DOP FJD GYD HKD JMD KYD LRD MXN NAD NZD SBD SGD SRD TTD TWD UYU XCD";
@@ -18,12 +18,12 @@ const uniqueSymbols =
 
 /** Currency symbols, in upper case. */
 export const currencySymbols: ReadonlyMap<string, CurrencySymbol> = new Map([
-  ...ambiguousSymbols.map(([symbol, codes, usual]): [string, CurrencySymbol] => [
+  ...ambiguousSymbols.map(([symbol, codes, defaultCode]): [string, CurrencySymbol] => [
     symbol,
-    { codes: codes.split(" "), ...(usual === undefined ? {} : { usual }) },
+    { codes: codes.split(" "), ...(defaultCode === undefined ? {} : { defaultCode }) },
   ]),
   ...uniqueSymbols.split(" ").map((pair): [string, CurrencySymbol] => {
     const [symbol = "", code = ""] = pair.split("=");
-    return [symbol, { codes: [code], usual: code }];
+    return [symbol, { codes: [code], defaultCode: code }];
   }),
 ]);

@@ -8,7 +8,7 @@ import type { AddInput, ForgiveInput, PayInput, WriteOptions, WriteResult } from
 import { getActiveMembers } from "./groups.ts";
 import { parseAmountInput } from "./parse-amount.ts";
 import { parseDateInput } from "./parse-date.ts";
-import { equalSplit, parsePayers, parseSplit } from "./portions.ts";
+import { createEqualSplit, parsePayers, parseSplit } from "./portions.ts";
 import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 
@@ -34,7 +34,7 @@ export function addExpense(
     if (!paidBy.ok) return paidBy;
     const split =
       splitInput === undefined
-        ? success(equalSplit(activeMembers))
+        ? success(createEqualSplit(activeMembers))
         : parseSplit(splitInput, total.value, context.findMember);
     if (!split.ok) return split;
     const parsedTitle = parseTitle(title);

@@ -10,8 +10,8 @@ import { buildReversal } from "./revise.ts";
 import { buildUndoEvents, getEntrySteps } from "./undo.ts";
 
 /**
- * Reverses the current version of an entry, including any edits. Deleting a reversal restores the entry that it
- * reversed.
+ * Reverses the current version of an entry, including any edits. If the given entry is itself a reversal, the entry
+ * that it reversed is restored.
  */
 export function deleteEntry(
   database: Database,

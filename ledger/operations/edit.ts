@@ -72,25 +72,25 @@ function applyChanges(
   });
 }
 
-/** Returns the edited total. An amount without a currency keeps the old one. */
+/** Returns the edited total. If the new amount has no currency, the previous currency is kept. */
 function getEditedTotal(
-  before: ParsedAmount,
+  previousTotal: ParsedAmount,
   { amount }: Changes,
   context: EntryContext,
 ): OperationResult<ParsedAmount> {
-  if (amount === undefined) return success(before);
-  return parseAmountInput(amount, { ...context, preferred: before.currency });
+  if (amount === undefined) return success(previousTotal);
+  return parseAmountInput(amount, { ...context, preferred: previousTotal.currency });
 }
 
 type EditContext = { readonly changes: Changes; readonly context: EntryContext };
 
 function getEditedPayers(
-  { paidBy, total: before }: ExpenseEvent,
+  { paidBy, total: previousTotal }: ExpenseEvent,
   total: ParsedAmount,
   { changes: { paid }, context }: EditContext,
 ): OperationResult<ExpenseEvent["paidBy"]> {
   if (paid !== undefined) return parsePayers(paid, total, context.findMember);
-  if (isSameAmount(before, total)) return success(paidBy);
+  if (isSameAmount(previousTotal, total)) return success(paidBy);
   const [payer, ...others] = paidBy;
   if (payer !== undefined && others.length === 0) {
     return success([{ member: payer.member, minor: total.minor }]);
@@ -101,16 +101,20 @@ function getEditedPayers(
   );
 }
 
-/** Returns the edited split. Equal parts, shares and percentages carry over to a new total; fixed amounts do not. */
+/**
+ * Returns the edited split. A split into equal parts, shares or percentages is reused for a new total, but a split
+ * into fixed amounts has to be specified again.
+ */
 function getEditedSplit(
-  { split, total: before }: ExpenseEvent,
+  { split, total: previousTotal }: ExpenseEvent,
   total: ParsedAmount,
   { changes: { for: splitInput }, context }: EditContext,
 ): OperationResult<ExpenseEvent["split"]> {
   if (splitInput !== undefined) return parseSplit(splitInput, total, context.findMember);
   const isFixed =
-    split.mode === "exact" || (split.mode === "adjustments" && before.currency !== total.currency);
-  if (!isFixed || isSameAmount(before, total)) return success(split);
+    split.mode === "exact" ||
+    (split.mode === "adjustments" && previousTotal.currency !== total.currency);
+  if (!isFixed || isSameAmount(previousTotal, total)) return success(split);
   return apiFailure(
     "exact_sum",
     "the expense was split by exact amounts: specify how to split the new amount",

@@ -44,10 +44,10 @@ export async function explainBalance(
   const [log] = buildLogs(await readLedgerSnapshot(database, { group: id }));
   const parts = (log?.entries ?? [])
     .toReversed()
-    .flatMap((entry) => getMemberParts(match.value.id, entry));
+    .flatMap((entry) => getBalanceChanges(match.value.id, entry));
   const partsByCurrency = Map.groupBy(parts, ({ currency }) => currency);
   return success(
-    [...partsByCurrency].sort(byCurrency).map(([currency, currencyParts]) => {
+    [...partsByCurrency].sort(compareByCurrency).map(([currency, currencyParts]) => {
       const minor = currencyParts.reduce((sum, part) => sum + part.minor, 0n);
       return {
         group: id,
@@ -63,8 +63,11 @@ export async function explainBalance(
   );
 }
 
-/** Returns how one entry changed a member's balance, with one sum per currency. */
-function getMemberParts(member: string, { number, date, text, parts, stands }: Entry) {
+/**
+ * Returns how one entry changed a member's balance, with one sum per currency. `stands` is false for a reversal and
+ * for a reversed entry, and neither is counted.
+ */
+function getBalanceChanges(member: string, { number, date, text, parts, stands }: Entry) {
   if (!stands) return [];
   const partsByCurrency = Map.groupBy(
     parts.filter((part) => part.member === member),
@@ -79,7 +82,7 @@ function getMemberParts(member: string, { number, date, text, parts, stands }: E
   }));
 }
 
-function byCurrency(
+function compareByCurrency(
   [one]: readonly [string, unknown],
   [other]: readonly [string, unknown],
 ): number {

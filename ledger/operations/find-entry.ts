@@ -13,12 +13,14 @@ import type { WriteContext } from "./record-entry.ts";
 export type LoggedEntry = {
   readonly number: bigint;
   readonly event: Event;
-  readonly isByTitle: boolean;
+  /** Whether the user selected the entry by its title, as opposed to its number. */
+  readonly isSelectedByTitle: boolean;
 };
 
 /**
- * Selects the entry that a journal number belongs to. An edit writes two journals, and the log shows the number of the
- * second, so both numbers that this query returns are the ones shown in the log.
+ * Selects the log entry that a journal's sequence number belongs to, and the entry that reversed it. An edit writes
+ * two journals and the log shows the number of the second, so the query also returns the number of the second journal
+ * in both cases.
  */
 const entryQuery = `
   select
@@ -55,10 +57,10 @@ export async function findLoggedEntry(
 ): Promise<OperationResult<LoggedEntry>> {
   const { session, group } = context;
   const digits = /^\s*#?(\d{1,18})\s*$/.exec(entryInput)?.[1];
-  const found =
+  const entryNumber =
     digits === undefined ? await findNumberByTitle(context, entryInput) : success(digits);
-  if (!found.ok) return found;
-  const number = found.value;
+  if (!entryNumber.ok) return entryNumber;
+  const number = entryNumber.value;
   const [row] = await session.query(entryQuery, [group.id, number]);
   if (row === undefined) {
     return apiFailure(
@@ -89,7 +91,7 @@ async function findNumberByTitle(
   );
 }
 
-function toLoggedEntry(row: Row, isByTitle: boolean): OperationResult<LoggedEntry> {
+function toLoggedEntry(row: Row, isSelectedByTitle: boolean): OperationResult<LoggedEntry> {
   const number = getBigInt(row, "sequence");
   const undoneBy = getBigIntOrNull(row, "undone_by");
   if (undoneBy !== null) {
@@ -101,7 +103,7 @@ function toLoggedEntry(row: Row, isByTitle: boolean): OperationResult<LoggedEntr
   const event = parseEventPayload(getText(row, "payload"));
   return event === undefined
     ? unreadableEntryFailure(number)
-    : success({ number, event, isByTitle });
+    : success({ number, event, isSelectedByTitle });
 }
 
 /** Returns the failure for an entry whose event this version cannot parse. */

@@ -18,14 +18,14 @@ test.each([
   ["Jonsa", 'there is no "Jonsa" in Trip; did you mean Jonas?'],
   ["Zoë", 'there is no "Zoë" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
   ["", 'there is no "" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
-])("findName resolves %j to: %s", (typed, expected) => {
-  const result = findName(typed, { candidates, scope: "Trip" });
+])("findName resolves %j to: %s", (input, expected) => {
+  const result = findName(input, { candidates, scope: "Trip" });
   expect(result.ok ? result.value.name : result.error.message).toBe(expected);
 });
 
-test("findName accepts the closest name and reports the guess, if given a callback", () => {
+test("findName accepts the closest name and reports the guess if it is given an onGuess callback", () => {
   const guesses: string[] = [];
-  const onGuess = (typed: string, name: string) => guesses.push(`${typed}: ${name}`);
+  const onGuess = (input: string, name: string) => guesses.push(`${input}: ${name}`);
   expect(findName("Jonsa", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
   expect(findName("Jonas", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
   expect(findName("Zoë", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: false });

@@ -8,25 +8,28 @@ import { apiFailure } from "../api/result.ts";
 export type NamedEntity = { readonly id: string; readonly name: string };
 
 /** Called when an unknown name is replaced by the closest one. */
-export type GuessListener = (typed: string, name: string) => void;
+export type GuessListener = (input: string, name: string) => void;
 
 export type NameSearch<Item> = {
   readonly candidates: readonly Item[];
-  /** Where the candidates belong, for messages: `Trip`, or `this ledger`. */
+  /**
+   * The name of the container that is being searched, for error messages: a group name such as `Trip`, or `this
+   * ledger`.
+   */
   readonly scope: string;
-  /** Omit it to reject unknown names instead of guessing. */
+  /** If it is given, an unknown name is replaced by the closest one. Otherwise an unknown name is rejected. */
   readonly onGuess?: GuessListener | undefined;
 };
 
 /**
- * Finds the unique match for an id, a name, or a prefix of a name or of one of its words. Case and accents may
- * differ.
+ * Finds the one candidate that matches the input. The input can be an id, a name, or a prefix of a name or of one of
+ * its words. Differences in case and accents are ignored.
  */
 export function findName<Item extends NamedEntity>(
-  typed: string,
+  input: string,
   { candidates, scope, onGuess }: NameSearch<Item>,
 ): OperationResult<Item> {
-  const text = typed.trim();
+  const text = input.trim();
   const query = foldName(text);
   const matchers: readonly ((one: NamedEntity) => boolean)[] = [
     ({ id, name }) => id === text || name === text.normalize() || name === text,
@@ -56,7 +59,7 @@ function guessName<Item extends NamedEntity>(
 ): OperationResult<Item> {
   const { candidates, scope, onGuess } = search;
   const names = candidates.map((each) => foldName(each.name));
-  const transposedName = names.find((name) => isSwapped(foldName(text), name));
+  const transposedName = names.find((name) => isTransposition(foldName(text), name));
   const name = transposedName ?? findClosestName(foldName(text), names);
   const [match, ...others] = candidates.filter((each) => foldName(each.name) === name);
   const notFoundMessage = `there is no ${quoteInput(text)} in ${scope}`;
@@ -76,10 +79,10 @@ function guessName<Item extends NamedEntity>(
   );
 }
 
-/** Returns whether `typed` is `name` with two adjacent letters swapped. */
-function isSwapped(typed: string, name: string): boolean {
-  const position = [...typed].findIndex((letter, index) => letter !== name[index]);
-  const corrected = `${typed.slice(0, position)}${typed[position + 1]}${typed[position]}${typed.slice(position + 2)}`;
+/** Returns whether `input` is `name` with two adjacent letters swapped. */
+function isTransposition(input: string, name: string): boolean {
+  const position = [...input].findIndex((letter, index) => letter !== name[index]);
+  const corrected = `${input.slice(0, position)}${input[position + 1]}${input[position]}${input.slice(position + 2)}`;
   return position >= 0 && corrected === name;
 }
 
@@ -105,7 +108,10 @@ export function joinWithAnd(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }
 
-/** Compares names without regard to case or character width. Accents count: Jose and José can be two people. */
+/**
+ * Compares names without regard to case or character width. Accents are significant, because Jose and José can be two
+ * people.
+ */
 export function isSameName(one: string, other: string): boolean {
   return one.normalize("NFKC").toLowerCase() === other.normalize("NFKC").toLowerCase();
 }

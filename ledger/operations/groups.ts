@@ -12,11 +12,11 @@ export type GroupWithMembers = NamedEntity & { readonly members: readonly GroupM
 export type GroupMember = NamedEntity & {
   /** The date on which the member left the group. */
   readonly left?: string | undefined;
-  /** Whether they left because `undo` reversed their addition. */
+  /** Whether the member is absent because `undo` reversed their addition to the group. */
   readonly isRemoved: boolean;
 };
 
-/** Returns the members who have not left or, given a date, who left after it. */
+/** Returns the members who have not left. If `date` is given, members who left after that date are included too. */
 export function getActiveMembers(
   { members }: GroupWithMembers,
   date?: string,

@@ -5,16 +5,16 @@ import { createsPostings } from "../journal/build-postings.ts";
 import type { Row, Session } from "../store/database.ts";
 import { getBigInt, getText } from "../store/row.ts";
 import { noteTypes, type OutboxNote, parseNote } from "./notes.ts";
-import { deriveRestoredId, getIdStem } from "./seeded-ids.ts";
+import { deriveRestoredId, getIdPrefix } from "./seeded-ids.ts";
 
 type StepMetadata = {
   /** The event's id. */
   readonly id: string;
-  /** Equal for all events that one command wrote. */
+  /** Identifies the command that wrote the event. It is the same for all events of one command. */
   readonly command: string;
   /**
-   * Orders outbox rows by the time of writing, then by transaction. Only used to position notes (events that move no
-   * money, such as renames) between entries.
+   * A sort key that orders outbox rows by the time when they were written, and then by transaction id. It is used only
+   * to position notes (events that move no money, such as renames) between entries.
    */
   readonly writeOrder: bigint;
 };
@@ -46,7 +46,7 @@ export type GroupHistory = {
   readonly threads: readonly EntryThread[];
   /** Finds the thread of an expense, payment, write-off or exchange by any id that it has had. */
   readonly findThread: (subject: string) => EntryThread | undefined;
-  /** Returns false for an event that `undo` reversed or wrote. */
+  /** Returns false for an event that was undone, and for an event that `undo` itself wrote. */
   readonly isInEffect: (step: HistoryStep) => boolean;
 };
 
@@ -59,7 +59,7 @@ const metadataColumns = `
   o.epoch || ' ' || o.inserted_xid as transaction, coalesce(o.payload ->> 'at', '') as at,
   (extract(epoch from o.written_at) * 1000)::bigint as written, o.inserted_xid::text as xid`;
 
-/** An edit makes two journals, and the log shows the number of the second. */
+/** Selects a group's log entries. An edit writes two journals, and its entry has the sequence number of the second. */
 const entriesQuery = `
   select j.number, ${metadataColumns}
   from (
@@ -93,15 +93,16 @@ export async function readGroupHistory(session: Session, group: string): Promise
   };
 }
 
-/** Returns whether an event has the timestamp that imports give when they know only a row's date. */
-export function isAtMidnight(at: string): boolean {
-  return at.endsWith("T00:00:00.000Z");
+/** Returns whether a timestamp is exactly midnight UTC. Imports use that time, because a row has only a date. */
+export function isAtMidnight(timestamp: string): boolean {
+  return timestamp.endsWith("T00:00:00.000Z");
 }
 
 function toStepMetadata(row: Row): StepMetadata {
-  const at = getText(row, "at");
-  // Imports of release 0.2.0 stamped each event with its own date.
-  const command = `${getText(row, "transaction")} ${isAtMidnight(at) ? "" : at}`;
+  const timestamp = getText(row, "at");
+  // Imports in release 0.2.0 gave each event the date of its own row, so a midnight timestamp must not separate
+  // commands.
+  const command = `${getText(row, "transaction")} ${isAtMidnight(timestamp) ? "" : timestamp}`;
   const writeOrder = (getBigInt(row, "written") << 64n) + BigInt(getText(row, "xid"));
   return { id: getText(row, "id"), command, writeOrder };
 }
@@ -140,19 +141,22 @@ function mergeSteps(
   return [...steps, ...notes.slice(nextNoteIndex)];
 }
 
-/** Groups entries by subject. A restored subject has a new id, and continues the thread of the deleted one. */
+/**
+ * Groups entries by their subject, which is the id of an expense, payment, write-off or exchange. A restored subject
+ * has a new id, but continues the thread of the deleted one.
+ */
 async function groupIntoThreads(
   entries: readonly EntryStep[],
 ): Promise<ReadonlyMap<string, EntryThread>> {
   const bySubject = new Map<string, EntryStep[]>();
-  const byRestoredStem = new Map<string, EntryStep[]>();
+  const byRestoredIdPrefix = new Map<string, EntryStep[]>();
   for (const step of entries) {
     const subject = getSubjectId(step.event);
-    const thread = bySubject.get(subject) ?? byRestoredStem.get(getIdStem(subject)) ?? [];
+    const thread = bySubject.get(subject) ?? byRestoredIdPrefix.get(getIdPrefix(subject)) ?? [];
     thread.push(step);
     bySubject.set(subject, thread);
     if (!createsPostings(step.event))
-      byRestoredStem.set(getIdStem(await deriveRestoredId(step.id)), thread);
+      byRestoredIdPrefix.set(getIdPrefix(await deriveRestoredId(step.id)), thread);
   }
   return bySubject;
 }

@@ -52,6 +52,7 @@ function toLogEntries(group: SnapshotGroup, feedEntries: readonly FeedEntry[]): 
     undoes:
       numbers.get(entryJournals.find(({ reverses }) => reverses !== null)?.reverses ?? "") ?? null,
     undoneBy: undoneBy.get(last.journal) ?? null,
+    // `stands` means that the entry is in effect: it is not a reversal, and it has not been reversed.
     stands: last.reverses === null && !undoneBy.has(last.journal),
   }));
 }
@@ -70,7 +71,7 @@ function getEntryParts({ members }: SnapshotGroup, { postings }: SnapshotJournal
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** Formats an entry as one line, with the shares if several members share it. */
+/** Formats an entry as one line. If the cost is split among several members, their shares are listed too. */
 export function formatLogEntry({ number, date, text, parts }: Entry): string {
   const debits = parts.filter(({ minor }) => minor < 0n);
   const shares = debits.map((part) => `${part.name} ${formatMoney(-part.minor, part.currency)}`);

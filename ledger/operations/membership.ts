@@ -3,12 +3,15 @@ import { getText } from "../store/row.ts";
 import { type OutboxNote, parseNote, writeNote } from "./notes.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
-/** When a member left. `removed` means that `undo` reversed their addition, so they were never present. */
+/**
+ * The date on which a member left. `removed` is set if they did not leave by choice, but `undo` reversed their
+ * addition, so they count as never having been a member.
+ */
 export type Absence = { readonly date: string; readonly removed?: true | undefined };
 
 /**
- * A member leaving or returning. It is stored as a note (see `OutboxNote`) whose id derives from the member and the
- * change's sequence number, so that it can be found without scanning the outbox.
+ * A member's departure or return. It is stored as a note, which is an outbox event that moves no money. The note's id
+ * is derived from the member and the change's sequence number, so that it can be found without scanning the outbox.
  */
 type MembershipChange = { readonly id: string; readonly member: string; readonly sequence: number };
 
@@ -47,6 +50,7 @@ export async function writeMembership(
   { group, member, at }: { readonly group: string; readonly member: string; readonly at: string },
   absence: Absence | null,
 ): Promise<string> {
+  // Departures have odd sequence numbers, and returns have even ones.
   for (let sequence = absence === null ? 2 : 1; ; sequence += 2) {
     const change = await deriveChange(group, member, sequence);
     if ((await readChangeNotes(session, [change])).has(change.id)) continue;

@@ -23,7 +23,10 @@ const noteSchema = z.discriminatedUnion("type", [
     ...renameFields,
   }),
   z.object({ type: z.literal("group.renamed"), ...commonFields, ...renameFields }),
-  /** Marks the events of its transaction as imported. `table` is evenly's own format. */
+  /**
+   * Marks the other events of its transaction as imported. `source` is `table` for a table that evenly exported, and
+   * `app` for another application's export.
+   */
   z.object({ type: z.literal("file.imported"), ...commonFields, source: z.enum(["table", "app"]) }),
   /** `undone` lists the events that were undone, and `events` those that undid them. */
   z.object({

@@ -45,7 +45,7 @@ async function getNonzeroBalances(group: string): Promise<readonly string[]> {
     .sort();
 }
 
-test("add requires a group, and addPeople creates a group with members or extends it", async () => {
+test("adding an expense fails until addPeople has created a group, and addPeople also extends an existing group", async () => {
   const dinner = { title: "Dinner", amount: "12 EUR", paid: "Asha" };
   expect(await describeResult(add(ledger, dinner, nextWriteOptions()))).toContain("no groups yet");
   expect(
@@ -193,7 +193,7 @@ test("rename changes a group's or member's name, unless the name is already in u
   expect(await getNonzeroBalances("House")).toEqual(["Ana 6.00 EUR", "Bea -6.00 EUR"]);
 });
 
-describe("corrections", () => {
+describe("correcting entries", () => {
   const group = "Office";
   const people = { group, members: ["Asha", "Jonas", "Mia"] };
   const getNewestEntry = async () =>
@@ -292,7 +292,7 @@ describe("corrections", () => {
     );
   });
 
-  test("the parts that why returns sum to the member's balance, newest first", async () => {
+  test("the entries that explain a member's balance add up to it, and are listed newest first", async () => {
     expect(people.members).not.toEqual([]);
     for (const member of people.members) {
       const explanations = orThrow(await why(ledger, { group, member }));
@@ -416,6 +416,6 @@ describe("settling a group with three currencies", () => {
   });
 });
 
-test("verify has no findings after all the operations above", async () => {
+test("the ledger passes verification after all the operations in this file", async () => {
   expect(orThrow(await verify(ledger)).findings).toEqual([]);
 });

@@ -16,7 +16,7 @@ export type ParsedAmount = { readonly currency: string; readonly minor: Minor };
 export type AmountContext = {
   /** The currencies in use, which resolve a bare number or a symbol such as `$`. */
   readonly currencies: readonly string[];
-  /** The currency that takes precedence wherever it fits, such as that of an edited entry. */
+  /** The currency to choose whenever the text allows it, such as the currency of the entry that is being edited. */
   readonly preferred?: string | undefined;
   /** Receives a warning if the amount was accepted but may not be what the user meant. */
   readonly warn?: ((warning: string) => void) | undefined;
@@ -36,7 +36,10 @@ export function parseAmountInput(
   return apiFailure("amount", "the amount is 0: there is nothing to record", text);
 }
 
-/** A sign, a currency, a sign, the number, and up to two more currencies, as in `-€5` and `5 $ CAD`. */
+/**
+ * Matches an amount such as `-€5` or `5 $ CAD`. The groups are a sign, a leading currency, a sign after that currency,
+ * the number, and up to two trailing currencies. All but the number are optional.
+ */
 const amountPattern =
   /^([-+]?) ?([\p{L}\p{Sc}]*)(?:(?<=\p{L})\.)? ?([-+]?)([.,]?\d+(?:[.,'’ ]\d+)*) ?([\p{L}\p{Sc}]*) ?(\p{L}*)$/u;
 
@@ -98,7 +101,7 @@ function resolveCurrency(
   }
   if (secondCandidate === undefined) return success(firstCandidate);
   const usualCode =
-    codesInUse.length === 0 ? currencySymbols.get(currencyTokens[0] ?? "")?.usual : undefined;
+    codesInUse.length === 0 ? currencySymbols.get(currencyTokens[0] ?? "")?.defaultCode : undefined;
   if (usualCode === undefined) {
     const choices = candidates.join(" or ");
     return reject(
@@ -110,7 +113,7 @@ function resolveCurrency(
   return success(usualCode);
 }
 
-/** Returns undefined if the digits are not a number. */
+/** Parses a number into minor units of the currency. Returns undefined if the text is not a number. */
 function parseMinorUnits(
   number: string,
   currency: string,
@@ -128,17 +131,17 @@ function parseMinorUnits(
     if (parsed.error.code === "decimals") {
       return reject({ code: "too_many_decimals", text: number, currency, exponent });
     }
-    const readings = parsed.error.readings.map((each) => `${each} ${currency}`).join(" or ");
-    return apiFailure("amount", `${quoteInput(number)} is ambiguous: write ${readings}`);
+    const interpretations = parsed.error.readings.map((each) => `${each} ${currency}`).join(" or ");
+    return apiFailure("amount", `${quoteInput(number)} is ambiguous: write ${interpretations}`);
   }
   const units = parsed.value;
   if (!isMinor(units)) return reject({ code: "out_of_range", value: units, currency });
   // Warn about a number such as 12.345, so that one extra decimal digit does not silently multiply the amount by a
   // thousand.
-  const isRisky = canonicalParse.ok
+  const mayBeDecimal = canonicalParse.ok
     ? /^-?0+,\d{3}$/.test(number)
     : getAmbiguousReadings(number) !== undefined;
-  if (isRisky && exponent > 0n) {
+  if (mayBeDecimal && exponent > 0n) {
     warn?.(
       `${number} is read as ${formatAmount(units, currency)} ${currency}, not as a decimal number`,
     );
@@ -147,8 +150,8 @@ function parseMinorUnits(
 }
 
 /**
- * Removes the commas of evenly's own format, `1,234.50`. They take precedence over any other reading, except
- * in a currency with three decimals, where `1,200` may mean 1.2.
+ * Removes the thousands separators from a number in evenly's own format, such as `1,234.50`. That format takes
+ * precedence over any other interpretation, except in a currency with three decimals, where `1,200` may mean 1.2.
  */
 function stripGroupingCommas(number: string, exponent: bigint): string {
   const isGrouped = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(number);

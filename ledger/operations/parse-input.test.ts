@@ -76,7 +76,7 @@ function parseAsRelease020(text: string): { currency: string; minor: bigint } | 
   return minor !== 0n && isMinor(minor) ? { currency, minor } : undefined;
 }
 
-test("every amount that release 0.2.0 accepted keeps its meaning in any group", () => {
+test("every amount that release 0.2.0 accepted parses to the same value, whichever currencies the group uses", () => {
   const codes = ["EUR", "usd", "JPY", "KWD", "Clf", "DEM", "ITL", "CAD"];
   const amountTexts = fc
     .tuple(

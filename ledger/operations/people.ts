@@ -26,7 +26,10 @@ import { lockGroupForWrite } from "./record-entry.ts";
 import { renameMember, setGroupName } from "./rename.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
-/** Creates a group, or adds people to the group of that name. Existing members stay. */
+/**
+ * Creates a group with the given members. If a group with that name exists, adds the people to it and keeps its
+ * existing members.
+ */
 export function addPeople(
   database: Database,
   { group, members }: AddPeopleInput,
@@ -110,9 +113,9 @@ function toSummary(group: string, text: string): WriteSummary {
 }
 
 /** Validates names, splitting them at commas. */
-function parseMemberNames(typed: readonly string[]): OperationResult<readonly string[]> {
+function parseMemberNames(input: readonly string[]): OperationResult<readonly string[]> {
   const names: string[] = [];
-  for (const each of typed.flatMap((text) => text.split(commaPattern))) {
+  for (const each of input.flatMap((text) => text.split(commaPattern))) {
     const name = parseName(each);
     if (!name.ok) return name;
     if (names.some((other) => isSameName(other, name.value))) {
@@ -161,8 +164,8 @@ async function findLeaveBlocker(
   group: string,
   person: NamedEntity,
 ): Promise<string | undefined> {
-  const [waiting] = await session.query(undeliveredQuery, [group]);
-  if (waiting !== undefined) {
+  const [undeliveredEvent] = await session.query(undeliveredQuery, [group]);
+  if (undeliveredEvent !== undefined) {
     return "the group has undelivered events: run `evenly relay` first";
   }
   const rows = await session.query(
@@ -191,7 +194,10 @@ const undeliveredQuery = `
     and not exists (select from deliveries as d where d.event_id = o.event_id)
   limit 1`;
 
-/** Renames a group, or a member if one is given. Runs as the owner, since the application may not update names. */
+/**
+ * Renames a group, or one of its members if `member` is given. Runs as the database owner, because the application
+ * role may not update names.
+ */
 export function rename(
   database: Database,
   { group: groupInput, member, to }: RenameInput,
@@ -223,12 +229,12 @@ export function rename(
   });
 }
 
-function parseName(typed: string): OperationResult<string> {
-  const parsed = labelSchema.safeParse(typed.trim().normalize());
+function parseName(input: string): OperationResult<string> {
+  const parsed = labelSchema.safeParse(input.trim().normalize());
   if (parsed.success) return success(parsed.data);
   return apiFailure(
     "name",
-    `${quoteInput(typed)} is not a valid name: use one line of 1 to 200 characters`,
-    typed,
+    `${quoteInput(input)} is not a valid name: use one line of 1 to 200 characters`,
+    input,
   );
 }

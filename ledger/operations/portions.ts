@@ -23,7 +23,7 @@ import { parseAmountOrZero } from "./parse-amount.ts";
 type Portion = { readonly member: NamedEntity; readonly part: PortionValue | undefined };
 
 type PortionValue =
-  | { readonly kind: "amount" | "more"; readonly minor: bigint }
+  | { readonly kind: "amount" | "adjustment"; readonly minor: bigint }
   | { readonly kind: "shares"; readonly weight: bigint }
   | { readonly kind: "percent"; readonly percent: string };
 
@@ -37,9 +37,9 @@ const rotatingRemainder = { remainder: "in_turns" } as const;
 export function parseSplit(
   text: string | readonly string[],
   { currency }: Money,
-  find: MemberFinder,
+  findMember: MemberFinder,
 ): OperationResult<Split> {
-  const parsed = parsePortions(text, currency, find);
+  const parsed = parsePortions(text, currency, findMember);
   if (!parsed.ok) return parsed;
   const portions = parsed.value;
   const kinds = new Set(portions.map(({ part }) => part?.kind));
@@ -49,7 +49,7 @@ export function parseSplit(
 }
 
 /** Builds an equal split among the members. */
-export function equalSplit(members: readonly NamedEntity[]): Split {
+export function createEqualSplit(members: readonly NamedEntity[]): Split {
   return { mode: "equal", among: members.map(({ id }) => id), ...rotatingRemainder };
 }
 
@@ -57,15 +57,15 @@ export function equalSplit(members: readonly NamedEntity[]): Split {
 export function parsePayers(
   text: string | readonly string[],
   { currency, minor }: Money,
-  find: MemberFinder,
+  findMember: MemberFinder,
 ): OperationResult<MemberAmount[]> {
-  const parsed = parsePortions(text, currency, find);
+  const parsed = parsePortions(text, currency, findMember);
   if (!parsed.ok) return parsed;
   const payers = parsed.value.map(({ member, part }) => ({
     payer: member,
     part: toPaidAmount(part),
   }));
-  const invalid = payers.find(({ part }) => part === "none");
+  const invalid = payers.find(({ part }) => part === "invalid");
   if (invalid !== undefined) {
     return apiFailure(
       "payer",
@@ -91,10 +91,13 @@ export function parsePayers(
   ]);
 }
 
-/** Returns a payer's amount. Here `-20` is a refund, not an adjustment. */
-function toPaidAmount(part: PortionValue | undefined): bigint | "none" | undefined {
+/**
+ * Returns the amount that a payer paid, or "invalid" for shares or a percentage. For a payer, a signed amount such as
+ * `-20` is a refund and not an adjustment.
+ */
+function toPaidAmount(part: PortionValue | undefined): bigint | "invalid" | undefined {
   if (part === undefined) return undefined;
-  return part.kind === "amount" || part.kind === "more" ? part.minor : "none";
+  return part.kind === "amount" || part.kind === "adjustment" ? part.minor : "invalid";
 }
 
 function splitByShares(portions: readonly Portion[]): OperationResult<Split> {
@@ -120,10 +123,13 @@ function mixedSplitFailure(kind: string, example: string): OperationResult<never
   return apiFailure("mixed_split", `if one member has ${kind}, all must: use the form ${example}`);
 }
 
-/** Builds an exact split if everyone has an amount. Otherwise the others share the rest, with their adjustments. */
+/**
+ * Builds an exact split if every member has a fixed amount. Otherwise the members without a fixed amount share the
+ * rest equally, plus or minus their adjustments.
+ */
 function splitByAmount(portions: readonly Portion[]): Split {
   const amounts = portions.flatMap(({ member, part }) =>
-    part?.kind === "amount" || part?.kind === "more"
+    part?.kind === "amount" || part?.kind === "adjustment"
       ? [{ member: member.id, minor: toMinor(part.minor) }]
       : [],
   );
@@ -131,7 +137,7 @@ function splitByAmount(portions: readonly Portion[]): Split {
     .filter(({ part }) => part?.kind !== "amount")
     .map(({ member }) => member);
   if (sharingMembers.length === 0) return { mode: "exact", amounts };
-  if (amounts.length === 0) return equalSplit(sharingMembers);
+  if (amounts.length === 0) return createEqualSplit(sharingMembers);
   const among = sharingMembers.map(({ id }) => id);
   return { mode: "adjustments", among, adjustments: amounts, ...rotatingRemainder };
 }
@@ -139,11 +145,11 @@ function splitByAmount(portions: readonly Portion[]): Split {
 function parsePortions(
   text: string | readonly string[],
   currency: string,
-  find: MemberFinder,
+  findMember: MemberFinder,
 ): OperationResult<readonly Portion[]> {
   const portions: Portion[] = [];
-  for (const piece of splitIntoItems(typeof text === "string" ? [text] : text, find)) {
-    const parsed = parsePortion(piece, currency, find);
+  for (const item of splitIntoItems(typeof text === "string" ? [text] : text, findMember)) {
+    const parsed = parsePortion(item, currency, findMember);
     if (!parsed.ok) return parsed;
     const { member } = parsed.value;
     if (portions.some((other) => other.member.id === member.id)) {
@@ -154,11 +160,11 @@ function parsePortions(
   return portions.length === 0 ? apiFailure("nobody", "no members specified") : success(portions);
 }
 
-function splitIntoItems(texts: readonly string[], find: MemberFinder): readonly string[] {
+function splitIntoItems(texts: readonly string[], findMember: MemberFinder): readonly string[] {
   const members = {
-    isName: (text: string) => isName(text, find),
-    selects: (text: string) => {
-      const match = find(text);
+    isName: (text: string) => isName(text, findMember),
+    matchesMember: (text: string) => {
+      const match = findMember(text);
       // A guess at a misspelled name does not count.
       return match.ok && match.value.name.toLowerCase().includes(text.trim().toLowerCase());
     },
@@ -166,20 +172,20 @@ function splitIntoItems(texts: readonly string[], find: MemberFinder): readonly 
   return texts.flatMap((text) => splitNameList(text, members));
 }
 
-function isName(text: string, find: MemberFinder): boolean {
-  const match = find(text);
+function isName(text: string, findMember: MemberFinder): boolean {
+  const match = findMember(text);
   return match.ok && match.value.name === text.trim();
 }
 
 function parsePortion(
-  piece: string,
+  item: string,
   currency: string,
-  find: MemberFinder,
+  findMember: MemberFinder,
 ): OperationResult<Portion> {
-  const [, name = piece, value] = isName(piece, find)
+  const [, name = item, value] = isName(item, findMember)
     ? []
-    : (/^(.*)[=＝]([^=＝]*)$/s.exec(piece) ?? []);
-  const match = find(name);
+    : (/^(.*)[=＝]([^=＝]*)$/s.exec(item) ?? []);
+  const match = findMember(name);
   if (!match.ok) return match;
   const member = match.value;
   if (value === undefined) return success({ member, part: undefined });
@@ -187,8 +193,8 @@ function parsePortion(
   return part.ok ? success({ member, part: part.value }) : part;
 }
 
-function parsePortionValue(typed: string, currency: string): OperationResult<PortionValue> {
-  const text = typed.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
+function parsePortionValue(input: string, currency: string): OperationResult<PortionValue> {
+  const text = input.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
   const [, weight] = /^(\d{1,9})\s*[x×]$/i.exec(text) ?? [];
   if (weight !== undefined) return success({ kind: "shares", weight: BigInt(weight) });
   const [, percent] = /^(\d{1,3}(?:[.,]\d{1,6})?)\s*%$/.exec(text) ?? [];
@@ -197,12 +203,15 @@ function parsePortionValue(typed: string, currency: string): OperationResult<Por
   const amount = parseAmountOrZero(text.replace(/^\+/, ""), { currencies: [currency] });
   if (amount?.ok === false) return amount;
   if (amount?.value.currency === currency) {
-    return success({ kind: /^\D*[-+−]/.test(text) ? "more" : "amount", minor: amount.value.minor });
+    return success({
+      kind: /^\D*[-+−]/.test(text) ? "adjustment" : "amount",
+      minor: amount.value.minor,
+    });
   }
   if (amount !== undefined) {
     return apiFailure(
       "amount",
-      `${quoteInput(typed)} is not in ${currency}, the currency of the total`,
+      `${quoteInput(input)} is not in ${currency}, the currency of the total`,
     );
   }
   const forms = joinWithAnd([

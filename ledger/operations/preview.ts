@@ -6,18 +6,21 @@ import { tryTransaction } from "../store/try-transaction.ts";
 import type { Problem, WriteOptions, WriteResult } from "../types.ts";
 import type { GuessListener } from "./find-name.ts";
 
-/** Wraps a preview's result as a problem, because `tryTransaction` rolls back on a problem. */
-type PreviewRollback = { readonly code: "previewed"; readonly written: WriteResult };
+/** Wraps a preview's result as a failure, because `tryTransaction` rolls back only when its callback returns a failure. */
+type PreviewRollback = { readonly code: "previewed"; readonly writeResult: WriteResult };
 
 type WriteCallback = (
   session: Session,
   onGuess: GuessListener | undefined,
 ) => Promise<OperationResult<WriteSummary>>;
 
-/** The result of a write, before its guesses are added. */
+/** The result of a write without `guesses`, the list of misspelled names that were replaced by the closest match. */
 export type WriteSummary = Omit<WriteResult, "guesses">;
 
-/** Runs a write in one transaction and reports guessed names. A preview is rolled back. */
+/**
+ * Runs a write in one transaction, and adds to its result the misspelled names that were replaced by the closest
+ * match. In preview mode, the transaction is rolled back.
+ */
 export async function runWrite(
   database: Database,
   mode: TransactionMode,
@@ -39,13 +42,15 @@ export async function runWrite(
       const onGuess = guess ? (typed: string, name: string) => guesses.set(typed, name) : undefined;
       const summary = await work(session, onGuess);
       if (!summary.ok) return summary;
-      const written = {
+      const writeResult = {
         ...summary.value,
         guesses: [...guesses].map(([typed, name]) => ({ typed, name })),
       };
-      return preview ? failure({ code: "previewed", written }) : success(written);
+      return preview ? failure({ code: "previewed", writeResult }) : success(writeResult);
     },
   );
   if (outcome.ok) return outcome;
-  return "written" in outcome.error ? success(outcome.error.written) : failure(outcome.error);
+  return "writeResult" in outcome.error
+    ? success(outcome.error.writeResult)
+    : failure(outcome.error);
 }

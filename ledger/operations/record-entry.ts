@@ -26,7 +26,7 @@ import type { MemberFinder } from "./portions.ts";
 import { runWrite, type WriteSummary } from "./preview.ts";
 import { formatRejection } from "./rejection-messages.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
-import { checkPresence, checkWriteOff, getFormerMemberWarnings } from "./validation.ts";
+import { checkActiveMembership, checkWriteOff, getFormerMemberWarnings } from "./validation.ts";
 
 /** The context in which an operation builds its events. */
 export type WriteContext = {
@@ -47,8 +47,8 @@ export type EntryContext = WriteContext & AmountContext;
 type EventBuilder = (context: EntryContext) => Promise<OperationResult<readonly Event[]>>;
 
 /**
- * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
- * retry with the same seed adds nothing.
+ * Records a group's events and applies them to the ledger in one transaction, and returns their log entries. In
+ * preview mode, the transaction is rolled back. A retry with the same seed adds nothing.
  */
 export function recordEntry(
   database: Database,
@@ -71,15 +71,16 @@ export function recordEntry(
       warn: (it) => parseWarnings.push(it),
     });
     if (!events.ok) return events;
-    const presence = checkPresence(events.value, context.group);
-    if (!presence.ok) return presence;
-    const written = await applyEvents(context, events.value);
-    if (!written.ok) return written;
-    const { warnings, ...summaryFields } = summarizeWrite(written.value, context.group);
+    const membershipCheck = checkActiveMembership(events.value, context.group);
+    if (!membershipCheck.ok) return membershipCheck;
+    const appliedWrite = await applyEvents(context, events.value);
+    if (!appliedWrite.ok) return appliedWrite;
+    const { warnings, ...summaryFields } = summarizeWrite(appliedWrite.value, context.group);
     const summary = { ...summaryFields, warnings: [...parseWarnings, ...warnings] };
     const writeOff = events.value.at(-1);
-    if (writeOff?.type !== "write_off.recorded" || written.value.isRetry) return success(summary);
-    const writeOffWarnings = checkWriteOff(writeOff, written.value.snapshot, context.group);
+    if (writeOff?.type !== "write_off.recorded" || appliedWrite.value.isRetry)
+      return success(summary);
+    const writeOffWarnings = checkWriteOff(writeOff, appliedWrite.value.snapshot, context.group);
     if (!writeOffWarnings.ok) return writeOffWarnings;
     return success({ ...summary, warnings: [...writeOffWarnings.value, ...summary.warnings] });
   });
@@ -105,7 +106,7 @@ export async function lockGroupForWrite(
     session,
     group,
     writeOptions,
-    findMember: (typed) => findName(typed, { candidates, scope: group.name, onGuess }),
+    findMember: (input) => findName(input, { candidates, scope: group.name, onGuess }),
     createEventHeader: async (purpose) => ({
       id: await newId(`event ${purpose}`),
       at: now,
@@ -117,20 +118,22 @@ export async function lockGroupForWrite(
 }
 
 /**
- * Records events without the checks for typing mistakes. Use it for events that repeat earlier data, as in an undo or
- * an import.
+ * Records events without the checks that catch mistakes in user input. Use it for events that repeat earlier data, as
+ * in an undo or an import.
  */
 export async function recordEvents(
   context: WriteContext,
   events: readonly Event[],
-  progress: Progress = () => undefined,
+  progress: ProgressListener = () => undefined,
 ): Promise<OperationResult<WriteSummary>> {
-  const written = await applyEvents(context, events, progress);
-  return written.ok ? success(summarizeWrite(written.value, context.group)) : written;
+  const appliedWrite = await applyEvents(context, events, progress);
+  return appliedWrite.ok
+    ? success(summarizeWrite(appliedWrite.value, context.group))
+    : appliedWrite;
 }
 
 /** Receives the number of events applied so far. */
-type Progress = (count: number) => void;
+type ProgressListener = (count: number) => void;
 
 /** The result of applying one write. `snapshot` has the write's journals, and the group's balances after it. */
 type AppliedWrite = { readonly snapshot: SnapshotGroup; readonly isRetry: boolean };
@@ -138,13 +141,13 @@ type AppliedWrite = { readonly snapshot: SnapshotGroup; readonly isRetry: boolea
 async function applyEvents(
   { session, group, writeOptions: { at, seed } }: WriteContext,
   events: readonly Event[],
-  progress: Progress = () => undefined,
+  progress: ProgressListener = () => undefined,
 ): Promise<OperationResult<AppliedWrite>> {
   const timestamp = Date.parse(at);
-  const stamps = createIdsAndClock(() => timestamp, seededBits(seed));
+  const idsAndClock = createIdsAndClock(() => timestamp, seededBits(seed));
   const appended = await applyAndCollectJournals(withinTransaction(session), events, {
     group,
-    stamps,
+    idsAndClock,
     progress,
   });
   if (!appended.ok) return appended;
@@ -171,48 +174,51 @@ async function applyAndCollectJournals(
   events: readonly Event[],
   {
     group,
-    stamps,
+    idsAndClock,
     progress,
   }: {
     readonly group: GroupWithMembers;
-    readonly stamps: IdsAndClock;
-    readonly progress: Progress;
+    readonly idsAndClock: IdsAndClock;
+    readonly progress: ProgressListener;
   },
 ): Promise<OperationResult<readonly AppendResult[]>> {
   const eventsFile: EventsFile = { schema: "evenly.events/2", groups: [], events: [...events] };
-  const outcome = await applyEventsFile(database, eventsFile, { live: stamps, progress });
+  const outcome = await applyEventsFile(database, eventsFile, { live: idsAndClock, progress });
   if (!outcome.ok) throw new Error(`${outcome.error.code} in a write that declares no groups`);
   const journals: AppendResult[] = [];
-  for (const application of outcome.value) {
-    if (application.tag === "applied") {
-      journals.push(...application.journals);
+  for (const applyResult of outcome.value) {
+    if (applyResult.tag === "applied") {
+      journals.push(...applyResult.journals);
       continue;
     }
-    const { event } = application;
-    if (application.tag === "refused" && hasOnlyOutboxRow(application.problem)) {
-      const delivery = await recordInOutbox(database, event, stamps);
+    const { event } = applyResult;
+    if (applyResult.tag === "refused" && hasOnlyOutboxRow(applyResult.problem)) {
+      const delivery = await recordInOutbox(database, event, idsAndClock);
       if (delivery.tag === "applied") {
         journals.push(...delivery.journals);
         continue;
       }
     }
-    const problem = application.tag === "refused" ? application.problem : application.reason;
+    const problem = applyResult.tag === "refused" ? applyResult.problem : applyResult.reason;
     return apiFailure(problem.code, formatRejection(problem, event, group), event.id);
   }
   return success(journals);
 }
 
-/** Returns whether the corrected entry has no application row, as when SQL wrote only its outbox event. */
+/**
+ * Returns whether an event was rejected because the entry that it corrects is missing from the application's tables.
+ * This happens if the entry was written with SQL, directly to the outbox.
+ */
 function hasOnlyOutboxRow(problem: RecordProblem): boolean {
   if (problem.code === "not_there") return true;
   return problem.code === "version_conflict" && problem.current === null;
 }
 
-/** Writes and delivers an outbox event without an application row. */
+/** Writes an event to the outbox and delivers it, without updating the application's tables. */
 async function recordInOutbox(
   database: Database,
   event: Event,
-  stamps: IdsAndClock,
+  idsAndClock: IdsAndClock,
 ): Promise<DeliveryResult> {
   await database.transaction("append", (session) =>
     session.query(
@@ -221,5 +227,5 @@ async function recordInOutbox(
       [event.id, event.group, event.type, encodePayload(event)],
     ),
   );
-  return deliverEvent(database, event, stamps);
+  return deliverEvent(database, event, idsAndClock);
 }

@@ -6,7 +6,10 @@ import { findGroupIgnoringCase } from "./groups.ts";
 import { writeNote } from "./notes.ts";
 import type { WriteContext } from "./record-entry.ts";
 
-/** Renames the context's group, and returns the id of the note that records it. Needs an owner's transaction. */
+/**
+ * Renames the context's group, and returns the id of the outbox event that records the change. Requires a transaction
+ * that runs as the database owner.
+ */
 export async function setGroupName(
   { session, group, createEventHeader }: WriteContext,
   to: string,
@@ -21,7 +24,10 @@ export async function setGroupName(
   return success(header.id);
 }
 
-/** Renames a member, and returns the id of the note that records it. Needs an owner's transaction. */
+/**
+ * Renames a member, and returns the id of the outbox event that records the change. Requires a transaction that runs
+ * as the database owner.
+ */
 export async function setMemberName(
   { session, group, createEventHeader }: WriteContext,
   { id: member, name: from }: NamedEntity,
@@ -39,7 +45,7 @@ export async function setMemberName(
   return success(header.id);
 }
 
-/** Renames a member, unless another member has the name, in any letter case. */
+/** Renames a member, unless another member already has that name. Letter case is ignored. */
 export async function renameMember(
   context: WriteContext,
   member: NamedEntity,

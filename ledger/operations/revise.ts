@@ -30,8 +30,8 @@ export function getCurrentEvent(thread: EntryThread): PostingEvent | undefined {
 }
 
 /**
- * Returns the events that give a thread the content of `target`, or that delete it if there is no target. Every
- * member's share equals their share of `target`, to the minor unit.
+ * Returns the events that change an entry's content to that of `target`, or that delete the entry if there is no
+ * target. Afterwards each member's share is exactly what it is in `target`, including the rounding.
  */
 export async function reviseThread(
   thread: EntryThread,
@@ -54,8 +54,8 @@ export async function reviseThread(
   if (!isExpense(target))
     return [...reversals, copyWithNewIds(target, await createHeader("restore"), id)];
   const versions = thread.map(({ event }) => event).filter(isExpense);
-  // Prefer an id that also preserves the shares of the earlier versions, so that further undos can keep their split
-  // modes.
+  // Prefer an id under which the earlier versions also round in the same way, so that later undos can restore their
+  // splits without converting them to exact amounts.
   const restoredExpenseId =
     findIdWithSameShares(id, [target, ...versions]) ?? findIdWithSameShares(id, [target]) ?? id;
   return [
@@ -110,8 +110,8 @@ export function copyWithNewIds(event: PostingEvent, header: EventHeader, id: str
 }
 
 /**
- * The most ids to try. Consecutive ids cycle through every assignment of the leftover units, so an equal split among n
- * members needs at most n attempts.
+ * The maximum number of ids to try. Consecutive ids cycle through every assignment of the leftover minor units, so an
+ * equal split among n members needs at most n attempts.
  */
 const maxIdAttempts = 3000;
 
@@ -127,7 +127,10 @@ function findIdWithSameShares(id: string, versions: readonly ExpenseEvent[]): st
   return undefined;
 }
 
-/** Replaces the split by exact amounts if it would round differently under this id. */
+/**
+ * Returns the expense with its split replaced by exact amounts, if the split would round differently under the given
+ * expense id.
+ */
 function withSameShares(expense: ExpenseEvent, id: string): ExpenseEvent {
   if (hasSameShares(expense, id)) return expense;
   const amounts = computeShares(expense, expense.expense).map(({ member, amount }) => ({

@@ -1,8 +1,8 @@
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 
 /**
- * Derives version 8 UUIDs (RFC 9562, 5.8) from the digest of a seed and a purpose, so that a retry gets the
- * same ids.
+ * Returns a function that derives version 8 UUIDs (RFC 9562, 5.8) from the digest of the seed and a label, `purpose`.
+ * A retry with the same seed therefore gets the same ids.
  */
 export function createSeededIdSource(seed: string): (purpose: string) => Promise<string> {
   return async (purpose) => {
@@ -18,18 +18,21 @@ export function createSeededIdSource(seed: string): (purpose: string) => Promise
   };
 }
 
-/** Returns the id under which an entry is restored after this event reversed it. */
-export function deriveRestoredId(reversal: string): Promise<string> {
-  return createSeededIdSource(reversal)("again");
+/**
+ * Returns the new id that an entry gets when it is restored. `reversalId` is the id of the event that reversed the
+ * entry.
+ */
+export function deriveRestoredId(reversalId: string): Promise<string> {
+  return createSeededIdSource(reversalId)("again");
 }
 
 /** Returns an id without its last group of digits, which `offsetId` changes. */
-export function getIdStem(id: string): string {
+export function getIdPrefix(id: string): string {
   return id.slice(0, 24);
 }
 
-/** Returns the id that is `offset` after this one and has the same stem. */
+/** Returns the id whose last group of digits is greater by `offset`. The prefix stays the same. */
 export function offsetId(id: string, offset: number): string {
   const tail = (BigInt(`0x${id.slice(24)}`) + BigInt(offset)) % 16n ** 12n;
-  return `${getIdStem(id)}${tail.toString(16).padStart(12, "0")}`;
+  return `${getIdPrefix(id)}${tail.toString(16).padStart(12, "0")}`;
 }

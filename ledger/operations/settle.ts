@@ -95,13 +95,13 @@ type SettleEventContext = {
 
 /** Returns an exchange, or a write-off if the debt converts to less than one minor unit. */
 async function buildConversionEvent(
-  { from, to, amount, rate, worth }: ConvertedDebt,
+  { from, to, amount, rate, convertedMinor }: ConvertedDebt,
   index: number,
   { context, date, into }: SettleEventContext,
 ): Promise<Event> {
   const header = await context.createEventHeader(`turned ${index}`);
   const id = await context.newId(`turned ${index}`);
-  if (worth > 0n) {
+  if (convertedMinor > 0n) {
     return {
       type: "exchange.recorded",
       ...header,

@@ -10,13 +10,16 @@ import { formatMoneyProblem } from "../report/problem-messages.ts";
 import type { Rates } from "../types.ts";
 import type { ParsedAmount } from "./parse-amount.ts";
 
-/** A debt converted to another currency. `worth` is 0 if it is less than one minor unit of that currency. */
+/**
+ * A debt converted to another currency. `convertedMinor` is its value in minor units of that currency, and is 0 if the
+ * debt is worth less than one of them.
+ */
 export type ConvertedDebt = {
   readonly from: string;
   readonly to: string;
   readonly amount: ParsedAmount;
   readonly rate: string;
-  readonly worth: bigint;
+  readonly convertedMinor: bigint;
 };
 
 type GroupBalances = Balances["groups"][number]["balances"];
@@ -41,9 +44,10 @@ export function convertToSingleCurrency(
       const rate = parsedRates.value.get(currency);
       if (rate === undefined) return missingRateFailure(currency, into);
       const amount = { currency, minor: toMinor(minor) };
-      const worth = convertAmount(amount, into, rate);
-      if (!worth.ok) return apiFailure(worth.error.code, formatMoneyProblem(worth.error), currency);
-      convertedDebts.push({ from, to, amount, rate, worth: worth.value.minor });
+      const converted = convertAmount(amount, into, rate);
+      if (!converted.ok)
+        return apiFailure(converted.error.code, formatMoneyProblem(converted.error), currency);
+      convertedDebts.push({ from, to, amount, rate, convertedMinor: converted.value.minor });
     }
   }
   return success({
@@ -60,15 +64,15 @@ function computeConvertedBalances(
   const people = new Map(balances.map(({ member, name }) => [member, name]));
   return [...people].map(([member, name]) => {
     const before = balances.find((each) => each.member === member && each.currency === into);
-    const minor = convertedDebts.reduce((sum, { from, to, worth }) => {
-      if (from === member) return sum - worth;
-      return to === member ? sum + worth : sum;
+    const minor = convertedDebts.reduce((sum, { from, to, convertedMinor }) => {
+      if (from === member) return sum - convertedMinor;
+      return to === member ? sum + convertedMinor : sum;
     }, before?.minor ?? 0n);
     return { member, name, currency: into, minor };
   });
 }
 
-/** Parses rates such as `JPY=0.0061`, which is the value of one yen. */
+/** Parses exchange rates such as `JPY=0.0061`, which means that one yen is worth 0.0061 in the target currency. */
 function parseRates(
   into: string,
   rates: readonly string[],

@@ -11,19 +11,22 @@ export function isRename(step: HistoryStep): boolean {
   return step.kind === "note" && step.note.type.endsWith(".renamed");
 }
 
-/** Reverses the membership and name changes among these steps. Returns the ids of the notes that it wrote. */
+/**
+ * Reverses the membership and name changes among these steps. Such changes are stored as notes, which are outbox
+ * events that move no money. Returns the ids of the new notes.
+ */
 export async function undoNotes(
   context: WriteContext,
   history: GroupHistory,
   steps: readonly HistoryStep[],
 ): Promise<OperationResult<readonly string[]>> {
-  const written: string[] = [];
+  const noteIds: string[] = [];
   for (const note of getNotes(steps).toReversed()) {
     const undone = await undoNote(context, history, note);
     if (!undone.ok) return undone;
-    if (undone.value !== undefined) written.push(undone.value);
+    if (undone.value !== undefined) noteIds.push(undone.value);
   }
-  return success(written);
+  return success(noteIds);
 }
 
 /** Describes the reversal of each membership and name change among these steps. */
@@ -78,14 +81,14 @@ async function undoNote(
   }
 }
 
-/** Finds the absence that a member's return ended. */
+/** Finds the member's last departure before the given return. */
 function findPreviousAbsence(
   { steps }: GroupHistory,
-  returned: Extract<OutboxNote, { readonly type: "member.returned" }>,
+  returnNote: Extract<OutboxNote, { readonly type: "member.returned" }>,
 ): Absence | undefined {
   const notes = getNotes(steps);
   return notes
-    .slice(0, notes.indexOf(returned))
+    .slice(0, notes.indexOf(returnNote))
     .filter((note) => note.type === "member.left")
-    .findLast(({ member }) => member === returned.member);
+    .findLast(({ member }) => member === returnNote.member);
 }

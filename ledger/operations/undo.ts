@@ -20,8 +20,9 @@ import { getCurrentEvent, reviseThread } from "./revise.ts";
 import { describeUndoneNotes, isRename, undoNotes } from "./undo-notes.ts";
 
 /**
- * Undoes the last command that is still in effect, or only the given entry. The ledger is append-only, so this
- * records corrections, and a note that makes the next undo skip them.
+ * Undoes the last command that is still in effect, or only the given entry. The ledger is append-only, so this records
+ * correcting events. It also records a note (an outbox event that moves no money), which makes the next undo skip both
+ * the command and its corrections.
  */
 export async function undoCommandOrEntry(
   database: Database,
@@ -66,7 +67,8 @@ async function undoInTransaction(
   if (!recorded.ok) return recorded;
   const notes = await undoNotes(context, history, steps);
   if (!notes.ok) return notes;
-  // Undoing an undo by its entry number is a new command, which a later undo can reverse.
+  // Undoing an earlier undo by its entry number counts as a new command. No note is written for it, so that a later
+  // undo can reverse it.
   if (steps.every(history.isInEffect)) {
     await writeNote(session, {
       type: "command.undone",
@@ -75,7 +77,7 @@ async function undoInTransaction(
       events: [...events.map(({ id }) => id), ...notes.value],
     });
   }
-  return success(withNotes(recorded.value, steps, context));
+  return success(appendUndoneNotes(recorded.value, steps, context));
 }
 
 /** Returns the result of an undo that was already recorded with this seed. */
@@ -84,17 +86,17 @@ async function replayUndo(
   { steps }: GroupHistory,
   note: { readonly undone: readonly string[]; readonly events: readonly string[] },
 ): Promise<OperationResult<WriteSummary>> {
-  const [undone, written] = [new Set(note.undone), new Set(note.events)];
+  const [undone, correctionIds] = [new Set(note.undone), new Set(note.events)];
   const events = steps.flatMap((step) =>
-    step.kind === "entry" && written.has(step.id) ? [step.event] : [],
+    step.kind === "entry" && correctionIds.has(step.id) ? [step.event] : [],
   );
   const recorded = await recordEvents(context, events);
   if (!recorded.ok) return recorded;
   const undoneSteps = steps.filter(({ id }) => undone.has(id));
-  return success(withNotes(recorded.value, undoneSteps, context));
+  return success(appendUndoneNotes(recorded.value, undoneSteps, context));
 }
 
-function withNotes(
+function appendUndoneNotes(
   summary: WriteSummary,
   steps: readonly HistoryStep[],
   { group }: WriteContext,
@@ -111,8 +113,9 @@ async function selectStepsToUndo(
   if (entry === undefined) return findLastCommand(history, context.group.name);
   const logEntry = await findLoggedEntry(context, entry);
   if (!logEntry.ok) return logEntry;
-  // A title selects the expense's whole thread rather than one entry, so each repeated undo reverts an earlier edit.
-  const thread = logEntry.value.isByTitle
+  // A title selects the expense's whole history rather than one log entry, so each repeated undo reverts an earlier
+  // edit.
+  const thread = logEntry.value.isSelectedByTitle
     ? history.findThread(getSubjectId(logEntry.value.event))
     : undefined;
   const last = thread?.findLast(history.isInEffect);
@@ -148,20 +151,24 @@ export function getEntrySteps(
 ): OperationResult<readonly EntryStep[]> {
   const thread = history.findThread(getSubjectId(event)) ?? [];
   const index = thread.findIndex(({ id }) => id === event.id);
-  const [step, later] = thread.slice(index);
+  const [step, laterStep] = thread.slice(index);
   if (step === undefined) throw new Error(`entry ${number} is missing from the history`);
-  if (later !== undefined) {
+  if (laterStep !== undefined) {
     return apiFailure(
       "undone_already",
-      `entry ${number} was already undone by entry ${later.number}`,
+      `entry ${number} was already undone by entry ${laterStep.number}`,
     );
   }
-  const before = thread[index - 1];
-  const isEdit = before?.command === step.command && getCurrentEvent([before]) === undefined;
-  return success(isEdit ? [before, step] : [step]);
+  const previousStep = thread[index - 1];
+  const isEdit =
+    previousStep?.command === step.command && getCurrentEvent([previousStep]) === undefined;
+  return success(isEdit ? [previousStep, step] : [step]);
 }
 
-/** Returns the events that put each affected thread back to its state before these steps, newest first. */
+/**
+ * Returns the events that restore each affected entry to its state before these steps. The most recently changed entry
+ * comes first.
+ */
 export async function buildUndoEvents(
   history: GroupHistory,
   steps: readonly HistoryStep[],

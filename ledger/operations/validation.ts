@@ -11,7 +11,7 @@ import type { GroupWithMembers } from "./groups.ts";
 type WriteSnapshot = Pick<SnapshotGroup, "journals" | "balances">;
 
 /** Rejects an event that involves a member who left before its date. */
-export function checkPresence(
+export function checkActiveMembership(
   events: readonly Event[],
   group: GroupWithMembers,
 ): OperationResult<undefined> {
@@ -23,10 +23,10 @@ export function checkPresence(
         left !== undefined && involvedMembers.includes(id) && (isRemoved || event.date > left),
     );
     if (formerMember === undefined) continue;
-    const fix = `\`evenly group add ${group.name} ${formerMember.name}\` adds them again`;
+    const hint = `\`evenly group add ${group.name} ${formerMember.name}\` adds them again`;
     return apiFailure(
       "left",
-      `${formerMember.name} left ${group.name} on ${formerMember.left}: ${fix}`,
+      `${formerMember.name} left ${group.name} on ${formerMember.left}: ${hint}`,
       formerMember.name,
     );
   }
@@ -65,10 +65,10 @@ export function checkWriteOff(
   const creditorBalance = minor + getBalance(snapshot, creditor, currency);
   if (debtorOwes <= 0n && creditorBalance <= 0n) {
     const balances = `${getName(debtor)} has ${format(-debtorOwes)} and ${getName(creditor)} has ${format(creditorBalance)}`;
-    const fix = "name the creditor first, then the debtor";
+    const hint = "name the creditor first, then the debtor";
     return apiFailure(
       "no_debt",
-      `${getName(debtor)} owes ${getName(creditor)} nothing (${balances}): ${fix}`,
+      `${getName(debtor)} owes ${getName(creditor)} nothing (${balances}): ${hint}`,
       getName(debtor),
     );
   }

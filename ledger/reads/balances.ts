@@ -7,7 +7,10 @@ const currentBalancesQuery = `
   from balances
   where $1::text is null and $2::timestamptz is null`;
 
-/** A reversal has the date of the journal that it reverses, so a mistake disappears from every day's balances. */
+/**
+ * Sums the postings up to a cutoff. A reversal has the date of the journal that it reverses, so a corrected mistake
+ * also disappears from past balances.
+ */
 const pastBalancesQuery = `
   select p.group_id, p.member_id, p.currency, sum(p.amount_minor) as amount
   from postings as p
@@ -25,8 +28,8 @@ export type BalanceCutoff = {
 };
 
 /**
- * Reads what one group, or every group, owes its members per currency. It reads the balances table, or the postings if
- * a time limit is given.
+ * Reads each member's balance per currency, in one group or in all groups. It reads the balances table, or sums the
+ * postings if a cutoff is given.
  */
 export async function readBalances(
   database: Database,

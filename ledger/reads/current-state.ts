@@ -92,7 +92,7 @@ export type OutboxEntry = {
   readonly type: string;
   readonly transaction: string;
   readonly state: "undelivered" | "delivered" | "waiting" | "parked";
-  /** The keys of its journals, in their order. */
+  /** The idempotency keys of the event's journals, in the order in which they were appended. */
   readonly journals: readonly string[];
 };
 

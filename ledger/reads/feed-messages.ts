@@ -17,30 +17,30 @@ export type FeedValues = {
 
 /** A message for each kind of entry. A write-off must never read like a payment, because no money moved. */
 export type FeedMessages = {
-  readonly spent: (values: FeedValues) => string;
-  readonly amended: (values: FeedValues) => string;
-  readonly deleted: (values: FeedValues) => string;
-  readonly settled: (values: FeedValues) => string;
+  readonly expense: (values: FeedValues) => string;
+  readonly expenseAmended: (values: FeedValues) => string;
+  readonly expenseDeleted: (values: FeedValues) => string;
+  readonly settlement: (values: FeedValues) => string;
   readonly settlementReversed: (values: FeedValues) => string;
-  readonly writtenOff: (values: FeedValues) => string;
+  readonly writeOff: (values: FeedValues) => string;
   readonly writeOffReversed: (values: FeedValues) => string;
-  readonly exchanged: (values: FeedValues) => string;
+  readonly exchange: (values: FeedValues) => string;
   readonly exchangeReversed: (values: FeedValues) => string;
 };
 
 const english: FeedMessages = {
-  spent: (values) => `${formatExpenseEnglish(values)}.`,
-  amended: (values) => `Corrected: ${formatExpenseEnglish(values)}.`,
-  deleted: ({ title, ...values }) => `“${title}” (${formatTotal(values)}) was deleted.`,
-  settled: (values) =>
+  expense: (values) => `${formatExpenseEnglish(values)}.`,
+  expenseAmended: (values) => `Corrected: ${formatExpenseEnglish(values)}.`,
+  expenseDeleted: ({ title, ...values }) => `“${title}” (${formatTotal(values)}) was deleted.`,
+  settlement: (values) =>
     `${joinEnglish(values.from)} paid ${joinEnglish(values.to)} ${formatTotal(values)}.`,
   settlementReversed: (values) =>
     `The payment of ${formatTotal(values)} from ${joinEnglish(values.from)} to ${joinEnglish(values.to)} was reversed.`,
-  writtenOff: (values) =>
+  writeOff: (values) =>
     `${joinEnglish(values.to)} forgave ${formatTotal(values)} that ${joinEnglish(values.from)} owed. No money moved.`,
   writeOffReversed: (values) =>
     `${joinEnglish(values.from)} owes ${joinEnglish(values.to)} ${formatTotal(values)} again: the write-off was reversed.`,
-  exchanged: (values) =>
+  exchange: (values) =>
     `${joinEnglish(values.from)} exchanged ${formatTotal(values)} for ${values.exchangedFor} with ${joinEnglish(values.to)}.`,
   exchangeReversed: (values) =>
     `The exchange of ${formatTotal(values)} for ${values.exchangedFor} between ${joinEnglish([...values.from, ...values.to])} was reversed.`,
@@ -57,18 +57,18 @@ function joinEnglish(names: readonly string[]): string {
 }
 
 const japanese: FeedMessages = {
-  spent: (values) => `${formatExpenseJapanese(values)}。`,
-  amended: (values) => `訂正：${formatExpenseJapanese(values)}。`,
-  deleted: ({ title, ...values }) => `「${title}」（${formatTotal(values)}）を取り消した。`,
-  settled: (values) =>
+  expense: (values) => `${formatExpenseJapanese(values)}。`,
+  expenseAmended: (values) => `訂正：${formatExpenseJapanese(values)}。`,
+  expenseDeleted: ({ title, ...values }) => `「${title}」（${formatTotal(values)}）を取り消した。`,
+  settlement: (values) =>
     `${joinJapanese(values.from)}が${joinJapanese(values.to)}に${formatTotal(values)}を払った。`,
   settlementReversed: (values) =>
     `${joinJapanese(values.from)}から${joinJapanese(values.to)}への支払い（${formatTotal(values)}）を取り消した。`,
-  writtenOff: (values) =>
+  writeOff: (values) =>
     `${joinJapanese(values.to)}は、${joinJapanese(values.from)}の借り${formatTotal(values)}を返さなくてよいことにした。お金は動いていない。`,
   writeOffReversed: (values) =>
     `${joinJapanese(values.to)}が放棄した${joinJapanese(values.from)}の借り${formatTotal(values)}を、元に戻した。`,
-  exchanged: (values) =>
+  exchange: (values) =>
     `${joinJapanese(values.from)}は${joinJapanese(values.to)}と、${formatTotal(values)}を${values.exchangedFor}に両替した。`,
   exchangeReversed: (values) =>
     `${joinJapanese([...values.from, ...values.to])}の両替（${formatTotal(values)}を${values.exchangedFor}に）を取り消した。`,

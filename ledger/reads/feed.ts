@@ -33,7 +33,7 @@ type FeedEntry = Feed["groups"][number]["entries"][number];
 /** The journals of one event: a single journal, or a reversal and the version that replaces it. */
 type EntryJournals = {
   readonly first: SnapshotJournal;
-  readonly next: SnapshotJournal | undefined;
+  readonly replacement: SnapshotJournal | undefined;
 };
 
 /** Groups journals into entries. A reversal and the version that replaces it form one amendment. */
@@ -45,7 +45,7 @@ function groupIntoEntries(journals: readonly SnapshotJournal[]): readonly EntryJ
     const next = journals[index + 1];
     const isAmendment = next !== undefined && isReplacement(next, journal);
     if (isAmendment) consumed.add(next.journal);
-    entries.push({ first: journal, next: isAmendment ? next : undefined });
+    entries.push({ first: journal, replacement: isAmendment ? next : undefined });
   }
   return entries;
 }
@@ -57,18 +57,18 @@ function isReplacement(next: SnapshotJournal, reversal: SnapshotJournal): boolea
 
 function toFeedEntry(
   group: SnapshotGroup,
-  { first, next }: EntryJournals,
+  { first, replacement }: EntryJournals,
   messages: FeedMessages,
 ): FeedEntry {
-  const last = next ?? first;
+  const last = replacement ?? first;
   return {
     date: last.date,
     recordedAt: last.recordedAt,
-    journals: next === undefined ? [first.journal] : [first.journal, next.journal],
+    journals: replacement === undefined ? [first.journal] : [first.journal, replacement.journal],
     text:
-      next === undefined
+      replacement === undefined
         ? formatEntry(getFeedValues(group, first), first, messages)
-        : messages.amended(getFeedValues(group, next)),
+        : messages.expenseAmended(getFeedValues(group, replacement)),
   };
 }
 
@@ -79,25 +79,28 @@ function formatEntry(
 ): string {
   switch (kind) {
     case "EXPENSE":
-      return messages.spent(values);
+      return messages.expense(values);
     case "EXPENSE_REVERSAL":
-      return messages.deleted(values);
+      return messages.expenseDeleted(values);
     case "SETTLEMENT":
-      return messages.settled(values);
+      return messages.settlement(values);
     case "SETTLEMENT_REVERSAL":
       return messages.settlementReversed(values);
     case "WRITE_OFF":
-      return messages.writtenOff(values);
+      return messages.writeOff(values);
     case "WRITE_OFF_REVERSAL":
       return messages.writeOffReversed(values);
     case "EXCHANGE":
-      return messages.exchanged(values);
+      return messages.exchange(values);
     case "EXCHANGE_REVERSAL":
       return messages.exchangeReversed(values);
   }
 }
 
-/** Extracts a sentence's values from a journal. For a reversal they describe the original. */
+/**
+ * Extracts the values for a feed message from a journal. For a reversal, the values describe the journal that was
+ * reversed.
+ */
 function getFeedValues(group: SnapshotGroup, journal: SnapshotJournal): FeedValues {
   const names = new Map(group.members.map(({ member, name }) => [member, name]));
   const getName = (member: string) => names.get(member) ?? member;

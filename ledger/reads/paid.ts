@@ -3,8 +3,8 @@ import type { Database } from "../store/database.ts";
 import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
 
 /**
- * Reads the actual payments between members, per pair and currency. A reversal cancels its settlement. A write-off
- * changes balances in the same way without a payment, so only settlement postings are read.
+ * Reads the total payments between members, per pair and currency. A reversed settlement counts as zero. A write-off
+ * changes balances like a payment although no money moves, so only settlement postings are read.
  */
 export async function readPaid(
   database: Database,

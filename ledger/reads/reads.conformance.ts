@@ -104,7 +104,7 @@ export function readsConformance({ fresh }: TestLedgers): void {
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
-    test("an amendment changes past balances by asOf, but not by recordedUntil", async () => {
+    test("a later amendment changes the balances as of a past date, but not the balances recorded until a past time", async () => {
       const ledger = await fresh();
       await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("until") });
       const deliverAt = async (timestamp: string, event: Parameters<typeof recordEvent>[1]) => {

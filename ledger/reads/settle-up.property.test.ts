@@ -62,7 +62,7 @@ describe("settling up", () => {
     );
   });
 
-  test("with more than 16 members, separates pairs that cancel out and reports the greedy method", () => {
+  test("with more than 16 members, settles pairs that cancel out separately and reports the method as greedy", () => {
     const pairs = Array.from({ length: 10 }, (_, index) => [BigInt(index + 1), BigInt(-index - 1)]);
     const plan = planSettlement(toBalances([...pairs.flat(), 30n, -10n, -20n]));
     expect(plan.method).toBe("greedy");

@@ -42,9 +42,9 @@ export function planSettlement(balances: readonly MemberBalance[]): SettlementPl
 }
 
 /**
- * Partitions members into as many zero-sum subsets as possible. A set of members is a bit mask. `maxSubsets[set]` is
- * the highest number of times that the remaining sum is zero while the set's members are removed one by one, in the
- * best order.
+ * Partitions members into as many zero-sum subsets as possible, by dynamic programming. A set of members is a bit
+ * mask. `maxSubsets[set]` is the largest number of times that the remaining balances can sum to zero while the set's
+ * members are removed one by one, over all removal orders.
  */
 function partitionExactly(
   unsettled: readonly MemberBalance[],
@@ -108,7 +108,10 @@ function partitionByPairs(
   return remaining.length === 0 ? parts : [...parts, remaining];
 }
 
-/** Pays the largest claim from the largest debt until none is left. Each payment clears a balance. */
+/**
+ * Repeatedly makes the largest debtor pay the largest creditor, until all balances are zero. Each payment clears at
+ * least one balance.
+ */
 function planPayments(part: readonly MemberBalance[]): readonly PlannedPayment[] {
   const remaining = new Map(part.map(({ member, minor }) => [member, minor]));
   const payments: PlannedPayment[] = [];

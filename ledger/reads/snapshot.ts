@@ -26,7 +26,7 @@ const groupsQuery = `
 const oneGroupQuery = `
   select group_id::text as "group", name from groups where group_id = $1::uuid`;
 
-const membersQuery = (where: string) => `
+const buildMembersQuery = (where: string) => `
   select group_id::text as "group", member_id::text as member, name
   from members ${where}
   order by group_id, member_id`;
@@ -35,7 +35,7 @@ const membersQuery = (where: string) => `
  * Builds the journals query. A journal's title comes from the expense version that its event created, or from the
  * event itself if the application wrote only the outbox row.
  */
-const journalsQuery = (where: string) => `
+const buildJournalsQuery = (where: string) => `
   select
     j.group_id::text as "group", j.journal_id::text as journal, j.sequence, j.kind,
     j.idempotency_key as key, j.event_date as date, j.reverses::text as reverses,
@@ -52,14 +52,14 @@ const journalsQuery = (where: string) => `
   ${where}
   order by j.group_id, j.sequence, j.journal_id`;
 
-const postingsQuery = (where: string) => `
+const buildPostingsQuery = (where: string) => `
   select
     journal_id::text as journal, line, member_id::text as member, posting_kind as kind, currency,
     amount_minor as amount
   from postings ${where}
   order by journal_id, line`;
 
-const balancesQuery = (where: string) => `
+const buildBalanceRowsQuery = (where: string) => `
   select
     group_id::text as "group", member_id::text as member, currency, amount_minor as amount,
     last_journal_id::text as last_journal
@@ -116,7 +116,10 @@ async function readGroups(session: Session, scope: SnapshotScope): Promise<Snaps
   });
 }
 
-/** Reads the rows in a scope. A partial scope adds a WHERE clause. */
+/**
+ * Reads the rows of every table for a scope. `rows` holds the groups. A scope that is narrower than the whole ledger
+ * adds a WHERE clause to the queries.
+ */
 async function readRows(session: Session, { group, journals: journalIds }: SnapshotScope) {
   const groupParameters = group === undefined ? [] : [group];
   const where = group === undefined ? "" : "where group_id = $1::uuid";
@@ -125,16 +128,16 @@ async function readRows(session: Session, { group, journals: journalIds }: Snaps
     journalIds === undefined ? fallback : `where ${column} = any($1::uuid[])`;
   return {
     rows: await session.query(group === undefined ? groupsQuery : oneGroupQuery, groupParameters),
-    members: await session.query(membersQuery(where), groupParameters),
+    members: await session.query(buildMembersQuery(where), groupParameters),
     journals: await session.query(
-      journalsQuery(buildWhere("j.journal_id", where.replace("group_id", "j.group_id"))),
+      buildJournalsQuery(buildWhere("j.journal_id", where.replace("group_id", "j.group_id"))),
       journalParameters,
     ),
     postings: await session.query(
-      postingsQuery(buildWhere("journal_id", where)),
+      buildPostingsQuery(buildWhere("journal_id", where)),
       journalParameters,
     ),
-    balances: await session.query(balancesQuery(where), groupParameters),
+    balances: await session.query(buildBalanceRowsQuery(where), groupParameters),
   };
 }
 

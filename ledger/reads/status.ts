@@ -9,7 +9,10 @@ import {
   getTextOrNull,
 } from "../store/row.ts";
 
-/** Counts the rows after the ledger's checkpoint, using the index. Before the first relay round, that is every row. */
+/**
+ * Counts the undelivered outbox rows, which are those after the ledger's checkpoint, using the index. Before the relay
+ * has first run, that is every row.
+ */
 const outboxQuery = `
   with checkpoint as (
     select epoch, inserted_xid, event_id from relay_checkpoints where consumer = 'ledger'
@@ -25,7 +28,7 @@ const outboxQuery = `
   left join outbox as o
     on (o.epoch, o.inserted_xid, o.event_id) > (c.epoch, c.inserted_xid, c.event_id)`;
 
-const horizonQuery = `
+const relayStateQuery = `
   select
     current_relay_epoch() as epoch,
     pg_snapshot_xmin(pg_current_snapshot())::text as oldest_running,
@@ -33,8 +36,11 @@ const horizonQuery = `
     (select count(*) from waiting_events) as waiting,
     (select count(*) from parked_events) as parked`;
 
-/** Selects the transactions, in any database of the cluster, that hold the watermark back. */
-const holdersQuery = `
+/**
+ * Selects the open write transactions in any database of the cluster. They block the relay, which cannot read past the
+ * oldest running transaction.
+ */
+const blockingTransactionsQuery = `
   select *
   from (
     select
@@ -53,28 +59,28 @@ const holdersQuery = `
 
 /**
  * Reads the relay's lag and the transactions that cause it. Runs as the login role, because the application's role
- * cannot see other sessions. Ages use the server's clock.
+ * cannot see other sessions. Ages are measured with the server's clock.
  */
 export function readStatus(database: Database): Promise<RelayStatus> {
   return database.transaction("owner", async (session) => {
     const outbox = getOnlyRow(await session.query(outboxQuery));
-    const horizon = getOnlyRow(await session.query(horizonQuery));
+    const relayState = getOnlyRow(await session.query(relayStateQuery));
     return {
       schema: "evenly.status/1",
       undelivered: Number(getBigInt(outbox, "undelivered")),
       oldestMs: clampAge(getBigIntOrNull(outbox, "oldest_ms")),
-      waiting: Number(getBigInt(horizon, "waiting")),
-      parked: Number(getBigInt(horizon, "parked")),
-      epoch: getInt(horizon, "epoch"),
-      oldestRunning: getText(horizon, "oldest_running"),
-      next: getText(horizon, "next"),
-      holders: await readWatermarkHolders(session),
+      waiting: Number(getBigInt(relayState, "waiting")),
+      parked: Number(getBigInt(relayState, "parked")),
+      epoch: getInt(relayState, "epoch"),
+      oldestRunning: getText(relayState, "oldest_running"),
+      next: getText(relayState, "next"),
+      holders: await readBlockingTransactions(session),
     };
   });
 }
 
-async function readWatermarkHolders(session: Session): Promise<RelayStatus["holders"]> {
-  const rows = await session.query(holdersQuery);
+async function readBlockingTransactions(session: Session): Promise<RelayStatus["holders"]> {
+  const rows = await session.query(blockingTransactionsQuery);
   return rows.map((row) => ({
     pid: row["pid"] === null ? null : getInt(row, "pid"),
     prepared: getTextOrNull(row, "prepared"),

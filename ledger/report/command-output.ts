@@ -1,4 +1,4 @@
-import type { Applications } from "@receipts/formats/ledger/application.ts";
+import type { ApplyReport } from "@receipts/formats/ledger/application.ts";
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
@@ -8,17 +8,17 @@ import type { NameLookup } from "../reads/names.ts";
 import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
 
 /** Converts the outcomes to an `evenly.application/1` document. */
-export function toApplicationsDocument(applications: readonly ApplyResult[]): Applications {
+export function toApplicationsDocument(applyResults: readonly ApplyResult[]): ApplyReport {
   return {
     schema: "evenly.application/1",
-    events: applications.map((application) => {
-      const { event, tag: outcome } = application;
-      const problem = getProblem(application);
+    events: applyResults.map((applyResult) => {
+      const { event, tag: outcome } = applyResult;
+      const problem = getProblem(applyResult);
       return {
         event: event.id,
         type: event.type,
         outcome,
-        journals: application.tag === "applied" ? [...application.journals] : [],
+        journals: applyResult.tag === "applied" ? [...applyResult.journals] : [],
         problem:
           problem === undefined
             ? null
@@ -29,38 +29,38 @@ export function toApplicationsDocument(applications: readonly ApplyResult[]): Ap
 }
 
 function getProblem(
-  application: ApplyResult,
+  applyResult: ApplyResult,
 ): Parameters<typeof formatLedgerProblem>[0] | undefined {
-  switch (application.tag) {
+  switch (applyResult.tag) {
     case "applied":
       return undefined;
     case "parked":
-      return application.reason;
+      return applyResult.reason;
     case "refused":
-      return application.problem;
+      return applyResult.problem;
   }
 }
 
-export function formatApplications({ events }: Applications): string {
+export function formatApplications({ events }: ApplyReport): string {
   const lines = events.map((each) => {
     const { event, type, outcome, journals, problem } = each;
     if (problem !== null) return `${outcome}  ${type} ${event}: ${problem.message}`;
     const keys = journals.map(({ key }) => key).join(", ");
-    return `${isKnown(each) ? "known  " : "applied"}  ${type} ${event}: ${keys}`;
+    return `${isDuplicate(each) ? "known  " : "applied"}  ${type} ${event}: ${keys}`;
   });
   const countOutcome = (outcome: string) =>
     events.filter((each) => each.outcome === outcome).length;
-  const knownCount = events.filter(isKnown).length;
-  const knownSuffix = knownCount === 0 ? "" : `, ${knownCount} known`;
+  const duplicateCount = events.filter(isDuplicate).length;
+  const duplicateSuffix = duplicateCount === 0 ? "" : `, ${duplicateCount} known`;
   return [
     ...lines,
-    `${countOutcome("applied") - knownCount} applied${knownSuffix}, ${countOutcome("parked")} parked, ${countOutcome("refused")} refused`,
+    `${countOutcome("applied") - duplicateCount} applied${duplicateSuffix}, ${countOutcome("parked")} parked, ${countOutcome("refused")} refused`,
     "",
   ].join("\n");
 }
 
-/** Returns whether the event added no new journal. */
-function isKnown({ outcome, journals }: Applications["events"][number]): boolean {
+/** Returns whether the event was a duplicate: all its journals already existed. */
+function isDuplicate({ outcome, journals }: ApplyReport["events"][number]): boolean {
   return outcome === "applied" && journals.every(({ replayed }) => replayed);
 }
 
@@ -109,7 +109,7 @@ export function formatFeed({ groups }: Feed): string {
 function alignColumns(rows: readonly (readonly [string, string])[]): readonly string[] {
   const width = (column: 0 | 1) => Math.max(0, ...rows.map((row) => [...row[column]].length));
   return rows.map(([left, right]) => {
-    const gap = width(0) - [...left].length;
-    return `${left}${" ".repeat(gap)}  ${right.padStart(width(1))}`;
+    const padding = width(0) - [...left].length;
+    return `${left}${" ".repeat(padding)}  ${right.padStart(width(1))}`;
   });
 }

@@ -4,7 +4,7 @@ import type { MigrationProblem } from "../store/migrate.ts";
 import { getSqlState } from "../store/sql-state.ts";
 
 /** Explains why a database cannot be read as a ledger, and what to do about it. */
-export function formatFindProblem(problem: FindLedgerProblem): string {
+export function formatFindLedgerProblem(problem: FindLedgerProblem): string {
   switch (problem.code) {
     case "no_ledger": {
       const { database, tables } = problem;
@@ -28,7 +28,10 @@ export function formatMigrationProblem(problem: MigrationProblem): string {
     case "foreign":
       return `another program stores its migration history in the table ${problem.name}: use a separate database for the ledger`;
     case "edited": {
-      const [appliedDigest, currentDigest] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
+      const [appliedDigest, currentDigest] = [
+        problem.appliedDigest.slice(0, 8),
+        problem.currentDigest.slice(0, 8),
+      ];
       return `${problem.name} was applied with digest ${appliedDigest}, but the digest is now ${currentDigest}, so it or an earlier migration was edited: revert the edit and add a new migration`;
     }
   }
@@ -56,7 +59,7 @@ export function formatServerError(error: unknown): string | undefined {
   return advice === undefined ? undefined : `database error: ${getErrorMessage(error)}. ${advice}`;
 }
 
-type AdviceTable = readonly (readonly [sign: RegExp, advice: string])[];
+type AdviceTable = readonly (readonly [pattern: RegExp, advice: string])[];
 
 /** Advice by the object that the permission error names. */
 const migrationAdvice: AdviceTable = [
@@ -108,7 +111,10 @@ function getErrorCode(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "-";
 }
 
-/** Returns an error's message. A host with several addresses fails with one nested error each. */
+/**
+ * Returns an error's message. A failed connection to a host with several addresses is an AggregateError, with one
+ * nested error per address.
+ */
 function getErrorMessage(error: unknown): string {
   if (error instanceof AggregateError)
     return [...new Set(error.errors.map(getErrorMessage))].join(", ");

@@ -12,11 +12,12 @@ export function formatDecodeProblem(path: string, problem: DecodeProblem): strin
 export function formatShapeProblem({
   expected,
   found,
-  mend,
+  mend: hint,
 }: Extract<DecodeProblem, { code: "shape" }>): string {
-  return `expected ${expected}, found ${found}. ${mend}`;
+  return `expected ${expected}, found ${found}. ${hint}`;
 }
 
+/** Describes a group or member whose name in the file differs from its name in the ledger. */
 export function formatRenamedProblem({ id, stored, offered }: GroupProblem): string {
   return `${id} is called "${stored}" in the ledger and "${offered}" in the file`;
 }

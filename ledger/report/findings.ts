@@ -136,7 +136,10 @@ function listHistoryFindings(
   ];
 }
 
-/** Builds the findings of one kind. `describeItem` returns each item's location and message. */
+/**
+ * Builds the findings of one kind. `describeItem` returns each item's location, which is stored as `place`, and its
+ * message.
+ */
 function toFindings<Item>(
   code: string,
   heading: string,

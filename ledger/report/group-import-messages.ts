@@ -14,8 +14,8 @@ export function formatGroupImportProblem(file: string, problem: GroupImportProbl
   switch (problem.code) {
     case "file":
       return formatImportProblem(file, problem.problem);
-    case "doubts":
-      return problem.doubts
+    case "ambiguous_names":
+      return problem.ambiguities
         .map((ambiguity) => `${file}: ${formatAmbiguity(ambiguity, problem.group)}`)
         .join("\n");
     case "undecided":
@@ -34,7 +34,7 @@ export function formatGroupImportProblem(file: string, problem: GroupImportProbl
   }
 }
 
-/** Shows an entry above the row that seems to correct it. */
+/** Formats an existing entry, and below it the row of the file that appears to be a correction of it. */
 export function formatRowChange(
   file: string,
   change: RowChange,
@@ -57,23 +57,23 @@ export function formatRowChange(
 function formatAmbiguity(ambiguity: NameAmbiguity, group: string): string {
   const name = quoteInput(ambiguity.name);
   switch (ambiguity.code) {
-    case "near":
+    case "similar_name":
       return `${name} may be ${ambiguity.member}, a member of ${group}: pass --as "${ambiguity.name}=${ambiguity.member}", or --as "${ambiguity.name}=${ambiguity.name}" to add a new member`;
-    case "several":
+    case "several_matches":
       return `several members of ${group} are called ${name}: rename one of them`;
-    case "same":
+    case "same_member":
       return `${name} and another column both map to ${ambiguity.member}: pass --as "${ambiguity.name}=NAME"`;
-    case "not_there":
+    case "unknown_alias":
       return `--as refers to ${name}, who is not in the file`;
   }
 }
 
-/** Summarises what an import wrote, and what it left alone. */
+/** Summarizes what an import wrote and what it skipped. */
 export function formatImportSummary(
   imported: ImportResult,
   dropMissing: boolean,
 ): readonly string[] {
-  const { group, isNewGroup, joining, added, alreadyImported, corrected } = imported;
+  const { group, isNewGroup, joiningNames, added, alreadyImported, corrected } = imported;
   const counts = [
     formatCount(added, "new entry", "new entries"),
     ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
@@ -83,19 +83,19 @@ export function formatImportSummary(
   return [
     `${group.name}: ${counts.join(", ")}`,
     ...(isNewGroup ? [`${group.name} is a new group`] : []),
-    ...(isNewGroup ? [] : joining.map((name) => `${name} is new in ${group.name}`)),
+    ...(isNewGroup ? [] : joiningNames.map((name) => `${name} is new in ${group.name}`)),
     ...corrected.map(
       ({ number, before, after }) =>
         `corrected entry ${number}: ${formatContent(before)} is now ${formatContent(after)}`,
     ),
-    ...imported.overridden.map(({ row, stored: { current, number } }) => {
+    ...imported.overriddenRows.map(({ row, stored: { current, number } }) => {
       const change = current === undefined ? "deleted" : "edited";
       return `skipped row ${row}: it was ${change} in evenly (entry ${number})`;
     }),
     ...imported.missing.map(
       (each) => `no longer in the file: ${formatStoredEntry(each)} (${status})`,
     ),
-    ...imported.unlisted.map(
+    ...imported.unlistedEntries.map(
       (each) =>
         `not in the file: ${formatStoredEntry(each)} (still counted; \`evenly delete ${each.number}\` reverses it)`,
     ),
@@ -116,8 +116,8 @@ export function formatBalanceDifferences(
     : `, because ${group.name} has entries or edits that the file does not`;
   return [
     `the balances differ from the file's Total balance${cause}:`,
-    ...differences.map(({ member, minor, currency, ...stated }) => {
-      const inFile = formatFileAmount(stated.stated, { currency, digits: stated.digits });
+    ...differences.map(({ member, minor, currency, ...fileTotal }) => {
+      const inFile = formatFileAmount(fileTotal.stated, { currency, digits: fileTotal.digits });
       return `  ${getMemberName(member, members)}: ${formatMoney(minor, currency)} in the ledger, ${inFile} in the file`;
     }),
   ];

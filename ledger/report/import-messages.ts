@@ -20,30 +20,33 @@ export function formatImportProblem(file: string, problem: ImportProblem): strin
     case "heading":
       return `${file}:${problem.row}: expected Date,Description,Category,Cost,Currency followed by at least two people, found ${quoteInput(problem.found.join(","))}`;
     case "name":
-      return problem.of === "group"
+      return problem.owner === "group"
         ? `${quoteInput(problem.name)} is not a valid group name: pass --group with one line of 1 to 200 characters without leading or trailing spaces`
         : `${file}:1: ${quoteInput(problem.name)} is not a valid name for a person: expected one line of 1 to 200 characters without leading or trailing spaces`;
-    case "name_twice":
+    case "duplicate_name":
       return `${file}:1: two people are called ${quoteInput(problem.name)}: rename one of them`;
-    case "day_orders":
+    case "mixed_date_formats":
       return `${file}: ${quoteInput(problem.day)} is day-first but ${quoteInput(problem.month)} is month-first: use the format 2026-10-03 for all dates`;
     case "rows":
       return formatRowProblems(file, problem.rows);
   }
 }
 
-/** Reports the currencies whose fractions were rounded, and the entries that offset the rounding. */
+/**
+ * Reports the currencies in which fractional amounts were rounded, and the extra entries that cancel out the rounding
+ * errors.
+ */
 export function formatRoundingNotes(
   { sums }: ParsedExport,
-  offsets: readonly EntryContent[],
+  roundingEntries: readonly EntryContent[],
 ): readonly string[] {
-  return sums.flatMap(({ currency, fractional: { length } }) => {
+  return sums.flatMap(({ currency, fractionalRows: { length } }) => {
     if (length === 0) return [];
     const rows = formatCount(length, "row has", "rows have");
     const rounded = `${rows} fractions of ${formatMoney(1n, currency)}, which were rounded`;
-    const offset = offsets.find((each) => each.currency === currency);
-    if (offset === undefined) return [rounded];
-    const entry = `“${offset.title}” (${formatMoney(offset.cost, currency)})`;
+    const roundingEntry = roundingEntries.find((each) => each.currency === currency);
+    if (roundingEntry === undefined) return [rounded];
+    const entry = `“${roundingEntry.title}” (${formatMoney(roundingEntry.cost, currency)})`;
     return [`${rounded}; added ${entry} to match the file's balances`];
   });
 }
@@ -57,9 +60,9 @@ export function formatTotalWarnings(
     (each) => `${file}: row ${each.row}: the total was not checked: ${formatRowProblem(each)}`,
   );
   const mismatchWarnings = sums.flatMap((each) => {
-    const { stated, columnTotals } = each;
-    if (stated === undefined || matchesStatedTotal(each)) return [];
-    const differences = stated.amounts.flatMap((amount, index) => {
+    const { statedTotal, columnTotals } = each;
+    if (statedTotal === undefined || matchesStatedTotal(each)) return [];
+    const differences = statedTotal.amounts.flatMap((amount, index) => {
       const sum = columnTotals[index] ?? 0n;
       if (sum === amount) return [];
       return [
@@ -67,7 +70,7 @@ export function formatTotalWarnings(
       ];
     });
     return [
-      `${file}: row ${stated.row}: the total is not the sum of the rows, so a row is missing or was edited: export the file again`,
+      `${file}: row ${statedTotal.row}: the total is not the sum of the rows, so a row is missing or was edited: export the file again`,
       ...differences,
     ];
   });
@@ -84,17 +87,17 @@ export function formatFileAmount(
   return `${formatDecimal(amount, digits)} ${currency}`;
 }
 
-/** The most invalid rows that one message lists. */
+/** The maximum number of invalid rows that one message lists. */
 const listedRowsMax = 100;
 
 function formatRowProblems(file: string, rows: readonly RowProblem[]): string {
-  const rest = rows.length - listedRowsMax;
+  const omittedCount = rows.length - listedRowsMax;
   return [
     `${file}: ${formatCount(rows.length, "row")} cannot be imported, so nothing was written`,
     ...rows
       .slice(0, listedRowsMax)
       .map((each) => `${file}: row ${each.row}: ${formatRowProblem(each)}`),
-    ...(rest > 0 ? [`${file}: and ${rest} more`] : []),
+    ...(omittedCount > 0 ? [`${file}: and ${omittedCount} more`] : []),
   ].join("\n");
 }
 
@@ -109,7 +112,7 @@ function formatRowProblem(problem: RowProblem): string {
     case "currency":
       return `${quoteInput(problem.text)} is not an ISO 4217 currency: use a code such as EUR`;
     case "former_currency":
-      return `${problem.currency} was withdrawn in ${problem.ended}, before that date: correct the date or the currency`;
+      return `${problem.currency} was withdrawn in ${problem.withdrawnOn}, before that date: correct the date or the currency`;
     case "amount":
       return `${quoteInput(problem.text)} is not a valid amount in its currency`;
     case "amount_unclear":
@@ -122,7 +125,7 @@ function formatRowProblem(problem: RowProblem): string {
       return `the cost is ${formatMoney(problem.cost, problem.currency)}, but members lent ${formatMoney(problem.lent, problem.currency)}`;
     case "payers":
       return `${quoteInput(problem.text)} does not say who paid the full cost: use a name, or "Ann 5.00, Bea 7.00"`;
-    case "exchange_side":
+    case "unpaired_exchange":
       return "an exchange needs two rows with the same id, one per currency, between the same two members";
     case "spliit_shares":
       return `the shares in this Spliit export add up to ${problem.sum} ${problem.currency} instead of the cost, ${problem.total}: correct the row`;

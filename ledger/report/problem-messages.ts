@@ -54,7 +54,7 @@ function formatPostingProblem(problem: PostingProblem): string {
   }
 }
 
-/** Explains why an amount could not be read, converted or shared. */
+/** Explains why an amount could not be parsed, converted or split. */
 export function formatMoneyProblem(problem: MoneyProblem): string {
   switch (problem.code) {
     case "unknown_currency":

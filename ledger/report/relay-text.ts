@@ -6,6 +6,7 @@ import type { ForeignIdsProblem } from "../delivery/outbox.ts";
 import type { RetryResult } from "../delivery/parked.ts";
 import { formatLedgerProblem } from "./problem-messages.ts";
 
+/** Formats the counts of a relay run. `known` counts the events that had already been processed. */
 export function formatRelayReport({ read, applied, known, waiting, parked }: RelayReport): string {
   return `read ${read}: ${applied} applied, ${known} known, ${waiting} waiting, ${parked} parked\n`;
 }
@@ -17,7 +18,7 @@ export function formatParkedEvents(events: readonly ParkedEvent[]): string {
   return [...(lines.length === 0 ? ["no parked events"] : lines), ""].join("\n");
 }
 
-/** Explains why an event is parked, and what a person can do. */
+/** Explains why an event is parked (set aside because it could not be applied), and what the user can do about it. */
 export function formatParkedAdvice({ event, reason }: ParkedEvent): string {
   const explanation = reasonMessages.get(reason) ?? `the ledger rejected it (${reason})`;
   return `Parked because ${explanation}. \`evenly parked retry ${event}\` retries it, and \`evenly parked drop ${event} --because WHY\` skips it permanently.\n`;
@@ -40,7 +41,10 @@ export function formatRetriedEvents(retried: readonly RetryResult[]): string {
   return [...lines, ""].join("\n");
 }
 
-/** Describes the outbox, the events that await a retry, and the transactions that hold back the watermark. */
+/**
+ * Describes the outbox, the events that await a retry, and the open transactions that delay delivery. An event is
+ * delivered only after all older transactions have finished.
+ */
 export function formatRelayStatus(status: RelayStatus): string {
   const { undelivered, oldestMs, waiting, parked, epoch, oldestRunning, next } = status;
   const age = oldestMs === null ? "" : `, the oldest for ${oldestMs} ms`;
@@ -48,18 +52,18 @@ export function formatRelayStatus(status: RelayStatus): string {
     `${formatCount(undelivered, "event is", "events are")} undelivered${age}`,
     `${formatCount(waiting, "is", "are")} awaiting retry, ${formatCount(parked, "is", "are")} parked`,
     `epoch ${epoch}: events below transaction ${oldestRunning} can be delivered; the next transaction id is ${next}`,
-    ...status.holders.map(formatWatermarkHolder),
+    ...status.holders.map(formatBlockingTransaction),
     "",
   ].join("\n");
 }
 
-function formatWatermarkHolder(holder: RelayStatus["holders"][number]): string {
+function formatBlockingTransaction(holder: RelayStatus["holders"][number]): string {
   const { pid, prepared, database, application, state, sinceMs } = holder;
   const holderLabel = pid === null ? `prepared transaction ${prepared}` : `process ${pid}`;
-  const where = `in ${database}${application ? ` (${application})` : ""}`;
+  const location = `in ${database}${application ? ` (${application})` : ""}`;
   const since =
     sinceMs === null ? "duration unknown (requires pg_read_all_stats)" : `for ${sinceMs} ms`;
-  return `blocked by ${holderLabel} ${where}: ${state ?? "running"}, ${since}`;
+  return `blocked by ${holderLabel} ${location}: ${state ?? "running"}, ${since}`;
 }
 
 /** Explains why a restored ledger delivers no events, and how to fix it. */

@@ -4,7 +4,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { NameLookup } from "../reads/names.ts";
 import { listFindings } from "./findings.ts";
 
-/** Formats a verification, with findings grouped under headings. */
+/** Formats the result of verifying a ledger, with the problems that were found grouped under headings. */
 export function formatVerification(verification: Verification, names: NameLookup): string {
   const { journals, postings, balances } = verification.scanned;
   const findings = listFindings(verification, names);

@@ -3,7 +3,7 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { deliverWithRetry } from "../delivery/deliver.ts";
 import { recordEvent } from "../delivery/record.ts";
 import { DEFAULT_RETRY_MS } from "../delivery/relay.ts";
-import { imbalance } from "../journal/build-postings.ts";
+import { validateLines } from "../journal/build-postings.ts";
 import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
 import { formatLedgerProblem } from "../report/problem-messages.ts";
@@ -47,7 +47,7 @@ async function runStep(
   if ("query" in step) return runQuery(database, step.query);
   if ("lines" in step) {
     const lines = step.lines.map(({ minor, ...line }) => ({ ...line, amount: minor }));
-    const problem = imbalance(lines);
+    const problem = validateLines(lines);
     return problem === undefined
       ? { outcome: "done" }
       : { outcome: "refused", message: formatLedgerProblem(problem) };
@@ -68,8 +68,8 @@ function getEvent({ events }: AttemptScript, id: string): Event {
   return event;
 }
 
-async function deliverAt(database: Database, event: Event, at: string): Promise<StepResult> {
-  const idsAndClock = createIdsAndClock(() => Date.parse(at), seededBits(event.id));
+async function deliverAt(database: Database, event: Event, timestamp: string): Promise<StepResult> {
+  const idsAndClock = createIdsAndClock(() => Date.parse(timestamp), seededBits(event.id));
   const delivery = await deliverWithRetry(database, event, idsAndClock, DEFAULT_RETRY_MS);
   if (delivery.tag !== "applied") {
     return { outcome: delivery.tag, message: formatLedgerProblem(delivery.reason) };
@@ -106,8 +106,8 @@ async function runQuery(database: Database, query: string): Promise<StepResult> 
   }
 }
 
-function toRejection(error: unknown, at: string): StepResult {
+function toRejection(error: unknown, location: string): StepResult {
   const sqlstate = getSqlState(error);
   if (sqlstate === undefined || !(error instanceof Error)) throw error;
-  return { outcome: "refused", at, sqlstate, message: error.message };
+  return { outcome: "refused", at: location, sqlstate, message: error.message };
 }

@@ -17,7 +17,7 @@ export type ScheduledStep = Pick<InterleavingStep, "operation" | "step" | "waiti
 
 /** The state observed on the server after a step. */
 export type ObservedStep = Pick<InterleavingStep, "operation" | "step" | "waiting"> & {
-  /** The cells that the scenario has a query for. */
+  /** The values of the model's cells (its shared variables), for those that the scenario can read with a query. */
   readonly state: readonly CellValue[];
 };
 
@@ -30,16 +30,16 @@ export type ScheduleExecution = {
 /** A statement counts as blocked after this many consecutive polls. */
 const blockedPollsMax = 50;
 
-/** How long a step that is expected to proceed runs before the first poll, in milliseconds. */
+/** How long to wait before the first poll of a step that is expected to proceed, in milliseconds. */
 const firstPollDelayMs = 20;
 
 /** Makes a statement fail if it waits for something that polling for blocked locks cannot detect. */
 const setStatementTimeout = "set statement_timeout to '20s'";
 
 /**
- * Runs a schedule on a server, with one connection per operation. If the model predicts that an operation blocks, its
- * step is started and the server is checked to block it too. `schemaName` names a temporary schema, which precedes
- * evenly's on the search path.
+ * Runs a schedule from the model checker on a server, with one connection per operation. If the model predicts that an
+ * operation blocks, this starts the operation's step and checks that it also blocks on the server. `schemaName` names
+ * a temporary schema, which precedes evenly's on the search path.
  */
 export async function executeSchedule(
   connect: () => Promise<ScheduleConnection>,
@@ -78,9 +78,9 @@ type Actor = {
 };
 
 type PendingStep = {
-  ended: boolean;
+  hasEnded: boolean;
   error: string | undefined;
-  readonly end: Promise<void>;
+  readonly completion: Promise<void>;
 };
 
 type ExecutionContext = {
@@ -118,16 +118,16 @@ async function runStep(
   for (const id of scheduled.waiting) {
     const actor = getActor(actors, id);
     actor.pendingStep ??= startStep(context, actor);
-    if (await hasEnded(observer, actor, 1)) return `${id} should have blocked, but continued`;
+    if (await waitForStep(observer, actor, 1)) return `${id} should have blocked, but continued`;
   }
   const actor = getActor(actors, scheduled.operation);
   actor.pendingStep ??= startStep(context, actor);
   // Most steps finish immediately, and need no polling.
   await Promise.race([
-    actor.pendingStep.end,
+    actor.pendingStep.completion,
     new Promise((resolve) => setTimeout(resolve, firstPollDelayMs)),
   ]);
-  if (!(await hasEnded(observer, actor, blockedPollsMax)))
+  if (!(await waitForStep(observer, actor, blockedPollsMax)))
     return "should have continued, but blocked";
   const { error } = actor.pendingStep;
   actor.pendingStep = undefined;
@@ -147,31 +147,34 @@ function startStep({ database }: ExecutionContext, actor: Actor): PendingStep {
     for (const statement of statements) await actor.connection.run(statement);
   };
   const pending: PendingStep = {
-    ended: false,
+    hasEnded: false,
     error: undefined,
-    end: runAll().then(
+    completion: runAll().then(
       () => {
-        pending.ended = true;
+        pending.hasEnded = true;
       },
       (error: unknown) => {
         pending.error = getErrorMessage(error);
-        pending.ended = true;
+        pending.hasEnded = true;
       },
     ),
   };
   return pending;
 }
 
-/** Waits for a step to end. Returns false once it was blocked in `maxPolls` consecutive polls. */
-async function hasEnded(
+/**
+ * Waits for the actor's pending step to end, and returns whether it did. Gives up once the step has been blocked in
+ * `maxPolls` consecutive polls.
+ */
+async function waitForStep(
   observer: ScheduleConnection,
   { connection, pendingStep }: Actor,
   maxPolls: number,
 ): Promise<boolean> {
   for (let blockedPolls = 0; blockedPolls < maxPolls; ) {
-    if (pendingStep?.ended === true) return true;
+    if (pendingStep?.hasEnded === true) return true;
     const blockers = await observer.run(`select cardinality(pg_blocking_pids(${connection.pid}))`);
     blockedPolls = blockers === "0" ? 0 : blockedPolls + 1;
   }
-  return pendingStep?.ended === true;
+  return pendingStep?.hasEnded === true;
 }

@@ -11,8 +11,8 @@ import { findStateMismatch, getStepStatements, observeCells } from "./scenario-d
 /** The states observed while a schedule ran on a single connection. */
 export type SingleConnectionExecution = {
   /**
-   * The state after each executed step, or `undefined` while a transaction is open, because others cannot see its
-   * changes.
+   * The state after each executed step. It is `undefined` while a transaction is open, because other connections could
+   * not yet see that transaction's changes.
    */
   readonly states: readonly (readonly CellValue[] | undefined)[];
   /** The first failure or deviation from the schedule, if any. */

@@ -14,7 +14,10 @@ export function getStepStatements(
   throw new Error(`the scenario has no statements for step ${step} of ${operation}`);
 }
 
-/** Reads the cells that the scenario has a query for, as the tables hold them now. */
+/**
+ * Reads the current values of the model's cells (its shared variables) from the database, using the scenario's query
+ * for each cell.
+ */
 export async function observeCells(
   run: RunStatement,
   { observe: queries }: ScenarioDatabase,

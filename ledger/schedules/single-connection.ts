@@ -18,7 +18,7 @@ export type SingleConnection = {
   readonly close: () => Promise<void>;
 };
 
-/** Starts and migrates PGlite. `from` has the same meaning as in `openPglite`. */
+/** Starts and migrates PGlite. `from` is a data directory or PGlite's preloaded files, as in `openPglite`. */
 export async function openSingleConnection({
   from,
   progress = () => undefined,

@@ -71,7 +71,7 @@ test("a data-only dump can be restored table by table", async ({ skip }) => {
   await restored.close();
 });
 
-test("logical replication copies a ledger and streams its changes, and the replica can take over", async ({
+test("logical replication copies a ledger with its later changes, and the replica accepts writes afterwards", async ({
   skip,
 }) => {
   if (fixture === undefined) return skip("no PostgreSQL here has its client programs beside it");
@@ -94,7 +94,7 @@ test("logical replication copies a ledger and streams its changes, and the repli
   await expect.poll(() => readHeads(replica)).toEqual(heads);
   psql(url, "drop subscription whole");
   await recordEvent(replica, expense({ event: id("e4"), expense: id("4"), minor: 30n }));
-  expect(await relayRound(replica, { stamps: testIdsAndClock("after") })).toMatchObject({
+  expect(await relayRound(replica, { idsAndClock: testIdsAndClock("after") })).toMatchObject({
     applied: 1,
   });
   expect(countFindings(await verifyLedger(replica))).toBe(0);
@@ -108,7 +108,8 @@ test("a statement timeout is reported with advice about the server's limit", asy
   const login = await openPostgres(server.url("hurried"));
   const error = await login
     .transaction("snapshot", async (session) => {
-      // Set only now: on a busy machine, the statements that open the ledger could exceed it too.
+      // Set the timeout only inside this transaction. On a busy machine, the statements that open the ledger could
+      // exceed it too.
       await session.query("set local statement_timeout = '50ms'");
       return session.query("select pg_sleep(600)");
     })

@@ -2,8 +2,8 @@ import type { TransactionMode } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
 
 /**
- * Selects the ledger's application role: the one that may insert journals. Roles are server-wide, so a second
- * ledger may have its own, named with the default as a prefix.
+ * Selects the ledger's application role, which is the role that may insert journals. Roles are server-wide, so a
+ * second ledger may have its own role, whose name starts with the default role's name.
  */
 export const LEDGER_ROLE_QUERY = `
   select a.grantee::regrole::text as role
@@ -37,8 +37,8 @@ export const NEW_LEDGER_ROLE_QUERY = `
       or exists (select from pg_auth_members where roleid = r.oid and member = me.oid and admin_option)
       or (
         (me.rolsuper or (me.rolcreaterole and current_setting('server_version_num')::integer < 160000))
-        -- Which role has rights on what in other databases, and who owns that. Of what the first superuser
-        -- owns there is no entry.
+        -- Check who owns the tables that the role can access in other databases. Tables owned by the
+        -- bootstrap superuser (oid 10) have no ownership row in pg_shdepend.
         and not exists (
           select
           from pg_shdepend as granted
@@ -59,8 +59,8 @@ export const NEW_LEDGER_ROLE_QUERY = `
 type RunQuery = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
 
 /**
- * Returns a cached lookup of the application role. An owner's transaction clears the cache, since it may
- * create the ledger. Without a ledger the role is the default.
+ * Returns a function that looks up the application role and caches it. A transaction in `owner` mode clears the cache,
+ * because it may create the ledger. If the database has no ledger, the function returns the default role.
  */
 export function createAppRoleLookup(): (
   mode: TransactionMode,

@@ -14,7 +14,7 @@ import { getBigInt, getText } from "./row.ts";
 const range = (count: number) => Array.from({ length: count }, (_, index) => index);
 const hexSuffix = (index: number) => index.toString(16).padStart(4, "0");
 
-/** Tests concurrent writers. Only a server has more than one connection. */
+/** Tests concurrent writers. These tests need a server, because PGlite has only one connection. */
 export function concurrencyConformance(name: string, open: () => Promise<Database>): void {
   describe(`concurrent writers on ${name}`, () => {
     let engine: Database;
@@ -89,7 +89,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
         }),
       );
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
-      // The row's own xmin is the transaction that appended it.
+      // A row's xmin is the id of the transaction that inserted it.
       const rows = await ledger.transaction("snapshot", (session) =>
         session.query("select sequence, xmin::text as xmin from journals order by sequence"),
       );
@@ -123,7 +123,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
           );
           // Rotate between rebuilding one group, the groups that differ, and all groups without locking any.
           if (rounds % 3 === 0) await rebuildBalances(ledger, GROUP);
-          else await rebuildBalances(ledger, undefined, { lockedMax: (rounds % 3) - 1 });
+          else await rebuildBalances(ledger, undefined, { lockedGroupsMax: (rounds % 3) - 1 });
           expect((await verifyLedger(ledger)).driftedBalances).toEqual([]);
           rounds += 1;
         }

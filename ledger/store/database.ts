@@ -2,8 +2,8 @@
 export type SqlValue = string | bigint | number | boolean | null | Uint8Array;
 
 /**
- * A query parameter. Only exact values are allowed. A list becomes an array of the type that the statement casts it
- * to.
+ * A query parameter. Only types that convert without loss are allowed. A list is sent as an array, whose element type
+ * comes from the cast in the statement.
  */
 export type SqlParameter = string | bigint | number | boolean | null | readonly (string | null)[];
 
@@ -13,9 +13,12 @@ export type Row = Readonly<Record<string, SqlValue>>;
 export type Session = {
   /** Runs one statement. Row order is unspecified without ORDER BY. */
   query(sql: string, parameters?: readonly SqlParameter[]): Promise<readonly Row[]>;
-  /** Runs any number of statements, without parameters and without rows. */
+  /** Runs any number of statements. It takes no parameters and returns no rows. */
   script(sql: string): Promise<void>;
-  /** Set when the library's caller owns the transaction, in which case its planner settings must stay unchanged. */
+  /**
+   * Set if the session is part of a transaction that the library's caller opened. The ledger must not change the
+   * planner settings of such a transaction.
+   */
   readonly isJoined?: true;
 };
 
@@ -28,13 +31,13 @@ export type Session = {
  */
 export type TransactionMode = "append" | "snapshot" | "owner";
 
-/** What a caller promises about a transaction. A database may ignore it. */
+/** Guarantees from the caller that allow a transaction to be optimized. A database may ignore them. */
 type TransactionHints = {
   /** The work is one query that changes no setting, so it needs neither BEGIN nor COMMIT. */
   readonly isOneQuery: true;
 };
 
-/** The interface through which all of the ledger reaches PostgreSQL. */
+/** The interface through which all ledger code accesses PostgreSQL. */
 export type Database = {
   /**
    * Runs `work` in a new transaction: commits when it returns, rolls back when it throws. A constraint that is

@@ -98,7 +98,10 @@ const defaultsQuery = `
   join pg_attrdef as d on d.adrelid = o.oid and d.adnum = a.attnum
   having count(*) > 0`;
 
-/** Keys come before the foreign keys that refer to them. NOT NULL is part of the column definitions. */
+/**
+ * Selects the constraints, with primary and unique keys before the foreign keys that refer to them. NOT NULL is left
+ * out, because it is part of the column definitions.
+ */
 const constraintsQuery = `
   with ours as (${ledgerTablesQuery}), found as (
     select

@@ -5,7 +5,7 @@ export function parseNumeric(text: string): bigint | string {
   return /^-?\d+$/.test(text) ? BigInt(text) : text;
 }
 
-/** Keeps the engine's text, for times, dates and JSON. */
+/** Returns a value as the text that the database sent. It is the parser for times, dates and JSON. */
 export function keepAsText(text: string): string {
   return text;
 }

@@ -20,7 +20,10 @@ export type FindLedgerProblem =
   | { readonly code: "older"; readonly name: string }
   | MigrationProblem;
 
-/** Returns the name of the ledger's newest migration, or why it cannot be read. Changes nothing. */
+/**
+ * Returns the name of the newest migration that was applied to the ledger, or the reason that the ledger cannot be
+ * read. Does not modify the database.
+ */
 export async function findLedger(
   database: Database,
   migrations: readonly Migration[],
@@ -45,7 +48,10 @@ export async function findLedger(
     : success(newest);
 }
 
-/** Queries as the application role, or as the login if that role is missing or not granted. */
+/**
+ * Runs the probe query as the application role. If that role does not exist or is not granted, runs it as the login
+ * role instead.
+ */
 async function probeDatabase(
   database: Database,
 ): Promise<{ readonly canUseAppRole: boolean; readonly row: Row }> {

@@ -25,7 +25,7 @@ import { getSqlState } from "./sql-state.ts";
 /** Tests that the migrations produce `schema.sql`, and that their history cannot be edited. */
 export function migrateConformance({ engine, fresh }: TestLedgers): void {
   describe("migrate", () => {
-    const golden = readFileSync(
+    const expectedSchema = readFileSync(
       join(dirname(fileURLToPath(import.meta.url)), "../schema.sql"),
       "utf8",
     );
@@ -33,12 +33,12 @@ export function migrateConformance({ engine, fresh }: TestLedgers): void {
     test("the migrations produce schema.sql, and loading schema.sql reproduces it", async () => {
       const migrated = await migrate(engine(), migrationSources);
       expect(migrated.ok && migrated.value).toEqual(migrationSources.map(({ name }) => name));
-      expect(await describeSchema(engine())).toBe(golden);
+      expect(await describeSchema(engine())).toBe(expectedSchema);
 
       await engine().transaction("owner", (session) =>
-        session.script(`drop schema public cascade; create schema public; ${golden}`),
+        session.script(`drop schema public cascade; create schema public; ${expectedSchema}`),
       );
-      expect(await describeSchema(engine())).toBe(golden);
+      expect(await describeSchema(engine())).toBe(expectedSchema);
     });
 
     test("migrating again does nothing", async () => {
@@ -87,7 +87,7 @@ export function migrateConformance({ engine, fresh }: TestLedgers): void {
       expect(await migrate(ledger, [first, second])).toEqual({ ok: true, value: [second.name] });
     });
 
-    test("a write-off is rejected before its migration and accepted after it, on the same data", async () => {
+    test("a write-off is rejected before the migration that adds write-offs, and accepted after it", async () => {
       const earlyMigrations = migrationSources.filter(({ name }) => name < "0008");
       // Retry as the commands do, so that statements prepared before the migration are prepared again.
       const ledger = withRetries(await fresh(earlyMigrations));

@@ -9,22 +9,25 @@ import { getBoolean, getOnlyRow, getText } from "./row.ts";
 export type Migration = { readonly name: string; readonly text: string };
 
 export type MigrationProblem =
-  /** The file changed after it was applied, or another was inserted before it. */
+  /**
+   * The file changed after it was applied, or another migration was inserted before it. The two digests are the
+   * recorded one and the current one.
+   */
   | {
       readonly code: "edited";
       readonly name: string;
-      readonly applied: string;
-      readonly now: string;
+      readonly appliedDigest: string;
+      readonly currentDigest: string;
     }
   /** A newer version of evenly migrated the database. */
   | { readonly code: "newer"; readonly name: string }
-  /** Another program keeps its own history in the table of this name. */
+  /** Another program stores its own migration history in the table called `name`. */
   | { readonly code: "foreign"; readonly name: string };
 
 /** The name and digest of a migration at the time that it was applied. */
 export type AppliedMigration = { readonly name: string; readonly digest: string };
 
-type ChainLink = { readonly name: string; readonly text: string; readonly digest: string };
+type DigestedMigration = { readonly name: string; readonly text: string; readonly digest: string };
 
 const createHistoryTable = `
   create table schema_migrations (
@@ -46,7 +49,7 @@ export async function migrate(
   return database.transaction("owner", async (session) => {
     await session.query("select pg_advisory_xact_lock(hashtextextended('schema_migrations', 0))");
     await pinSearchPath(session);
-    // Check first: an application's login has no right to create tables.
+    // Check whether the table exists before creating it, because an application's login has no right to create tables.
     const historyTable = getOnlyRow(await session.query(historyQuery));
     if (getBoolean(historyTable, "missing")) await session.script(createHistoryTable);
     else if (!getBoolean(historyTable, "ours"))
@@ -91,8 +94,10 @@ const historyQuery = `
       where attrelid = to_regclass('schema_migrations') and attname = 'digest'
     ) as ours`;
 
-async function buildDigestChain(migrations: readonly Migration[]): Promise<readonly ChainLink[]> {
-  const links: ChainLink[] = [];
+async function buildDigestChain(
+  migrations: readonly Migration[],
+): Promise<readonly DigestedMigration[]> {
+  const links: DigestedMigration[] = [];
   let previous = "";
   for (const { name, text } of [...migrations].sort((a, b) => (a.name < b.name ? -1 : 1))) {
     previous = await sha256OfText(`${previous}\n${name}\n${text}`);
@@ -119,13 +124,13 @@ async function resolveAppRole(session: Session): Promise<string> {
 
 function findFirstMismatch(
   applied: readonly AppliedMigration[],
-  chain: readonly ChainLink[],
+  chain: readonly DigestedMigration[],
 ): MigrationProblem | undefined {
   for (const [index, { name, digest }] of applied.entries()) {
     const link = chain.find((each) => each.name === name);
     if (link === undefined) return { code: "newer", name };
     if (link.digest !== digest || chain[index] !== link) {
-      return { code: "edited", name, applied: digest, now: link.digest };
+      return { code: "edited", name, appliedDigest: digest, currentDigest: link.digest };
     }
   }
   return undefined;

@@ -10,7 +10,10 @@ export type StatementCache = {
     sql: string,
     parameters: readonly SqlParameter[],
   ) => Promise<readonly Record<string, unknown>[]>;
-  /** Drops all prepared statements. Call it before the schema may change, because a statement keeps its types. */
+  /**
+   * Drops all prepared statements. Call it before the schema may change, because a prepared statement keeps the column
+   * types that it was prepared with.
+   */
   readonly clear: () => Promise<void>;
 };
 

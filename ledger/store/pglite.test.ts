@@ -24,7 +24,7 @@ describe("openPglite", () => {
     expect(row?.["server_version"]).toMatch(new RegExp(`^${ENGINE_VERSION}\\.`));
   });
 
-  test("a prepared statement sees the column that the owner adds", async () => {
+  test("a prepared query returns a column that was added after it was prepared", async () => {
     expect(await read()).toEqual([{ a: 1 }]);
     await asOwner("alter table t add b integer default 2");
     expect(await read()).toEqual([{ a: 1, b: 2 }]);
@@ -37,7 +37,7 @@ describe("openPglite", () => {
   });
 
   test("a session rejects queries after its transaction has ended", async () => {
-    const session = await engine.transaction("append", async (own) => own);
+    const session = await engine.transaction("append", async (openSession) => openSession);
     await expect(session.query("select $1::integer", [1])).rejects.toThrow("closed");
   });
 });

@@ -29,22 +29,23 @@ export type EngineFiles = {
   readonly engine: WebAssembly.Module;
   /** `pglite.data` of the package. */
   readonly bundle: Blob;
-  /** A tar of a cluster created by `initdb`. Starting from it takes a fraction of the time. */
+  /** A tar archive of a cluster that `initdb` created. Starting from it is much faster than running `initdb`. */
   readonly image: Blob;
 };
 
 /**
- * Opens PostgreSQL inside this process. A string names persistent storage: a directory under Node, or `idb://name` in
- * a browser. Otherwise the data is in memory. Transactions share one connection and run one at a time.
+ * Opens PostgreSQL inside this process. If `source` is a string, it names persistent storage: a directory under Node,
+ * or `idb://name` in a browser. Otherwise the data is kept in memory. Transactions share one connection and run one at
+ * a time.
  */
-export async function openPglite(from?: string | EngineFiles): Promise<Database> {
-  return createPgliteDatabase(await startPglite(from));
+export async function openPglite(source?: string | EngineFiles): Promise<Database> {
+  return createPgliteDatabase(await startPglite(source));
 }
 
-/** Starts the bare engine, for callers that issue BEGIN and COMMIT themselves. */
-export async function startPglite(from?: string | EngineFiles): Promise<PGlite> {
+/** Starts PGlite without the `Database` wrapper, for callers that issue BEGIN and COMMIT themselves. */
+export async function startPglite(source?: string | EngineFiles): Promise<PGlite> {
   const storageOptions =
-    typeof from === "object" ? getOptionsFromFiles(from) : await getStorageOptions(from);
+    typeof source === "object" ? getOptionsFromFiles(source) : await getStorageOptions(source);
   return PGlite.create({ ...storageOptions, parsers });
 }
 
@@ -74,8 +75,8 @@ export function createPgliteDatabase(engine: PGlite): Database {
 }
 
 /**
- * A small buffer pool. PGlite zeroes its shared memory at every start, and at the default of 128 MB that costs a short
- * command more than its queries do. The operating system caches a data directory's files anyway.
+ * A small buffer pool. PGlite zeroes its shared memory at every start, and with the default of 128 MB that takes
+ * longer than the queries of a short command. The operating system caches a data directory's files anyway.
  */
 const sharedBuffers = "shared_buffers=16MB";
 
@@ -102,8 +103,8 @@ function getOptionsFromFiles({ engine, bundle, image }: EngineFiles): PGliteOpti
 type Transaction = Parameters<Parameters<PGlite["transaction"]>[0]>[0];
 
 /**
- * Wraps a transaction as a session. If a statement cache is given, queries with parameters are prepared, as on a
- * server.
+ * Wraps a transaction as a session. If a statement cache is given, queries with parameters run as prepared statements,
+ * as they do on a server.
  */
 function createSession(transaction: Transaction, statements?: StatementCache): Session {
   return {

@@ -83,7 +83,7 @@ for (const { name, server } of servers) {
     await Promise.all([ledger.close(), adminConnection.close()]);
   });
 
-  test(`on ${name}, a transaction uses the role of its mode, whatever the connection ran before`, async () => {
+  test(`on ${name}, a transaction runs with the role that its mode requires, regardless of earlier transactions on the connection`, async () => {
     const adminClient = new pg.Client(server.url());
     await adminClient.connect();
     await adminClient.query("create database acting");

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
+import { type ClientClass, connectAsPsql, isDirectConnection } from "@receipts/postgres/connect.ts";
 import pg from "pg";
 import type { Client } from "../types.ts";
 import { createAppRoleLookup } from "./app-role.ts";
@@ -29,8 +29,8 @@ const PARSERS: ReadonlyMap<number, (text: string) => unknown> = new Map<
 const MAX_CONNECTIONS = 20;
 
 /**
- * Makes the server end an idle transaction, which would otherwise hold back the outbox watermark. It is set inside the
- * transaction, because a pooler rejects or drops connection-level settings.
+ * Makes the server end an idle transaction, which would otherwise delay the delivery of all later outbox events. The
+ * timeout is set inside the transaction, because a pooler rejects or drops connection-level settings.
  */
 const SET_IDLE_TIMEOUT = "set local idle_in_transaction_session_timeout = '60s'";
 
@@ -52,7 +52,7 @@ async function openPool(Client: ClientClass): Promise<Database> {
   });
   // A connection that breaks while idle is replaced. One that breaks while in use fails its query.
   pool.on("error", () => undefined);
-  const direct = await withClient(pool, isDirect).catch(async (error: unknown) => {
+  const direct = await withClient(pool, isDirectConnection).catch(async (error: unknown) => {
     await pool.end();
     throw error;
   });
@@ -60,7 +60,10 @@ async function openPool(Client: ClientClass): Promise<Database> {
 }
 
 type PoolDetails = {
-  /** Whether each connection keeps one backend, so that prepared statements can be used. */
+  /**
+   * Whether the pool connects directly to the server and not through a pooler. Each connection then keeps one backend,
+   * so prepared statements can be used.
+   */
   readonly isDirect: boolean;
   readonly resolveRole: ReturnType<typeof createAppRoleLookup>;
 };
@@ -98,7 +101,7 @@ export function createPoolDatabase(
 type TransactionSettings = { readonly mode: TransactionMode; readonly role: string | undefined };
 
 type StartedSession = Session & {
-  /** Fails when the transaction could not be started. */
+  /** Rejects if the transaction could not be started. */
   readonly started: Promise<unknown>;
   readonly onCommitted: () => void;
 };
@@ -195,8 +198,8 @@ async function withClient<Result>(
   work: (client: pg.PoolClient) => Promise<Result>,
 ): Promise<Result> {
   const client = await connect(pool);
-  // An idle connection reports its end as an event, which would crash the process without a listener. The next
-  // query fails the transaction instead.
+  // A connection that ends between queries emits an error event, which would crash the process if there were no
+  // listener. The event is ignored, and the next query fails the transaction.
   const ignore = () => undefined;
   client.on("error", ignore);
   try {
@@ -231,7 +234,7 @@ const statementNames = new Map<string, string>();
 
 const types = { getTypeParser: (type: number) => PARSERS.get(type) ?? keepAsText };
 
-/** Wraps a client as a session. Without `nameStatement`, statements are not prepared, as a pooler requires. */
+/** Wraps a client as a session. If `nameStatement` is omitted, statements are not prepared. Omit it behind a pooler. */
 function createSession(client: Client, nameStatement?: (sql: string) => string): Session {
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
@@ -252,7 +255,7 @@ function createSession(client: Client, nameStatement?: (sql: string) => string):
   };
 }
 
-/** Wraps the open transaction of a caller's connection, keeping its role. */
+/** Wraps a transaction that the caller has opened as a `Database`. The connection's role is not changed. */
 export function joinTransaction(client: Client): Database {
   return withinTransaction({ ...createSession(client), isJoined: true });
 }

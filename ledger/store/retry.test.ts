@@ -4,14 +4,14 @@ import { withRetries } from "./retry.ts";
 
 /** Creates a retrying database that fails `times` times with the SQLSTATE `code`, and counts its attempts. */
 function createFailingDatabase(
-  times: number,
+  failureCount: number,
   code: string,
 ): { readonly database: Database; runs: () => number } {
   let runs = 0;
   const database: Database = {
     transaction: async (_mode, work) => {
       runs += 1;
-      if (runs <= times) throw Object.assign(new Error("given up"), { code });
+      if (runs <= failureCount) throw Object.assign(new Error("given up"), { code });
       return work({ query: async () => [], script: async () => undefined });
     },
     close: async () => undefined,
@@ -27,11 +27,11 @@ test.each([
   ["57P01", 1, "given up", 1],
 ])(
   'a transaction that fails with SQLSTATE %s %i times ends as "%s" after %i attempts',
-  async (state, times, expected, runs) => {
-    const failed = createFailingDatabase(times, state);
-    const outcome = await failed.database
+  async (state, failureCount, expected, runs) => {
+    const failing = createFailingDatabase(failureCount, state);
+    const outcome = await failing.database
       .transaction("append", async () => "done")
       .catch((error: Error) => error.message);
-    expect([outcome, failed.runs()]).toEqual([expected, runs]);
+    expect([outcome, failing.runs()]).toEqual([expected, runs]);
   },
 );

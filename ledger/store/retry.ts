@@ -5,8 +5,9 @@ import { getSqlState, SQL_STATE } from "./sql-state.ts";
 const MAX_ATTEMPTS = 10;
 
 /**
- * Wraps a database to retry a transaction after a serialization failure (40001), a deadlock (40P01) or a stale
- * prepared statement (0A000). The work's effects outside its session must be safe to repeat.
+ * Wraps a database so that it retries a transaction after a serialization failure (40001), a deadlock (40P01) or a
+ * stale prepared statement (0A000). Any side effects that the callback has outside the database must be safe to
+ * repeat.
  */
 export function withRetries(database: Database): Database {
   return {

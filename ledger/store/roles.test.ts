@@ -1,6 +1,6 @@
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Server } from "../../scripts/servers/postgres.ts";
+import type { PostgresServer } from "../../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { findWeakGuards } from "../audit/verify-guards.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
@@ -17,7 +17,7 @@ const before0015 = migrationSources.filter(({ name }) => name < "0015");
 
 /** Tests ledgers whose owners are not superusers, on one server of each installed version. */
 describe.for(await listInstallations())("on $name", (installation) => {
-  let server: Server;
+  let server: PostgresServer;
   beforeAll(async () => {
     server = await startServer(installation);
   });
@@ -72,7 +72,7 @@ describe.for(await listInstallations())("on $name", (installation) => {
     await Promise.all([alice.database.close(), bob.database.close()]);
   });
 
-  test("rights granted by default privileges are reported until migration 0015 revokes them", async () => {
+  test("verification reports rights granted by default privileges until migration 0015 revokes them", async () => {
     const carol = await createLedger(
       "carol",
       before0015,

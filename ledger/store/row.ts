@@ -1,6 +1,9 @@
 import type { Row } from "./database.ts";
 
-/** Reads a text column. Like the readers below, it throws on another type, which is a bug in the statement. */
+/**
+ * Reads a text column. Like the functions below, it throws if the column has another type, because that is a bug in
+ * the SQL statement.
+ */
 
 export function getText(row: Row, column: string): string {
   const value = row[column];
@@ -22,7 +25,7 @@ export function getBigIntOrNull(row: Row, column: string): bigint | null {
   return row[column] === null ? null : getBigInt(row, column);
 }
 
-/** Reads an int4, such as a line or a version. */
+/** Reads an int4 column, such as a line number or a version. */
 export function getInt(row: Row, column: string): number {
   const value = row[column];
   if (typeof value === "number") return value;

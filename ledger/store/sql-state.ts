@@ -10,12 +10,12 @@ export const SQL_STATE = {
   unique: "23505",
   notPermitted: "42501",
   outOfRange: "22003",
-  /** Among others: a role that does not exist. */
+  /** Raised for a role that does not exist, among other causes. */
   invalidParameter: "22023",
   undefinedTable: "42P01",
   serialization: "40001",
   deadlock: "40P01",
-  /** Among others: a prepared statement whose columns have changed. */
+  /** Raised for a prepared statement whose result columns have changed, among other causes. */
   stalePlan: "0A000",
   /** A prepared statement does not exist. */
   noSuchStatement: "26000",

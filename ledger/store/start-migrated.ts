@@ -8,8 +8,8 @@ import { createPgliteDatabase, startPglite } from "./pglite.ts";
 export type StartStep = "starting" | "migrating";
 
 /**
- * Starts and migrates PGlite. `from` has the same meaning as in `openPglite`. Throws if the migration history does not
- * match.
+ * Starts and migrates PGlite. `from` is a data directory or PGlite's preloaded files, as in `openPglite`. Throws if
+ * the database's migration history does not match this version's migrations.
  */
 export async function startMigrated({
   from,

@@ -4,7 +4,7 @@ import type { Database, Session, TransactionMode } from "./database.ts";
 /** Thrown to trigger a rollback. It never escapes `tryTransaction`. */
 const rollback = new Error("rolled back because the outcome is a problem");
 
-/** Runs a transaction, and rolls it back if its outcome is a problem. */
+/** Runs `work` in a transaction, and rolls the transaction back if `work` returns a failure. */
 export async function tryTransaction<Value, Problem>(
   database: Database,
   mode: TransactionMode,

@@ -1,4 +1,4 @@
-import type { NamedText } from "@receipts/command-line/memory-files.ts";
+import type { InMemoryFile } from "@receipts/command-line/memory-files.ts";
 import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import type { LedgerServices } from "../commands/context.ts";
 import { createNodeServices } from "../commands/node-services.ts";
@@ -9,6 +9,7 @@ export type CommandResult = {
   readonly status: number;
   readonly out: string;
   readonly err: string;
+  /** The contents of the files that the command wrote, by name. */
   readonly written: ReadonlyMap<string, string>;
 };
 
@@ -22,7 +23,10 @@ export function runEvenly(...args: readonly string[]): Promise<CommandResult> {
 
 /** Like `runEvenly`, with the given files or a replacement for `open`. */
 export async function runEvenlyWith(
-  { files = [], ...overrides }: Partial<LedgerServices> & { readonly files?: readonly NamedText[] },
+  {
+    files = [],
+    ...overrides
+  }: Partial<LedgerServices> & { readonly files?: readonly InMemoryFile[] },
   args: readonly string[],
 ): Promise<CommandResult> {
   // Tests must not touch the user's default ledger.

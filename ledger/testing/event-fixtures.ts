@@ -21,11 +21,11 @@ export const ANN = id("a");
 export const BEA = id("b");
 export const CAL = id("c");
 
-const AT = "2026-10-03T09:12:00.000Z";
+const FIXED_TIMESTAMP = "2026-10-03T09:12:00.000Z";
 
 /** Returns a repeatable id source and clock: the clock is frozen, and the ids derive from the seed. */
 export function testIdsAndClock(seed: string): IdsAndClock {
-  return createIdsAndClock(() => Date.parse(AT), seededBits(seed));
+  return createIdsAndClock(() => Date.parse(FIXED_TIMESTAMP), seededBits(seed));
 }
 
 /** Builds an events file with one group of three members and the given events. */
@@ -58,7 +58,7 @@ export function expense(options: ExpenseOptions): ExpenseCreated | ExpenseAmende
   const { version = 1, currency = "EUR", payer = ANN, among = [ANN, BEA, CAL] } = options;
   const content = {
     id: options.event,
-    at: AT,
+    at: FIXED_TIMESTAMP,
     group: GROUP,
     expense: options.expense,
     date: "2026-10-03",
@@ -73,7 +73,14 @@ export function expense(options: ExpenseOptions): ExpenseCreated | ExpenseAmende
 }
 
 export function deletion(event: string, expenseId: string, version: number): Event {
-  return { type: "expense.deleted", id: event, at: AT, group: GROUP, expense: expenseId, version };
+  return {
+    type: "expense.deleted",
+    id: event,
+    at: FIXED_TIMESTAMP,
+    group: GROUP,
+    expense: expenseId,
+    version,
+  };
 }
 
 type TransferOptions = {
@@ -87,7 +94,7 @@ export function settlement(settlementId: string, options: TransferOptions): Even
   return {
     type: "settlement.recorded",
     id: options.event,
-    at: AT,
+    at: FIXED_TIMESTAMP,
     group: GROUP,
     settlement: settlementId,
     from: BEA,
@@ -101,7 +108,7 @@ export function settlementReversal(event: string, settlementId: string): Event {
   return {
     type: "settlement.reversed",
     id: event,
-    at: AT,
+    at: FIXED_TIMESTAMP,
     group: GROUP,
     settlement: settlementId,
   };
@@ -112,7 +119,7 @@ export function writeOff(writeOffId: string, options: TransferOptions): Event {
   return {
     type: "write_off.recorded",
     id: options.event,
-    at: AT,
+    at: FIXED_TIMESTAMP,
     group: GROUP,
     writeOff: writeOffId,
     debtor: BEA,
@@ -124,7 +131,13 @@ export function writeOff(writeOffId: string, options: TransferOptions): Event {
 
 /** Builds the reversal of a write-off, which restores Bea's debt. */
 export function writeOffReversal(event: string, writeOffId: string): Event {
-  return { type: "write_off.reversed", id: event, at: AT, group: GROUP, writeOff: writeOffId };
+  return {
+    type: "write_off.reversed",
+    id: event,
+    at: FIXED_TIMESTAMP,
+    group: GROUP,
+    writeOff: writeOffId,
+  };
 }
 
 type ExchangeOptions = TransferOptions & { readonly into: string; readonly rate?: string };
@@ -134,7 +147,7 @@ export function exchange(exchangeId: string, options: ExchangeOptions): Exchange
   return {
     type: "exchange.recorded",
     id: options.event,
-    at: AT,
+    at: FIXED_TIMESTAMP,
     group: GROUP,
     exchange: exchangeId,
     from: BEA,
@@ -147,7 +160,13 @@ export function exchange(exchangeId: string, options: ExchangeOptions): Exchange
 }
 
 export function exchangeReversal(event: string, exchangeId: string): Event {
-  return { type: "exchange.reversed", id: event, at: AT, group: GROUP, exchange: exchangeId };
+  return {
+    type: "exchange.reversed",
+    id: event,
+    at: FIXED_TIMESTAMP,
+    group: GROUP,
+    exchange: exchangeId,
+  };
 }
 
 export function memberAmount(member: string, minor: bigint): MemberAmount {

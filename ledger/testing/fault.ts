@@ -2,7 +2,7 @@ import type { RandomBits } from "../journal/uuidv7.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getSqlState } from "../store/sql-state.ts";
 
-/** A fault that affects a ledger's clients intermittently until it is lifted. */
+/** An injected fault, which affects a ledger's clients intermittently until `lift` removes it. */
 export type Fault = {
   /** Wraps the ledger with the fault. The random bits decide when it is injected. */
   readonly inject: (ledger: Database, random: RandomBits) => Database;
@@ -11,8 +11,8 @@ export type Fault = {
   /** The number of workers that deliver events twice, too early or not at all. Defaults to 2. */
   readonly deliveryWorkers?: number;
   /**
-   * Returns how often the fault was injected so far. If omitted, the number of events delivered too early or more than
-   * once is used instead.
+   * Returns how often the fault has been injected so far. If this function is omitted, the number of events that were
+   * delivered too early or more than once is reported instead.
    */
   readonly injectedCount?: () => number;
   /** Removes the fault. Everything works again once the promise resolves. */
@@ -49,18 +49,18 @@ export function withInjectedFailures(
   database: Database,
   random: RandomBits,
   inject: {
-    readonly within: (session: Session) => Promise<void>;
-    readonly after: () => Promise<void>;
+    readonly duringTransaction: (session: Session) => Promise<void>;
+    readonly afterCommit: () => Promise<void>;
   },
 ): Database {
   return {
     transaction: async (mode, work) => {
-      const roll = Number(random(3));
-      let statementsLeft = roll === 0 ? Number(random(3)) : Number.POSITIVE_INFINITY;
+      const randomChoice = Number(random(3));
+      let statementsLeft = randomChoice === 0 ? Number(random(3)) : Number.POSITIVE_INFINITY;
       const result = await database.transaction(mode, async (session) => {
         const countStatement = async () => {
           statementsLeft -= 1;
-          if (statementsLeft === -1) await inject.within(session);
+          if (statementsLeft === -1) await inject.duringTransaction(session);
         };
         const value = await work({
           query: async (sql, parameters) => {
@@ -75,7 +75,7 @@ export function withInjectedFailures(
         await countStatement();
         return value;
       });
-      if (roll === 1) await inject.after();
+      if (randomChoice === 1) await inject.afterCommit();
       return result;
     },
     close: () => database.close(),
@@ -100,20 +100,20 @@ async function endConnection(session: Session): Promise<void> {
   throw new Error("the server did not end the connection");
 }
 
-function createCrashFault(end: (session: Session) => Promise<void>): Fault {
+function createCrashFault(beforeCrash: (session: Session) => Promise<void>): Fault {
   let injectedCount = 0;
-  const crash = (moment: string) => {
+  const crash = (crashPoint: string) => {
     injectedCount += 1;
-    throw new SimulatedCrash(moment);
+    throw new SimulatedCrash(crashPoint);
   };
   return {
     inject: (ledger, random) =>
       withInjectedFailures(ledger, random, {
-        within: async (session) => {
-          await end(session);
+        duringTransaction: async (session) => {
+          await beforeCrash(session);
           crash("between two statements");
         },
-        after: async () => crash("after COMMIT"),
+        afterCommit: async () => crash("after COMMIT"),
       }),
     injectedCount: () => injectedCount,
     lift: async () => undefined,

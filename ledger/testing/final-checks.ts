@@ -25,8 +25,8 @@ export async function findLedgerViolations(
 }
 
 /**
- * Checks a group after each of its events was recorded at least once. Returns no violations if no event is lost,
- * duplicated, waiting or parked, and a rebuild changes nothing.
+ * Checks a group after each of its events was recorded at least once. Returns no violations if every event was applied
+ * exactly once, none is awaiting a retry or set aside as failed, and rebuilding the balances changes nothing.
  */
 export async function findGroupViolations(
   database: Database,
@@ -86,7 +86,7 @@ function toViolations(
   return details.map((detail) => ({ kind, detail }));
 }
 
-/** Returns the multiset difference. */
+/** Returns the items of `list` that remain after removing one occurrence for each item of `other`. */
 function multisetDifference(list: readonly string[], other: readonly string[]): readonly string[] {
   const remaining = [...other];
   return list.filter((each) => {
@@ -123,7 +123,7 @@ function getJournalKeys(event: Event): readonly string[] {
   }
 }
 
-/** Computes the expected balances from each subject's last event. */
+/** Computes the expected balances from the last event of each expense, payment, write-off or exchange. */
 function computeExpectedBalances(events: readonly Event[]): ReadonlyMap<string, bigint> {
   const lastEventBySubject = new Map(events.map((event) => [getSubjectKey(event), event]));
   const sums = new Map<string, bigint>();

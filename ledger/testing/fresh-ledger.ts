@@ -30,16 +30,19 @@ export type TestLedgers = {
   readonly engine: () => Database;
   /** Returns a new, migrated, empty ledger. */
   readonly fresh: (migrations?: readonly Migration[]) => Promise<Database>;
-  /** Runs `work` on a fresh ledger, which it must not keep. */
+  /** Runs `work` on a new ledger. `work` must not use the ledger after it returns. */
   readonly withFresh: (work: (ledger: Database) => Promise<void>) => Promise<void>;
   /**
-   * The template schema that fresh ledgers are copied from. It is created with the first of them, and is never used as
-   * a ledger.
+   * The name of the schema that new ledgers are copied from. It is created together with the first ledger, and is
+   * never used as a ledger itself.
    */
   readonly templateSchema: string;
 };
 
-/** Creates a source of test ledgers. `prefix` keeps the schemas of two sources on one server apart. */
+/**
+ * Creates a factory for test ledgers. `prefix` starts each schema name, so that two factories on one server do not
+ * collide.
+ */
 export function createTestLedgers(engine: () => Database, prefix = "ledger"): TestLedgers {
   const templateSchema = `${prefix}_sample`;
   let count = 0;
@@ -69,7 +72,10 @@ export function createTestLedgers(engine: () => Database, prefix = "ledger"): Te
   return { engine, fresh, withFresh: async (work) => work(await fresh()), templateSchema };
 }
 
-/** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */
+/**
+ * Returns a function that generates the SQL to copy an unused ledger into a schema. Copying takes half as long as
+ * migrating.
+ */
 async function createCopySqlBuilder(
   ledger: Database,
   templateSchema: string,

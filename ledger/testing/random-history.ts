@@ -4,16 +4,19 @@ import type { RandomBits } from "../journal/uuidv7.ts";
 import { createUuidv7Generator } from "../journal/uuidv7.ts";
 
 /**
- * A generated history. `events` declares the group and has no events. `facts` lists the group's events, in an order
- * that the application accepts.
+ * A randomly generated history of one group. `groupFile` is an events file that only declares the group. `groupEvents`
+ * lists the group's events, in an order that the application accepts.
  */
-export type RandomHistory = { readonly events: EventsFile; readonly facts: readonly Event[] };
+export type RandomHistory = {
+  readonly groupFile: EventsFile;
+  readonly groupEvents: readonly Event[];
+};
 
 const CURRENCIES = ["EUR", "JPY", "KWD"] as const;
 const DAY = "2026-10-03";
 const START = Date.parse(`${DAY}T09:00:00.000Z`);
 
-/** Generates a history from the random bits alone. */
+/** Generates a history that is fully determined by `random`. */
 export function generateHistory(random: RandomBits): RandomHistory {
   const newId = createUuidv7Generator(() => START, random);
   const randomBelow = (count: number) => Number(random(16)) % count;
@@ -39,7 +42,7 @@ export function generateHistory(random: RandomBits): RandomHistory {
       split: { mode: "equal" as const, among: members.map(({ id }) => id) },
     };
   };
-  const expense = (): Event[] => {
+  const generateExpense = (): Event[] => {
     const id = newId();
     const versions = 1 + randomBelow(3);
     const events: Event[] = Array.from({ length: versions }, (_, index): Event => {
@@ -54,12 +57,14 @@ export function generateHistory(random: RandomBits): RandomHistory {
       { ...createHeader(), type: "expense.deleted", expense: id, version: versions },
     ];
   };
-  const transfer = (): Event[] => {
+  const generateTransfer = (): Event[] => {
     const [first, second] = members;
     const [from, to] = [first?.id ?? "", second?.id ?? ""];
     if (randomBelow(2) === 0) {
-      const sides = { debtor: from, creditor: to, date: DAY, amount: randomMoney() };
-      return [{ ...createHeader(), type: "write_off.recorded", writeOff: newId(), ...sides }];
+      const writeOffFields = { debtor: from, creditor: to, date: DAY, amount: randomMoney() };
+      return [
+        { ...createHeader(), type: "write_off.recorded", writeOff: newId(), ...writeOffFields },
+      ];
     }
     const settlement = newId();
     const paid: Event = {
@@ -74,14 +79,19 @@ export function generateHistory(random: RandomBits): RandomHistory {
     if (randomBelow(2) === 0) return [paid];
     return [paid, { ...createHeader(), type: "settlement.reversed", settlement }];
   };
-  const subjects = [expense(), expense(), transfer(), ...(randomBelow(2) === 0 ? [expense()] : [])];
+  const eventSequences = [
+    generateExpense(),
+    generateExpense(),
+    generateTransfer(),
+    ...(randomBelow(2) === 0 ? [generateExpense()] : []),
+  ];
   return {
-    events: {
+    groupFile: {
       schema: "evenly.events/1",
       groups: [{ id: group, name: "Made up", members }],
       events: [],
     },
-    facts: interleave(subjects, randomBelow),
+    groupEvents: interleave(eventSequences, randomBelow),
   };
 }
 

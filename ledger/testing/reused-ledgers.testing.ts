@@ -61,7 +61,7 @@ function watchForSchemaChanges(ledger: Database, onSchemaChange: () => void): Da
   };
 }
 
-/** Returns SQL that gives the current schema the rows and trigger states of an unused one. */
+/** Returns SQL that resets the rows and trigger states of the current schema to those of the unused template schema. */
 function buildResetSql(templateSchema: string): string {
   return `
     set local session_replication_role = replica;
@@ -71,7 +71,7 @@ function buildResetSql(templateSchema: string): string {
       is_used boolean;
       guard text := pg_get_functiondef('refuse_change'::regproc);
     begin
-      -- To disable its triggers instead would make every connection plan its statements anew.
+      -- Replace the function, because disabling its triggers would make every connection replan its statements.
       create or replace function refuse_change() returns trigger language plpgsql as 'begin return null; end';
       for it in
         select c.relname

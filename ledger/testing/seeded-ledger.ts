@@ -53,7 +53,10 @@ export function tamper(ledger: Database, sql: string): Promise<void> {
   return ledger.transaction("owner", (session) => session.script(sql));
 }
 
-/** Returns the non-empty finding lists of a verification without an anchor. */
+/**
+ * Returns the non-empty lists of problems in a verification report. Throws if the report includes a comparison with
+ * externally stored chain heads (`anchor`).
+ */
 export function getNonEmptyFindings({
   schema,
   scanned,

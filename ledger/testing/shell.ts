@@ -8,22 +8,25 @@ import { testIdsAndClock } from "./event-fixtures.ts";
 /** The inputs of a command besides its arguments. Without `answers`, the command runs as if there were no terminal. */
 type RunOptions = { readonly csv?: string; readonly answers?: readonly string[] };
 
-/** A user's shell on one open ledger. */
+/** Simulates a user's shell, in which every command runs on the same open ledger. */
 export type TestShell = {
   /** Runs a command line, which may contain quoted arguments. `csv` is the content of the file `a.csv`. */
   readonly run: (
     line: string,
     options?: RunOptions,
   ) => Promise<CommandResult & { readonly prompts: string[] }>;
-  /** Runs each writing command with `--yes`, and returns the last output. Throws if one fails. */
+  /**
+   * Runs commands that modify the ledger, each with `--yes`, and returns the output of the last one. Throws if a
+   * command fails.
+   */
   readonly write: (...lines: readonly string[]) => Promise<string>;
   /** Returns the nonzero balances of one group, or of all, as sorted lines such as `Ann 6.00 EUR`. */
   readonly balances: (group?: string) => Promise<readonly string[]>;
 };
 
 export function createTestShell(ledger: Database): TestShell {
-  // Seeded ids make the members who get leftover cents repeatable.
-  const stamps = testIdsAndClock("shell");
+  // Ids decide which members get the leftover cents of a split, so seeded ids make the results repeatable.
+  const idsAndClock = testIdsAndClock("shell");
   const run: TestShell["run"] = async (line, { csv = "", answers = [] } = {}) => {
     const prompts: string[] = [];
     const user = {
@@ -34,7 +37,7 @@ export function createTestShell(ledger: Database): TestShell {
     const args = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
     const open = async () => ({ ...ledger, close: async () => undefined });
     const files = [{ name: "a.csv", text: csv }];
-    return { ...(await runEvenlyWith({ open, files, user, stamps }, args)), prompts };
+    return { ...(await runEvenlyWith({ open, files, user, idsAndClock }, args)), prompts };
   };
   return {
     run,

@@ -20,9 +20,9 @@ export type SimulationResult = ClientFailureCounts & {
 };
 
 /**
- * Runs one random group's history under a fault, lifts the fault, drains the relay and checks that no event is lost or
- * duplicated. On PGlite the seed determines the whole run; on a server, scheduling varies. `runClients` replaces the
- * default clients.
+ * Records a randomly generated group's events while a fault is injected. It then removes the fault, delivers the
+ * remaining events, and checks that no event is lost or duplicated. On PGlite the seed determines the whole run,
+ * whereas on a server the scheduling varies. `runClients` replaces the default clients.
  */
 export async function simulate(
   ledger: Database,
@@ -42,27 +42,33 @@ export async function simulateGroup(
   runClients: typeof runSimulatedClients = runSimulatedClients,
 ): Promise<SimulationResult> {
   const random = seededBits(seed);
-  const { events, facts } = generateHistory(random);
-  const clock = { at: Date.parse("2026-10-03T10:00:00.000Z") };
-  const idsAndClock = createIdsAndClock(() => clock.at, random);
-  await applyEventsFile(ledger, events, { live: idsAndClock });
-  const counts = await runClients(ledger, { facts, random, clock, fault });
+  const { groupFile, groupEvents } = generateHistory(random);
+  const clock = { nowMs: Date.parse("2026-10-03T10:00:00.000Z") };
+  const idsAndClock = createIdsAndClock(() => clock.nowMs, random);
+  await applyEventsFile(ledger, groupFile, { live: idsAndClock });
+  const counts = await runClients(ledger, { groupEvents, random, clock, fault });
   await fault.lift();
   await drainOutbox(ledger, idsAndClock);
   return {
-    events: facts.length,
+    events: groupEvents.length,
     ...counts,
-    violations: await findGroupViolations(ledger, events.groups[0]?.id ?? "", facts),
+    violations: await findGroupViolations(ledger, groupFile.groups[0]?.id ?? "", groupEvents),
   };
 }
 
-/** The maximum number of polls to wait for a killed connection to stop holding back the outbox watermark. */
+/**
+ * The maximum number of times to poll while the open transaction of a killed connection still delays delivery from the
+ * outbox.
+ */
 const MAX_POLLS = 1000;
 
-/** Delivers the remaining events and retries the parked ones, after the fault has been lifted. */
+/**
+ * Delivers the remaining events after the fault has been removed, and retries the parked events (those that were set
+ * aside because they could not be applied).
+ */
 async function drainOutbox(ledger: Database, idsAndClock: IdsAndClock): Promise<void> {
   for (let polls = 1; ; polls += 1) {
-    const { read } = await relayRound(ledger, { stamps: idsAndClock });
+    const { read } = await relayRound(ledger, { idsAndClock });
     if (read > 0) continue;
     const { undelivered, holders } = await readStatus(ledger);
     if (undelivered === 0) break;

@@ -20,10 +20,10 @@ export type ClientFailureCounts = {
 };
 
 /** A clock that tests advance by hand, in milliseconds since 1970. */
-export type ManualClock = { at: number };
+export type ManualClock = { nowMs: number };
 
 type ClientOptions = {
-  readonly facts: readonly Event[];
+  readonly groupEvents: readonly Event[];
   readonly random: RandomBits;
   readonly clock: ManualClock;
   readonly fault: Fault;
@@ -35,10 +35,10 @@ type ClientOptions = {
  */
 export async function runSimulatedClients(
   ledger: Database,
-  { facts, random, clock, fault }: ClientOptions,
+  { groupEvents, random, clock, fault }: ClientOptions,
 ): Promise<ClientFailureCounts> {
   const counts: ClientFailureCounts = { failed: 0, unheard: 0, untimely: 0 };
-  const idsAndClock = createIdsAndClock(() => clock.at, random);
+  const idsAndClock = createIdsAndClock(() => clock.nowMs, random);
   const faultyLedger = fault.inject(ledger, random);
   const ignoreInjectedFailure = async <Result>(
     work: () => Promise<Result>,
@@ -60,10 +60,10 @@ export async function runSimulatedClients(
   };
   /** Retries until the ledger answers. */
   const recordWithRetry = async (event: Event) => {
-    for (let tries = 1; ; tries += 1) {
+    for (let attempts = 1; ; attempts += 1) {
       const outcome = await ignoreInjectedFailure(() => recordOrThrow(faultyLedger, event));
       if (outcome === undefined) continue;
-      if (tries > 1 && outcome === "replayed") counts.unheard += 1;
+      if (attempts > 1 && outcome === "replayed") counts.unheard += 1;
       return;
     }
   };
@@ -71,13 +71,13 @@ export async function runSimulatedClients(
     for (const event of assignedEvents) {
       await recordWithRetry(event);
       publish(event);
-      // Sometimes submit the event twice, as after a double click. Even under another id, it would count as the same
-      // change.
+      // Sometimes submit the event twice, as a double click would. The ledger would recognize it as the same change
+      // even if it had a different event id.
       if (random(2) === 0n) await ignoreInjectedFailure(() => recordOrThrow(faultyLedger, event));
     }
   };
   const runDeliveryWorker = async () => {
-    while (recorded.length < facts.length) {
+    while (recorded.length < groupEvents.length) {
       await nextRecorded.promise;
       // Pick any recorded event: some are delivered again, some before the event that they correct, and some never.
       const event = recorded[Number(random(16)) % recorded.length];
@@ -94,12 +94,12 @@ export async function runSimulatedClients(
   const runRelay = async () => {
     for (let round = 0; round < 4; round += 1) {
       await ignoreInjectedFailure(() =>
-        relayRound(faultyLedger, { stamps: idsAndClock, size: 1 + Number(random(2)) }),
+        relayRound(faultyLedger, { idsAndClock, size: 1 + Number(random(2)) }),
       );
-      clock.at += fault.clockStepMs?.(random) ?? Number(random(16));
+      clock.nowMs += fault.clockStepMs?.(random) ?? Number(random(16));
     }
   };
-  const subjects = [...Map.groupBy(facts, getSubjectKey).values()];
+  const subjects = [...Map.groupBy(groupEvents, getSubjectKey).values()];
   const half = Math.ceil(subjects.length / 2);
   await Promise.all([
     runWriter(subjects.slice(0, half).flat()),

@@ -11,9 +11,9 @@ import { createNodeServices } from "../commands/node-services.ts";
 import { balances, deliver, open, orThrow, record, verify } from "../index.ts";
 import { runEvenlyWith } from "./evenly.ts";
 
-// One ledger written by evenly 0.1.0, stored as a dump and as a data directory. Every later release must open both
-// without loss. It has two groups, four currencies, every kind of journal and split, a refund, one parked event and
-// two undelivered events.
+// The fixtures are one ledger that evenly 0.1.0 wrote, stored both as a dump and as a data directory. Every later
+// release must open both without loss. The ledger has two groups, four currencies, every kind of journal and split, a
+// refund, one parked event (set aside because it could not be applied) and two undelivered events.
 
 const fixtureDirectory = join(import.meta.dirname, "stored");
 const readFixture = (name: string) => readFileSync(join(fixtureDirectory, `${name}.txt`), "utf8");
@@ -85,7 +85,7 @@ describe.each(storedLedgers)(
   ({ restore, at: locationFlags, apiLocation, isOtherCluster, normalizeOutput }) => {
     beforeAll(restore);
 
-    test("reads back unchanged, verifies, and accepts new events", async () => {
+    test("can be read with unchanged results, verified, and extended with new events", async () => {
       // Open it once for all commands, because opening a data directory takes seconds.
       const database = await createNodeServices().open(locationFlags, "read");
       const flags = Object.entries(locationFlags).flatMap(([name, value]) => [`--${name}`, value]);

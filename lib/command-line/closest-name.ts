@@ -1,4 +1,4 @@
-/** Returns the name that a misspelt word was probably meant to be, if one is close enough. */
+/** Returns the entry of `names` that is closest to a misspelled word, or undefined if none is close enough. */
 export function findClosestName(word: string, names: readonly string[]): string | undefined {
   const [closest] = names
     .map((name) => ({ name, distance: editDistance(word, name) }))
@@ -7,7 +7,7 @@ export function findClosestName(word: string, names: readonly string[]): string 
   return closest?.name;
 }
 
-/** Returns the Levenshtein distance of two words. */
+/** Returns the Levenshtein distance between two words. */
 function editDistance(one: string, other: string): number {
   let previousRow = Array.from({ length: other.length + 1 }, (_, column) => column);
   for (const [row, letter] of [...one].entries()) {

@@ -6,8 +6,8 @@ import { runInMemory } from "./run-in-memory.ts";
 
 const directoryFlag = { folder: { valueName: "folder", description: "where it is" } } as const;
 
-/** Prints its parsed arguments as JSON. */
-const copy = command({
+/** A sample command that prints its parsed arguments as JSON. */
+const copyCommand = command({
   name: "copy",
   description: "copy files",
   notes: "\nExit status: 0 copied.\n.hidden\n",
@@ -16,9 +16,9 @@ const copy = command({
     more: {
       valueName: "file",
       description: "and others",
-      isMany: true,
+      isVariadic: true,
       reads: true,
-      ending: ".txt",
+      fileSuffix: ".txt",
     },
   },
   flags: {
@@ -45,12 +45,12 @@ const copy = command({
   },
 });
 
-const tool: Program = {
+const sampleProgram: Program = {
   name: "tool",
   version: "1.2.3",
   description: "Does things.",
   commands: [
-    copy,
+    copyCommand,
     command({
       name: "go",
       description: "go somewhere",
@@ -74,18 +74,22 @@ const tool: Program = {
         throw new CannotRunError(`there is no way to ${where}`);
       },
     }),
-    group({ name: "list", description: "lists of things", commands: [{ ...copy, name: "all" }] }),
+    group({
+      name: "list",
+      description: "lists of things",
+      commands: [{ ...copyCommand, name: "all" }],
+    }),
   ],
 };
 
 const run = (line: string, files: readonly string[] = []) =>
   runInMemory(
-    tool,
+    sampleProgram,
     { args: line.split(" ").filter(Boolean), files: files.map((name) => ({ name, text: "" })) },
     {},
   );
 
-const defaults = { mode: "safe", timesMax: 8, words: [], note: [], quiet: false };
+const defaultArgs = { mode: "safe", timesMax: 8, words: [], note: [], quiet: false };
 
 test.each([
   ["copy a b", { from: "a", more: ["b"] }],
@@ -108,7 +112,7 @@ test.each([
 ])("parses the command line: %s", async (line, expectedArgs) => {
   const { exitCode, stdout, stderr } = await run(line);
   expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: "" });
-  expect(JSON.parse(stdout)).toEqual({ ...defaults, ...expectedArgs });
+  expect(JSON.parse(stdout)).toEqual({ ...defaultArgs, ...expectedArgs });
 });
 
 test("a subcommand accepts its own and its parent's flags, before or after its name", async () => {
@@ -117,7 +121,7 @@ test("a subcommand accepts its own and its parent's flags, before or after its n
   }
 });
 
-test("a flag with a short name accepts both names, and help lists both", () => {
+test("a flag with a one-letter alias is accepted under both names, and help lists both", () => {
   const flags = { title: { short: "t", valueName: "text", description: "a title" } };
   const program = {
     ...command({ name: "find", description: "", flags, run: () => 0 }),
@@ -197,7 +201,7 @@ Commands:
   expect(await run("copy a -V")).toMatchObject({ exitCode: 0, stdout: "1.2.3\n" });
 });
 
-test("the man page lists every command and flag, and escapes lines that roff would read as requests", async () => {
+test("the man page lists every command and flag, and escapes a line that starts with a dot", async () => {
   const { stdout } = await run("--manual");
   expect(stdout.split("\n")).toEqual(
     expect.arrayContaining([
@@ -222,16 +226,16 @@ test("an output path that is also an input or another output is rejected before 
   for (const to of ["a", "./a", "b/../b/c.txt", "log --log ./log"]) {
     expect(await run(`copy a b --to ${to}`, files)).toEqual({ ...rejection, files: [] });
   }
-  const { files: written } = await run("copy a b --to b/d --log log", [...files, "log"]);
-  expect(written).toEqual([
+  const { files: writtenFiles } = await run("copy a b --to b/d --log log", [...files, "log"]);
+  expect(writtenFiles).toEqual([
     { name: "b/d", text: "copied" },
     { name: "log", text: "copied" },
   ]);
 });
 
-test("a command definition is plain, cloneable data apart from its run function", () => {
-  const parsed = parseArguments(tool, ["copy", "a", "b"]);
-  if (parsed.asks !== "run") throw new Error("not run");
+test("a command definition can be copied with structuredClone once its run function is removed", () => {
+  const parsed = parseArguments(sampleProgram, ["copy", "a", "b"]);
+  if (parsed.action !== "run") throw new Error("not run");
   const { run: _, ...rest } = parsed.command;
   expect(structuredClone(rest)).toEqual(rest);
 });

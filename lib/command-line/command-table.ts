@@ -1,24 +1,24 @@
 import type { CommandContext } from "./context.ts";
 
 /**
- * The table of a program's commands, from which argument parsing, help and the manual are derived. `Extra` is the
- * context that the commands need besides files and a terminal.
+ * The definition of a command-line program. Argument parsing, help and the man page are all derived from it. `Extra`
+ * is the context that the commands need in addition to files and a terminal.
  */
 export type Program<Extra extends object = object> = {
   readonly name: string;
   readonly version: string;
-  /** One sentence. */
+  /** A one-sentence summary of the program. */
   readonly description: string;
   /** The text that help prints after the list of commands. */
   readonly notes?: string | undefined;
   readonly commands: readonly Command<Extra>[];
   // A program that is a single command, such as an npm script, also has these properties.
-} & Partial<Pick<Command<Extra>, "operands" | "flags" | "run" | "typedAs">>;
+} & Partial<Pick<Command<Extra>, "operands" | "flags" | "run" | "invocation">>;
 
 export type Command<Extra extends object = object> = {
   readonly name: string;
-  /** What help shows in place of the name, such as `npm run rerun --`. */
-  readonly typedAs?: string;
+  /** The text that the user types to start the command, such as `npm run rerun --`. Help shows it instead of `name`. */
+  readonly invocation?: string;
   readonly description: string;
   readonly notes?: string | undefined;
   readonly operands: Operands;
@@ -29,8 +29,8 @@ export type Command<Extra extends object = object> = {
   readonly run?: CommandRunner<Extra>["run"];
 };
 
-// Declared as a method, because TypeScript lets a method take a narrower parameter type. `command`
-// below checks that this type matches the operands and flags.
+// `run` is declared as a method, because TypeScript lets a method take a narrower parameter type. The function
+// `command` below checks that this parameter type matches the operands and flags.
 type CommandRunner<Extra> = {
   run(args: ArgValues, context: CommandContext & Extra): number | Promise<number>;
 };
@@ -49,15 +49,15 @@ export type Operand = FileRole & {
   /** The placeholder in help. Defaults to the operand's name. */
   readonly valueName?: string;
   readonly isOptional?: boolean;
-  /** Whether the operand takes all remaining arguments. Only the last operand may. */
-  readonly isMany?: boolean;
+  /** Whether the operand takes all remaining arguments. Only the last operand may set this. */
+  readonly isVariadic?: boolean;
 };
 
 export type Flag = FileRole & {
   readonly description: string;
   /** A one-letter alias: `t` is typed as `-t`. */
   readonly short?: string;
-  /** The placeholder for its value in help. A flag without one is a switch. */
+  /** The placeholder for the flag's value in help. A flag without a `valueName` is a boolean switch. */
   readonly valueName?: string;
   readonly choices?: readonly string[];
   /** The value must be an integer in this inclusive range. */
@@ -65,24 +65,27 @@ export type Flag = FileRole & {
   /** The default value. */
   readonly default?: string | number;
   readonly isRequired?: boolean;
-  /** Allows several values: `--args one two`, or `--tamper one --tamper two`. */
+  /**
+   * Lets the flag take several values, either after one occurrence (`--args one two`) or by repeating the flag
+   * (`--tamper one --tamper two`).
+   */
   readonly many?: "in a row" | "repeated";
 };
 
-/** How a command uses the file or directory that a value names. */
+/** How a command uses the file or directory whose path is given as an argument. */
 type FileRole = {
   readonly reads?: boolean;
-  /** If the value names a directory, the command reads all files below it with this suffix. */
-  readonly ending?: string;
+  /** If the path is a directory, the command reads every file below it whose name ends with this suffix. */
+  readonly fileSuffix?: string;
   readonly writes?: boolean;
 };
 
-/** The parsed arguments of a command, typed by its table. */
+/** The parsed arguments of a command. Their types are derived from the command's operand and flag definitions. */
 export type ParsedArgs<O extends Operands, F extends Flags> = {
   readonly [Name in keyof O]: OperandValue<O[Name]>;
 } & { readonly [Name in keyof F]: FlagValue<F[Name]> };
 
-type OperandValue<O extends Operand> = O extends { readonly isMany: true }
+type OperandValue<O extends Operand> = O extends { readonly isVariadic: true }
   ? readonly string[]
   : O extends { readonly isOptional: true }
     ? string | undefined

@@ -1,16 +1,24 @@
-/** The input and output available to a command. There is one implementation for the shell and one for the browser. */
+/**
+ * The input and output functions available to a command. There is one implementation for the shell and one for the
+ * browser.
+ */
 export type CommandContext = {
   readonly files: FileReader;
+  /** Writes text to standard output. */
   readonly out: (text: string) => void;
+  /** Writes text to standard error. */
   readonly error: (text: string) => void;
-  /** Shows a short status line. Each text replaces the previous one. */
+  /** Shows a short status line, which replaces the previous status line. */
   readonly progress: (text: string) => void;
   /**
-   * A clock in milliseconds, present only when standard output is a terminal that a person watches. A command may then
-   * print more, including timings. Without it, output is reproducible.
+   * Returns the current time in milliseconds. It is present only when standard output is an interactive terminal,
+   * where a command may print extra information such as timings. When it is absent, the output is reproducible.
    */
-  readonly watched?: () => number;
-  /** Writes all of the files or none, and skips those without a path. Throws `CannotRunError` on failure. */
+  readonly interactiveClock?: () => number;
+  /**
+   * Writes either all of the files or none of them. An entry whose `path` is undefined is skipped. Throws
+   * `CannotRunError` on failure.
+   */
   readonly write: (files: readonly OutputFile[]) => void;
   /** The standard streams as bytes, for a command that runs the user's programs. */
   readonly streams: StandardStreams;
@@ -18,7 +26,7 @@ export type CommandContext = {
 
 export type OutputFile = {
   readonly path: string | undefined;
-  /** An iterable of chunks if the text may be too long for one string. */
+  /** The contents of the file. Pass an iterable of chunks if they may be too long for one string. */
   readonly text: string | Iterable<string>;
 };
 
@@ -41,7 +49,7 @@ export type FileReader = {
 
 export type DirectoryEntry = { readonly name: string; readonly kind: "file" | "folder" };
 
-/** The result of reading a text file. `error` completes the message "cannot be read: ". */
+/** The result of reading a text file. `error` is a reason that is printed after "cannot be read: ". */
 export type FileText =
   | { readonly ok: true; readonly value: string }
   | { readonly ok: false; readonly error: string };

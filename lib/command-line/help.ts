@@ -3,16 +3,22 @@ import { builtInFlags, formatFlag, formatOperands } from "./usage.ts";
 
 const widthMax = 80;
 
-/** Returns the `--help` text of a command. `path` leads from the program to that command. */
-export function formatHelp<Extra extends object>(path: readonly Command<Extra>[]): string {
-  const command = path.at(-1);
+/**
+ * Returns the `--help` text of a command. `commandPath` is the chain of commands from the program down to that
+ * command.
+ */
+export function formatHelp<Extra extends object>(commandPath: readonly Command<Extra>[]): string {
+  const command = commandPath.at(-1);
   if (command === undefined) return "";
   const { description, notes, operands, flags, commands, run } = command;
-  const builtIns = path.length === 1 ? Object.values(builtInFlags) : [builtInFlags.help];
+  const builtIns = commandPath.length === 1 ? Object.values(builtInFlags) : [builtInFlags.help];
   const sections: readonly (readonly [string, readonly HelpRow[]])[] = [
     [
       "Arguments",
-      Object.entries(operands).map(([name, it]) => [it.valueName ?? name, it.description]),
+      Object.entries(operands).map(([name, operand]) => [
+        operand.valueName ?? name,
+        operand.description,
+      ]),
     ],
     [
       "Options",
@@ -20,13 +26,15 @@ export function formatHelp<Extra extends object>(path: readonly Command<Extra>[]
         ...Object.entries(flags).map(
           ([name, flag]): HelpRow => [formatFlag(name, flag), describeFlag(flag)],
         ),
-        ...builtIns.map((it): HelpRow => [it.names.join(", "), it.description]),
+        ...builtIns.map(
+          (builtInFlag): HelpRow => [builtInFlag.names.join(", "), builtInFlag.description],
+        ),
       ],
     ],
-    ["Commands", commands.map((it) => [formatCommand(it), it.description])],
+    ["Commands", commands.map((subcommand) => [formatCommand(subcommand), subcommand.description])],
   ];
   const usage = [
-    ...path.map(({ name, typedAs }) => typedAs ?? name),
+    ...commandPath.map(({ name, invocation }) => invocation ?? name),
     "[options]",
     ...(commands.length === 0 ? [] : [run === undefined ? "<command>" : "[command]"]),
     formatOperands(operands),

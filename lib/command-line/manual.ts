@@ -2,7 +2,7 @@ import type { Command, Program } from "./command-table.ts";
 import { describeFlag, formatCommand } from "./help.ts";
 import { builtInFlags, formatFlag } from "./usage.ts";
 
-/** Writes the manual page of a program in man(7) format, with each of its commands. */
+/** Renders the manual page of a program and all of its commands in man(7) format. */
 export function formatManPage<Extra extends object>(program: Program<Extra>): string {
   const { name, version, description, notes, commands } = program;
   return [
@@ -31,8 +31,8 @@ function formatCommandSection<Extra extends object>(
   return [
     `.SS ${escapeRoff([...parentNames, formatCommand(command)].join(" "))}`,
     escapeRoff(`${description}.`),
-    ...Object.entries(operands).flatMap(([key, it]) =>
-      formatItem(it.valueName ?? key, it.description),
+    ...Object.entries(operands).flatMap(([key, operand]) =>
+      formatItem(operand.valueName ?? key, operand.description),
     ),
     ...Object.entries(flags).flatMap(([key, flag]) =>
       formatItem(formatFlag(key, flag), describeFlag(flag)),
@@ -46,13 +46,16 @@ function formatItem(name: string, description: string): readonly string[] {
   return [".TP", `.B ${escapeRoff(name)}`, escapeRoff(description)];
 }
 
-/** Keeps the line breaks of notes, which are already laid out for a terminal. */
+/** Renders notes as a preformatted block, because their line breaks are already laid out for a terminal. */
 function formatPreformatted(notes: string): readonly string[] {
   return [".nf", ...notes.trim().split("\n").map(escapeRoff), ".fi"];
 }
 
-/** Escapes text for roff, where a backslash starts an escape and a line that begins with a dot or a quote is a request. */
+/**
+ * Escapes text for roff, the markup of man pages. In roff, a backslash starts an escape sequence, and a line that
+ * begins with a dot or an apostrophe is a formatting command.
+ */
 function escapeRoff(text: string): string {
-  const safe = text.replaceAll("\\", "\\e").replaceAll("-", "\\-");
-  return /^[.']/.test(safe) ? `\\&${safe}` : safe;
+  const escaped = text.replaceAll("\\", "\\e").replaceAll("-", "\\-");
+  return /^[.']/.test(escaped) ? `\\&${escaped}` : escaped;
 }

@@ -6,11 +6,11 @@ import { builtInFlags, formatFlag, listFlagNames, toFlagName, toRootCommand } fr
 
 /** The result of parsing a command line. */
 export type ParsedCommand<Extra extends object> =
-  | { readonly asks: "run"; readonly command: Command<Extra>; readonly args: ArgValues }
+  | { readonly action: "run"; readonly command: Command<Extra>; readonly args: ArgValues }
   /** Help, the version or the man page, for standard output. */
-  | { readonly asks: "text"; readonly text: string }
-  /** A usage error. `why` goes to standard error. */
-  | { readonly asks: "nothing"; readonly why: string };
+  | { readonly action: "text"; readonly text: string }
+  /** A usage error, so there is nothing to run. `errorText` is printed to standard error. */
+  | { readonly action: "nothing"; readonly errorText: string };
 
 /**
  * Parses the arguments after a program's name. Flags and operands may be mixed, `--flag=value` is the same as `--flag
@@ -22,40 +22,41 @@ export function parseArguments<Extra extends object>(
 ): ParsedCommand<Extra> {
   const state: ParserState<Extra> = {
     program,
-    path: [toRootCommand(program)],
-    rest: [...argv],
+    commandPath: [toRootCommand(program)],
+    remainingArgs: [...argv],
     operands: [],
     values: new Map(),
     isAfterDoubleDash: false,
   };
-  while (state.rest.length > 0) {
+  while (state.remainingArgs.length > 0) {
     const result = consumeArgument(state);
     if (result !== undefined) return result;
   }
-  const command = getLast(state.path);
-  if (command.run === undefined) return { asks: "nothing", why: formatHelp(state.path) };
+  const command = getLast(state.commandPath);
+  if (command.run === undefined)
+    return { action: "nothing", errorText: formatHelp(state.commandPath) };
   const usageError = findUsageError(command, state);
   if (usageError !== undefined) return rejectUsage(state, usageError);
-  return { asks: "run", command, args: buildArgs(command, state) };
+  return { action: "run", command, args: buildArgs(command, state) };
 }
 
 /** The state of the argument parser. */
 type ParserState<Extra extends object> = {
   readonly program: Program<Extra>;
   /** The chain of commands from the program to the current subcommand. */
-  readonly path: Command<Extra>[];
-  readonly rest: string[];
+  readonly commandPath: Command<Extra>[];
+  readonly remainingArgs: string[];
   readonly operands: string[];
-  /** The values given so far, by flag name. */
+  /** The flag values that have been read so far, by flag name. */
   readonly values: Map<string, string[]>;
-  /** Whether `--` was read. */
+  /** Whether `--`, which ends the flags, has been read. */
   isAfterDoubleDash: boolean;
 };
 
 function consumeArgument<Extra extends object>(
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> | undefined {
-  const arg = state.rest.shift() ?? "";
+  const arg = state.remainingArgs.shift() ?? "";
   if (state.isAfterDoubleDash || !isFlag(arg)) return consumeOperand(arg, state);
   if (arg !== "--") return consumeFlag(arg, state);
   state.isAfterDoubleDash = true;
@@ -71,20 +72,21 @@ function consumeOperand<Extra extends object>(
   arg: string,
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> | undefined {
-  const { path, rest, operands } = state;
-  const command = getLast(path);
+  const { commandPath, remainingArgs, operands } = state;
+  const command = getLast(commandPath);
   const subcommand =
     operands.length === 0 ? command.commands.find(({ name }) => name === arg) : undefined;
   if (subcommand !== undefined) {
-    path.push(subcommand);
+    commandPath.push(subcommand);
     return undefined;
   }
   if (command.run !== undefined) {
     operands.push(arg);
     return undefined;
   }
-  if (arg === "help") return parseHelpCommand(rest, state);
-  if (rest.some((it) => isBuiltInFlag("help", it))) return { asks: "text", text: formatHelp(path) };
+  if (arg === "help") return parseHelpCommand(remainingArgs, state);
+  if (remainingArgs.some((laterArg) => isBuiltInFlag("help", laterArg)))
+    return { action: "text", text: formatHelp(commandPath) };
   return rejectUnknownCommand(arg, state);
 }
 
@@ -94,26 +96,26 @@ function parseHelpCommand<Extra extends object>(
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> {
   for (const arg of argv) {
-    const subcommand = getLast(state.path).commands.find(({ name }) => name === arg);
+    const subcommand = getLast(state.commandPath).commands.find(({ name }) => name === arg);
     if (subcommand === undefined)
       return isFlag(arg)
-        ? { asks: "text", text: formatHelp(state.path) }
+        ? { action: "text", text: formatHelp(state.commandPath) }
         : rejectUnknownCommand(arg, state);
-    state.path.push(subcommand);
+    state.commandPath.push(subcommand);
   }
-  return { asks: "text", text: formatHelp(state.path) };
+  return { action: "text", text: formatHelp(state.commandPath) };
 }
 
 function consumeFlag<Extra extends object>(
   arg: string,
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> | undefined {
-  const { program, path } = state;
-  if (isBuiltInFlag("help", arg)) return { asks: "text", text: formatHelp(path) };
-  if (isBuiltInFlag("version", arg)) return { asks: "text", text: `${program.version}\n` };
-  if (isBuiltInFlag("manual", arg)) return { asks: "text", text: formatManPage(program) };
+  const { program, commandPath } = state;
+  if (isBuiltInFlag("help", arg)) return { action: "text", text: formatHelp(commandPath) };
+  if (isBuiltInFlag("version", arg)) return { action: "text", text: `${program.version}\n` };
+  if (isBuiltInFlag("manual", arg)) return { action: "text", text: formatManPage(program) };
   const [, flagName = arg, inlineValue] = /^(--[^=]+)=(.*)$/s.exec(arg) ?? [];
-  const flagEntry = getAvailableFlags(path).find(([name, flag]) =>
+  const flagEntry = getAvailableFlags(commandPath).find(([name, flag]) =>
     listFlagNames(name, flag).includes(flagName),
   );
   if (flagEntry === undefined) return rejectUnknownFlag(flagName, state);
@@ -121,27 +123,35 @@ function consumeFlag<Extra extends object>(
   return usageError === undefined ? undefined : rejectUsage(state, usageError);
 }
 
-/** Consumes a flag's values, and returns a usage error if any. `inlineValue` is the text after `=`. */
+/**
+ * Consumes a flag's values. Returns a usage error message if they are invalid, and otherwise undefined. `inlineValue`
+ * is the text after `=`.
+ */
 function consumeValues<Extra extends object>(
   [name, flag]: readonly [string, Flag],
   inlineValue: string | undefined,
-  { rest, values }: ParserState<Extra>,
+  { remainingArgs, values }: ParserState<Extra>,
 ): string | undefined {
   const previousValues = values.get(name) ?? [];
   if (flag.valueName === undefined) {
     values.set(name, previousValues);
     return inlineValue === undefined ? undefined : `${toFlagName(name)} takes no value`;
   }
-  const value = inlineValue ?? rest.shift();
+  const value = inlineValue ?? remainingArgs.shift();
   if (value === undefined) return `${formatFlag(name, flag)} needs a value`;
   values.set(name, [...previousValues, value]);
   if (flag.many !== "in a row" || inlineValue !== undefined) return undefined;
-  const nextFlagIndex = rest.findIndex(isFlag);
-  values.get(name)?.push(...rest.splice(0, nextFlagIndex < 0 ? rest.length : nextFlagIndex));
+  const nextFlagIndex = remainingArgs.findIndex(isFlag);
+  values
+    .get(name)
+    ?.push(...remainingArgs.splice(0, nextFlagIndex < 0 ? remainingArgs.length : nextFlagIndex));
   return undefined;
 }
 
-/** Returns a command's flags and those of its parent commands, which allows `relay --data FOLDER rebase`. */
+/**
+ * Returns the flags of a command and of its parent commands. A parent's flag can therefore be given with a subcommand,
+ * as in `relay --data FOLDER rebase`.
+ */
 function getAvailableFlags<Extra extends object>(
   path: readonly Command<Extra>[],
 ): readonly [string, Flag][] {
@@ -149,7 +159,7 @@ function getAvailableFlags<Extra extends object>(
 }
 
 function isBuiltInFlag(name: keyof typeof builtInFlags, arg: string): boolean {
-  return builtInFlags[name].names.some((it) => it === arg);
+  return builtInFlags[name].names.some((flagName) => flagName === arg);
 }
 
 /** Returns the first usage error: a missing or extra argument, or an invalid flag value. */
@@ -171,7 +181,7 @@ function findUsageError<Extra extends object>(
   );
   if (missing !== undefined)
     return `missing argument <${missing[1].valueName ?? missing[0]}>: ${missing[1].description}`;
-  if (operands.length <= operandEntries.length || operandEntries.at(-1)?.[1].isMany === true)
+  if (operands.length <= operandEntries.length || operandEntries.at(-1)?.[1].isVariadic === true)
     return undefined;
   return `unexpected argument "${operands[operandEntries.length]}"`;
 }
@@ -192,9 +202,9 @@ function buildArgs<Extra extends object>(
   { operands, values }: ParserState<Extra>,
 ): ArgValues {
   return Object.fromEntries([
-    ...Object.entries(operandSpecs).map(([name, { isMany }], index) => [
+    ...Object.entries(operandSpecs).map(([name, { isVariadic }], index) => [
       name,
-      isMany === true ? operands.slice(index) : operands[index],
+      isVariadic === true ? operands.slice(index) : operands[index],
     ]),
     ...Object.entries(flags).map(([name, flag]) => [name, parseFlagValue(flag, values.get(name))]),
   ]);
@@ -212,7 +222,7 @@ function rejectUnknownCommand<Extra extends object>(
   arg: string,
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> {
-  const names = getLast(state.path).commands.map(({ name }) => name);
+  const names = getLast(state.commandPath).commands.map(({ name }) => name);
   return rejectUsage(state, `unknown command "${arg}"${formatSuggestion(arg, names)}`);
 }
 
@@ -221,7 +231,7 @@ function rejectUnknownFlag<Extra extends object>(
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> {
   const names = [
-    ...getAvailableFlags(state.path).map(([name]) => toFlagName(name)),
+    ...getAvailableFlags(state.commandPath).map(([name]) => toFlagName(name)),
     "--help",
     "--version",
   ];
@@ -234,15 +244,15 @@ function formatSuggestion(arg: string, names: readonly string[]): string {
 }
 
 function rejectUsage<Extra extends object>(
-  { path }: ParserState<Extra>,
+  { commandPath }: ParserState<Extra>,
   message: string,
 ): ParsedCommand<Extra> {
-  const name = path.map((command) => command.name).join(" ");
-  const invocation = path.map((command) => command.typedAs ?? command.name).join(" ");
+  const name = commandPath.map((command) => command.name).join(" ");
+  const invocation = commandPath.map((command) => command.invocation ?? command.name).join(" ");
   const punctuation = message.endsWith("?") ? "" : ".";
   return {
-    asks: "nothing",
-    why: `${name}: ${message}${punctuation}\nRun \`${invocation} --help\` for usage.\n`,
+    action: "nothing",
+    errorText: `${name}: ${message}${punctuation}\nRun \`${invocation} --help\` for usage.\n`,
   };
 }
 

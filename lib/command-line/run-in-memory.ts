@@ -1,7 +1,7 @@
 import type { Program } from "./command-table.ts";
 import { CannotRunError, type CommandContext } from "./context.ts";
 import { type FileUse, normalizePath } from "./files.ts";
-import { createMemoryFiles, type NamedText } from "./memory-files.ts";
+import { createMemoryFiles, type InMemoryFile } from "./memory-files.ts";
 import {
   type CommandEnvironment,
   formatWriteError,
@@ -11,9 +11,9 @@ import {
 
 /** A command line, and the files in its working directory. */
 export type CommandRequest = {
-  /** Without the program's name: `["admit", "ledger.bosatsu", …]`. */
+  /** The arguments after the program's name, such as `["admit", "ledger.bosatsu", …]`. */
   readonly args: readonly string[];
-  readonly files: readonly NamedText[];
+  readonly files: readonly InMemoryFile[];
 };
 
 /** The exit status and the output of a command. */
@@ -22,23 +22,23 @@ export type CommandResult = {
   readonly stdout: string;
   readonly stderr: string;
   /** The files that were written. */
-  readonly files: readonly NamedText[];
+  readonly files: readonly InMemoryFile[];
 };
 
-/** Runs a command over files in memory, for pages and tests. Throws on an internal error. */
+/** Runs a command against in-memory files, for web pages and tests. Throws on an internal error. */
 export async function runInMemory<Extra extends object>(
   program: Program<Extra>,
   { args, files }: CommandRequest,
-  extra: Extra & Partial<Pick<CommandContext, "progress" | "streams" | "watched">>,
+  extraContext: Extra & Partial<Pick<CommandContext, "progress" | "streams" | "interactiveClock">>,
 ): Promise<CommandResult> {
   const output = { stdout: [""], stderr: [""] };
-  const written = new Map<string, string>();
+  const writtenFiles = new Map<string, string>();
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
-  const claim: CommandEnvironment<object>["claim"] = (fileUse) => {
+  const prepareWriter: CommandEnvironment<object>["prepareWriter"] = (fileUse) => {
     assertNoOverwrites(fileUse);
     return (outputs) => {
-      for (const { path, pieces } of toOutputFiles(outputs))
-        written.set(path, [...pieces].join(""));
+      for (const { path, chunks } of toOutputFiles(outputs))
+        writtenFiles.set(path, [...chunks].join(""));
     };
   };
   const exitCode = await runCommand(program, args, {
@@ -52,15 +52,15 @@ export async function runInMemory<Extra extends object>(
           output[stream].push(decoders[stream].decode(bytes, { stream: true })),
         read: () => new Uint8Array(0),
       },
-      ...extra,
+      ...extraContext,
     },
-    claim,
+    prepareWriter,
   });
   return {
     exitCode,
     stdout: output.stdout.join(""),
     stderr: output.stderr.join(""),
-    files: [...written].map(([name, text]) => ({ name, text })),
+    files: [...writtenFiles].map(([name, text]) => ({ name, text })),
   };
 }
 
@@ -71,7 +71,7 @@ function assertNoOverwrites({ reads, writes }: FileUse): void {
     const normalizedPath = normalizePath(path);
     if (usedPaths.has(normalizedPath)) {
       const reason = "it is an input or another output; choose a different output path";
-      throw new CannotRunError(formatWriteError({ path, why: reason }));
+      throw new CannotRunError(formatWriteError({ path, reason }));
     }
     usedPaths.add(normalizedPath);
   }

@@ -18,12 +18,12 @@ import {
 } from "./run-command.ts";
 
 /**
- * Runs this process's command line and sets the exit status: the command's own, 2 when it could not
- * run, or 3 after an internal error.
+ * Runs the command given by this process's arguments, and sets the exit status. The status is the one that the command
+ * returns, 2 if the command could not run, or 3 after an internal error.
  */
 export async function runInShell<Extra extends object>(
   program: Program<Extra>,
-  extra: Extra,
+  extraContext: Extra,
 ): Promise<void> {
   // A reader such as `head` may close the pipe early. That is not an error, and the command continues.
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
@@ -31,13 +31,14 @@ export async function runInShell<Extra extends object>(
     process.stderr.write(`${program.name}: standard output cannot be written: ${error.code}.\n`);
     process.exit(2);
   });
-  // Exceeding the file size limit raises a fatal signal. With a handler, only the write fails.
+  // By default, exceeding the file size limit kills the process with SIGXFSZ. With a handler installed, only the write
+  // fails.
   process.on("SIGXFSZ", () => undefined);
   const terminal = createTerminal();
   try {
     process.exitCode = await runCommand(program, process.argv.slice(2), {
-      context: { files: diskFiles, streams: processStreams, ...terminal, ...extra },
-      claim,
+      context: { files: diskFiles, streams: processStreams, ...terminal, ...extraContext },
+      prepareWriter,
     });
   } catch (error) {
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
@@ -47,8 +48,11 @@ export async function runInShell<Extra extends object>(
   terminal.progress("");
 }
 
-/** Returns this process's output functions. Progress is one line, erased before any other output. */
-function createTerminal(): Pick<CommandContext, "out" | "error" | "progress" | "watched"> {
+/**
+ * Returns the functions that print to this process's terminal. The progress line is erased before any other output is
+ * printed.
+ */
+function createTerminal(): Pick<CommandContext, "out" | "error" | "progress" | "interactiveClock"> {
   const { stdout, stderr } = process;
   let progressText = "";
   const progress = (text: string): void => {
@@ -61,10 +65,10 @@ function createTerminal(): Pick<CommandContext, "out" | "error" | "progress" | "
     stream.write(text);
   };
   const writers = { out: createWriter(stdout), error: createWriter(stderr), progress };
-  return stdout.isTTY ? { ...writers, watched: () => performance.now() } : writers;
+  return stdout.isTTY ? { ...writers, interactiveClock: () => performance.now() } : writers;
 }
 
-const claim: CommandEnvironment<object>["claim"] = (fileUse) => {
+const prepareWriter: CommandEnvironment<object>["prepareWriter"] = (fileUse) => {
   const outputs = claimOutputs(fileUse);
   if (!outputs.ok) throw new CannotRunError(formatWriteError(outputs.error));
   return (files) => assertWritten(outputs.value(toOutputFiles(files)));
@@ -90,7 +94,7 @@ const diskFiles: FileReader = {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
     } catch {
-      // An unreachable path counts as missing, such as one that leads through a file.
+      // A path that cannot be reached, such as one whose parent is a regular file, is treated as missing.
       return undefined;
     }
   },

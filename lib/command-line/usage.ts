@@ -1,6 +1,6 @@
 import type { Command, Flag, Operands, Program } from "./command-table.ts";
 
-// Formats the flags and operands of a command table as they are typed on a command line.
+// Formats flag and operand definitions the way they are typed on a command line.
 
 /** Turns `searchBound` into `--search-bound`. A name that starts with `--` is kept as it is. */
 export function toFlagName(name: string): string {
@@ -24,8 +24,8 @@ export function formatFlag(name: string, flag: Flag): string {
 /** Returns operands as help shows them: `<value> <path...>`. */
 export function formatOperands(operands: Operands): string {
   return Object.entries(operands)
-    .map(([name, { valueName = name, isMany, isOptional }]) => {
-      const text = isMany === true ? `${valueName}...` : valueName;
+    .map(([name, { valueName = name, isVariadic, isOptional }]) => {
+      const text = isVariadic === true ? `${valueName}...` : valueName;
       return isOptional === true ? `[${text}]` : `<${text}>`;
     })
     .join(" ");

@@ -7,7 +7,7 @@ import { openDiskCache } from "./cache.ts";
 const directory = mkdtempSync(path.join(os.tmpdir(), "cache-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const getCached = async (name: string, inputs: readonly string[], text: string) =>
+const getOrCompute = async (name: string, inputs: readonly string[], text: string) =>
   String(await openDiskCache(path.join(directory, name))(inputs, () => Buffer.from(text)));
 
 test.each([
@@ -17,8 +17,8 @@ test.each([
   ["the same characters split differently", ["ab", "c"], "second"],
   ["an additional empty input", ["a", "bc", ""], "second"],
 ])("a cache lookup with %s (%j) returns the %s value", async (name, inputs, expected) => {
-  await getCached(name, ["a", "bc"], "first");
-  expect(await getCached(name, inputs, "second")).toBe(expected);
+  await getOrCompute(name, ["a", "bc"], "first");
+  expect(await getOrCompute(name, inputs, "second")).toBe(expected);
 });
 
 test("a failed computation is not cached, and concurrent callers all get the result", async () => {
@@ -26,7 +26,7 @@ test("a failed computation is not cached, and concurrent callers all get the res
     Promise.reject(new Error("no")),
   );
   await expect(failing).rejects.toThrow("no");
-  expect(await Promise.all([1, 2, 3].map(() => getCached("busy", [], "x")))).toEqual([
+  expect(await Promise.all([1, 2, 3].map(() => getOrCompute("busy", [], "x")))).toEqual([
     "x",
     "x",
     "x",

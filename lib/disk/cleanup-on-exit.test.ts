@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-const module = JSON.stringify(new URL("./cleanup-on-exit.ts", import.meta.url));
+const moduleUrlLiteral = JSON.stringify(new URL("./cleanup-on-exit.ts", import.meta.url));
 
 /** Returns whether a process exists and is not a zombie. */
 function isAlive(pid: number): boolean {
@@ -14,13 +14,13 @@ function isAlive(pid: number): boolean {
 }
 
 test.skipIf(!existsSync("/proc/self/stat")).for(["KILL", "QUIT", "TERM"])(
-  "a suspended child process is terminated with SIG%s after its parent is killed",
+  "killOnExit terminates a suspended child process with SIG%s after its parent is killed",
   async (signal) => {
     // The child handles the signal, as a server does, so it must be resumed before it can exit.
     const script = `import { spawn } from "node:child_process";
       import { once } from "node:events";
       import { readFileSync, writeSync } from "node:fs";
-      import { killOnExit } from ${module};
+      import { killOnExit } from ${moduleUrlLiteral};
       const shell = "trap exit QUIT TERM; echo; while :; do sleep 0.1; done";
       const child = spawn("sh", ["-c", shell], { detached: true });
       killOnExit(child, "${signal}");

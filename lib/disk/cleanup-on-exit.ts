@@ -5,9 +5,9 @@ import { mkdirSync } from "node:fs";
 import { Socket } from "node:net";
 
 /**
- * A shell script that reads processes and directories from standard input. The input closes when this process exits
- * for any reason, even an uncatchable signal. The script then kills the processes and removes the directories, newest
- * first. It skips a directory that no longer exists.
+ * A shell script that reads a list of processes and directories from its standard input. That input is closed when the
+ * Node process exits for any reason, even an uncatchable signal. The script then kills the listed processes and
+ * removes the listed directories, newest first. It skips a directory that no longer exists.
  */
 const watchdogScript = `
 processes=
@@ -40,8 +40,8 @@ done
 let watchdogInput: Socket | undefined;
 
 /**
- * Creates a directory as `mkdtemp` does, and removes it when this process exits. The name is registered first, so that
- * a signal cannot leave the directory behind.
+ * Creates a directory as `mkdtemp` does, and removes it when this process exits. The path is registered for removal
+ * before the directory is created, so that a signal cannot leave the directory behind.
  */
 export function createTemporaryDirectory(prefix: string): string {
   const directory = prefix + randomBytes(6).toString("hex");
@@ -57,7 +57,10 @@ export function removeOnExit(directory: string): void {
   sendToWatchdog(`folder ${directory}`);
 }
 
-/** Registers a child process, or its process group, to receive a signal if it is still running when this process exits. */
+/**
+ * Arranges for `signal` to be sent to a child process, or to its process group, if the child is still running when
+ * this process exits.
+ */
 export function killOnExit(
   child: ChildProcess,
   signal: "KILL" | "QUIT" | "TERM",
@@ -74,7 +77,10 @@ function sendToWatchdog(line: string): void {
   watchdogInput?.write(`${line}\n`);
 }
 
-/** Starts the watchdog detached, so that the terminal's signals do not reach it. Without a shell there is no watchdog. */
+/**
+ * Starts the watchdog as a detached process, so that signals from the terminal do not reach it. If no shell is
+ * available, no watchdog runs.
+ */
 function startWatchdog(): Socket | undefined {
   const shell = spawn("sh", ["-c", watchdogScript], {
     cwd: "/",

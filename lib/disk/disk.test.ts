@@ -75,11 +75,11 @@ describe("writeFileAtomic", () => {
 
   test("keeps the old contents and leaves no temporary file when producing the text throws", () => {
     writeFileSync(resolvePath("a"), "old");
-    const pieces = function* () {
+    const generateChunks = function* () {
       yield "ne";
       throw new Error("no more");
     };
-    expect(() => writeFileAtomic(resolvePath("a"), pieces())).toThrow("no more");
+    expect(() => writeFileAtomic(resolvePath("a"), generateChunks())).toThrow("no more");
     expect(readFileSync(resolvePath("a"), "utf8")).toBe("old");
     expect(readdirSync(directory)).toEqual(["a"]);
   });

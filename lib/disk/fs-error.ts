@@ -11,7 +11,7 @@ const reasons: ReadonlyMap<unknown, string> = new Map([
   ["ENAMETOOLONG", "the file name is too long"],
 ]);
 
-/** Describes a file system error, to follow "cannot be read: ". Rethrows any other error. */
+/** Returns the reason for a file system error, as printed after "cannot be read: ". Rethrows any other kind of error. */
 export function describeFsError(error: unknown): string {
   if (!(error instanceof Error) || !("code" in error)) throw error;
   return reasons.get(error.code) ?? String(error.code);

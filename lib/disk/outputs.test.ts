@@ -46,7 +46,7 @@ const snapshotFiles = () =>
         : [name],
     );
 
-describe("claimOutputs rejects an output that is an input or another output, and changes no file", () => {
+describe("claimOutputs rejects an output path that refers to an input or to another output, and changes no file", () => {
   test.each<readonly [readonly string[], readonly string[], string]>([
     [["real/in"], ["real/in"], "it would overwrite an input"],
     [["real/in"], ["new", "real/in"], "it would overwrite an input"],
@@ -67,12 +67,12 @@ describe("claimOutputs rejects an output that is an input or another output, and
     const before = snapshotFiles();
     expect(claimOutputs({ reads, writes })).toEqual({
       ok: false,
-      error: { path: writes.at(-1), why: expect.stringContaining(reason) },
+      error: { path: writes.at(-1), reason: expect.stringContaining(reason) },
     });
     expect(snapshotFiles()).toEqual(before);
   });
 
-  test("compares letter case and Unicode normalization as the file system does", () => {
+  test("treats paths that differ in letter case or Unicode normalization as the same file only if the file system does", () => {
     for (const writes of [
       ["new", "NEW"],
       ["real/old", "real/Old"],
@@ -92,9 +92,9 @@ test.each<readonly [readonly string[], readonly string[]]>([
   [["real"], ["reality"]],
 ])("claimOutputs accepts inputs %j with outputs %j", (reads, writes) => {
   const outputs = claimOutputs({ reads, writes });
-  if (!outputs.ok) throw new Error(outputs.error.why);
+  if (!outputs.ok) throw new Error(outputs.error.reason);
   expect(
-    outputs.value(writes.map((name) => ({ path: name, pieces: ["ne", "w"] }))),
+    outputs.value(writes.map((name) => ({ path: name, chunks: ["ne", "w"] }))),
   ).toBeUndefined();
   for (const name of writes) {
     expect(readFileSync(name, "utf8")).toBe(statSync(name).isFile() ? "new" : "");
@@ -102,9 +102,9 @@ test.each<readonly [readonly string[], readonly string[]]>([
 });
 
 describe("either all outputs are written or none", () => {
-  const claimWriter = (...writes: readonly string[]) => {
+  const createWriter = (...writes: readonly string[]) => {
     const outputs = claimOutputs({ reads: [], writes });
-    if (!outputs.ok) throw new Error(outputs.error.why);
+    if (!outputs.ok) throw new Error(outputs.error.reason);
     return outputs.value;
   };
 
@@ -117,50 +117,50 @@ describe("either all outputs are written or none", () => {
   ])("the unwritable path %s is rejected before the command runs", (name, reason) => {
     expect(claimOutputs({ reads: [], writes: ["new", name] })).toEqual({
       ok: false,
-      error: { path: name, why: reason },
+      error: { path: name, reason },
     });
   });
 
   test.each(["real/old", "new"])(
     "the output %s is rolled back when a later output cannot be renamed into place",
-    (first) => {
-      const write = claimWriter(first, "second", "third");
+    (firstPath) => {
+      const write = createWriter(firstPath, "second", "third");
       const before = snapshotFiles();
-      const pieces = (function* () {
+      const chunks = (function* () {
         yield "text";
         // Simulate another process that creates a directory there while the text is written.
         mkdirSync("second");
       })();
       const files = [
-        { path: first, pieces: ["text"] },
-        { path: "second", pieces },
-        { path: "third", pieces: ["text"] },
+        { path: firstPath, chunks: ["text"] },
+        { path: "second", chunks },
+        { path: "third", chunks: ["text"] },
       ];
-      expect(write(files)).toEqual({ path: "second", why: "it is a directory" });
+      expect(write(files)).toEqual({ path: "second", reason: "it is a directory" });
       rmSync("second", { recursive: true });
       expect(snapshotFiles()).toEqual(before);
     },
   );
 
-  test("no file changes when another output is a full device", () => {
-    const write = claimWriter("real/old", "/dev/full");
+  test("no file is changed when writing another output to /dev/full fails", () => {
+    const write = createWriter("real/old", "/dev/full");
     const before = snapshotFiles();
     expect(
       write([
-        { path: "/dev/full", pieces: ["text"] },
-        { path: "real/old", pieces: ["text"] },
+        { path: "/dev/full", chunks: ["text"] },
+        { path: "real/old", chunks: ["text"] },
       ]),
     ).toEqual({
       path: "/dev/full",
-      why: "the disk is full",
+      reason: "the disk is full",
     });
     expect(snapshotFiles()).toEqual(before);
   });
 
-  test("an output that became a symbolic link to an input after the check is rejected", () => {
+  test("an output path is rejected at write time if it became a symbolic link to an input after it was checked", () => {
     const outputs = claimOutputs({ reads: ["real/in"], writes: ["new"] });
     symlinkSync("real/in", "new");
-    expect(outputs.ok && outputs.value([{ path: "new", pieces: ["text"] }])).toMatchObject({
+    expect(outputs.ok && outputs.value([{ path: "new", chunks: ["text"] }])).toMatchObject({
       path: "new",
     });
     expect(readFileSync("real/in", "utf8")).toBe("input");
@@ -170,6 +170,6 @@ describe("either all outputs are written or none", () => {
 test("an overwritten file keeps its permissions", () => {
   writeFileSync("secret", "old", { mode: 0o600 });
   const outputs = claimOutputs({ reads: [], writes: ["secret"] });
-  expect(outputs.ok && outputs.value([{ path: "secret", pieces: ["new"] }])).toBeUndefined();
+  expect(outputs.ok && outputs.value([{ path: "secret", chunks: ["new"] }])).toBeUndefined();
   expect(statSync("secret").mode & 0o777).toBe(0o600);
 });

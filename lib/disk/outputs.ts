@@ -1,7 +1,7 @@
 import { realpathSync } from "node:fs";
 import { sep } from "node:path";
 import { describeFsError } from "./fs-error.ts";
-import { type NewFile, type WriteError, writeFilesAtomic } from "./write.ts";
+import { type FileToWrite, type WriteError, writeFilesAtomic } from "./write.ts";
 import {
   isSameFile,
   isSameTarget,
@@ -12,7 +12,10 @@ import {
 
 /** The files that a command reads and those that it is going to write. */
 export type FileUse = {
-  /** A directory stands for all files in it. A file that is also overwritten belongs only in `writes`. */
+  /**
+   * The input paths. A directory counts as all of the files in it. A file that is both read and overwritten is listed
+   * only in `writes`.
+   */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 };
@@ -21,20 +24,20 @@ export type FileUse = {
 export type ClaimedOutputs =
   | {
       readonly ok: true;
-      /** Writes all of these files or none. Returns the failure, if any. */
-      readonly value: (files: readonly NewFile[]) => WriteError | undefined;
+      /** Writes either all of these files or none of them. Returns the error if writing fails. */
+      readonly value: (files: readonly FileToWrite[]) => WriteError | undefined;
     }
   | { readonly ok: false; readonly error: WriteError };
 
 /**
- * Checks, before a command runs, whether its outputs would overwrite one of its inputs or each other, through any
- * links or alternative spellings of their paths. Writes nothing itself:
+ * Checks, before a command runs, that none of its outputs would overwrite an input or another output, even through a
+ * link or a different spelling of the path. It writes nothing itself, but returns a function that does:
  *
- *     const outputs = claimOutputs({ reads: ["events.json"], writes: ["result.json", "book.json"] });
- *     if (!outputs.ok) return reject(outputs.error);
- *     …
- *     const write = outputs.value;
- *     const error = write([{ path: "result.json", pieces: [result] }, …]);
+ *      const outputs = claimOutputs({ reads: ["events.json"], writes: ["result.json", "book.json"] });
+ *      if (!outputs.ok) return reject(outputs.error);
+ *      …
+ *      const write = outputs.value;
+ *      const error = write([{ path: "result.json", chunks: [result] }, …]);
  */
 export function claimOutputs(fileUse: FileUse): ClaimedOutputs {
   const conflict = findConflict(fileUse);
@@ -44,17 +47,17 @@ export function claimOutputs(fileUse: FileUse): ClaimedOutputs {
 }
 
 function findConflict({ reads, writes }: FileUse): WriteError | undefined {
-  const claimed: { readonly path: string; readonly target: WriteTarget }[] = [];
+  const earlierOutputs: { readonly path: string; readonly target: WriteTarget }[] = [];
   for (const path of writes) {
     try {
       const target = resolveWriteTarget(path);
-      const input = reads.find((it) => isInput(it, target));
-      if (input !== undefined) return { path, why: formatInputConflict(path, input) };
-      const other = claimed.find((it) => isSameTarget(it.target, target));
-      if (other !== undefined) return { path, why: formatOutputConflict(path, other.path) };
-      claimed.push({ path, target });
+      const input = reads.find((inputPath) => isInput(inputPath, target));
+      if (input !== undefined) return { path, reason: formatInputConflict(path, input) };
+      const other = earlierOutputs.find((output) => isSameTarget(output.target, target));
+      if (other !== undefined) return { path, reason: formatOutputConflict(path, other.path) };
+      earlierOutputs.push({ path, target });
     } catch (error) {
-      return { path, why: describeFsError(error) };
+      return { path, reason: describeFsError(error) };
     }
   }
   return undefined;

@@ -13,56 +13,56 @@ import { describeFsError } from "./fs-error.ts";
 import { resolveWriteTarget, type WriteTarget } from "./write-target.ts";
 
 /** A file to be written. Its text comes in chunks, since it may be too long for one string. */
-export type NewFile = { readonly path: string; readonly pieces: Iterable<string> };
+export type FileToWrite = { readonly path: string; readonly chunks: Iterable<string> };
 
-/** A file that cannot be written. `why` completes the message "cannot be written: ". */
-export type WriteError = { readonly path: string; readonly why: string };
+/** A file that cannot be written. `reason` is printed after "cannot be written: ". */
+export type WriteError = { readonly path: string; readonly reason: string };
 
-/** Writes one file atomically. On failure, returns a reason that follows "cannot be written: ". */
-export function writeFileAtomic(path: string, pieces: Iterable<string>): string | undefined {
-  return writeFilesAtomic([{ path, pieces }])?.why;
+/** Writes one file atomically. On failure, returns the reason, which is printed after "cannot be written: ". */
+export function writeFileAtomic(path: string, chunks: Iterable<string>): string | undefined {
+  return writeFilesAtomic([{ path, chunks }])?.reason;
 }
 
 /**
- * Writes all of the files or none. Each goes into a temporary file first and is renamed when all are
- * complete. Links are followed, and devices and pipes are written directly. If producing the pieces
- * throws, the error is rethrown and no file changes.
+ * Writes either all of the files or none of them. Each file is first written to a temporary file, and the temporary
+ * files are renamed into place once all of them are complete. Links are followed, and devices and pipes are written
+ * directly. If iterating over the chunks throws, the error is rethrown and no file changes.
  */
-export function writeFilesAtomic(files: readonly NewFile[]): WriteError | undefined {
+export function writeFilesAtomic(files: readonly FileToWrite[]): WriteError | undefined {
   const stagedFiles: StagedFile[] = [];
-  let path = "";
+  let currentPath = "";
   const forEachFile = <Item extends { readonly path: string }>(
     items: readonly Item[],
     action: (item: Item) => void,
   ) => {
     for (const item of items) {
-      path = item.path;
+      currentPath = item.path;
       action(item);
     }
   };
   try {
-    const devices: NewFile[] = [];
+    const devices: FileToWrite[] = [];
     forEachFile(files, (file) => {
       const destination = resolveWriteTarget(file.path);
       if (destination.kind === "device") devices.push(file);
       else stagedFiles.push(stageFile(file, destination));
     });
-    forEachFile(stagedFiles, ({ temporaryPath, mode, pieces }) =>
-      writePieces(temporaryPath, pieces, mode),
+    forEachFile(stagedFiles, ({ temporaryPath, mode, chunks }) =>
+      writeChunks(temporaryPath, chunks, mode),
     );
     // A write to a device cannot be undone, so it waits until all temporary files are complete.
-    forEachFile(devices, (file) => writePieces(file.path, file.pieces));
+    forEachFile(devices, (file) => writeChunks(file.path, file.chunks));
     forEachFile(stagedFiles, (staged) => moveIntoPlace(staged, stagedFiles.length > 1));
     return undefined;
   } catch (error) {
     for (const staged of stagedFiles) staged.undo();
-    return { path, why: describeFsError(error) };
+    return { path: currentPath, reason: describeFsError(error) };
   } finally {
     for (const { directory } of stagedFiles) rmSync(directory, { recursive: true, force: true });
   }
 }
 
-type StagedFile = NewFile & {
+type StagedFile = FileToWrite & {
   /** A temporary directory on the target's file system. */
   readonly directory: string;
   readonly temporaryPath: string;
@@ -74,8 +74,8 @@ type StagedFile = NewFile & {
 };
 
 function stageFile(
-  file: NewFile,
-  { path: target, ...destination }: Exclude<WriteTarget, Device>,
+  file: FileToWrite,
+  { path: target, ...destination }: Exclude<WriteTarget, DeviceTarget>,
 ): StagedFile {
   const directory = mkdtempSync(join(dirname(target), ".unfinished-"));
   const mode = destination.kind === "file" ? Number(destination.stat.mode) & 0o777 : undefined;
@@ -89,18 +89,18 @@ function stageFile(
   };
 }
 
-type Device = { readonly kind: "device" };
+type DeviceTarget = { readonly kind: "device" };
 
-function moveIntoPlace(staged: StagedFile, mayBeUndone: boolean): void {
+function moveIntoPlace(staged: StagedFile, needsRollback: boolean): void {
   const { directory, target, mode } = staged;
   const backupPath = join(directory, "old");
-  if (mayBeUndone && mode !== undefined) backUp(target, backupPath);
+  if (needsRollback && mode !== undefined) backUp(target, backupPath);
   renameSync(staged.temporaryPath, target);
-  if (!mayBeUndone) return;
+  if (!needsRollback) return;
   staged.undo = () => (mode === undefined ? rmSync(target) : renameSync(backupPath, target));
 }
 
-/** Backs a file up by a hard link, or by a copy where the file system has no links. */
+/** Backs up a file with a hard link, or with a copy if the file system does not support hard links. */
 function backUp(file: string, backupPath: string): void {
   try {
     linkSync(file, backupPath);
@@ -109,11 +109,11 @@ function backUp(file: string, backupPath: string): void {
   }
 }
 
-function writePieces(path: string, pieces: Iterable<string>, mode?: number): void {
-  const file = openSync(path, "w", mode);
+function writeChunks(path: string, chunks: Iterable<string>, mode?: number): void {
+  const fd = openSync(path, "w", mode);
   try {
-    for (const piece of pieces) writeFileSync(file, piece);
+    for (const chunk of chunks) writeFileSync(fd, chunk);
   } finally {
-    closeSync(file);
+    closeSync(fd);
   }
 }

@@ -8,12 +8,12 @@ import { getSchemaPath, renderJsonSchemas } from "./json/published-schema.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
 const manifest = decodeManifest(readFileSync(path.join(root, "deploy-manifest.json"), "utf8"));
-const texts = renderJsonSchemas(documentSchemas);
+const schemaTexts = renderJsonSchemas(documentSchemas);
 
 /** Validators built from the published JSON Schemas alone, independently of the Zod schemas that they came from. */
 const validators = new Map(
   [...documentSchemas.keys()].map((name) => {
-    const published = JSON.parse(texts.get(getSchemaPath(name)) ?? "null");
+    const published = JSON.parse(schemaTexts.get(getSchemaPath(name)) ?? "null");
     return [name, z.fromJSONSchema(published)] as const;
   }),
 );
@@ -52,7 +52,7 @@ describe("published schemas", () => {
   test.for([...documentSchemas.keys()])(
     "%s contains its own name as its title and `schema` constant",
     (name) => {
-      const published = JSON.parse(texts.get(getSchemaPath(name)) ?? "null");
+      const published = JSON.parse(schemaTexts.get(getSchemaPath(name)) ?? "null");
       expect(published.title).toBe(name);
       expect(published.properties.schema.const).toBe(name);
       expect(published.required).toContain("schema");
@@ -66,7 +66,8 @@ describe("published schemas", () => {
   test.for(acceptedDocuments)(
     "$where is rejected with a missing, mistyped or extra field",
     ({ schema, document }) => {
-      for (const variant of invalidVariants(document)) expect(isValid(schema, variant)).toBe(false);
+      for (const variant of generateInvalidVariants(document))
+        expect(isValid(schema, variant)).toBe(false);
     },
   );
 
@@ -85,7 +86,7 @@ describe("published schemas", () => {
 });
 
 /** Yields invalid variants of a document: each field omitted or mistyped in turn, an extra field, and another version. */
-function* invalidVariants(document: Record<string, unknown>): Generator<unknown> {
+function* generateInvalidVariants(document: Record<string, unknown>): Generator<unknown> {
   for (const field of Object.keys(document)) {
     const { [field]: _, ...withoutField } = document;
     if (field !== "schema") yield { ...document, [field]: true };

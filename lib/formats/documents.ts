@@ -7,7 +7,7 @@ import { manifestV1Schema, manifestV2Schema, manifestV3Schema } from "./engine/m
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { indexSchemasByName } from "./json/published-schema.ts";
-import { applicationsSchema } from "./ledger/application.ts";
+import { applyReportSchema } from "./ledger/application.ts";
 import { attemptsSchema, scriptSchema } from "./ledger/attempts.ts";
 import { balancesSchema } from "./ledger/balances.ts";
 import { eventsSchema, eventsV1Schema } from "./ledger/events.ts";
@@ -29,13 +29,13 @@ import { deferredSchema, deferredV2Schema, deferredV3Schema } from "./solver/def
 import { interleavingSchema } from "./solver/interleaving.ts";
 import { raceSchema } from "./solver/race.ts";
 import { referenceSchema } from "./solver/reference.ts";
-import { testsSchema } from "./solver/tests.ts";
+import { testsSchema } from "./solver/tests-report.ts";
 
 /** The schema of every document that has a `schema` field, keyed by that field's value. */
 export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchemasByName([
   admissionSchema,
   admissionV2Schema,
-  applicationsSchema,
+  applyReportSchema,
   attemptsSchema,
   balancesSchema,
   benchmarkSchema,

@@ -28,7 +28,10 @@ export function parseAuthenticationPolicy(settings: ConnectionSettings): Authent
   return { allowedMethods, requiresChannelBinding };
 }
 
-/** Makes a client that has not connected yet fail if the server breaks the policy, before a password is sent. */
+/**
+ * Adds checks to a client that has not connected yet. If the server violates the policy, the connection fails before a
+ * password is sent.
+ */
 export function enforceAuthentication(client: pg.Client, policy: AuthenticationPolicy): void {
   const { connection } = client;
   const check = (method: string, hasChannelBinding: boolean) => {
@@ -50,7 +53,8 @@ export function enforceAuthentication(client: pg.Client, policy: AuthenticationP
   connection.on("authenticationSASL", ({ mechanisms }: { mechanisms: readonly string[] }) => {
     check("scram-sha-256", Boolean(client.ssl) && mechanisms.includes("SCRAM-SHA-256-PLUS"));
   });
-  // The driver verifies the server's signature in this message, and fails if it is wrong or out of turn.
+  // The driver verifies the server's signature in this message, and fails if the signature is wrong or the message
+  // arrives out of sequence.
   connection.on("authenticationSASLFinal", () => {
     isAuthenticated = true;
   });

@@ -43,16 +43,16 @@ export async function connectAsPsql<Connection>(
   );
 }
 
-/** The part of a `pg` client that `isDirect` uses. */
+/** The part of a `pg` client that `isDirectConnection` uses. */
 type Queryable = {
   readonly query: (text: string) => Promise<{ readonly rows: readonly { pid?: unknown }[] }>;
 };
 
 /**
- * Returns whether the connection keeps one backend, so that prepared statements can be used. A pooler's
- * startup response has a process id that is not the backend's.
+ * Returns whether the connection goes directly to one backend and not through a pooler, so that prepared statements
+ * can be used. A pooler is recognized because the process id in its startup response differs from the backend's.
  */
-export async function isDirect(client: Queryable): Promise<boolean> {
+export async function isDirectConnection(client: Queryable): Promise<boolean> {
   const { rows } = await client.query("select pg_backend_pid() as pid");
   return "processID" in client && client.processID === rows[0]?.pid;
 }

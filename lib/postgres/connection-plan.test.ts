@@ -8,15 +8,15 @@ import { planConnection } from "./connection-plan.ts";
 import { ConnectionSettingsError } from "./parameters.ts";
 import type { Environment } from "./settings.ts";
 
-// tests/programs/connection-urls.test.ts compares real connections with those of psql.
+// These tests open no connection. tests/programs/connection-urls.test.ts compares real connections with those of psql.
 
 const home = mkdtempSync(join(tmpdir(), "connection-plan-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
-const plan = (url: string, environment: Environment = {}) =>
+const getFirstConfig = (url: string, environment: Environment = {}) =>
   planConnection(url, { HOME: home, ...environment }).hosts[0]?.[0];
 
-const base = "postgres://ann:s3cret@db/shop";
+const baseUrl = "postgres://ann:s3cret@db/shop";
 
 test.each([
   [
@@ -27,39 +27,39 @@ test.each([
   ["socket://ann@/srv?db=shop&encoding=utf8", { host: "/srv", user: "ann", database: "shop" }],
   ["/srv shop", { host: "/srv", database: "shop", user: userInfo().username }],
   [
-    `${base}?options=-c+search_path%3Da+-c+timezone%3DGMT+9`,
+    `${baseUrl}?options=-c+search_path%3Da+-c+timezone%3DGMT+9`,
     { options: "-c search_path=a -c timezone=GMT+9" },
   ],
   [
-    `${base}?statement_timeout=50&connect_timeout=3`,
+    `${baseUrl}?statement_timeout=50&connect_timeout=3`,
     { statement_timeout: 50, connectionTimeoutMillis: 3000 },
   ],
-  [`${base}?ssl=true`, { ssl: { rejectUnauthorized: true } }],
-  [`${base}?ssl=true&sslmode=require`, { ssl: { rejectUnauthorized: true } }],
-  [`${base}?sslaccept=strict`, { ssl: { rejectUnauthorized: true } }],
-  [`${base}?sslrootcert=system`, { ssl: { rejectUnauthorized: true } }],
-  [`${base}?ssl=no-verify`, { ssl: { rejectUnauthorized: false } }],
-  [`${base}?sslmode=require&uselibpqcompat=true`, { ssl: { rejectUnauthorized: false } }],
-  [`${base}?ssl=0`, { ssl: false }],
+  [`${baseUrl}?ssl=true`, { ssl: { rejectUnauthorized: true } }],
+  [`${baseUrl}?ssl=true&sslmode=require`, { ssl: { rejectUnauthorized: true } }],
+  [`${baseUrl}?sslaccept=strict`, { ssl: { rejectUnauthorized: true } }],
+  [`${baseUrl}?sslrootcert=system`, { ssl: { rejectUnauthorized: true } }],
+  [`${baseUrl}?ssl=no-verify`, { ssl: { rejectUnauthorized: false } }],
+  [`${baseUrl}?sslmode=require&uselibpqcompat=true`, { ssl: { rejectUnauthorized: false } }],
+  [`${baseUrl}?ssl=0`, { ssl: false }],
   [
-    `${base}?sslnegotiation=direct`,
+    `${baseUrl}?sslnegotiation=direct`,
     { sslnegotiation: "direct", ssl: { rejectUnauthorized: true } },
   ],
   [
-    `${base}?schema=public&pgbouncer=true&connection_limit=1&supa=base-pooler.x`,
+    `${baseUrl}?schema=public&pgbouncer=true&connection_limit=1&supa=base-pooler.x`,
     { database: "shop" },
   ],
-  [`${base}?schema=app&options=-csearch_path%3Dapp`, { options: "-csearch_path=app" }],
+  [`${baseUrl}?schema=app&options=-csearch_path%3Dapp`, { options: "-csearch_path=app" }],
 ])("accepts the URL %j, written for another PostgreSQL client", (url, config) => {
-  expect(plan(url)).toMatchObject(config);
+  expect(getFirstConfig(url)).toMatchObject(config);
 });
 
 test("a URL without a host uses a socket in /tmp, or else localhost", () => {
   const PGPORT = String(randomInt(40_000, 60_000));
-  expect(plan("postgres:///shop", { PGPORT })?.host).toBe("localhost");
+  expect(getFirstConfig("postgres:///shop", { PGPORT })?.host).toBe("localhost");
   writeFileSync(`/tmp/.s.PGSQL.${PGPORT}`, "", { flag: "wx" });
   onTestFinished(() => rmSync(`/tmp/.s.PGSQL.${PGPORT}`));
-  expect(plan("postgres:///shop", { PGPORT })?.host).toBe("/tmp");
+  expect(getFirstConfig("postgres:///shop", { PGPORT })?.host).toBe("/tmp");
 });
 
 test.each<[string, string, Environment?]>([
@@ -94,14 +94,18 @@ test.each<[string, string, Environment?]>([
 ])(
   "the URL parameters %j are rejected with an error that contains %j",
   (query, message, environment) => {
-    expect(() => plan(base + query, environment)).toThrow(message);
-    expect(() => plan(base + query, environment)).not.toThrow("s3cret");
+    expect(() => getFirstConfig(baseUrl + query, environment)).toThrow(message);
+    expect(() => getFirstConfig(baseUrl + query, environment)).not.toThrow("s3cret");
   },
 );
 
 test("a URL without a database is rejected when USER differs from the system account", () => {
-  expect(() => plan("postgres://db", { USER: "somebody-else" })).toThrow("Name the database");
-  expect(plan("postgres://db/shop", { USER: "somebody-else" })?.user).toBe("somebody-else");
+  expect(() => getFirstConfig("postgres://db", { USER: "somebody-else" })).toThrow(
+    "Name the database",
+  );
+  expect(getFirstConfig("postgres://db/shop", { USER: "somebody-else" })?.user).toBe(
+    "somebody-else",
+  );
 });
 
 test.each([
@@ -115,7 +119,7 @@ test.each([
 ])("reading the database from the service file %j gives %s", (text, expected) => {
   const PGSERVICEFILE = join(home, "services");
   writeFileSync(PGSERVICEFILE, text);
-  const read = () => plan("postgres://ann@db?service=a", { PGSERVICEFILE })?.database;
+  const read = () => getFirstConfig("postgres://ann@db?service=a", { PGSERVICEFILE })?.database;
   if (typeof expected === "string") expect(read()).toBe(expected);
   else expect(read).toThrow(expected);
 });
@@ -126,7 +130,7 @@ test("property: an unescaped password never appears in an error message", () => 
   fc.assert(
     fc.property(password, fc.boolean(), (text, isInQuery) => {
       try {
-        plan(
+        getFirstConfig(
           isInQuery ? `postgres://ann@db/shop?password=${text}` : `postgres://ann:${text}@db/shop`,
         );
       } catch (error) {

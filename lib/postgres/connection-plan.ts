@@ -9,11 +9,11 @@ import {
   ConnectionSettingsError,
   createUnsupportedError,
 } from "./parameters.ts";
-import { type Environment, joinHome, readPassword, resolveSettings } from "./settings.ts";
+import { type Environment, readPassword, resolveHomePath, resolveSettings } from "./settings.ts";
 import { listTlsOptions } from "./tls-options.ts";
 
 export type ConnectionPlan = {
-  /** For each host in order, the driver configurations to try: with and without TLS. */
+  /** For each host in order, the driver configurations to try, which differ in whether they use TLS. */
   readonly hosts: readonly (readonly pg.ClientConfig[])[];
   readonly authentication: AuthenticationPolicy;
   /** The value of `target_session_attrs`. */
@@ -28,7 +28,7 @@ type Endpoint = {
   readonly port: number;
 };
 
-/** The default socket directories of Debian and Red Hat, and of other builds. */
+/** The default socket directories: the first on Debian and Red Hat, the second in other builds. */
 const socketDirectories = ["/var/run/postgresql", "/tmp"];
 
 /** Translates a URL and the environment into driver configurations. Throws a `ConnectionSettingsError`. */
@@ -41,11 +41,11 @@ export function planConnection(url: string, environment: Environment): Connectio
   const hosts = listEndpoints(settings).map(
     ({ name, address, port }): readonly pg.ClientConfig[] => {
       const names = socketDirectories.includes(name) ? [name, "localhost"] : [name];
-      const keys = [names, [String(port)], [database], [user]];
-      // With a function, the driver consults neither PGPASSWORD nor its own password file.
+      const passwordFileKeys = [names, [String(port)], [database], [user]];
+      // When the password is a function, the driver consults neither PGPASSWORD nor its own password file.
       const password = () =>
         get("password") ??
-        readPassword(get("passfile") ?? getDefaultPasswordFile(environment), keys);
+        readPassword(get("passfile") ?? getDefaultPasswordFile(environment), passwordFileKeys);
       const configWithoutTls = {
         ...session,
         host: address,
@@ -104,7 +104,7 @@ function findAccountName(): string | undefined {
 }
 
 function getDefaultPasswordFile(environment: Environment): string {
-  if (process.platform !== "win32") return joinHome(environment, ".pgpass");
+  if (process.platform !== "win32") return resolveHomePath(environment, ".pgpass");
   return join(environment["APPDATA"] ?? "", "postgresql", "pgpass.conf");
 }
 
@@ -138,27 +138,27 @@ function getSessionOptions(
 function listEndpoints(settings: ConnectionSettings): readonly Endpoint[] {
   const split = (name: string) =>
     settings.get(name)?.value ? settings.get(name)?.value.split(",") : undefined;
-  const reject = (name: string, fix: string) =>
+  const createError = (name: string, fix: string) =>
     createUnsupportedError(settings.get(name) ?? { label: name }, fix);
   const [names, addresses, ports = [""]] = [split("host"), split("hostaddr"), split("port")];
   const entries = addresses ?? names ?? [""];
   if (names !== undefined && names.length !== entries.length)
-    throw reject("hostaddr", "List one address for each host");
+    throw createError("hostaddr", "List one address for each host");
   if (ports.length !== 1 && ports.length !== entries.length)
-    throw reject("port", "List one port, or one for each host");
+    throw createError("port", "List one port, or one for each host");
   if (entries.length > 1 && settings.get("load_balance_hosts")?.value === "random") {
-    throw reject("load_balance_hosts", "Remove it: hosts are tried in the listed order");
+    throw createError("load_balance_hosts", "Remove it: hosts are tried in the listed order");
   }
   return entries.map((_, index) => {
     const portText = ports[ports.length === 1 ? 0 : index] || "5432";
     const port = /^\s*\d+\s*$/.test(portText) ? Number(portText) : 0;
-    if (port < 1 || port > 65_535) throw reject("port", "Use a number from 1 to 65535");
+    if (port < 1 || port > 65_535) throw createError("port", "Use a number from 1 to 65535");
     const address = addresses?.[index];
     if (address && isIP(address) === 0)
-      throw reject("hostaddr", "Use an IP address, and put a name in host");
+      throw createError("hostaddr", "Use an IP address, and put a name in host");
     const name = names?.[index] || address || findDefaultHost(port);
     if (name.startsWith("@"))
-      throw reject("host", "Use a socket directory instead of an abstract socket");
+      throw createError("host", "Use a socket directory instead of an abstract socket");
     return { name, address: address || name, port };
   });
 }

@@ -19,7 +19,7 @@ function writeScript(file: string, body: string) {
   writeFileSync(file, `#!/bin/sh\n${body}\n`, { mode: 0o755 });
 }
 
-/** Returns a host with one installation for each `directory: version` entry. */
+/** Creates a fake host system with one PostgreSQL installation for each `directory: version` entry. */
 function createHost(
   versionsByDirectory: Record<string, string>,
   variables: Record<string, string> = {},
@@ -36,13 +36,13 @@ function createHost(
       path.join(root, value),
     ]),
   );
-  return { env, root, projects: [path.join(root, "app", "src")] };
+  return { env, root, projectDirectories: [path.join(root, "app", "src")] };
 }
 
 const findVersions = (host: HostSystem) =>
   findInstallations(host).map(({ name }) => name.split(" ")[1]);
 
-test("the search order is PATH, pg_config, Debian, Red Hat, Homebrew, the cache, the npm package", () => {
+test("installations are searched in this order: PATH, pg_config, Debian, Red Hat, Homebrew, the build's cache, the npm package", () => {
   const host = createHost({
     bin: "15.1",
     "configured/bin": "15.2",

@@ -16,7 +16,7 @@ export type HostSystem = {
   /** The directory that contains `usr/` and `opt/`. */
   readonly root: string;
   /** Directories from which `node_modules` is searched, upwards. */
-  readonly projects: readonly string[];
+  readonly projectDirectories: readonly string[];
 };
 
 /** The oldest supported major version. */
@@ -57,7 +57,7 @@ function getCurrentHost(): HostSystem {
   return {
     env: process.env,
     root: "/",
-    projects: [process.cwd(), ...(program ? [path.dirname(program)] : [])],
+    projectDirectories: [process.cwd(), ...(program ? [path.dirname(program)] : [])],
   };
 }
 
@@ -106,7 +106,7 @@ function* listCandidateDirectories(host: HostSystem): Generator<string> {
     yield* [readOutput(pgConfig, "--bindir", host).trim()].filter(path.isAbsolute);
   }
   yield* listSystemDirectories(host.root);
-  for (const project of host.projects) yield* listProjectDirectories(project);
+  for (const project of host.projectDirectories) yield* listProjectDirectories(project);
 }
 
 /** Yields the Debian, Red Hat and Homebrew locations, each newest first. */

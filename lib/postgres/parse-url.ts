@@ -9,7 +9,7 @@ import {
 const urlPattern =
   /^(?:postg|pg|psql)[\w+]*:\/\/(?:([^/?]*)@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/is;
 
-/** The forms that node-postgres has for sockets: `socket:DIRECTORY?db=NAME` and `DIRECTORY NAME`. */
+/** The two socket notations of node-postgres: `socket:DIRECTORY?db=NAME` and `DIRECTORY NAME`. */
 const socketUrlPattern = /^socket:(?:\/\/(?:([^/?]*)@)?)?(\/[^?]*)(?:\?(.*))?$/s;
 const socketPathPattern = /^(\/\S*)(?: (\S+))?$/;
 
@@ -80,14 +80,14 @@ function parseHosts(list: string): readonly Entry[] {
 function toSettings(
   parts: readonly Entry[],
   query: string,
-  mayStartInSecret = false,
+  mayStartInsidePassword = false,
 ): ConnectionSettings {
   const settings = new Map<string, ConnectionSetting>();
   for (const [name, value] of parts) {
     if (value)
       settings.set(name, { value: decode(value), origin: "url", label: `${name} in the URL` });
   }
-  let followsSecret = mayStartInSecret;
+  let followsSecret = mayStartInsidePassword;
   for (const pair of query.split("&").filter(Boolean)) {
     const [, encodedName, value] = /^([\w.%-]+)=(.*)$/s.exec(pair) ?? [];
     if (encodedName === undefined || value === undefined) {

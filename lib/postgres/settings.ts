@@ -31,7 +31,7 @@ export function resolveSettings(url: string, environment: Environment): Connecti
 }
 
 /** Returns the path of a file in the user's home directory. */
-export function joinHome(environment: Environment, name: string): string {
+export function resolveHomePath(environment: Environment, name: string): string {
   return join(environment["HOME"] || homedir(), name);
 }
 
@@ -79,12 +79,17 @@ function replaceRequireSsl(settings: ConnectionSettings): ConnectionSettings {
   return new Map([["sslmode", { ...setting, value: "require" }], ...settings]);
 }
 
-/** Searches the user's service file, then the one in PGSYSCONFDIR. Only libpq knows its built-in directory. */
+/**
+ * Looks up a service in the user's service file, and then in the one in PGSYSCONFDIR. The system directory that is
+ * compiled into libpq is not searched, because only libpq knows it.
+ */
 function readService(service: ConnectionSetting, environment: Environment): ConnectionSettings {
   const { PGSERVICEFILE: namedFile, PGSYSCONFDIR: systemDirectory } = environment;
-  const userFile = namedFile || joinHome(environment, ".pg_service.conf");
+  const userFile = namedFile || resolveHomePath(environment, ".pg_service.conf");
   const files = [userFile, ...(systemDirectory ? [join(systemDirectory, "pg_service.conf")] : [])];
-  for (const file of files.filter((each) => each === namedFile || existsSync(each))) {
+  for (const file of files.filter(
+    (candidate) => candidate === namedFile || existsSync(candidate),
+  )) {
     const text = readSettingFile({
       value: file,
       label: file === namedFile ? "PGSERVICEFILE" : service.label,

@@ -12,10 +12,10 @@ const installation = findInstallation() ?? expect.fail("PostgreSQL was not found
 const directory = createServerDirectory("private-server-");
 await initializeCluster(installation, directory);
 
-const probe = createServer().listen(0, "127.0.0.1");
-await once(probe, "listening");
-const { port } = probe.address() as AddressInfo;
-await once(probe.close(), "close");
+const portFinder = createServer().listen(0, "127.0.0.1");
+await once(portFinder, "listening");
+const { port } = portFinder.address() as AddressInfo;
+await once(portFinder.close(), "close");
 
 const server = await launchServer(installation, directory, {
   listen_addresses: "127.0.0.1",
@@ -23,7 +23,7 @@ const server = await launchServer(installation, directory, {
 });
 afterAll(() => server.stop("SIGINT").then(directory.remove));
 
-test("only the current user and the server can enter a server's directory", () => {
+test("only the current user and the server's user can access the server's directory", () => {
   const { mode, uid } = statSync(directory.path);
   expect(uid).toBe(process.getuid?.());
   expect(mode & 0o777).toBe(uid === 0 ? 0o770 : 0o700);
@@ -55,7 +55,7 @@ test("a server that listens on a TCP port rejects connections to it", async () =
   await expect(client.connect()).rejects.toThrow("pg_hba.conf rejects connection");
 });
 
-test("a server that cannot start is reported with its log", async () => {
+test("launching a server that cannot start rejects with the server's log", async () => {
   await expect(launchServer(installation, directory, {})).rejects.toThrow(
     /lock file .* already exists/,
   );

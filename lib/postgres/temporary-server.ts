@@ -11,8 +11,8 @@ import type { Installation } from "./installations.ts";
 export type ServerDirectory = {
   readonly path: string;
   /** The cluster's data directory, which does not exist at first. */
-  readonly data: string;
-  /** Runs a program in the directory, as the server's user. */
+  readonly dataDirectory: string;
+  /** The options for spawning a program in this directory as the server's user. */
   readonly spawnOptions: {
     readonly uid?: number;
     readonly gid?: number;
@@ -49,7 +49,7 @@ let nobodyUserId: number | undefined;
 
 /**
  * Creates a directory with mode 0700, which is removed when this process ends. PostgreSQL refuses to run as root, so
- * under root the server runs as `nobody` and enters through a group of its own. That keeps out other processes of
+ * under root the server runs as `nobody` and gets access through a dedicated group. That keeps out other processes of
  * `nobody`, and root remains the owner, as it must be in a sandbox without capabilities.
  */
 export function createServerDirectory(prefix: string, parent = tmpdir()): ServerDirectory {
@@ -57,7 +57,12 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
   removeOnExit(path);
   const env = { PATH: process.env["PATH"] ?? "", LC_ALL: "C", TZ: "UTC", HOME: path };
   const remove = () => rmSync(path, { recursive: true, force: true });
-  const directory = { path, data: join(path, "data"), spawnOptions: { cwd: path, env }, remove };
+  const directory = {
+    path,
+    dataDirectory: join(path, "data"),
+    spawnOptions: { cwd: path, env },
+    remove,
+  };
   if (process.getuid?.() !== 0) return directory;
   nobodyUserId ??= Number(spawnSync("id", ["-u", "nobody"], { encoding: "utf8" }).stdout);
   chownSync(path, 0, serverGroupId);
@@ -65,9 +70,13 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
   return { ...directory, spawnOptions: { uid: nobodyUserId, gid: serverGroupId, cwd: path, env } };
 }
 
-/** Creates an empty cluster in `directory.data`. Rejects with the error output of initdb. */
+/** Creates an empty cluster in `directory.dataDirectory`. Rejects with the error output of initdb. */
 export async function initializeCluster({ initdb }: Installation, directory: ServerDirectory) {
-  const child = spawnAsServerUser(directory, initdb, ["-D", directory.data, ...initdbArguments]);
+  const child = spawnAsServerUser(directory, initdb, [
+    "-D",
+    directory.dataDirectory,
+    ...initdbArguments,
+  ]);
   killOnExit(child, "KILL", { withGroup: true });
   const output = await readErrorOutput(child);
   if (child.exitCode !== 0) throw new Error(output);
@@ -85,7 +94,7 @@ export async function launchServer(
   ]);
   const child = spawnAsServerUser(directory, postgres, [
     "-D",
-    directory.data,
+    directory.dataDirectory,
     "-k",
     directory.path,
     ...options,

@@ -5,12 +5,15 @@ import {
   ConnectionSettingsError,
   createUnsupportedError,
 } from "./parameters.ts";
-import { type Environment, joinHome, readSettingFile } from "./settings.ts";
+import { type Environment, readSettingFile, resolveHomePath } from "./settings.ts";
 
-/** Reads the file of a parameter, or else the one with `defaultName` in `~/.postgresql`. */
+/**
+ * Reads the file that a connection parameter names. If the parameter is not set, reads `defaultName` in
+ * `~/.postgresql`.
+ */
 type FileReader = (parameter: string, defaultName: string) => string | undefined;
 
-/** The meaning of node-postgres's `ssl` parameter. */
+/** Maps each value of node-postgres's `ssl` parameter to the equivalent `sslmode`. */
 const modesBySsl: Readonly<Record<string, string>> = {
   true: "verify-full",
   1: "verify-full",
@@ -34,7 +37,7 @@ export function listTlsOptions(
     const setting = settings.get(parameter);
     // As in libpq, a variable or a default may name a file that does not exist.
     if (setting?.value && setting.origin !== "environment") return readSettingFile(setting);
-    const value = setting?.value || joinHome(environment, `.postgresql/${defaultName}`);
+    const value = setting?.value || resolveHomePath(environment, `.postgresql/${defaultName}`);
     return existsSync(value)
       ? readSettingFile({ value, label: setting?.label ?? parameter })
       : undefined;
@@ -56,10 +59,11 @@ function resolveSslMode(settings: ConnectionSettings): string {
   const mode =
     modeFromSslParameter ?? get("sslmode") ?? (impliesVerification ? "verify-full" : defaultMode);
   if (mode === "disable" || mode === "no-verify") return mode;
-  // A URL written for node-postgres keeps that driver's meaning, in which every other mode verifies.
-  const isForDriver = ["ssl", "uselibpqcompat", "sslnegotiation"].some(isSetInUrl);
-  const hasDriverMode = isForDriver && isSetInUrl("sslmode") && get("uselibpqcompat") !== "true";
-  return hasDriverMode || get("sslaccept") === "strict" ? "verify-full" : mode;
+  // A URL written for node-postgres is interpreted as that driver does: every remaining mode verifies the certificate.
+  const isNodePostgresUrl = ["ssl", "uselibpqcompat", "sslnegotiation"].some(isSetInUrl);
+  const usesNodePostgresModes =
+    isNodePostgresUrl && isSetInUrl("sslmode") && get("uselibpqcompat") !== "true";
+  return usesNodePostgresModes || get("sslaccept") === "strict" ? "verify-full" : mode;
 }
 
 function assertNoConflict(settings: ConnectionSettings, mode: string): void {
@@ -93,7 +97,10 @@ function getClientOptions(settings: ConnectionSettings, readFile: FileReader): C
   };
 }
 
-/** Without a root certificate, `require` verifies nothing and `verify-full` uses Node's certificate authorities. */
+/**
+ * Returns the options that verify the server's certificate. Without a root certificate, `require` verifies nothing and
+ * `verify-full` uses Node's certificate authorities.
+ */
 function getVerificationOptions(
   settings: ConnectionSettings,
   mode: string,

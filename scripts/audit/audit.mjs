@@ -1,4 +1,4 @@
-// Starts the auditor under the path that published instructions name.
+// Forwards to engine/audit/audit.mjs. This file exists because published instructions refer to its path.
 import { fileURLToPath } from "node:url";
 
 const auditor = new URL("../../engine/audit/audit.mjs", import.meta.url);

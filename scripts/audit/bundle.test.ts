@@ -8,13 +8,13 @@ test("the committed audit.mjs matches its sources (regenerate it with `node scri
   expect(readFileSync(auditorFile, "utf8")).toBe(await bundleAuditor());
 });
 
-test("audit.mjs keeps its comments and names no program of this site", () => {
+test("audit.mjs keeps its doc comments and does not mention this site's own programs", () => {
   const text = readFileSync(auditorFile, "utf8");
   expect(text).toContain("/** Compares one file with every claim about it. */");
   expect(text).not.toMatch(/yichus|evenly|second_opinion/);
 });
 
-test("audit.mjs keeps every export of the released file", async () => {
+test("audit.mjs still has every export of its released version", async () => {
   const listExports = async (file: string) => Object.keys(await import(pathToFileURL(file).href));
   const released = await listExports(inRoot("tests/release/fixtures/published/audit.mjs"));
   expect(released).toContain("audit");

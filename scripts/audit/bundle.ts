@@ -2,7 +2,10 @@ import { readFile } from "node:fs/promises";
 import { build, type Plugin } from "esbuild";
 import { inRoot } from "../paths.ts";
 
-/** The bundle is committed, so that a checkout can audit and publish without a build step. */
+/**
+ * The path of the bundled auditor. The bundle is committed, so that a checkout can audit and publish without a build
+ * step.
+ */
 export const auditorFile = inRoot("engine", "audit", "audit.mjs");
 
 const banner = `// Audits a published copy: checks every file against the copy's manifest and checksum lists.
@@ -11,7 +14,10 @@ const banner = `// Audits a published copy: checks every file against the copy's
 // Generated from engine/audit/standalone/ by \`node scripts/auditor.ts\`. Do not edit.
 `;
 
-/** esbuild keeps only license comments, so this marks the comments on functions and constants as such. */
+/**
+ * esbuild strips all comments except license comments. This plugin marks the comments on functions and constants as
+ * license comments, so that they stay in the bundle.
+ */
 const keepComments: Plugin = {
   name: "keep-comments",
   setup(bundler) {

@@ -6,13 +6,17 @@ import { execute, plainSurroundings } from "receipts/runs/index.ts";
 import type { Program } from "receipts/runs/starting/index.ts";
 import { type Provided, programsOf } from "receipts/runs/starting/index.ts";
 
-/** The schemas of documents that carry a certificate. */
+/** The schemas of the results that contain a certificate, which is evidence that can be checked without the solver. */
 const certifiedSchemas: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
 
-/** Checks the certificates in a copy with `yichus verify-certificate`, which is bundled when first needed. */
+/**
+ * Creates the audit check that runs `yichus verify-certificate` on the results in a published copy of the site.
+ * `provided` supplies the `yichus` program, which is bundled when it is first needed.
+ */
 export function createCertificateCheck(provided: Provided): ResultCheck {
   let programs: ReturnType<typeof programsOf> | undefined;
   return {
+    // The entry in the report's "Not checked" list that this check removes.
     gap: "certificates",
     async check(copy, run, directory) {
       if (!run.products.some(({ schema }) => certifiedSchemas.includes(schema))) return [];
@@ -33,6 +37,7 @@ async function verifyCertificates(
   { program, folder: directory }: { readonly program: Program; readonly folder: string },
 ): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
+  // `products` is the manifest's key for the outputs of a run.
   for (const { name, schema, digest } of run.products) {
     if (!certifiedSchemas.includes(schema)) continue;
     const artifact = artifactName(run, name);
@@ -43,6 +48,7 @@ async function verifyCertificates(
       continue;
     }
     await writeInto(directory, name, bytes);
+    // `plainSurroundings` is the default execution environment, and `materialsFolder` is the directory of the inputs.
     const { exitCode, stdout, stderr } = await execute(createVerificationRun(name), program, {
       ...plainSurroundings,
       materialsFolder: directory,
@@ -55,6 +61,7 @@ async function verifyCertificates(
   return problems;
 }
 
+/** Creates a manifest entry that verifies the named file. `materials` are its inputs and `products` its outputs. */
 function createVerificationRun(name: string): Run {
   return {
     id: "audit/certificate",

@@ -9,17 +9,18 @@ import { type Execution, execute, readManifest, rowOf } from "receipts/runs/inde
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { inRoot } from "../paths.ts";
-import { provided } from "../programs/provided.ts";
+import { runtimeProvider } from "../programs/provider.ts";
 import { createCertificateCheck } from "./certificates.ts";
 
-// Audits a copy of the real solver's result for the real sample, then forged copies whose digests are consistent.
+// Audits a published copy of a real solver result, and then forged copies whose digests have been updated to match the
+// forgery.
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-rerun-test-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 // Bundling takes longer than an audit, so all copies share one bundle.
-const programs = await provided.programs(new Set(["yichus"]));
-const bundledRuntime = { ...provided, programs: async () => programs };
+const programs = await runtimeProvider.programs(new Set(["yichus"]));
+const bundledRuntime = { ...runtimeProvider, programs: async () => programs };
 
 let manifestRun: Run;
 let genuineExecution: Execution;
@@ -36,6 +37,7 @@ beforeAll(async () => {
 /** Publishes an execution as if it were genuine, and audits the copy as a user would. */
 async function publishAndAudit(execution: Execution, modifyCopy?: (directory: string) => void) {
   const directory = mkdtempSync(path.join(scratch, "copy-"));
+  // `rowOf` returns the manifest entry with the digests of this execution.
   const acceptedRun = { ...rowOf(manifestRun, execution), exitCode: execution.exitCode };
   await publishCopy(directory, [[acceptedRun, execution]]);
   modifyCopy?.(directory);
@@ -51,22 +53,23 @@ async function publishAndAudit(execution: Execution, modifyCopy?: (directory: st
   return { directory, status: report.status, text: auditText(report), progressLines };
 }
 
+/** Replaces text in an execution's outputs (`products`) or inputs (`materials`). */
 function tamperWith(
   execution: Execution,
   fileKind: "products" | "materials",
-  from: RegExp,
-  to: string,
+  pattern: RegExp,
+  replacement: string,
 ) {
   const files = new Map(
     [...execution[fileKind]].map(([name, bytes]) => [
       name,
-      Buffer.from(bytes.toString("utf8").replace(from, to)),
+      Buffer.from(bytes.toString("utf8").replace(pattern, replacement)),
     ]),
   );
   return { ...execution, [fileKind]: files };
 }
 
-test("a genuine copy is clean, and the report no longer lists reruns or certificates as unchecked", async () => {
+test("an untampered copy passes the audit, and the report does not list reruns or certificates as unchecked", async () => {
   const { directory, status, text, progressLines } = await publishAndAudit(genuineExecution);
   expect(text).toMatch(/\nclean: .*\nreran 1 of 1\n$/);
   expect(text).not.toMatch(/certificates|--rerun/);
@@ -75,7 +78,7 @@ test("a genuine copy is clean, and the report no longer lists reruns or certific
   expect(runAuditScript(directory)).toMatchObject({ status: 0 });
 });
 
-test("the rerun detects a forged output and reports its JSON pointer", async () => {
+test("an audit with --rerun detects a forged output and reports its JSON pointer", async () => {
   const forged = tamperWith(genuineExecution, "products", /"searchBound": \d+/, '"searchBound": 1');
   const { status, text } = await publishAndAudit(forged);
   expect(text).toMatch(
@@ -84,7 +87,7 @@ test("the rerun detects a forged output and reports its JSON pointer", async () 
   expect(status).toBe(1);
 });
 
-test("the rerun detects an input that did not produce the published output", async () => {
+test("an audit with --rerun detects an input that did not produce the published output", async () => {
   const forged = tamperWith(genuineExecution, "materials", /"amount": "(\d+)"/, '"amount": "1$1"');
   const { status, text } = await publishAndAudit(forged);
   expect(text).toContain("other result: admission/escrow rerun output differs from");
@@ -98,7 +101,7 @@ test("the certificate check detects a wrong sum independently of the rerun", asy
   expect(status).toBe(1);
 });
 
-test("the rerun detects a different exit code and a different stdout", async () => {
+test("an audit with --rerun detects a different exit code and a different stdout", async () => {
   const { text } = await publishAndAudit({
     ...genuineExecution,
     exitCode: 1,
@@ -110,7 +113,7 @@ test("the rerun detects a different exit code and a different stdout", async () 
   expect(text).toContain("rerun output differs from artifacts/admission/escrow/stdout.txt");
 });
 
-test("a missing input is reported, and its run is not rerun", async () => {
+test("the audit reports a missing input and does not rerun the command that needs it", async () => {
   const { status, text } = await publishAndAudit(genuineExecution, (directory) =>
     rmSync(path.join(directory, "sources/content/demos/admission/batch-sample.json")),
   );
@@ -119,7 +122,7 @@ test("a missing input is reported, and its run is not rerun", async () => {
   expect(status).toBe(1);
 });
 
-test("a copy with Windows line endings reports them, and its reruns give the same results", async () => {
+test("the audit reports Windows line endings in the inputs, but no difference in the rerun results", async () => {
   const { status, text } = await publishAndAudit(genuineExecution, (directory) => {
     for (const name of ["batch-sample.json", "ledger.bosatsu"]) {
       const file = path.join(directory, "sources/content/demos/admission", name);
@@ -140,7 +143,7 @@ test("audit exits with code 2 for a directory without a manifest, or without an 
   expect(runAuditScript()).toMatchObject({ status: 2 });
 });
 
-test("a manifest that this checkout cannot read leaves certificates and runs unchecked", async () => {
+test("the audit reports certificates and runs as unchecked when the manifest is malformed", async () => {
   const malformedRun = { ...manifestRun, requires: [7] };
   const bytes = Buffer.from(
     JSON.stringify({ schema: "receipts.manifest/1", runs: [malformedRun] }),

@@ -5,11 +5,12 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { inRoot } from "../paths.ts";
 
+/** Tests second_opinion.py, a Python script that independently recomputes the published results. */
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 const program = inRoot("scripts", "audit", "second_opinion.py");
 
-/** Each case is one change to a result and a fragment of the expected error. */
-const changes: readonly [string, string, string, string][] = [
+/** Each case holds a result file, the text to replace in it, the replacement, and a fragment of the expected error. */
+const corruptions: readonly [string, string, string, string][] = [
   ["admission/escrow/admission.json", '"low": "70"', '"low": "71"', "the interval should be 70 to"],
   ["admission/escrow/admission.json", '"final": "70"', '"final": "60"', "at the end should be 70"],
   ["admission/escrow/admission.json", '"limit": "200"', '"limit": "170"', "breaks credit-cap"],
@@ -25,11 +26,14 @@ const changes: readonly [string, string, string, string][] = [
   ["ledger/verify-broken/verification.json", '"-4200"', '"-4245"', "and has not"],
 ];
 
-/** The output for valid results. It names the one ledger snapshot that was forged on purpose. */
+/**
+ * The output when all results are valid. It mentions the one ledger snapshot that was forged on purpose, which is not
+ * recomputed.
+ */
 const agreementPattern =
   /^\S+forgery\/without-trigger\/book\.json: not added up, .*\n\d+ results added up again, 0 objections\.\n$/;
 
-describe.skipIf(!hasPython)("second_opinion.py", () => {
+describe.skipIf(!hasPython)("the independent Python checker second_opinion.py", () => {
   let directory: string;
 
   beforeAll(() => {
@@ -40,25 +44,25 @@ describe.skipIf(!hasPython)("second_opinion.py", () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  const runSecondOpinion = (target: string) =>
+  const runPythonChecker = (target: string) =>
     spawnSync("python3", [program, target], { encoding: "utf8" });
 
-  test("agrees with every accepted result", () => {
-    const { status, stdout } = runSecondOpinion(inRoot("accepted"));
+  test("finds no error in any result under accepted/", () => {
+    const { status, stdout } = runPythonChecker(inRoot("accepted"));
     expect(stdout).toMatch(agreementPattern);
     expect(status).toBe(0);
   });
 
-  test.each(changes)(
+  test.each(corruptions)(
     "rejects %s when %s is replaced with %s",
-    (name, from, to, expectedMessage) => {
-      const run = mkdtempSync(path.join(directory, "run-"));
-      cpSync(inRoot("accepted", path.dirname(name)), run, { recursive: true });
-      const file = path.join(run, path.basename(name));
+    (name, originalText, replacement, expectedMessage) => {
+      const runDirectory = mkdtempSync(path.join(directory, "run-"));
+      cpSync(inRoot("accepted", path.dirname(name)), runDirectory, { recursive: true });
+      const file = path.join(runDirectory, path.basename(name));
       const text = readFileSync(file, "utf8");
-      expect(text).toContain(from);
-      writeFileSync(file, text.replace(from, to));
-      const { status, stdout } = runSecondOpinion(run);
+      expect(text).toContain(originalText);
+      writeFileSync(file, text.replace(originalText, replacement));
+      const { status, stdout } = runPythonChecker(runDirectory);
       expect(stdout).toContain(expectedMessage);
       expect(status).toBe(1);
     },
@@ -70,7 +74,7 @@ describe.skipIf(!hasPython)("second_opinion.py", () => {
     mkdirSync(path.join(site, "artifacts", "a-page.json"));
     mkdirSync(path.join(site, "sources"));
     writeFileSync(path.join(site, "sources", "broken.json"), "{");
-    const { status, stdout } = runSecondOpinion(site);
+    const { status, stdout } = runPythonChecker(site);
     expect(stdout).toMatch(agreementPattern);
     expect(status).toBe(0);
   });

@@ -34,7 +34,7 @@ test.each([
   ]);
 });
 
-test("in generated code, unused declarations are ignored but type errors are reported", () => {
+test("type checking ignores unused declarations in code generated from an Astro page, but reports its type errors", () => {
   const [file] = convertPage("site/a.astro", page).files;
   if (file === undefined) throw new Error("the page was not converted");
   const files = new Map([["a.tsx", file]]);

@@ -23,7 +23,7 @@ const denyDirectories = (...names: readonly string[]) => [
 const outsideSolver = denyDirectories("ledger", "scripts", "site");
 const programSources = [...programs, ...denyDirectories("solver", "ledger")];
 /** The imports denied to the solver's decision procedures, which run in a browser and must not import its entry points. */
-const belowSolverApi = [
+const deniedInSolverCore = [
   ...systemImports,
   ...programs,
   ...outsideSolver,
@@ -35,7 +35,7 @@ const nonLocalImports = [...ourPackages, "node:*"];
 const phaseMessage =
   "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
 
-/** Only the last rule that matches a file applies to it. */
+/** The rules as tuples. If several rules match a file, only the last one applies. */
 // biome-ignore format: one rule per line
 const table: readonly (readonly [files: string, deny: readonly string[], message: string])[] = [
   ["lib/formats/**", [...nonLocalImports, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
@@ -55,9 +55,9 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/bosatsu/evaluate/hosts/**", [...nonLocalImports, parentImports, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
   ["solver/orders/**", [...nonLocalImports, parentImports], "The order engine is independent of Bosatsu, batches and the file system."],
   ["solver/certificate/**", [...systemImports, ...programs, parentImports], "The certificate checker trusts no part of the solver: it imports only the formats."],
-  ["solver/program/**", [...belowSolverApi, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
-  ["solver/admission/**", [...belowSolverApi, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/interleaving/**", [...belowSolverApi, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/program/**", [...deniedInSolverCore, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
+  ["solver/admission/**", [...deniedInSolverCore, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/interleaving/**", [...deniedInSolverCore, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/postgres/**", ["@receipts/disk/**", shellModule, ...programs, ...outsideSolver, ...denyDirectories("interleaving", "race")], "The database writer imports only admission and the modules below it."],
   ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...denyDirectories("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 

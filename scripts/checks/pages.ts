@@ -5,7 +5,7 @@ import { printError } from "@receipts/command-line/terminal.ts";
 import { sync } from "astro";
 import { inRoot } from "../paths.ts";
 import { type ConvertedFile, convertPage, mapDiagnosticsToPages } from "./convert-page.ts";
-import { compilerPath, singleCheckerArgs } from "./list.ts";
+import { compilerPath, singleCheckerArgs } from "./static-checks.ts";
 
 // Type-checks the site, including its `.astro` files. Astro's converter turns each one into TSX, in a directory that
 // the compiler treats as a second root of the repository. Each compiler error is mapped back to its position in the
@@ -51,7 +51,10 @@ async function findTypeErrors(): Promise<readonly string[]> {
   return [...converted.flatMap(({ errors }) => errors), ...mapDiagnosticsToPages(stdout, files)];
 }
 
-/** Writes a converted file where imports of the page resolve to. Returns the path that the compiler reports for it. */
+/**
+ * Writes a converted file at the path that imports of the page resolve to. Returns the path that the compiler reports
+ * for it.
+ */
 function writeConvertedFile({ page, code }: ConvertedFile, index: number): string {
   const file = path.join(directory, index === 0 ? `${page}.tsx` : `${page}.script-${index}.ts`);
   mkdirSync(path.dirname(file), { recursive: true });

@@ -15,7 +15,7 @@ const lock = {
   },
 };
 
-test("a workspace's dependency is listed with the version installed in that workspace and its reason", () => {
+test("listDependencies reports the version that a workspace has installed and the documented reason for each dependency", () => {
   const { direct, ...rest } = listDependencies({
     lock,
     reasons: { a: "For this.", gone: "For that." },

@@ -23,8 +23,11 @@ test.each([
   [`github:owner/name#${commit}`, false],
   ["owner/name", true],
   ["git+ssh://git@host.example/owner/name.git#main", true],
-] as const)("the specifier %j is floating: %s", (request, isFloating) => {
-  const files = [{ packages: { "node_modules/a": { optionalDependencies: { b: request } } } }, {}];
+] as const)("the specifier %j is floating: %s", (specifier, isFloating) => {
+  const files = [
+    { packages: { "node_modules/a": { optionalDependencies: { b: specifier } } } },
+    {},
+  ];
   expect(findFloatingVersions(...(files as [object, object])).length).toBe(isFloating ? 1 : 0);
 });
 

@@ -6,8 +6,8 @@ import * as z from "zod";
 import { inRoot } from "../paths.ts";
 import { lockSchema } from "./direct.ts";
 
-// Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install
-// and refuses a lock file that no longer agrees, so one of them can break `npm ci` on any day.
+// Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install and rejects a
+// lock file that no longer matches, so such a dependency can break `npm ci` at any time.
 
 type Overrides = { readonly [name: string]: string | Overrides };
 const overridesSchema: z.ZodType<Overrides> = z.lazy(() =>
@@ -34,22 +34,24 @@ export function findFloatingVersionsInRepository(): readonly string[] {
 /** Returns a message for each dependency requested by a registry tag, or by a git branch or tag. */
 export function findFloatingVersions(lock: unknown, manifest: unknown): readonly string[] {
   const { overrides = {} } = manifestSchema.parse(manifest);
-  const inPackages = Object.entries(lockSchema.parse(lock).packages).flatMap(([location, each]) =>
-    [each.dependencies, each.devDependencies, each.optionalDependencies, each.peerDependencies]
-      .flatMap((group) => Object.entries(group ?? {}))
-      .map(([name, request]) => {
-        const override = overrides[name];
-        return [
-          location || "package.json",
-          name,
-          typeof override === "string" ? override : request,
-        ] as const;
-      }),
+  const packageSpecifiers = Object.entries(lockSchema.parse(lock).packages).flatMap(
+    ([location, each]) =>
+      [each.dependencies, each.devDependencies, each.optionalDependencies, each.peerDependencies]
+        .flatMap((group) => Object.entries(group ?? {}))
+        .map(([name, specifier]) => {
+          const override = overrides[name];
+          return [
+            location || "package.json",
+            name,
+            typeof override === "string" ? override : specifier,
+          ] as const;
+        }),
   );
-  return [...inPackages, ...flattenOverrides(overrides)]
-    .filter(([, , request]) => isFloating(request))
+  return [...packageSpecifiers, ...flattenOverrides(overrides)]
+    .filter(([, , specifier]) => isFloating(specifier))
     .map(
-      ([requester, name, request]) => `${requester} requests ${name} as ${JSON.stringify(request)}`,
+      ([requester, name, specifier]) =>
+        `${requester} requests ${name} as ${JSON.stringify(specifier)}`,
     );
 }
 
@@ -61,14 +63,14 @@ function flattenOverrides(overrides: Overrides): readonly (readonly [string, str
   );
 }
 
-function isFloating(request: string): boolean {
-  const alias = /^npm:@?[^@]+(?:@(.*))?$/.exec(request);
+function isFloating(specifier: string): boolean {
+  const alias = /^npm:@?[^@]+(?:@(.*))?$/.exec(specifier);
   if (alias) return isFloating(alias[1] ?? "");
   // `$name` in an override refers to the version in package.json. A directory or an archive does not come from a
   // registry.
-  if (/^(?:\$|(?:file|link|workspace|https?):)/.test(request)) return false;
+  if (/^(?:\$|(?:file|link|workspace|https?):)/.test(specifier)) return false;
   const isGit = /^(?:git[+:@]|github:|gitlab:|bitbucket:|gist:|ssh:)|^[\w.-]+\/[\w.-]+(?:#|$)/.test(
-    request,
+    specifier,
   );
-  return isGit ? !/#[0-9a-f]{40}$/.test(request) : semver.validRange(request) === null;
+  return isGit ? !/#[0-9a-f]{40}$/.test(specifier) : semver.validRange(specifier) === null;
 }

@@ -12,7 +12,10 @@ export type LivePages = {
   readonly base: () => string;
 };
 
-/** Reloads pages when results change, and serves results and sources where a built site has them. */
+/**
+ * Creates the Vite plugin that reloads pages when results change, and that serves results and sources at the same URLs
+ * as a built site.
+ */
 export function createLivePages(): LivePages {
   let server: ViteDevServer | undefined;
   const base = () => (server?.config.base ?? "/").replace(/\/*$/, "/");

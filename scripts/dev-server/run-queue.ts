@@ -1,9 +1,12 @@
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { explanation, type Judged, progressLine, rerunEdited } from "receipts/runs/index.ts";
-import { provided } from "../programs/provided.ts";
+import { runtimeProvider } from "../programs/provider.ts";
 import type { LivePages } from "./live-pages.ts";
 
-/** Executes runs one at a time, because they all update the same files in `artifacts/`. */
+/**
+ * Executes the manifest's runs (the commands behind published results) one at a time, because they all update the same
+ * files in `artifacts/`.
+ */
 export type RunQueue = {
   /** Executes these runs as soon as the run in progress has ended. */
   readonly runNow: (ids: ReadonlySet<string>) => Promise<void>;
@@ -14,19 +17,21 @@ export type RunQueue = {
 /** Opens a queue that prints each verdict and reloads the pages after each group of runs. */
 export function openRunQueue(pages: LivePages): RunQueue {
   const pending = new Set<string>();
-  let background = new AbortController();
+  let backgroundController = new AbortController();
   let queueTail: Promise<unknown> = Promise.resolve();
 
   const execute = async (ids: ReadonlySet<string>, signal?: AbortSignal) => {
     const failed: Judged[] = [];
+    // `row` is the run's manifest entry. The verdict "good" means that the output matches the accepted result, and
+    // "fail" that the command did not finish as declared.
     const report = (comparison: Judged) => {
       pending.delete(comparison.row.id);
       printLine(progressLine(comparison));
       if (comparison.verdict !== "good") printLine(`\n${explanation(comparison)}\n`);
       if (comparison.verdict === "fail") failed.push(comparison);
     };
-    await rerunEdited(ids, provided, report, signal);
-    // If these runs were interrupted, the runs that interrupted them reload the pages.
+    await rerunEdited(ids, runtimeProvider, report, signal);
+    // If these runs were interrupted by `runNow`, that call reloads the pages instead.
     if (!signal?.aborted) pages.reload();
     for (const comparison of failed) pages.showError(explanation(comparison));
   };
@@ -38,16 +43,16 @@ export function openRunQueue(pages: LivePages): RunQueue {
 
   return {
     runNow(ids) {
-      background.abort();
+      backgroundController.abort();
       return enqueue(() => execute(ids));
     },
     async runInBackground(ids) {
       for (const id of ids) pending.add(id);
       do {
-        background = new AbortController();
-        const { signal } = background;
+        backgroundController = new AbortController();
+        const { signal } = backgroundController;
         await enqueue(() => execute(new Set(pending), signal));
-      } while (background.signal.aborted && pending.size > 0);
+      } while (backgroundController.signal.aborted && pending.size > 0);
     },
   };
 }

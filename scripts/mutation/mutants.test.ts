@@ -46,21 +46,21 @@ describe("instrument generates the expected mutants for", () => {
   });
 });
 
-test("top-level code and types are not mutated", () => {
+test("instrument does not mutate top-level code or types", () => {
   const source = 'const a = 1 + 2;\ntype A = "x";\nimport b from "b";\n';
   const { text, mutants } = instrument("a.ts", source, 0);
   expect(mutants).toEqual([]);
   expect(text).toContain(source);
 });
 
-test("a mutant records its line, and numbering starts at the given number", () => {
+test("instrument records the line of each mutant and numbers the mutants from the given start", () => {
   const { text, mutants } = instrument("a.ts", "// one\nconst f = () =>\n  a - b;\n", 7);
   expect(mutants).toEqual([{ file: "a.ts", line: 3, code: "a - b;", before: "-", after: "+" }]);
   expect(text).toContain("on(7)");
   expect(text.split("\n")).toHaveLength(4);
 });
 
-test("each mutant changes the result, and the result is unchanged when no mutant is active", async () => {
+test("instrumented code returns a different result for each active mutant, and the original result when none is active", async () => {
   const source = `
     export function f(list: readonly number[]): number {
       let sum = 0;
@@ -86,7 +86,7 @@ test("each mutant changes the result, and the result is unchanged when no mutant
   expect(results[0]).toBe(12);
 });
 
-test("loop iterations are counted from the start of each loop, even without braces", async () => {
+test("instrumented loops count their iterations from 1 on each entry, even without braces", async () => {
   const source = `export const f = () => {
     let n = 0;
     for (const m of [2, 1]) for (let k = 0; k < m; k += 1) n += 1;
@@ -104,7 +104,7 @@ test("loop iterations are counted from the start of each loop, even without brac
   ).rejects.toThrow("ticked");
 });
 
-test("loop iterations are counted even when a mutant removes the loop's only statement", async () => {
+test("an instrumented loop counts its iterations even when a mutant removes its only statement", async () => {
   const source = `export const f = () => {
     let n = 0;
     for (let k = 0; k < 5; k += 1) n += 1;

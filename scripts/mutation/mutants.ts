@@ -2,7 +2,7 @@ import ts from "typescript";
 import type { Mutation } from "./mutation.ts";
 import { isTypeFallback, listMutations } from "./operators.ts";
 
-/** A source file with one mutation. */
+/** One small change to a source file, which the tests are expected to detect. */
 export type Mutant = {
   readonly file: string;
   /** The 1-based line number. */
@@ -13,14 +13,14 @@ export type Mutant = {
   readonly after: string;
 };
 
-/** A source text that contains all its mutants behind switches. */
+/** A source text that contains all of its mutants, each behind a runtime switch. */
 export type InstrumentedSource = { readonly text: string; readonly mutants: readonly Mutant[] };
 
 /** The name of the switch in an instrumented file. */
 const switchName = "__mutation";
 
 /** The name of a loop's iteration counter in an instrumented file. */
-const counterName = "__turns";
+const counterName = "__iterations";
 
 /**
  * Rewrites a file so that it contains every mutant behind `__mutation.on(number)`, numbered from `firstNumber`. Each
@@ -88,13 +88,13 @@ function isExcluded(node: ts.Node): boolean {
     ts.isTypeAliasDeclaration(node) ||
     ts.isThrowStatement(node) ||
     isTypeFallback(node) ||
-    (ts.isPropertyName(node) && isName(node)) ||
+    (ts.isPropertyName(node) && isDeclaredPropertyName(node)) ||
     isTemplateFragment(node)
   );
 }
 
 /** Returns whether a node is the name in a property declaration. */
-function isName(node: ts.Node): boolean {
+function isDeclaredPropertyName(node: ts.Node): boolean {
   const { parent } = node;
   return (
     (ts.isPropertyAssignment(parent) || ts.isMethodDeclaration(parent)) && parent.name === node

@@ -3,9 +3,9 @@ import type { Mutation } from "./mutation.ts";
 import { mutateSql } from "./sql-operators.ts";
 
 /**
- * Returns the mutations of one syntax node: operators, conditions, constants, calls, statements and
- * SQL, after Offutt and others, "An Experimental Determination of Sufficient Mutant Operators" (1996).
- * Skips duplicates, and unreachable code that only satisfies the type checker.
+ * Returns the mutations of one syntax node: operators, conditions, constants, calls, statements and SQL. The selection
+ * follows Offutt et al., "An Experimental Determination of Sufficient Mutant Operators" (1996). Skips duplicates, and
+ * unreachable code that exists only to satisfy the type checker.
  */
 export function listMutations(node: ts.Node): readonly Mutation[] {
   if (isPartOfOptionalChain(node)) return [];
@@ -18,7 +18,7 @@ function mutateNode(node: ts.Node): readonly Mutation[] {
   if (ts.isCallExpression(node)) return mutateCall(node);
   if (ts.isExpressionStatement(node)) return [replaceNode(node, "")];
   if (ts.isArrayLiteralExpression(node)) {
-    return node.elements.length === 0 || isAssignedTo(node) ? [] : [replaceNode(node, "[]")];
+    return node.elements.length === 0 || isAssignmentTarget(node) ? [] : [replaceNode(node, "[]")];
   }
   return mutateLiteral(node);
 }
@@ -68,9 +68,9 @@ function mutateOperator(node: ts.BinaryExpression): readonly Mutation[] {
 function mutateUnary(node: ts.PrefixUnaryExpression): readonly Mutation[] {
   const isNegation = node.operator === ts.SyntaxKind.ExclamationToken;
   if (isNegation && isCondition(node)) return [];
-  const isSign = node.operator === ts.SyntaxKind.MinusToken;
-  const isInverse = node.operator === ts.SyntaxKind.TildeToken;
-  if (!isNegation && !isSign && !isInverse) return [];
+  const isUnaryMinus = node.operator === ts.SyntaxKind.MinusToken;
+  const isBitwiseNot = node.operator === ts.SyntaxKind.TildeToken;
+  if (!isNegation && !isUnaryMinus && !isBitwiseNot) return [];
   return [replaceNode(node, node.operand.getText())];
 }
 
@@ -111,7 +111,7 @@ function mutateCall(node: ts.CallExpression): readonly Mutation[] {
 }
 
 function mutateLiteral(node: ts.Node): readonly Mutation[] {
-  if (isComparisonBound(node) || isSign(node)) return [];
+  if (isComparisonBound(node) || isComparatorResult(node)) return [];
   if (ts.isNumericLiteral(node)) return [replaceNode(node, String(Number(node.text) + 1))];
   if (ts.isBigIntLiteral(node)) {
     return [replaceNode(node, `${BigInt(node.text.replaceAll(/[n_]/g, "")) + 1n}n`)];
@@ -121,8 +121,8 @@ function mutateLiteral(node: ts.Node): readonly Mutation[] {
   if (ts.isRegularExpressionLiteral(node)) return mutateRegexAnchors(node);
   if (ts.isStringLiteral(node)) return node.text === "" ? [] : [replaceNode(node, '""')];
   if (ts.isTemplateLiteral(node)) {
-    const inSql = mutateSql(node.getText());
-    return inSql ?? [replaceNode(node, '""')];
+    const sqlMutations = mutateSql(node.getText());
+    return sqlMutations ?? [replaceNode(node, '""')];
   }
   return [];
 }
@@ -185,7 +185,7 @@ function isComparisonBound(node: ts.Node): boolean {
 }
 
 /** Recognizes the numbers in `… ? -1 : 1`, where only the sign matters. */
-function isSign(node: ts.Node): boolean {
+function isComparatorResult(node: ts.Node): boolean {
   const branch = ts.isPrefixUnaryExpression(node.parent) ? node.parent : node;
   if (!ts.isConditionalExpression(branch.parent)) return false;
   const { whenTrue, whenFalse } = branch.parent;
@@ -205,7 +205,7 @@ function isPartOfOptionalChain(node: ts.Node): boolean {
   );
 }
 
-function isAssignedTo(node: ts.Node): boolean {
+function isAssignmentTarget(node: ts.Node): boolean {
   return ts.isBinaryExpression(node.parent) && node.parent.left === node;
 }
 

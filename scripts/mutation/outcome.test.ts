@@ -15,14 +15,17 @@ const target = {
   files: new Map([["k.ts", instrumented]]),
   mutants: instrumented.mutants,
 };
-const detected = (number: number, how: "killed" | "timed out" = "killed"): Trial => ({
-  kind: "noticed",
-  number,
+const createDetectionTrial = (
+  mutantIndex: number,
+  how: "killed" | "timed out" = "killed",
+): Trial => ({
+  kind: "detected",
+  number: mutantIndex,
   how,
   test: "k.test.ts: a test",
 });
-const reached = (...numbers: readonly number[]): Trial => ({
-  kind: "reached",
+const createCoverageTrial = (...numbers: readonly number[]): Trial => ({
+  kind: "covered",
   numbers: [...numbers],
 });
 const createSurvivorReason = (code: string, file = "k.ts") => ({
@@ -32,10 +35,10 @@ const createSurvivorReason = (code: string, file = "k.ts") => ({
 });
 
 describe("the outcome of a mutation target", () => {
-  test("counts mutants as killed, timed out or survived", () => {
+  test("counts each mutant as killed, timed out or survived", () => {
     const outcome = summarizeTrials(
       target,
-      [reached(0, 1, 2), detected(0), detected(2, "timed out")],
+      [createCoverageTrial(0, 1, 2), createDetectionTrial(0), createDetectionTrial(2, "timed out")],
       [],
     );
     expect(formatOutcome(outcome)).toBe("k: 3 mutants, 1 killed, 1 timed out, 1 survived");
@@ -45,34 +48,46 @@ describe("the outcome of a mutation target", () => {
     ]);
   });
 
-  test("reports a mutant that no test covers with its own message", () => {
+  test('reports an uncovered mutant as "no test covers it" instead of "no test fails"', () => {
     const [problem] = listOutcomeProblems(
-      summarizeTrials(target, [reached(0), detected(0), detected(2)], []),
+      summarizeTrials(
+        target,
+        [createCoverageTrial(0), createDetectionTrial(0), createDetectionTrial(2)],
+        [],
+      ),
     );
     expect(problem).toBe("k.ts:2: - → +: no test covers it");
   });
 
-  test("accepts a survivor that has a reason, even if its line has moved", () => {
+  test("accepts a surviving mutant that survivors.json explains, regardless of its line number", () => {
     const reasons = [
       createSurvivorReason("const g = () => a - b;"),
       createSurvivorReason("elsewhere", "other.ts"),
     ];
-    const outcome = summarizeTrials(target, [detected(0), detected(2)], reasons);
+    const outcome = summarizeTrials(
+      target,
+      [createDetectionTrial(0), createDetectionTrial(2)],
+      reasons,
+    );
     expect(listOutcomeProblems(outcome)).toEqual([
       "k: 66.7% of the mutants are detected, below the minimum of 90%",
     ]);
   });
 
-  test("reports a reason for a mutant that does not survive", () => {
+  test("reports a survivors.json entry as stale when the tests detect its mutant", () => {
     const reasons = [createSurvivorReason("const g = () => a - b;")];
-    const outcome = summarizeTrials(target, [detected(0), detected(1), detected(2)], reasons);
+    const outcome = summarizeTrials(
+      target,
+      [createDetectionTrial(0), createDetectionTrial(1), createDetectionTrial(2)],
+      reasons,
+    );
     expect(listOutcomeProblems(outcome)).toEqual([
       "survivors.json lists a mutant that does not survive. Remove this entry: k.ts: - → + in: const g = () => a - b;",
     ]);
   });
 });
 
-test("findUnknownTitles returns the skipped titles that no test has", () => {
-  const trials: Trial[] = [reached(0), { kind: "skipped", titles: ["append many"] }];
+test("findUnknownTitles returns the titles in the skip list that match no existing test", () => {
+  const trials: Trial[] = [createCoverageTrial(0), { kind: "skipped", titles: ["append many"] }];
   expect(findUnknownTitles(["append", "append many"], trials)).toEqual(["append"]);
 });

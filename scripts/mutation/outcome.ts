@@ -6,29 +6,29 @@ import type { Mutant } from "./mutants.ts";
 import type { LoadedTarget } from "./targets.ts";
 import type { Trial } from "./trials.ts";
 
-/** How many mutants of one target the tests detected. */
+/** The result of mutation testing for one target, which is a group of source files and their tests. */
 export type MutationOutcome = {
-  readonly kernel: string;
-  readonly faults: number;
+  readonly targetName: string;
+  readonly mutantCount: number;
   /** The number of mutants that made a test fail. */
   readonly killed: number;
   /** The number of mutants that timed out, which counts as detected. */
-  readonly endless: number;
+  readonly timedOut: number;
   readonly survivors: readonly Survivor[];
-  /** Reasons for mutants that did not survive or no longer exist. */
-  readonly stale: readonly string[];
+  /** The entries of `survivors.json` whose mutant was detected or no longer exists. */
+  readonly staleEntries: readonly string[];
 };
 
 type Survivor = {
   readonly mutant: Mutant;
-  readonly isReached: boolean;
+  readonly isCovered: boolean;
   readonly reason: string | undefined;
 };
 
 const reasonsPath = inRoot("scripts", "mutation", "survivors.json");
 const resultsPath = inRoot("scripts", "mutation", "results.json");
 
-/** The format of `survivors.json`, which explains why no test can detect a mutant. */
+/** The format of `survivors.json`. Each entry explains why no test can detect the mutants that it lists under `faults`. */
 const reasonsSchema = z.array(
   z.strictObject({
     file: z.string(),
@@ -37,17 +37,17 @@ const reasonsSchema = z.array(
   }),
 );
 
-type Reasons = z.infer<typeof reasonsSchema>;
+type SurvivorReasons = z.infer<typeof reasonsSchema>;
 
-/** Reads the checked-in reasons. Throws when the file has another form. */
-export function readReasons(): Reasons {
+/** Reads the committed `survivors.json`. Throws if the file does not match the schema. */
+export function readSurvivorReasons(): SurvivorReasons {
   return reasonsSchema.parse(JSON.parse(readFileSync(reasonsPath, "utf8")));
 }
 
 /** The percentage of mutants that the tests must detect. */
 const detectedPercentMin = 90;
 
-/** Returns the titles that a target skips but that none of its tests has. */
+/** Returns the titles in a target's skip list that match none of its tests. */
 export function findUnknownTitles(
   skipped: readonly string[],
   trials: readonly Trial[],
@@ -58,17 +58,17 @@ export function findUnknownTitles(
   return skipped.filter((title) => !existingTitles.has(title));
 }
 
-/** Summarizes the trials of a target. */
+/** Computes a target's outcome from the log entries that its test run wrote. */
 export function summarizeTrials(
   { name, files, mutants }: Pick<LoadedTarget, "name" | "files" | "mutants">,
   trials: readonly Trial[],
-  survivorReasons: Reasons,
+  survivorReasons: SurvivorReasons,
 ): MutationOutcome {
   const detections = new Map(
-    trials.flatMap((trial) => (trial.kind === "noticed" ? [[trial.number, trial.how]] : [])),
+    trials.flatMap((trial) => (trial.kind === "detected" ? [[trial.number, trial.how]] : [])),
   );
-  const reached = new Set(
-    trials.flatMap((trial) => (trial.kind === "reached" ? trial.numbers : [])),
+  const coveredMutants = new Set(
+    trials.flatMap((trial) => (trial.kind === "covered" ? trial.numbers : [])),
   );
   const reasons = new Map(
     survivorReasons
@@ -78,21 +78,21 @@ export function summarizeTrials(
       ),
   );
   const survivors = [...mutants.entries()]
-    .filter(([number]) => !detections.has(number))
-    .map(([number, mutant]) => ({
+    .filter(([mutantIndex]) => !detections.has(mutantIndex))
+    .map(([mutantIndex, mutant]) => ({
       mutant,
-      isReached: reached.has(number),
+      isCovered: coveredMutants.has(mutantIndex),
       reason: reasons.get(toMutantKey(mutant)),
     }));
   const survivorKeys = new Set(survivors.map(({ mutant }) => toMutantKey(mutant)));
   const timedOut = [...detections.values()].filter((each) => each === "timed out").length;
   return {
-    kernel: name,
-    faults: mutants.length,
+    targetName: name,
+    mutantCount: mutants.length,
     killed: detections.size - timedOut,
-    endless: timedOut,
+    timedOut,
     survivors,
-    stale: [...reasons.keys()].filter((key) => !survivorKeys.has(key)),
+    staleEntries: [...reasons.keys()].filter((key) => !survivorKeys.has(key)),
   };
 }
 
@@ -103,20 +103,20 @@ export function toMutantKey({ file, code, before, after }: Omit<Mutant, "line">)
 
 /** Returns a message for each unexplained survivor, each stale reason, and a score that is too low. */
 export function listOutcomeProblems({
-  kernel: target,
-  faults: mutantCount,
+  targetName: target,
+  mutantCount,
   survivors,
-  stale,
+  staleEntries,
 }: MutationOutcome): readonly string[] {
   const detectedPercent = (100 * (mutantCount - survivors.length)) / mutantCount;
   return [
     ...survivors
       .filter(({ reason }) => reason === undefined)
-      .map(({ mutant: { file, line, before, after }, isReached }) => {
-        const cause = isReached ? "no test fails" : "no test covers it";
+      .map(({ mutant: { file, line, before, after }, isCovered }) => {
+        const cause = isCovered ? "no test fails" : "no test covers it";
         return `${file}:${line}: ${toOneLine(before)} → ${toOneLine(after)}: ${cause}`;
       }),
-    ...stale.map(
+    ...staleEntries.map(
       (key) => `survivors.json lists a mutant that does not survive. Remove this entry: ${key}`,
     ),
     ...(detectedPercent < detectedPercentMin
@@ -133,8 +133,9 @@ function toOneLine(text: string): string {
 
 /** Updates a target's row in `results.json`, keeping the order of `names`. */
 export function saveOutcome(outcome: MutationOutcome, names: readonly string[]): void {
-  const { kernel: target, faults: mutantCount, killed, endless: timedOut, survivors } = outcome;
+  const { targetName: target, mutantCount, killed, timedOut, survivors } = outcome;
   const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
+  // In results.json, `kernel` is the target, `faults` the number of mutants and `endless` the number that timed out.
   const row = {
     kernel: target,
     faults: mutantCount,
@@ -149,10 +150,10 @@ export function saveOutcome(outcome: MutationOutcome, names: readonly string[]):
 
 /** Returns the counts as one line. */
 export function formatOutcome({
-  kernel: target,
-  faults: mutantCount,
+  targetName: target,
+  mutantCount,
   killed,
-  endless: timedOut,
+  timedOut,
   survivors,
 }: MutationOutcome): string {
   return `${target}: ${mutantCount} mutants, ${killed} killed, ${timedOut} timed out, ${survivors.length} survived`;

@@ -1,7 +1,7 @@
 import type { Mutation } from "./mutation.ts";
 
 /** SQL keywords and operators with their mutations. */
-const swaps: readonly (readonly [pattern: RegExp, other: string])[] = [
+const sqlReplacements: readonly (readonly [pattern: RegExp, replacement: string])[] = [
   [/ is distinct from /g, " is not distinct from "],
   [/ is not null\b/g, " is null"],
   [/ is null\b/g, " is not null"],
@@ -33,7 +33,7 @@ export function mutateSql(literal: string): readonly Mutation[] | undefined {
     from: index,
     to: index + text.length,
   }));
-  return swaps.flatMap(([pattern, replacement]) =>
+  return sqlReplacements.flatMap(([pattern, replacement]) =>
     [...literal.matchAll(pattern)]
       .filter(({ index }) => !excludedRanges.some(({ from, to }) => index >= from && index < to))
       .map(({ 0: match, index }) => ({

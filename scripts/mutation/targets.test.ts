@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readReasons, toMutantKey } from "./outcome.ts";
+import { readSurvivorReasons, toMutantKey } from "./outcome.ts";
 import { expandGlobs, loadTarget, mutationTargets } from "./targets.ts";
 
 test("expandGlobs returns the files of every alternative, sorted", () => {
@@ -16,11 +16,12 @@ test("expandGlobs throws when one alternative matches no file", () => {
   );
 });
 
-test("every target loads, and every entry in survivors.json matches one of their mutants", () => {
+test("every mutation target loads, and every entry in survivors.json matches a mutant of some target", () => {
   const mutants = new Set(
     mutationTargets.flatMap(({ name }) => loadTarget(name).mutants.map(toMutantKey)),
   );
-  const survivors = readReasons().flatMap(({ file, faults }) =>
+  // In survivors.json, `faults` lists the mutants that an entry explains.
+  const survivors = readSurvivorReasons().flatMap(({ file, faults }) =>
     faults.map((mutation) => toMutantKey({ file, ...mutation })),
   );
   expect(survivors).not.toEqual([]);

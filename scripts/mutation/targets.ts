@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { inRoot } from "../paths.ts";
 import { type InstrumentedSource, instrument, type Mutant } from "./mutants.ts";
 
-/** A critical part of the programs, and the tests that must detect its mutants. */
+/** A mutation testing target: a group of critical source files, and the tests that must detect their mutants. */
 type MutationTarget = {
   readonly name: string;
   /** Glob patterns, relative to the repository root. */
@@ -16,9 +16,9 @@ type MutationTarget = {
 };
 
 /** The ledger's conformance suite, on in-process PostgreSQL. */
-const conformance = "ledger/store/pglite.test.ts";
+const conformanceSuite = "ledger/store/pglite.test.ts";
 
-/** Its sections that cover neither postings nor verification. */
+/** The sections of the conformance suite that cover neither postings nor verification. */
 const unrelatedSections = [
   "the Database interface",
   "migrate",
@@ -39,7 +39,7 @@ const unrelatedProperties = [
   "the generated problems produce each kind of outcome at least 20 times",
 ];
 
-/** Files that only format messages are left out. */
+/** The targets of `npm run mutation`. Files that only format messages are not mutated. */
 export const mutationTargets: readonly MutationTarget[] = [
   {
     name: "money",
@@ -53,7 +53,7 @@ export const mutationTargets: readonly MutationTarget[] = [
     files: [
       "ledger/journal/{append,append-all,build-postings,ids-and-clock,keys,stored-journal,uuidv7}.ts",
     ],
-    tests: ["ledger/journal/*.test.ts", conformance],
+    tests: ["ledger/journal/*.test.ts", conformanceSuite],
     skipped: [
       ...unrelatedSections,
       "database constraints on raw SQL writes",
@@ -74,7 +74,7 @@ export const mutationTargets: readonly MutationTarget[] = [
   {
     name: "verify",
     files: ["ledger/audit/{heads,projection,verify,verify-chain,verify-guards,verify-history}.ts"],
-    tests: [conformance],
+    tests: [conformanceSuite],
     skipped: [
       ...unrelatedSections,
       "ledger guards",
@@ -120,7 +120,7 @@ export const mutationTargets: readonly MutationTarget[] = [
     ],
     skipped: [
       ...unrelatedProperties,
-      "property: the witness order satisfies each component's properties, whatever else is admitted",
+      "property: the order that the search returns satisfies all properties, whatever else is admitted",
       "property: a deferral by a property reports a minimal conflicting set and a minimal repair",
     ],
   },
@@ -141,7 +141,7 @@ export const mutationTargets: readonly MutationTarget[] = [
       "property: for a deferral by a bound, the blamed set violates the bound and the repair restores it",
       "property: for large batches with only lower bounds, maximum mode takes each key's smallest debits and is exact",
       "property: for large batches with lower and upper bounds, the admitted count never exceeds the reported maximum",
-      "property: for large batches, the operations chosen from a searched component have a safe order",
+      "property: for large batches in maximum mode, the chosen operations that affect a property have a safe order",
     ],
   },
   {

@@ -1,15 +1,18 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { z } from "zod";
 
-/** A line of the log through which the test process reports to `npm run mutation`. */
+/**
+ * One entry of the JSON Lines log in which the test process reports its results to `npm run mutation`. Mutants are
+ * identified by their numbers.
+ */
 const trialSchema = z.discriminatedUnion("kind", [
   /** A test was skipped, because the target lists its title or that of an enclosing block. */
   z.strictObject({ kind: z.literal("skipped"), titles: z.array(z.string()) }),
   /** A test covers these mutants. It was rerun with each one that no earlier test had detected. */
-  z.strictObject({ kind: z.literal("reached"), numbers: z.array(z.int()) }),
+  z.strictObject({ kind: z.literal("covered"), numbers: z.array(z.int()) }),
   /** A test detected the mutant by failing or timing out. */
   z.strictObject({
-    kind: z.literal("noticed"),
+    kind: z.literal("detected"),
     number: z.int(),
     how: z.enum(["killed", "timed out"]),
     test: z.string(),

@@ -3,21 +3,26 @@ import { afterEach, beforeEach, type RunnerTask, TestRunner } from "vitest";
 import { z } from "zod";
 import { readTrials, writeTrial } from "./trials.ts";
 
-// A Vitest setup file. After a test passes, it runs the test again with each mutant that the test
-// reaches and no earlier test has killed, all in the same process.
+// A Vitest setup file. After a test passes, this file reruns it in the same process, once for each mutant that the
+// test covers and that no earlier test has killed.
 
-/** Every mutant sees the same random cases, and failures are not shrunk. */
+/**
+ * Uses a fixed seed, so that every mutant is tested with the same random cases, and disables the shrinking of
+ * failures.
+ */
 fc.configureGlobal({ seed: 1986, endOnFailure: true });
 
 const { MUTATION_TRIALS: trialLogPath, MUTATION_COUNT: mutantCount } = z
   .object({ MUTATION_TRIALS: z.string(), MUTATION_COUNT: z.coerce.number() })
   .parse(process.env);
 
-const skipped = z.array(z.string()).parse(JSON.parse(process.env["MUTATION_SKIPPED"] ?? "[]"));
+const skippedTitles = z
+  .array(z.string())
+  .parse(JSON.parse(process.env["MUTATION_SKIPPED"] ?? "[]"));
 
 const noMutant = -1;
 let activeMutant = noMutant;
-let reached = new Uint8Array(mutantCount);
+let coveredMutants = new Uint8Array(mutantCount);
 
 /** Loop iteration counts: the longest single loop, and the total. */
 type IterationCounts = { longest: number; total: number };
@@ -28,7 +33,7 @@ let iterationsMax: Readonly<IterationCounts> | undefined;
 Object.assign(globalThis, {
   __mutation: {
     on(number: number): boolean {
-      reached[number] = 1;
+      coveredMutants[number] = 1;
       return number === activeMutant;
     },
     tick(iteration: number): void {
@@ -46,14 +51,14 @@ function hasTimedOut(): boolean {
   );
 }
 
-const detected = new Set(
-  readTrials(trialLogPath).flatMap((trial) => (trial.kind === "noticed" ? [trial.number] : [])),
+const detectedMutants = new Set(
+  readTrials(trialLogPath).flatMap((trial) => (trial.kind === "detected" ? [trial.number] : [])),
 );
 
 beforeEach(({ task, skip }) => {
-  reached = new Uint8Array(mutantCount);
+  coveredMutants = new Uint8Array(mutantCount);
   iterations = { longest: 0, total: 0 };
-  const titles = getTitlePath(task).filter((title) => skipped.includes(title));
+  const titles = getTitlePath(task).filter((title) => skippedTitles.includes(title));
   if (titles.length === 0) return;
   writeTrial(trialLogPath, { kind: "skipped", titles });
   skip();
@@ -66,8 +71,8 @@ function getTitlePath({ name, suite }: RunnerTask): readonly string[] {
 afterEach(async ({ task }) => {
   const isFailed = (task.result?.errors ?? []).length > 0;
   if (isFailed) return;
-  const numbers = [...reached.keys()].filter((number) => reached[number] === 1);
-  writeTrial(trialLogPath, { kind: "reached", numbers });
+  const numbers = [...coveredMutants.keys()].filter((number) => coveredMutants[number] === 1);
+  writeTrial(trialLogPath, { kind: "covered", numbers });
   const run = TestRunner.getTestFn(task);
   const test = `${task.file.name}: ${task.name}`;
   // Allow ten times as many iterations, plus a margin for tests that have few.
@@ -76,23 +81,23 @@ afterEach(async ({ task }) => {
     total: iterations.total * 10 + 10_000,
   };
   for (const number of numbers) {
-    if (detected.has(number)) continue;
+    if (detectedMutants.has(number)) continue;
     activeMutant = number;
     iterations = { longest: 0, total: 0 };
     iterationsMax = limits;
-    const isDetected = await fails(run);
+    const isDetected = await throwsError(run);
     const how = hasTimedOut() ? "timed out" : "killed";
     activeMutant = noMutant;
     iterationsMax = undefined;
     if (!isDetected) continue;
-    detected.add(number);
-    writeTrial(trialLogPath, { kind: "noticed", number, how, test });
+    detectedMutants.add(number);
+    writeTrial(trialLogPath, { kind: "detected", number, how, test });
     // Fail here if the test still fails with no mutant active, because it would then appear to detect every mutant.
-    if (await fails(run)) throw new Error(`mutant ${number} survives the test: ${test}`);
+    if (await throwsError(run)) throw new Error(`mutant ${number} survives the test: ${test}`);
   }
 });
 
-async function fails(run: () => unknown): Promise<boolean> {
+async function throwsError(run: () => unknown): Promise<boolean> {
   try {
     await run();
     return false;

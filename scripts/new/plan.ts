@@ -10,7 +10,7 @@ export type ScaffoldPlan = {
   readonly manifest: Manifest;
 };
 
-/** The languages that have templates. The others show the English page until it is translated. */
+/** The languages that have a page template. In other languages, the English page is shown until it is translated. */
 const templateLanguages = languages.filter((language) =>
   existsSync(inRoot("scripts", "new", "post", `page.${language}.mdx`)),
 );
@@ -69,7 +69,10 @@ export async function createDemoPlan(
   };
 }
 
-/** Returns the demo's manifest entry, which has no digests until it is accepted. */
+/**
+ * Returns the demo's manifest entry, which has no digests until its result is accepted. `materials` lists the inputs,
+ * `products` the output files and `byproducts` the captured streams.
+ */
 function createDemoRun(name: string, directory: string, title: Run["title"]): Run {
   return {
     id: `${name}/sample`,

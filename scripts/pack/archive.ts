@@ -4,7 +4,7 @@ import { cached, readSources } from "../cache.ts";
 
 const packerSources = readSources("package-lock.json", "scripts/pack/archive.ts");
 
-/** A fixed modification time. It is after 1980, the earliest year that every archive tool accepts. */
+/** The fixed modification time of every entry. It is after 1980, because some archive tools reject earlier dates. */
 const mtime = new Date("1985-10-26T08:15:00Z");
 
 /**

@@ -15,15 +15,15 @@ const relativeImportExtension = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
  * modules, which exist only in a site.
  */
 const externalModules: Plugin = {
-  name: "besides",
+  name: "external-modules",
   setup: ({ onResolve }) => {
     onResolve({ filter: /^(receipts|virtual:.*)$/ }, ({ path }) => ({ path, external: true }));
   },
 };
 
 /**
- * Builds the npm package of the Astro integration: its components as source, which a site compiles, and the modules
- * behind them as bundled JavaScript.
+ * Builds the npm package of the Astro integration. Its components are shipped as source, which the user's site
+ * compiles, and the modules that they import are shipped as bundled JavaScript.
  */
 export async function buildAstroPackage(): Promise<NpmPackage> {
   const directory = inRoot("integrations", "astro");
@@ -79,7 +79,8 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
     fields: {
       keywords: ["astro", "astro-integration", "withastro"],
       peerDependencies: { astro: ">=5 <8", receipts: readPackageJson("engine").version },
-      // Otherwise npm would request a package of this name from its registry.
+      // The peer dependency is optional, because npm would otherwise fetch a package named `receipts` from the
+      // registry.
       peerDependenciesMeta: { receipts: { optional: true } },
     },
     bundleInputs: Object.keys(metafile.inputs),

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import { compilerPath, singleCheckerArgs } from "../checks/list.ts";
+import { compilerPath, singleCheckerArgs } from "../checks/static-checks.ts";
 import { inRoot } from "../paths.ts";
 
 /**

@@ -1,7 +1,13 @@
-// The types of the `receipts` package. Generated declarations would expose the engine's internals and depend on zod,
-// so these are written out, and tests/packages/engine-package.test.ts has the compiler compare them with engine/index.ts.
+// The type declarations of the `receipts` package. They are written by hand, because generated ones would expose the
+// engine's internals and depend on zod. tests/packages/engine-package.test.ts type-checks them against
+// engine/index.ts.
 
 type Outcome = {
+  /**
+   * `good`: identical to the accepted result. `bad`: differs from it. `fail`: did not finish as declared. `unknown`:
+   * nothing has been accepted yet. `unavailable`: this machine lacks a requirement. `edited`: an input changed during
+   * development.
+   */
   readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
   /** Absent when no process was started. */
   readonly exitCode?: number;
@@ -48,8 +54,8 @@ export declare function refresh(options: {
 }): Promise<Rerun>;
 
 /**
- * Selects the project that contains a directory, in place of the one that contains the working directory. Returns its
- * absolute path, and the relative path of its latest outputs.
+ * Selects the project that contains `directory`, instead of the one that contains the working directory. Returns the
+ * project's absolute path, and the relative path of its latest outputs.
  */
 export declare function openProject(directory: string): {
   readonly root: string;

@@ -26,7 +26,7 @@ type PackageContents = {
   readonly readme: readonly string[];
   readonly oldestNode: string;
   readonly modules: PackageExports;
-  /** Further fields of package.json. */
+  /** Additional fields for package.json. */
   readonly fields: object;
   /** The inputs of the bundles. The licences of third-party packages among them are included. */
   readonly bundleInputs: readonly string[];

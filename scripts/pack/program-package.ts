@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { downloadablePrograms } from "@receipts/formats/site/take-home.ts";
+import type { downloadablePrograms } from "@receipts/formats/site/downloads.ts";
 import { cacheWithStableInputs, readSources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import {
@@ -24,7 +24,7 @@ import { readDirectoryFiles } from "./read-directory.ts";
 type Program = (typeof downloadablePrograms)[number];
 
 /** Each program's directory, the dependencies that stay outside its bundle, its example, and the pages of its README. */
-const contents = {
+const packageConfigs = {
   yichus: {
     directory: "solver",
     readme: [
@@ -66,7 +66,10 @@ const contents = {
   },
 } as const satisfies Record<Program, unknown>;
 
-/** Modules that tests import. Jest loads only CommonJS unless it is given a flag, so they come in both formats. */
+/**
+ * The modules that users import in their tests. They are shipped as both ESM and CommonJS, because Jest loads only
+ * CommonJS by default.
+ */
 const commonJsModules = ["race"];
 
 /** Files that are dropped from the unbundled dependencies: other builds of the same code, and unused extensions. */
@@ -86,7 +89,7 @@ const packageInputs = [
  * give the same bytes.
  */
 export async function getProgramPackage(program: Program): Promise<NpmPackage> {
-  const { directory, readme } = contents[program];
+  const { directory, readme } = packageConfigs[program];
   const { name, version } = readPackageJson(directory);
   const bytes = await cacheWithStableInputs(
     () => [
@@ -105,14 +108,14 @@ export async function buildProgramPackage(program: Program): Promise<NpmPackage>
   // Source maps have paths relative to this directory, so its depth is fixed.
   const staging = await mkdtemp(inRoot("build", "packages", `${program}-staging-`));
   try {
-    return await packFrom(path.join(staging, "bin"), program);
+    return await bundleAndPack(path.join(staging, "bin"), program);
   } finally {
     await rm(staging, { recursive: true, force: true });
   }
 }
 
-async function packFrom(binDirectory: string, program: Program): Promise<NpmPackage> {
-  const { directory, unbundled, example, readme } = contents[program];
+async function bundleAndPack(binDirectory: string, program: Program): Promise<NpmPackage> {
+  const { directory, unbundled, example, readme } = packageConfigs[program];
   const bundleInputs = [...(await bundleProgram(program, binDirectory, { asPackage: true }))];
   for (const [name, module] of Object.entries(getLibraryModules(program))) {
     if (!commonJsModules.includes(name)) continue;

@@ -13,7 +13,7 @@ const pages = [
   },
 ];
 
-test("a README demotes headings, turns links between its pages into anchors and keeps code blocks", () => {
+test("assembleReadme demotes headings, turns links between the pages into anchors and leaves code blocks unchanged", () => {
   expect(assembleReadme("tool", pages, undefined).split("\n\n")).toEqual([
     "# tool",
     "## A",

@@ -4,7 +4,10 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { renderThirdPartyNotice } from "./third-party.ts";
 
-/** Installs packages, given as their files by directory. Returns one source file of each. */
+/**
+ * Writes fake packages into a temporary node_modules. The argument maps each package directory to its files. Returns
+ * the path of one source file in each package.
+ */
 function installPackages(packages: Record<string, Record<string, string>>): readonly string[] {
   const project = mkdtempSync(path.join(tmpdir(), "third-party-"));
   onTestFinished(() => rmSync(project, { recursive: true }));
@@ -22,7 +25,7 @@ const createLicensedPackage = (name: string, version: string) => ({
   LICENSE: `Licence of ${name} ${version}`,
 });
 
-test("each version of a nested package gets one notice, whatever the order of the inputs", () => {
+test("the third-party notice lists each version of a nested package once, regardless of the input order", () => {
   const inputs = installPackages({
     inner: createLicensedPackage("inner", "2.0.0"),
     "@scope/outer": { ...createLicensedPackage("@scope/outer", "1.0.0"), NOTICE: "Attribution" },

@@ -2,7 +2,7 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import { chromium } from "playwright-core";
 import { findOrInstallBrowser } from "../browser.ts";
 import { runAxe } from "./axe.ts";
-import { pageKinds } from "./page-kinds.ts";
+import { samplePagePaths } from "./page-kinds.ts";
 import { startPreview } from "./preview.ts";
 
 /** The axe results for one page in one colour scheme. */
@@ -12,7 +12,7 @@ type PageReport = {
   /** The number of rules that apply to the page and pass. */
   readonly passes: number;
   readonly violations: readonly { readonly rule: string; readonly elements: readonly string[] }[];
-  /** Rules that need manual review. */
+  /** The rules that axe could not decide, which need manual review. */
   readonly undecided: readonly string[];
 };
 
@@ -23,8 +23,10 @@ export type AccessibilityReport = {
 };
 
 /** Runs axe on one page of each kind, in every language and both colour schemes, with every `<details>` element open. */
-export async function createAccessibilityReport(out: string): Promise<AccessibilityReport> {
-  const preview = await startPreview(out);
+export async function createAccessibilityReport(
+  siteDirectory: string,
+): Promise<AccessibilityReport> {
+  const preview = await startPreview(siteDirectory);
   const browser = await chromium.launch({
     executablePath: await findOrInstallBrowser(),
     args: ["--no-sandbox", "--disable-gpu"],
@@ -32,16 +34,16 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
   try {
     const pages: PageReport[] = [];
     let axeVersion = "";
-    for (const colours of ["light", "dark"] as const) {
-      const context = await browser.newContext({ colorScheme: colours });
+    for (const colourScheme of ["light", "dark"] as const) {
+      const context = await browser.newContext({ colorScheme: colourScheme });
       const tab = await context.newPage();
-      for (const page of inEveryLanguage(pageKinds)) {
+      for (const page of expandToAllLanguages(samplePagePaths)) {
         await tab.goto(preview.url + page);
         const result = await runAxe(tab);
         axeVersion = result.testEngine.version;
         pages.push({
           page,
-          colours,
+          colours: colourScheme,
           passes: result.passes.length,
           violations: result.violations.map(({ id, nodes }) => ({
             rule: id,
@@ -59,7 +61,7 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
   }
 }
 
-function inEveryLanguage(pages: readonly string[]): readonly string[] {
+function expandToAllLanguages(pages: readonly string[]): readonly string[] {
   const kinds = [...new Set(pages.map((page) => page.replace(/^\w+\//, "")))];
   return kinds.flatMap((kind) => languages.map((language) => `${language}/${kind}`));
 }

@@ -7,7 +7,10 @@ type VirtualNode = {
 
 type Colour = { readonly alpha: number; parseString(text: string): Colour };
 
-/** The parts of axe's interface for custom rules that are used here, most of which its types leave out. */
+/**
+ * The parts of axe's API for custom rules that this file uses. Most of them are missing from axe's own type
+ * declarations.
+ */
 type AxeInternals = {
   readonly utils: {
     getRule(id: string): { matches: (element: Element, node: VirtualNode) => boolean };
@@ -32,10 +35,11 @@ type StyledElement = {
 };
 
 /**
- * A script for a page with axe. For one run, it saves axe from computing how elements overlap where that cannot
- * matter. A text is excluded from the `color-contrast` rule only if its colour has enough contrast, at any font size,
- * with every background that may be under it. A link is excluded from `link-in-text-block` only if it is underlined
- * and the surrounding text is not. The script evaluates to a function that restores the rules.
+ * A script to evaluate in a page that has axe loaded. It speeds up one axe run by skipping the overlap computation for
+ * elements where overlap cannot affect the result. Text is excluded from the `color-contrast` rule only if its colour
+ * has enough contrast, at any font size, with every background that may be under it. A link is excluded from
+ * `link-in-text-block` only if it is underlined and the surrounding text is not. The script evaluates to a function
+ * that restores the rules.
  */
 export const axePrefilterScript = `(() => {
   ${[narrowRules, collectElements, createReadabilityCheck, isUnderlinedAlone, memoize].join("\n")}
@@ -97,7 +101,10 @@ function collectElements(
   return elements;
 }
 
-/** Returns a predicate for whether an element's text is readable whichever of the page's backgrounds is on top. */
+/**
+ * Returns a predicate that tests whether an element's text has enough contrast with every background that may be under
+ * it.
+ */
 function createReadabilityCheck(
   elements: readonly StyledElement[],
   parseColour: (text: string) => Colour,
@@ -105,10 +112,14 @@ function createReadabilityCheck(
 ): (styled: StyledElement) => boolean {
   /** The contrast ratio that WCAG 2 requires for small text. */
   const contrastMin = 4.5;
-  const isPainted = ({ background }: StyledElement) => background.alpha > 0;
-  const findRiskyBackgrounds = memoize((colour: Colour) => {
-    const isRisky = memoize((it: Colour) => it.alpha < 1 || getContrast(it, colour) <= contrastMin);
-    return elements.filter((it) => isPainted(it) && (!it.isSolid || isRisky(it.background)));
+  const hasBackground = ({ background }: StyledElement) => background.alpha > 0;
+  const findLowContrastBackgrounds = memoize((colour: Colour) => {
+    const mayLackContrast = memoize(
+      (it: Colour) => it.alpha < 1 || getContrast(it, colour) <= contrastMin,
+    );
+    return elements.filter(
+      (it) => hasBackground(it) && (!it.isSolid || mayLackContrast(it.background)),
+    );
   });
   const getBox = memoize(({ element }: StyledElement) => element.getBoundingClientRect());
   const isScrollable = memoize(({ style }: StyledElement) => /auto|scroll/.test(style.overflow));
@@ -123,14 +134,15 @@ function createReadabilityCheck(
   return (styled) => {
     const { webkitTextFillColor, webkitTextStrokeWidth, textShadow } = styled.style;
     const colour = parseColour(webkitTextFillColor);
-    const isFlat = colour.alpha === 1 && textShadow === "none" && webkitTextStrokeWidth === "0px";
-    const backdrop = isPainted(styled) ? styled : styled.ancestors.find(isPainted);
-    if (!styled.isSolid || !isFlat || backdrop === undefined) return false;
-    const riskyBackgrounds = findRiskyBackgrounds(colour);
+    const isPlainOpaqueText =
+      colour.alpha === 1 && textShadow === "none" && webkitTextStrokeWidth === "0px";
+    const backdrop = hasBackground(styled) ? styled : styled.ancestors.find(hasBackground);
+    if (!styled.isSolid || !isPlainOpaqueText || backdrop === undefined) return false;
+    const lowContrastBackgrounds = findLowContrastBackgrounds(colour);
     // Scrolling can move a text over any background under its scroll container.
     const scrollContainers =
-      riskyBackgrounds.length === 0 ? [] : styled.ancestors.filter(isScrollable);
-    return riskyBackgrounds.every((other) => {
+      lowContrastBackgrounds.length === 0 ? [] : styled.ancestors.filter(isScrollable);
+    return lowContrastBackgrounds.every((other) => {
       if (other === backdrop) return false;
       if (backdrop.ancestors.includes(other)) return covers(backdrop, styled);
       const independentScrollers = scrollContainers.filter((it) => !other.ancestors.includes(it));

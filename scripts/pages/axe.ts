@@ -37,8 +37,8 @@ export async function runAxe(page: Page, options: AxeOptions = {}): Promise<axe.
     // Forcing a layout makes the page request its fonts.
     document.body.getBoundingClientRect();
     await document.fonts.ready;
-    // ICU loads its Japanese dictionary on first use, and until then splits text that starts with "ー" differently.
-    // axe would then find other words in a label than in its accessible name.
+    // ICU loads its Japanese dictionary on first use, and until then it splits text that starts with "ー" differently.
+    // axe would then split a label and its accessible name into different words, so load the dictionary first.
     Array.from(new Intl.Segmenter("ja", { granularity: "word" }).segment("日本語"));
     const results = await window.axe?.run(within === undefined ? document : [...within], {
       resultTypes: ["violations"],
@@ -59,7 +59,10 @@ async function injectAxe(page: Page): Promise<void> {
     throw new Error(`axe failed to load: ${exceptionDetails.text}`);
 }
 
-/** Lists each violated rule with the elements that break it, and each rule that axe gave up on with an error. */
+/**
+ * Lists each violated rule with the elements that violate it, and each rule that axe could not evaluate because of an
+ * error.
+ */
 export function listViolations({ violations, incomplete }: axe.AxeResults): readonly string[] {
   return [
     ...violations.map(({ id, nodes }) => `${id}: ${nodes.map((it) => it.html).join(" | ")}`),
@@ -69,7 +72,7 @@ export function listViolations({ violations, incomplete }: axe.AxeResults): read
   ];
 }
 
-/** Lists the rules that a page violates in light or in dark colours, and leaves it dark. */
+/** Lists the rules that a page violates in the light or the dark colour scheme. The page is left in the dark scheme. */
 export async function listViolationsInBothSchemes(
   page: Page,
   options: Pick<AxeOptions, "within"> = {},

@@ -111,7 +111,10 @@ function findCssReferences(text: string): readonly string[] {
     .filter((reference) => !/^(data:|#)/.test(reference));
 }
 
-/** Returns only paths in the bundler's form: a script may hold other text that looks like a path. */
+/**
+ * Returns the paths that a script references. Only paths in the form that the bundler emits are matched, because a
+ * script may contain other text that looks like a path.
+ */
 function findScriptReferences(text: string): readonly string[] {
   const quoted = /["'`]((?:\.{1,2}\/|\/)?(?:[\w-]+\/)*_astro\/[\w.@-]+|\.\/[\w.@-]+\.js)["'`]/g;
   return [...text.matchAll(quoted)].map((match) => match[1] ?? "");
@@ -131,8 +134,11 @@ type RunPages = Pick<Run, "id" | "pages">;
 type RunIdsByFile = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * Checks that each run has its own page and is shown on another, that its manifest entry lists exactly the posts,
- * demos and notes that link to it, that each post and demo links to a run, and that no page of a removed run is left.
+ * Checks the links between pages and runs (the commands in the manifest):
+ * - Each run has its own page, and another page links to it.
+ * - A run's manifest entry lists exactly the posts, demos and notes that link to it.
+ * - Each post and demo links to a run.
+ * - No page remains for a run that was removed.
  */
 function checkRunPages({ base, pages }: Site, runs: readonly RunPages[]): readonly SiteProblem[] {
   const runIdsByFile = new Map(

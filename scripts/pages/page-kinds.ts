@@ -1,5 +1,5 @@
-/** The path of one page of each kind. Its measurements represent all pages of that kind. */
-export const pageKinds: readonly string[] = [
+/** One sample page for each kind of page on the site. The measurements of a sample stand for all pages of its kind. */
+export const samplePagePaths: readonly string[] = [
   "en/",
   "ja/",
   "en/blog/",

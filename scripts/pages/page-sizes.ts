@@ -13,7 +13,10 @@ const budget = {
   fontFiles: 2,
 };
 
-/** The features that load on demand, identified by a substring of their file names. */
+/**
+ * The features that load on demand. `part` is the feature's name in the report, and `script` is a substring of its
+ * script's file name.
+ */
 const features = [
   { part: "solver", script: "solver.worker", bytesMax: 150_000 },
   { part: "language for the editor", script: "editor.worker", bytesMax: 152_000 },
@@ -28,6 +31,7 @@ type PageSize = {
   readonly page: string;
   /** The number of requests for the page and everything that it loads automatically. */
   readonly requests: number;
+  /** The gzipped size of the HTML and the style sheets, in bytes. */
   readonly reading: number;
   readonly scripts: number;
   readonly fonts: number;
@@ -41,6 +45,7 @@ export type PageSizeReport = {
   readonly schema: "receipts.weights/1";
   readonly budget: typeof budget;
   readonly pages: readonly PageSize[];
+  /** The sizes of the features that load on demand. */
   readonly parts: readonly FeatureSize[];
 };
 
@@ -138,7 +143,7 @@ function openSiteFiles(directory: string) {
     bytes: (names: readonly string[]) => sum(names, (name) => read(name).length),
     gzipBytes: (names: readonly string[]) => sum(names, getGzipSize),
     listStaticImports,
-    /** Also includes the largest dynamic import, with its own static imports. */
+    /** Returns the scripts with their static imports, plus the largest dynamic import and its static imports. */
     listImportsOnDemand: (scripts: readonly string[]): readonly string[] => {
       const eagerScripts = listStaticImports(scripts);
       const candidateSets = eagerScripts

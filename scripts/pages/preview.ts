@@ -11,14 +11,15 @@ export type PreviewServer = {
 };
 
 /**
- * Serves `out` like a static host, under `RECEIPTS_BASE`. Throws if nothing is built there. The server runs in this
- * process, because the `astro preview` command refuses to start while another one is running.
+ * Serves the directory `outDirectory` like a static host, under `RECEIPTS_BASE`. Throws if it contains no built site.
+ * The server runs in this process, because the `astro preview` command does not start while another instance is
+ * running.
  */
-export async function startPreview(out: string): Promise<PreviewServer> {
+export async function startPreview(outDirectory: string): Promise<PreviewServer> {
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
   const server = await preview({
     root: inRoot(),
-    outDir: path.resolve(inRoot(), out),
+    outDir: path.resolve(inRoot(), outDirectory),
     logLevel: "error",
     server: { port: await findFreePort() },
   });

@@ -16,15 +16,15 @@ function write(name: string, text: string): void {
   writeFileSync(path.join(root, name), text);
 }
 
-/** Builds with a renderer that writes this page, and returns the page that the output directory contains afterwards. */
+/** Builds with a fake renderer that writes `page`, and returns the page that is in the output directory afterwards. */
 async function build(page: string, { environment = {}, duringRender = (): number => 0 } = {}) {
-  const out = path.join(root, "out");
+  const outDirectory = path.join(root, "out");
   const render = async () => {
     write("out/index.html", page);
     return duringRender();
   };
-  await renderUnlessUnchanged({ root, out, environment, render });
-  return readFileSync(path.join(out, "index.html"), "utf8");
+  await renderUnlessUnchanged({ root, outDirectory, environment, render });
+  return readFileSync(path.join(outDirectory, "index.html"), "utf8");
 }
 
 test.each([
@@ -44,12 +44,12 @@ test.each([
   expect(await build("second")).toBe(expected);
 });
 
-test("a changed environment variable causes a new rendering", async () => {
+test("changing an environment variable invalidates the render cache", async () => {
   await build("first");
   expect(await build("second", { environment: { RECEIPTS_BASE: "/a/" } })).toBe("second");
 });
 
-test("restoring a cached rendering removes stray files and keeps .git", async () => {
+test("restoring the site from the render cache removes stray files and keeps .git", async () => {
   await build("first");
   write("out/stray.html", "");
   write("out/.git/HEAD", "");
@@ -57,7 +57,7 @@ test("restoring a cached rendering removes stray files and keeps .git", async ()
   expect(readdirSync(path.join(root, "out")).sort()).toEqual([".git", "index.html"]);
 });
 
-test("a rendering is not cached if it failed or an input changed while it ran", async () => {
+test("a rendered site is not cached if rendering failed or an input changed during it", async () => {
   await build("failed", { duringRender: () => 1 });
   const duringRender = () => {
     write("content/post.mdx", "b");

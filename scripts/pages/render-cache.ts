@@ -13,9 +13,9 @@ import path from "node:path";
 type RenderOptions = {
   /** The repository root and the output directory. Both are absolute. */
   readonly root: string;
-  readonly out: string;
+  readonly outDirectory: string;
   readonly environment: NodeJS.ProcessEnv;
-  /** Renders the pages into `out`, and returns the exit status. */
+  /** Renders the pages into `outDirectory`, and returns the exit code. */
   readonly render: () => Promise<number>;
 };
 
@@ -28,23 +28,23 @@ const ignoredPaths =
  * setting has changed. Returns the exit code.
  */
 export async function renderUnlessUnchanged(options: RenderOptions): Promise<number> {
-  const { root, out, render } = options;
+  const { root, outDirectory, render } = options;
   const cacheDirectory = path.join(root, "build", "last-rendering");
   const digest = hashInputs(options);
   const cachedSite = path.join(cacheDirectory, digest);
   if (existsSync(cachedSite)) {
     // Remove everything from an earlier build, except a git repository that the pages are published from.
-    for (const name of existsSync(out) ? readdirSync(out) : []) {
-      if (name !== ".git") rmSync(path.join(out, name), { recursive: true });
+    for (const name of existsSync(outDirectory) ? readdirSync(outDirectory) : []) {
+      if (name !== ".git") rmSync(path.join(outDirectory, name), { recursive: true });
     }
-    cpSync(cachedSite, out, { recursive: true });
+    cpSync(cachedSite, outDirectory, { recursive: true });
     return 0;
   }
   const status = await render();
   // A file that changed during rendering may or may not be reflected in the pages.
   if (status !== 0 || hashInputs(options) !== digest) return status;
   rmSync(cacheDirectory, { recursive: true, force: true });
-  cpSync(out, `${cachedSite}.new`, {
+  cpSync(outDirectory, `${cachedSite}.new`, {
     recursive: true,
     filter: (file) => path.basename(file) !== ".git",
   });
@@ -52,21 +52,21 @@ export async function renderUnlessUnchanged(options: RenderOptions): Promise<num
   return 0;
 }
 
-function hashInputs({ root, out, environment }: RenderOptions): string {
+function hashInputs({ root, outDirectory, environment }: RenderOptions): string {
   const settings = Object.entries(environment).filter(([name]) =>
     /^(?:RECEIPTS_|GITHUB_|PUBLIC_|NODE_ENV)/.test(name),
   );
   const digest = createHash("sha256").update(
-    JSON.stringify([process.version, out, settings.sort()]),
+    JSON.stringify([process.version, outDirectory, settings.sort()]),
   );
-  const add = (name: string): void => {
+  const hashPath = (name: string): void => {
     const file = path.join(root, name);
-    if (ignoredPaths.test(name) || file === out) return;
+    if (ignoredPaths.test(name) || file === outDirectory) return;
     const stats = statSync(file, { throwIfNoEntry: false });
     if (stats?.isFile()) digest.update(`\n${name}\n${stats.size}\n`).update(readFileSync(file));
     if (!stats?.isDirectory()) return;
-    for (const entry of readdirSync(file).sort()) add(path.posix.join(name, entry));
+    for (const entry of readdirSync(file).sort()) hashPath(path.posix.join(name, entry));
   };
-  add(".");
+  hashPath(".");
   return digest.digest("hex");
 }

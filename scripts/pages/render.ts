@@ -1,11 +1,11 @@
 import { spawn } from "node:child_process";
 import { inRoot } from "../paths.ts";
 
-/** Renders the pages with Astro into `out`. Returns its exit status. */
-export function renderSite(out: string): Promise<number> {
+/** Renders the pages with Astro into `outDirectory`. Returns Astro's exit code. */
+export function renderSite(outDirectory: string): Promise<number> {
   const astro = inRoot("node_modules", "astro", "bin", "astro.mjs");
   // Rendering allocates many short-lived strings. A larger young generation makes V8 collect garbage less often.
-  const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", out];
+  const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", outDirectory];
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
     env: {

@@ -23,7 +23,10 @@ const rerun = { executions: new Map(), unavailable: new Map(), after: manifest }
 async function deploy(
   name: string,
   files: Readonly<Record<string, string>>,
-  { from, now = new Date() }: { readonly from?: string; readonly now?: Date } = {},
+  {
+    previousDeploy,
+    now = new Date(),
+  }: { readonly previousDeploy?: string; readonly now?: Date } = {},
 ): Promise<readonly string[]> {
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(siteDirectory(name), file)), { recursive: true });
@@ -32,11 +35,13 @@ async function deploy(
   const warnings: string[] = [];
   const warn = (line: string) => warnings.push(line);
   const previous =
-    from === undefined ? undefined : await readPrevious(siteDirectory(from), { tell: warn });
+    previousDeploy === undefined
+      ? undefined
+      : await readPrevious(siteDirectory(previousDeploy), { tell: warn });
   const retained =
     previous === undefined
       ? new Map<string, string>()
-      : await retainAssets(siteDirectory(name), previous.place, { now, tell: warn });
+      : await retainAssets(siteDirectory(name), previous.place, { now, onWarning: warn });
   const deployChanges = await sinceDeploy(previous, rerun);
   const builders = thisBuilder({ before: manifest, judged: [] });
   await publish(siteDirectory(name), rerun, {
@@ -74,12 +79,20 @@ beforeAll(async () => {
     "en/index.html": "first",
     "icon.svg": "<svg/>",
   });
-  await deploy("second", { "_astro/same.A.js": "1", "_astro/page.D.js": "2" }, { from: "first" });
-  await deploy("third", { "_astro/same.A.js": "1", "_astro/page.E.js": "3" }, { from: "second" });
+  await deploy(
+    "second",
+    { "_astro/same.A.js": "1", "_astro/page.D.js": "2" },
+    { previousDeploy: "first" },
+  );
+  await deploy(
+    "third",
+    { "_astro/same.A.js": "1", "_astro/page.E.js": "3" },
+    { previousDeploy: "second" },
+  );
 });
 
 describe("the assets of earlier deploys", () => {
-  test("are retained, unlike pages and icons, and listed with the time of the last build that produced them", () => {
+  test("are kept, unlike pages and icons, and execution.json records when each was last built", () => {
     expect(listAssets("third")).toEqual([
       "_astro/page.B.js",
       "_astro/page.D.js",
@@ -107,9 +120,17 @@ describe("the assets of earlier deploys", () => {
   });
 
   test("are dropped after 30 days", async () => {
-    await deploy("late", { "_astro/page.F.js": "4" }, { from: "third", now: daysFromNow(29) });
+    await deploy(
+      "late",
+      { "_astro/page.F.js": "4" },
+      { previousDeploy: "third", now: daysFromNow(29) },
+    );
     expect(listAssets("late")).toContain("_astro/page.B.js");
-    await deploy("later", { "_astro/page.F.js": "4" }, { from: "third", now: daysFromNow(31) });
+    await deploy(
+      "later",
+      { "_astro/page.F.js": "4" },
+      { previousDeploy: "third", now: daysFromNow(31) },
+    );
     expect(listAssets("later")).toEqual(["_astro/page.F.js"]);
   });
 
@@ -118,7 +139,7 @@ describe("the assets of earlier deploys", () => {
       ...entry,
       bytes: 40 * 1024 * 1024,
     }));
-    await deploy("bounded", { "_astro/page.G.js": "5" }, { from: "second" });
+    await deploy("bounded", { "_astro/page.G.js": "5" }, { previousDeploy: "second" });
     expect(listAssets("bounded")).toEqual([
       "_astro/page.D.js",
       "_astro/page.G.js",
@@ -126,8 +147,8 @@ describe("the assets of earlier deploys", () => {
     ]);
   });
 
-  test("never overwrite a file of the current build", async () => {
-    await deploy("same name", { "_astro/page.E.js": "other" }, { from: "third" });
+  test("never overwrite a file of the same name in the current build", async () => {
+    await deploy("same name", { "_astro/page.E.js": "other" }, { previousDeploy: "third" });
     expect(readFileSync(path.join(siteDirectory("same name"), "_astro/page.E.js"), "utf8")).toBe(
       "other",
     );
@@ -140,7 +161,11 @@ describe("the assets of earlier deploys", () => {
     const [name, change, message] = testCase;
     await deploy(`${name}, before`, { "_astro/old.H.js": "6" });
     editListedFile(`${name}, before`, "_astro/old.H.js", (entry) => ({ ...entry, ...change }));
-    const warnings = await deploy(name, { "_astro/new.I.js": "7" }, { from: `${name}, before` });
+    const warnings = await deploy(
+      name,
+      { "_astro/new.I.js": "7" },
+      { previousDeploy: `${name}, before` },
+    );
     expect(warnings).toEqual([expect.stringContaining(message)]);
     expect(listAssets(name)).toEqual(["_astro/new.I.js"]);
   });
@@ -151,7 +176,7 @@ describe("the assets of earlier deploys", () => {
       ...entry,
       name: "_astro/../stray.js",
     }));
-    await deploy("safe", { "_astro/new.K.js": "9" }, { from: "sly" });
+    await deploy("safe", { "_astro/new.K.js": "9" }, { previousDeploy: "sly" });
     expect(listBuiltFiles(siteDirectory("safe"))).not.toContain("stray.js");
     expect(listAssets("safe")).toEqual(["_astro/new.K.js"]);
   });

@@ -6,7 +6,10 @@ import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { listBuiltFiles } from "./built-pages.ts";
 
-/** Matches files with a content hash in their name. An open page requests the versions that it was built with. */
+/**
+ * Matches the files that have a content hash in their name. A page that is still open in a browser requests the
+ * versions that it was built with.
+ */
 const contentHashedName = /^(?:_astro|database)\/[\w@-][\w.@-]*$/;
 const retentionDaysMax = 30;
 const retainedBytesMax = 40 * 1024 * 1024;
@@ -24,29 +27,29 @@ export type RetainedAssets = ReadonlyMap<string, string>;
 export async function retainAssets(
   directory: string,
   liveSite: PublishedCopy,
-  { now, tell }: { readonly now: Date; readonly tell: (message: string) => void },
+  { now, onWarning }: { readonly now: Date; readonly onWarning: (message: string) => void },
 ): Promise<RetainedAssets> {
   const builtFiles = new Set(listBuiltFiles(directory));
   const retained = new Map<string, string>();
   let bytesLeft = retainedBytesMax;
-  const oldest = new Date(now.getTime() - retentionDaysMax * 86_400_000).toISOString();
+  const cutoffTime = new Date(now.getTime() - retentionDaysMax * 86_400_000).toISOString();
   try {
-    for (const [keptFrom, files] of groupByDeploy(
+    for (const [lastBuiltAt, files] of groupByDeploy(
       await readExecutionReport(liveSite),
       builtFiles,
     )) {
       bytesLeft -= files.reduce((sum, { bytes }) => sum + bytes, 0);
-      if (keptFrom < oldest || bytesLeft < 0) break;
+      if (lastBuiltAt < cutoffTime || bytesLeft < 0) break;
       const downloads = await Promise.all(files.map((file) => downloadFile(liveSite, file)));
       for (const [name, bytes] of downloads) {
         await mkdir(path.dirname(path.join(directory, name)), { recursive: true });
         await writeFile(path.join(directory, name), bytes, { flag: "wx" });
-        retained.set(name, keptFrom);
+        retained.set(name, lastBuiltAt);
       }
     }
   } catch (error) {
     const reason = getErrorMessage(error);
-    tell(`Could not keep all scripts and styles of earlier deploys: ${reason}`);
+    onWarning(`Could not keep all scripts and styles of earlier deploys: ${reason}`);
   }
   return retained;
 }
@@ -59,7 +62,10 @@ async function readExecutionReport(liveSite: PublishedCopy): Promise<ExecutionRe
   return decodeExecution(new TextDecoder().decode(bytes));
 }
 
-/** Groups files that are no longer built by the last build that made them, newest first. */
+/**
+ * Groups the assets that the current build no longer produces by the time of the last build that did, newest first.
+ * `execution.json` stores that time as `keptFrom`.
+ */
 function groupByDeploy(
   { files, finishedOn }: ExecutionReport,
   builtFiles: ReadonlySet<string>,

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
+import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
-import { getProgramPath } from "@receipts/formats/site/take-home.ts";
 import type { OwnParts } from "receipts/publishing/index.ts";
 import type { NpmPackage } from "../pack/npm-package.ts";
 import { inRoot } from "../paths.ts";
@@ -10,17 +10,21 @@ import { inRoot } from "../paths.ts";
 /** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
 const formerVersions = ["0.1.0"];
 
-/** Returns the files that this site publishes besides its runs: schemas, `second_opinion.py` and the downloads. */
+/**
+ * Returns the files that this site publishes in addition to its run results: the JSON Schemas, the downloads, and
+ * `second_opinion.py`, a Python script that independently recomputes the results.
+ */
 export async function collectSiteExtras(
-  takeHome: ReadonlyMap<string, Buffer>,
+  downloads: ReadonlyMap<string, Buffer>,
   packages: readonly NpmPackage[] = [],
 ): Promise<OwnParts> {
-  const secondOpinionFile = "second_opinion.py";
+  const pythonCheckerFile = "second_opinion.py";
   const schemas = [...renderJsonSchemas(documentSchemas)].map(
     ([name, text]) => [name, Buffer.from(text)] as const,
   );
   const movedSourceFiles = [...movedSources].map(
-    async ([from, to]) => [`sources/${from}`, await readFile(inRoot(to))] as const,
+    async ([formerPath, currentPath]) =>
+      [`sources/${formerPath}`, await readFile(inRoot(currentPath))] as const,
   );
   const formerDownloads = formerVersions.flatMap((version) =>
     packages.map(({ name, bytes }) => [getProgramPath(name, version), bytes] as const),
@@ -28,9 +32,9 @@ export async function collectSiteExtras(
   return {
     name: "Receipts",
     files: new Map([
-      [secondOpinionFile, await readFile(inRoot("scripts", "audit", secondOpinionFile))],
+      [pythonCheckerFile, await readFile(inRoot("scripts", "audit", pythonCheckerFile))],
       ...schemas,
-      ...takeHome,
+      ...downloads,
       ...formerDownloads,
     ]),
     formerFiles: new Map(await Promise.all(movedSourceFiles)),

@@ -11,7 +11,7 @@ This site's scripts, fonts and in-browser database contain the following works. 
 THIRD-PARTY.txt of its own.
 `;
 
-/** The bundlers add helper code of their own, as modules that have no file. */
+/** Matches the virtual modules that contain the bundlers' own helper code. */
 const helperModule = /^\0(vite|rolldown)\//;
 
 /**
@@ -46,8 +46,8 @@ export function thirdPartyNotices(): AstroIntegration {
         });
       },
       "astro:build:done": async ({ dir }) => {
-        const fonts = siteFonts.map(({ from }) => `node_modules/${from}`);
-        // PGlite's package has no copy of the licence of the PostgreSQL that it contains.
+        const fonts = siteFonts.map(({ sourceFile }) => `node_modules/${sourceFile}`);
+        // The PGlite package contains PostgreSQL, but no copy of its licence.
         const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
         const parts = [
           introduction,

@@ -26,7 +26,7 @@ const sourceDirectories: Readonly<Record<BundledProgram, readonly string[]>> = {
 
 const extensions = ["ts", "mjs", "json"];
 
-/** Puts the named programs into `build/programs/` and returns where each one is. */
+/** Writes the bundles of the named programs to `build/programs/` and returns the path of each one. */
 export async function bundlePrograms(
   programs: Iterable<BundledProgram>,
 ): Promise<ReadonlyMap<BundledProgram, string>> {
@@ -38,8 +38,8 @@ export async function bundlePrograms(
 }
 
 /**
- * Writes a program's bundle into `directory`, overwriting existing files, and returns its identity. Bundles only if
- * there is no cached bundle for the current sources.
+ * Writes a program's bundle into `directory`, overwriting existing files, and returns the digest of its sources. The
+ * program is bundled only if the cache has no bundle for the current sources.
  */
 export async function writeBundle(program: BundledProgram, directory: string): Promise<string> {
   const createSerializedBundle = async () => serialize(await createBundle(program));
@@ -68,9 +68,9 @@ async function createBundle(program: BundledProgram): Promise<Bundle> {
   const directory = await mkdtemp(path.join(tmpdir(), "receipts-bundle-"));
   try {
     const inputs = await bundleProgram(program, directory);
-    const unlisted = inputs.filter((file) => !isListed(program, file));
-    if (unlisted.length > 0)
-      throw new Error(`sourceDirectories.${program} lacks ${unlisted.join(", ")}`);
+    const untrackedInputs = inputs.filter((file) => !isTrackedByCache(program, file));
+    if (untrackedInputs.length > 0)
+      throw new Error(`sourceDirectories.${program} lacks ${untrackedInputs.join(", ")}`);
     if (program === "yichus") await prepareBytecode(directory);
     const files = new Map<string, Uint8Array>();
     for (const name of await readdir(directory)) {
@@ -83,7 +83,7 @@ async function createBundle(program: BundledProgram): Promise<Bundle> {
 }
 
 /** Returns whether a change to this input of a program invalidates its cached bundle. */
-function isListed(program: BundledProgram, file: string): boolean {
+function isTrackedByCache(program: BundledProgram, file: string): boolean {
   if (file.includes("node_modules/")) return true;
   const isInside = sourceDirectories[program].some((directory) => file.startsWith(`${directory}/`));
   return isInside && extensions.some((extension) => file.endsWith(`.${extension}`));

@@ -23,12 +23,12 @@ export function isProgram(name: string): name is BundledProgram {
   return Object.hasOwn(entryPoints, name);
 }
 
-/** Bundles refuse to start on an older Node. */
+/** The oldest supported Node version. The bundles exit with an error on an older one. */
 export const oldestNode = "20";
 
 /**
- * Returns the modules that a program's package exports, by name: `index` is the `index.ts`
- * beside the program, where there is one.
+ * Returns the library modules that a program's package exports, by name. `index` is the `index.ts` next to the
+ * program's entry point, if that file exists.
  */
 export function getLibraryModules(program: BundledProgram): Readonly<Record<string, string>> {
   const index = join(dirname(entryPoints[program]), "index.ts");
@@ -40,7 +40,7 @@ export function getLibraryModules(program: BundledProgram): Readonly<Record<stri
   };
 }
 
-/** PGlite finds its WebAssembly beside its own files, so it stays a package. */
+/** PGlite loads its WebAssembly from its own package directory, so it is not bundled. */
 const external = ["@electric-sql/pglite", "@electric-sql/pglite/*"];
 
 const sharedOptions = {
@@ -60,7 +60,8 @@ export const bundleDirectory = inRoot("build", "programs");
 /** Returns the directories that a program may read besides the run's own: its bundle and external packages. */
 export function getReadableDirectories(): readonly string[] {
   const directories = [bundleDirectory, inRoot("node_modules", "@electric-sql")];
-  // Packages may be symlinks, which are resolved by one path and read by another.
+  // A package may be a symlink. Node resolves it through the link and reads it through the real path, so both must be
+  // allowed.
   const existingDirectories = directories
     .filter(existsSync)
     .flatMap((directory) => [directory, realpathSync(directory)]);
@@ -118,7 +119,8 @@ export async function bundleProgram(
   await mkdir(directory, { recursive: true });
   const clusterWritten = program === "evenly" ? writeEmptyCluster(directory) : undefined;
   const libraries = asPackage ? getLibraryModules(program) : {};
-  const script = program === "yichus" ? await bundleScript(directory, asPackage) : undefined;
+  const script =
+    program === "yichus" ? await bundleYichusCommands(directory, asPackage) : undefined;
   const { metafile } = await build({
     ...sharedOptions,
     entryPoints: { [program]: entryPoints[program], ...libraries },
@@ -156,7 +158,7 @@ export async function bundleAsCommonJs(module: string, file: string): Promise<re
  * Bundles the commands of `yichus` as one CommonJS script, whose bytecode `run-script.ts` can cache. Returns its
  * inputs, and a plugin that makes the entry point start that script.
  */
-async function bundleScript(directory: string, sourcemap: boolean) {
+async function bundleYichusCommands(directory: string, sourcemap: boolean) {
   const { metafile, outputFiles } = await build({
     ...sharedOptions,
     write: false,

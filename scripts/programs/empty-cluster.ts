@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { cached, readSources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 
-/** Returns an empty PGlite cluster as a tar. Starts a process only if it is not cached. */
+/** Returns a tar archive of an empty PGlite cluster. On a cache miss, starts a process that creates it. */
 export function getEmptyClusterTar(): Promise<Buffer> {
   return cacheEmptyCluster(async () => {
     const program = inRoot("scripts", "programs", "print-empty-cluster.ts");

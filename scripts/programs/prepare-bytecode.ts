@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { forShortRuns } from "receipts/runs/starting/index.ts";
 import { inRoot } from "../paths.ts";
 
-const sample = [
+const sampleArgs = [
   "ledger.bosatsu",
   "ledger.spec.bosatsu",
   "ledger_handlers.bosatsu",
@@ -14,13 +14,14 @@ const sample = [
 ];
 
 /**
- * Runs `yichus admit` on the sample with the bundle in `directory`, and leaves the bytecode beside it for sandboxed
- * runs, which cannot use Node's compile cache. If the sample fails, runs only start more slowly.
+ * Runs `yichus admit` on a sample batch with the bundle in `directory`, and saves the resulting V8 bytecode next to
+ * the bundle. Sandboxed runs use that file, because they cannot use Node's compile cache. If the sample fails, the
+ * only consequence is that runs start more slowly.
  */
 export async function prepareBytecode(directory: string): Promise<void> {
   const cache = mkdtempSync(join(directory, "cache-"));
   try {
-    const args = sample.map((it) =>
+    const args = sampleArgs.map((it) =>
       it.startsWith("--") ? it : inRoot("content", "demos", "admission", it),
     );
     // V8 accepts bytecode only under the flags that produced it.

@@ -30,7 +30,7 @@ function runWithCache(cache: string, env: Record<string, string> = {}): string[]
   return globSync(join(directory, cache, "*", "*.cjs.eval"));
 }
 
-test("bytecode is written once, and again when it is damaged", () => {
+test("the bytecode cache is written on the first run, and rewritten only when it is damaged", () => {
   const [file = ""] = runWithCache("used");
   const { mtimeMs } = statSync(file);
   runWithCache("used");
@@ -42,7 +42,7 @@ test("bytecode is written once, and again when it is damaged", () => {
   }
 });
 
-test("a cache that cannot be written does not fail the command", () => {
+test("a bytecode cache that cannot be written does not fail the command", () => {
   const [file = ""] = runWithCache("blocked");
   rmSync(file);
   mkdirSync(file);
@@ -56,7 +56,7 @@ test.each<Record<string, string>>([
   expect(runWithCache("unused", env)).toEqual([]);
 });
 
-test("bytecode for sandboxed runs is left beside the script", async () => {
+test("prepareBytecode writes the bytecode for sandboxed runs next to the script", async () => {
   await prepareBytecode(directory);
   const [script] = globSync(join(directory, "*.cjs"));
   expect(globSync(join(directory, "*.bytecode"))).toEqual([`${script}.bytecode`]);

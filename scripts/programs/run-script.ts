@@ -9,10 +9,12 @@ const vm: typeof import("node:vm") = load("node:vm");
 const zlib: typeof import("node:zlib") = load("node:zlib");
 
 /**
- * Runs a CommonJS bundle with the bytecode that an earlier run of the same command left in Node's compile cache.
- * Node itself caches a module before it runs, when V8 has compiled hardly any of its functions.
+ * Runs a CommonJS bundle with the bytecode that an earlier run of the same command saved in Node's compile cache
+ * directory. Node's own caching is not enough, because it caches a module before running it, when V8 has compiled
+ * hardly any of its functions.
  *
- * The file must be ASCII, and its name must contain a digest of its text, because V8 compares only the length.
+ * The file must be ASCII. Its name must contain a digest of its text, because V8 compares only the length of the
+ * source to validate bytecode.
  */
 export function runScript(specifier: string): void {
   const file = load.resolve(specifier);
@@ -34,7 +36,7 @@ export function runScript(specifier: string): void {
     !args.includes("--help")
   ) {
     process.once("exit", (status) => {
-      // A command that could not run has compiled too little to be worth keeping.
+      // Exit codes of 2 and above mean that the command could not run, so too little was compiled to be worth caching.
       if (status < 2) writeBytecode(cache, script.createCachedData());
     });
   }

@@ -1,10 +1,16 @@
 import { build } from "esbuild";
 import { inRoot, root } from "../paths.ts";
 
-/** The bundle is committed, because the solver imports nothing from the site and runs without a build step. */
+/**
+ * The path of the bundled widget that steps through a race report. The bundle is committed, because the solver imports
+ * nothing from the site and runs without a build step.
+ */
 export const playerFile = inRoot("solver", "race", "page", "player.generated.json");
 
-/** Returns the contents of `playerFile`: the script and the styles of a race report, as lines that diff and merge well. */
+/**
+ * Returns the contents of `playerFile`: the script and the styles of a race report. Each is stored as an array of
+ * lines, so that it diffs and merges well.
+ */
 export async function bundlePlayer(): Promise<string> {
   const [script, style] = await Promise.all(
     ["site/islands/race/report-player.ts", "site/styles/race-report.css"].map(bundleToLines),
@@ -22,6 +28,7 @@ async function bundleToLines(entry: string): Promise<readonly string[]> {
     target: "es2023",
   });
   const lines = outputFiles.flatMap(({ text }) => text.split("\n"));
-  // Comments name each source by its real path, which depends on how the workspaces are linked.
+  // Comments are dropped because they name each source file by its real path, which depends on how the workspaces are
+  // linked.
   return lines.map((line) => line.trim()).filter((line) => !/^(?:\/\/.*|\/\*.*\*\/|)$/.test(line));
 }

@@ -11,7 +11,7 @@ type Declaration = {
 /** Returns the API reference of a module from its self-contained declaration file: values first, then types. */
 export function renderApiReference(module: string, declarations: string): string {
   const source = ts.createSourceFile("module.d.ts", declarations, ts.ScriptTarget.Latest, true);
-  // Overloads, and a value and a type of one name, share an entry.
+  // Declarations with the same name share one entry: the overloads of a function, or a value and a type.
   const entries = [
     ...Map.groupBy(source.statements.flatMap(parseDeclarations), ({ name }) => name),
   ];

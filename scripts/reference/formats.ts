@@ -68,7 +68,7 @@ export function renderFormatReference(
     .toSorted((a, b) => (a.title < b.title ? -1 : 1));
   const blocks = documents.flatMap(({ title, ...schema }) => {
     const definitions = Object.entries(schema.$defs ?? {}).map(
-      ([name, it]) => `${definitionName(name)} = ${formatShape(it, "")}`,
+      ([name, it]) => `${formatDefinitionName(name)} = ${formatShape(it, "")}`,
     );
     const purpose = purposes[title.replace(/\/.*/, "")] ?? "";
     return [
@@ -90,7 +90,7 @@ function formatShape(schema: Schema, indent: string): string {
 }
 
 function formatAlternatives(schema: Schema, indent: string): readonly string[] {
-  if (schema.$ref !== undefined) return [definitionName(schema.$ref)];
+  if (schema.$ref !== undefined) return [formatDefinitionName(schema.$ref)];
   if ("const" in schema) return [JSON.stringify(schema.const)];
   if (schema.enum !== undefined) return schema.enum.map((value) => JSON.stringify(value));
   const members = schema.anyOf ?? schema.oneOf;
@@ -125,7 +125,10 @@ function formatObjectShape(schema: Schema, indent: string): string {
   return `{\n${fields.map((field) => `${inner}${field}\n`).join("")}${indent}}`;
 }
 
-/** Zod names a recursive part `__schema0`. */
-function definitionName(reference: string): string {
+/**
+ * Returns a readable name for a schema definition. Zod's name for a recursive definition, such as `__schema0`, becomes
+ * `Nested0`.
+ */
+function formatDefinitionName(reference: string): string {
   return reference.replace(/^.*\//, "").replace(/^__schema/, "Nested");
 }

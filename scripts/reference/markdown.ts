@@ -21,11 +21,11 @@ export function toMarkdownBlocks(
   text: string,
   codeLanguage: (code: string) => string,
 ): readonly string[] {
-  const runs = text.match(/^ {2}.*(?:\n+ {2}.*)*|^ ?\S.*(?:\n ?\S.*)*/gm) ?? [];
-  return runs.map((run) => {
-    if (!run.startsWith("  ")) return toInlineMarkdown(run.replaceAll(/\n(?!- )/g, " "));
-    const margin = Math.min(...(run.match(/^ +(?=\S)/gm) ?? []).map(({ length }) => length));
-    const code = run.replaceAll(new RegExp(`^ {${margin}}`, "gm"), "");
+  const blocks = text.match(/^ {2}.*(?:\n+ {2}.*)*|^ ?\S.*(?:\n ?\S.*)*/gm) ?? [];
+  return blocks.map((block) => {
+    if (!block.startsWith("  ")) return toInlineMarkdown(block.replaceAll(/\n(?!- )/g, " "));
+    const margin = Math.min(...(block.match(/^ +(?=\S)/gm) ?? []).map(({ length }) => length));
+    const code = block.replaceAll(new RegExp(`^ {${margin}}`, "gm"), "");
     return renderCodeBlock(codeLanguage(code), code);
   });
 }

@@ -7,7 +7,7 @@ import { renderApiReference } from "./api.ts";
 import { renderCommandReference } from "./commands.ts";
 import { renderFormatReference } from "./formats.ts";
 
-test("the command reference has each command with its options and notes, and keeps markup as text", () => {
+test("the command reference lists each command with its options and notes, and escapes Markdown characters", () => {
   const greet = command({
     name: "greet",
     description: "greet <somebody>",
@@ -74,7 +74,7 @@ export {};`;
   );
 });
 
-test("the format reference shows optional fields, unions, arrays and maps of one program", () => {
+test("the format reference shows optional fields, unions, arrays and maps, and omits other programs' formats", () => {
   const toolSchema = z.object({
     schema: z.literal("tool.list/1"),
     note: z.string().nullable().optional(),

@@ -17,8 +17,9 @@ import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 const cacheDirectory = join(import.meta.dirname, "../../node_modules/.cache/postgres-clusters");
 
 /**
- * Returns the path of a tar of an empty cluster for this PostgreSQL installation. On a cache miss, `create`
- * initializes the cluster and returns its directory. `initdb` takes four times as long as unpacking its output.
+ * Returns the path of a tar archive of an empty cluster for this PostgreSQL installation. On a cache miss, `create`
+ * initializes the cluster and returns its directory. The cluster is cached because `initdb` takes four times as long
+ * as unpacking its output.
  */
 export async function getCachedCluster(
   { initdb, postgres }: Installation,
@@ -33,13 +34,13 @@ export async function getCachedCluster(
   }
   const file = join(cacheDirectory, `${key.digest("hex").slice(0, 16)}.tar`);
   if (existsSync(file)) return file;
-  const { data, remove } = await create();
+  const { dataDirectory, remove } = await create();
   try {
     mkdirSync(cacheDirectory, { recursive: true });
     // Write the file atomically, since other tests may be looking for it.
     const temporaryFile = `${file}.${process.pid}`;
     const output = openSync(temporaryFile, "w");
-    const { status, stderr } = spawnSync("tar", ["-C", data, "-c", "."], {
+    const { status, stderr } = spawnSync("tar", ["-C", dataDirectory, "-c", "."], {
       stdio: ["ignore", output, "pipe"],
       encoding: "utf8",
     });

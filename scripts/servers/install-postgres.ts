@@ -45,7 +45,10 @@ async function installFromDebian(): Promise<Installation | undefined> {
   return installation;
 }
 
-/** Under root the server runs as `nobody`, which cannot enter a private directory such as root's home. */
+/**
+ * Returns whether the server's user can reach a directory. Under root the server runs as `nobody`, who cannot enter a
+ * private directory such as root's home.
+ */
 function serverCanRead(directory: string): boolean {
   if (process.getuid?.() !== 0) return true;
   const othersMayEnter = (statSync(directory).mode & 0o001) !== 0;

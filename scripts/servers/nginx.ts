@@ -10,16 +10,19 @@ import { inRoot } from "../paths.ts";
 /** Debian's packages are unpacked here, because installing them would start a system-wide server. */
 export const unpackedNginx = inRoot("build", "debian", "nginx");
 
-type Nginx = { readonly program: string; readonly types: string };
+type Nginx = { readonly program: string; readonly mimeTypesFile: string };
 
 /** Returns this machine's nginx and its list of media types, if there is one. */
 export function findNginx(): Nginx | undefined {
   return [unpackedNginx, "/"]
     .map((prefix) => ({
       program: join(prefix, "usr/sbin/nginx"),
-      types: join(prefix, "etc/nginx/mime.types"),
+      mimeTypesFile: join(prefix, "etc/nginx/mime.types"),
     }))
-    .find(({ program, types }) => existsSync(types) && spawnSync(program, ["-v"]).status === 0);
+    .find(
+      ({ program, mimeTypesFile }) =>
+        existsSync(mimeTypesFile) && spawnSync(program, ["-v"]).status === 0,
+    );
 }
 
 /**
@@ -27,7 +30,7 @@ export function findNginx(): Nginx | undefined {
  * `internal`, as the nginx manual recommends.
  */
 export async function serveWithNginx(
-  { program, types }: Nginx,
+  { program, mimeTypesFile }: Nginx,
   site: string,
   base: string,
 ): Promise<{ readonly origin: string; readonly stop: () => Promise<void> }> {
@@ -44,7 +47,7 @@ export async function serveWithNginx(
 ${process.getuid?.() === 0 ? "user root;" : ""}
 events {}
 http {
-  include ${types};
+  include ${mimeTypesFile};
   default_type application/octet-stream;
   access_log off; gzip on;
   ${tempPathKinds.map((name) => `${name}_temp_path ${directory}/${name};`).join(" ")}

@@ -9,8 +9,8 @@ type PackageJson = {
 };
 
 /**
- * Returns the files of some packages and their dependencies, by their paths in `modules`, a directory laid out like
- * `node_modules`. Throws `Unavailable` when a package is missing or has another version.
+ * Returns the files of the given packages and their dependencies, keyed by their paths relative to `modules`, a
+ * directory laid out like `node_modules`. Throws `Unavailable` if a package is missing or has a different version.
  */
 export function readPackageFiles(
   packages: readonly NpmRequirement[],

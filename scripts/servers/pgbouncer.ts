@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
-import type { Server } from "./postgres.ts";
+import type { PostgresServer } from "./postgres.ts";
 
 /** Debian installs PgBouncer outside most users' `PATH`. */
 const programs = ["pgbouncer", "/usr/sbin/pgbouncer"];
@@ -25,7 +25,7 @@ export type Pooler = {
  */
 export async function startPooler(
   program: string,
-  server: Server,
+  server: PostgresServer,
   { connections }: { readonly connections: number },
 ): Promise<Pooler> {
   const { path: directory, spawnOptions: options } = createServerDirectory("evenly-pooler-");

@@ -10,22 +10,22 @@ import {
 } from "@receipts/postgres/temporary-server.ts";
 import { getCachedCluster } from "./cluster-cache.ts";
 
-export type Server = {
-  /** The directory of its socket. */
+export type PostgresServer = {
+  /** The directory of the server's Unix socket. */
   readonly directory: string;
   /** Returns a connection URL. The default user is the superuser. */
   readonly url: (user?: string, database?: string) => string;
-  /** Kills all its processes at once, as a power failure would. */
+  /** Kills all of the server's processes at once, as a power failure would. */
   readonly kill: () => Promise<void>;
-  /** Shuts it down cleanly and keeps its data. */
+  /** Shuts the server down cleanly and keeps its data. */
   readonly halt: () => Promise<void>;
-  /** Starts it again on the same data, unless it is running. Rejects with its log. */
+  /** Starts the server again on the same data, unless it is running. If it cannot start, rejects with the server's log. */
   readonly restart: () => Promise<void>;
-  /** Shuts it down and removes its data. */
+  /** Shuts the server down and removes its data. */
   readonly stop: () => Promise<void>;
 };
 
-export type ServerOptions = {
+export type PostgresServerOptions = {
   readonly settings?: Readonly<Record<string, string>>;
   /** The cluster to copy. Defaults to a cached empty cluster, whose copies share a system identifier. */
   readonly cluster?: ServerDirectory;
@@ -51,12 +51,12 @@ export async function createCluster(installation: Installation): Promise<ServerD
 /** Starts a temporary server. Its time zone is not UTC, to expose code that depends on the zone. */
 export async function startServer(
   installation: Installation,
-  { settings = {}, cluster, parent }: ServerOptions = {},
-): Promise<Server> {
+  { settings = {}, cluster, parent }: PostgresServerOptions = {},
+): Promise<PostgresServer> {
   const defaultParent = settings["fsync"] === "on" ? tmpdir() : findFastTemporaryDirectory();
   const directory = createServerDirectory("evenly-pg-", parent ?? defaultParent);
   if (cluster === undefined) await extractCachedCluster(installation, directory);
-  else runAsServerUser(directory, "cp", ["-R", cluster.data, directory.data]);
+  else runAsServerUser(directory, "cp", ["-R", cluster.dataDirectory, directory.dataDirectory]);
   const allSettings = { timezone: "Asia/Tokyo", max_connections: "60", ...settings };
   let server = await launchServer(installation, directory, allSettings);
   return {

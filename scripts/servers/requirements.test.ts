@@ -38,14 +38,14 @@ test("each run that requires postgres gets its own server, which stops when the 
   for (const host of hosts) expect(await acceptsConnections(host)).toBe(false);
 });
 
-test("postgres-programs puts initdb on PATH and starts no server", async () => {
+test("a run that requires postgres-programs gets initdb on PATH and no server", async () => {
   const { provide } = openRequirements();
   const environment = await provide({ requires: ["postgres-programs"] }, async (env) => env);
   expect(Object.keys(environment)).toEqual(["PATH"]);
   expect(readdirSync(environment["PATH"] ?? "")).toContain("initdb");
 });
 
-test("a required npm package loads from a temporary copy that has no unrelated package", async () => {
+test("a run that requires an npm package loads it from a temporary copy that contains no unrelated package", async () => {
   const requires = [`npm:pg@${project.devDependencies.pg}`];
   const copy = await openRequirements().provide({ requires }, async (env) => {
     const script = 'typeof require("pg").Pool';

@@ -22,8 +22,8 @@ type RequirementsOptions = {
 };
 
 /**
- * Creates the provider of run requirements. Servers start from copies of one empty cluster, which is created on first
- * use.
+ * Creates the provider of what a run lists under `requires` in the manifest: a PostgreSQL server, PostgreSQL's
+ * programs, or npm packages. Each server starts from a copy of one empty cluster, which is created on first use.
  */
 export function openRequirements(
   findInstallations: typeof listInstallations = listInstallations,
@@ -59,7 +59,7 @@ export function openRequirements(
         : undefined;
       let packages: string | undefined;
       try {
-        packages = files.size > 0 ? writeTemporary(files) : undefined;
+        packages = files.size > 0 ? writeToTemporaryDirectory(files) : undefined;
         return await work({
           ...(server && { PGHOST: server.directory, PGUSER: "postgres", PGDATABASE: "postgres" }),
           ...(programs && { PATH: path.dirname(programs.initdb) }),
@@ -81,7 +81,7 @@ function isProvided(name: string): boolean {
 }
 
 /** Writes files into a new temporary directory, and returns it. */
-function writeTemporary(files: ReadonlyMap<string, Buffer>): string {
+function writeToTemporaryDirectory(files: ReadonlyMap<string, Buffer>): string {
   const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-packages-")));
   removeOnExit(directory);
   for (const [name, bytes] of files) {

@@ -5,7 +5,7 @@ import {
   getArchivePath,
   getProgramPath,
   siteAuditFile,
-} from "@receipts/formats/site/take-home.ts";
+} from "@receipts/formats/site/downloads.ts";
 import { unpackTar } from "modern-tar";
 import type { Rerun } from "receipts/runs/index.ts";
 import { sha256, UnusableFile } from "receipts/runs/index.ts";
@@ -15,14 +15,15 @@ import { bundleRerunProgram, createRunArchive } from "./run-archive.ts";
 import { packSiteAudit } from "./site-audit-archive.ts";
 
 /**
- * Returns the site's downloads by name: the npm packages, one archive for each run of yichus or evenly that reruns it,
- * and one archive that reruns all runs. The same sources give the same bytes.
+ * Returns the site's downloads by file name: the npm packages, an archive for each run of yichus or evenly that lets a
+ * reader repeat the run without the repository, and one archive that repeats all runs. The same sources give the same
+ * bytes.
  */
-export async function buildTakeHomeFiles(
+export async function buildDownloads(
   {
     executions,
     unavailable,
-    after,
+    after: manifest,
   }: Pick<Rerun, "executions" | "unavailable"> & { readonly after: Manifest },
   packages: readonly NpmPackage[],
 ): Promise<ReadonlyMap<string, Buffer>> {
@@ -34,12 +35,12 @@ export async function buildTakeHomeFiles(
       builds.set(name, await identifyBuild(version, bytes));
   }
   const rerun = await bundleRerunProgram();
-  for (const run of after.runs) {
+  for (const run of manifest.runs) {
     const result = executions.get(run.id) ?? unavailable.get(run.id);
     const program = builds.get(run.command[0]);
     if (result === undefined) throw new Error(`${run.id} was not run`);
-    // This site's run pages and archives promise identical bytes from the published inputs alone, so observed runs,
-    // whose inputs were found by tracing, are not supported.
+    // An observed run is one whose inputs were found by tracing. It is not supported, because this site's run pages
+    // and archives promise identical bytes from the published inputs alone.
     if (run.observed) {
       throw new UnusableFile(
         `deploy-manifest.json: ${run.id} is an observed run, which this site cannot publish. Declare it by hand, as CONTRIBUTING.md describes.`,
@@ -49,18 +50,18 @@ export async function buildTakeHomeFiles(
     if (program === undefined) continue;
     files.set(getArchivePath(run), await createRunArchive(run, result, { rerun, program }));
   }
-  files.set(siteAuditFile, await packSiteAudit(after.runs));
+  files.set(siteAuditFile, await packSiteAudit(manifest.runs));
   return files;
 }
 
 /** Returns each download's digest. Pages add it to the URL, so that no cache serves an old archive. */
-export function hashTakeHomeFiles(
+export function hashDownloads(
   files: ReadonlyMap<string, Buffer>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries([...files].map(([name, bytes]) => [name, sha256(bytes)]));
 }
 
-/** Identifies the program in a package by its code. */
+/** Computes the digest of the JavaScript files in a package, which identifies that build of the program. */
 async function identifyBuild(version: string, archive: Buffer): Promise<ProgramBuild> {
   const code = new Map<string, Uint8Array | undefined>();
   for (const { header, data } of await unpackTar(gunzipSync(archive))) {

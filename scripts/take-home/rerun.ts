@@ -18,14 +18,14 @@ import {
 } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Environment, Unavailable } from "receipts/runs/requirements.ts";
-import { withoutBubblewrap } from "../programs/trusted-runs.ts";
+import { getUnsandboxedEnvironment } from "../programs/trusted-runs.ts";
 import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 
-// The program in a run's archive. It executes the run on the archived inputs in an empty directory, and compares the
-// outputs with the published ones. It is bundled into one file that needs nothing from this repository. Exit codes: 0
-// identical; 1 something differs; 2 could not run.
+// The script inside a run's downloadable archive. It executes the run's command on the archived inputs in an empty
+// directory, and compares the outputs with the published ones. It is bundled into one file that needs nothing from
+// this repository. Exit codes: 0 identical; 1 something differs; 2 could not run.
 
 const archiveDirectory = path.dirname(fileURLToPath(import.meta.url));
 const run: Run = JSON.parse(readFileSync(path.join(archiveDirectory, "run.json"), "utf8"));
@@ -45,7 +45,7 @@ async function rerun(): Promise<number> {
   }
   printLine(`${run.id}: ${run.command.join(" ")}`);
   const sandboxVariables = mayStartProcesses(run) ? chooseSandbox() : {};
-  reportOtherBuild(program);
+  warnIfBuildDiffers(program);
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "rerun-")));
   const directory = path.join(scratch, run.directory);
   cpSync(path.join(archiveDirectory, "inputs"), scratch, { recursive: true });
@@ -70,6 +70,7 @@ async function rerun(): Promise<number> {
           maxBuffer: 2 ** 30,
         }),
     );
+    // `products` is the manifest's key for the output files of a run.
     const outputs = new Map([
       ...run.products.map(
         (each) => [each.name, readIfExists(path.join(directory, each.name))] as const,
@@ -95,8 +96,8 @@ async function rerun(): Promise<number> {
 }
 
 /**
- * Prints the sandbox of the program's processes, and returns the variables that select it. Throws `Unavailable` if
- * the run needs bubblewrap and cannot have it.
+ * Prints which sandbox the program's child processes will use, and returns the environment variables that select it.
+ * Throws `Unavailable` if the run needs bubblewrap and bubblewrap does not work.
  */
 function chooseSandbox(): Environment {
   const args = ["--dev-bind", "/", "/", "--unshare-net", process.execPath, "--version"];
@@ -106,8 +107,8 @@ function chooseSandbox(): Environment {
     return {};
   }
   const problem = error === undefined ? stderr.trim().split("\n")[0] : "bwrap is not installed";
-  const fallback = withoutBubblewrap(run);
-  if (fallback === undefined) {
+  const unsandboxedEnvironment = getUnsandboxedEnvironment(run);
+  if (unsandboxedEnvironment === undefined) {
     throw new Unavailable(
       `This run needs a working bubblewrap (${problem}). On Linux, install it and allow unprivileged user namespaces.`,
     );
@@ -115,11 +116,11 @@ function chooseSandbox(): Environment {
   printLine(
     `Sandbox: none (${problem}). This sample application uses only its temporary database.`,
   );
-  return fallback;
+  return unsandboxedEnvironment;
 }
 
 /** Prints a notice if the installed program is not the build that produced the published outputs. */
-function reportOtherBuild(program: string): void {
+function warnIfBuildDiffers(program: string): void {
   const publishedBuild: ProgramBuild = JSON.parse(
     readFileSync(path.join(archiveDirectory, "program.json"), "utf8"),
   );
@@ -146,12 +147,14 @@ function compareOutput(file: string, actual: Buffer | undefined): boolean {
     printLine(`differs     ${file} was not written`);
     return false;
   }
-  const [before, after] = [published, actual].map((bytes) => bytes.toString("utf8").split("\n"));
-  const line = before?.findIndex((each, index) => each !== after?.[index]) ?? 0;
-  const index = line === -1 ? (before?.length ?? 0) : line;
+  const [publishedLines, actualLines] = [published, actual].map((bytes) =>
+    bytes.toString("utf8").split("\n"),
+  );
+  const line = publishedLines?.findIndex((each, index) => each !== actualLines?.[index]) ?? 0;
+  const index = line === -1 ? (publishedLines?.length ?? 0) : line;
   printLine(`differs     ${file}, line ${index + 1}`);
-  printLine(`  published  ${before?.[index] ?? "(end of file)"}`);
-  printLine(`  here       ${after?.[index] ?? "(end of file)"}`);
+  printLine(`  published  ${publishedLines?.[index] ?? "(end of file)"}`);
+  printLine(`  here       ${actualLines?.[index] ?? "(end of file)"}`);
   return false;
 }
 

@@ -1,8 +1,8 @@
 import { formatCommandLines } from "@receipts/astro/reading/command.ts";
 import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
 import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getArchivePath, getProgramPath } from "@receipts/formats/site/downloads.ts";
 import { getNpmRequirements, needsPostgres } from "@receipts/formats/site/run-requirements.ts";
-import { getArchivePath, getProgramPath } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
 import { bytesOfContent, type Content, filesOf, type Outputs } from "receipts/runs/index.ts";
 import { createArchive } from "../pack/archive.ts";
@@ -10,12 +10,12 @@ import { inRoot, root } from "../paths.ts";
 import { readPackageFiles } from "../servers/npm-packages.ts";
 import type { ProgramBuild } from "./program-build.ts";
 
-/** The inputs and outputs of a published run. */
+/** The outputs of a published run, and its inputs (`materials`). */
 type PublishedRunFiles = Outputs & { readonly materials: ReadonlyMap<string, Content> };
 
 /**
- * Packs a run for npm: its inputs, outputs, required packages, manifest entry and program digest, and `rerun` from
- * `bundleRerunProgram()`.
+ * Packs a run as an npm archive, with its inputs, outputs, required packages, manifest entry and program digest.
+ * `rerun` is the bundled script that `bundleRerunProgram()` returns.
  */
 export function createRunArchive(
   run: Run,

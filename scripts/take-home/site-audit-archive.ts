@@ -13,8 +13,8 @@ import { bundleProgram } from "../programs/bundle.ts";
 import { readPackageFiles } from "../servers/npm-packages.ts";
 
 /**
- * Packs `site-audit.ts` for npm, with what the runs need besides yichus and evenly: `race-ledger` and the npm
- * packages that they require.
+ * Packs `site-audit.ts` as an npm archive. It includes everything that the runs need apart from yichus and evenly: the
+ * `race-ledger` program and the npm packages that the runs require.
  */
 export async function packSiteAudit(runs: readonly Run[]): Promise<Buffer> {
   const { version, license } = readPackageJson("engine");

@@ -3,7 +3,7 @@ import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import { downloadablePrograms } from "@receipts/formats/site/take-home.ts";
+import { downloadablePrograms } from "@receipts/formats/site/downloads.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry, receipts } from "receipts/command-line.ts";
 import type { Provided } from "receipts/runs/starting/index.ts";
@@ -11,8 +11,8 @@ import { createCertificateCheck } from "../audit/certificates.ts";
 import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 
-// The program of `archives/site-audit.tgz`: `receipts audit` with this site's programs and servers, without a
-// clone. npx installs the packages of yichus and evenly beside this one.
+// The program in `archives/site-audit.tgz`. It runs `receipts audit` with this site's programs and servers, and needs
+// no clone of the repository. npx installs the yichus and evenly packages next to this package.
 
 const packageRoot = path.dirname(import.meta.dirname);
 const packageDirectories = new Map([

@@ -12,8 +12,8 @@ import { type JobEnvironment, runStep, type StepResult, shouldRun } from "./step
 import { needsGitHub, readWorkflow, type Workflow, type WorkflowJob } from "./workflow-file.ts";
 
 /**
- * How a job ended. `needs GitHub` marks a job that writes there, or depends on one that does. Later
- * jobs treat `not asked for` as success.
+ * The result of a job. `needs GitHub` marks a job that writes to GitHub or depends on a job that does. `not asked for`
+ * marks a job that was not selected, which later jobs treat as a success.
  */
 export type JobResult = "success" | "failure" | "skipped" | "needs GitHub" | "not asked for";
 
@@ -21,11 +21,11 @@ export type DryRunOptions = {
   /** An empty directory for checkouts and uploaded artifacts. */
   readonly scratch: string;
   /** The stand-in for the live site: a directory or a URL. */
-  readonly live: string;
+  readonly liveSite: string;
   /** Variables of the repository, such as `RECEIPTS_SHARDS`. */
   readonly variables: Readonly<Record<string, string>>;
   /** The jobs to run. An empty list selects all of them. */
-  readonly only: readonly string[];
+  readonly selectedJobs: readonly string[];
   readonly log: (line: string) => void;
 };
 
@@ -44,11 +44,14 @@ const githubContext: Readonly<Record<string, string>> = {
  * Runs a committed workflow locally, job by job in the file's order, each in a fresh clone. Skips jobs
  * with write permissions and those that depend on them.
  */
-export function dryRun(file: string, options: DryRunOptions): ReadonlyMap<string, JobResult> {
+export function dryRunWorkflow(
+  file: string,
+  options: DryRunOptions,
+): ReadonlyMap<string, JobResult> {
   const { workflow } = readWorkflow(file);
   const results = new Map<string, JobResult>();
   const jobOutputs = new Map<string, Outputs>();
-  const isJobSelected = createJobFilter(workflow, options.only);
+  const isJobSelected = createJobFilter(workflow, options.selectedJobs);
   for (const [name, job] of Object.entries(workflow.jobs)) {
     const context = createContext({ options, results, jobOutputs, outputs: new Map() });
     results.set(
@@ -65,7 +68,7 @@ export function dryRun(file: string, options: DryRunOptions): ReadonlyMap<string
 
 type Outputs = Readonly<Record<string, string>>;
 
-/** Returns a test for whether a job was selected, or has outputs that a selected job needs. */
+/** Returns a predicate that tests whether a job was selected, or has outputs that a selected job needs. */
 function createJobFilter({ jobs }: Workflow, only: readonly string[]): (name: string) => boolean {
   return (name) =>
     only.length === 0 ||
@@ -94,10 +97,15 @@ function executeJob({ name, job, env }: NamedJob, state: WorkflowState): JobResu
   const dependencyResults = (job.needs ?? []).map((each) => results.get(each));
   if (needsGitHub(job) || dependencyResults.includes("needs GitHub")) return "needs GitHub";
   if (!isSelected) return job.if === undefined ? "not asked for" : "skipped";
-  const isOk = dependencyResults.every((each) => each === "success" || each === "not asked for");
-  if (!shouldRun(job.if, isOk, context)) return "skipped";
+  const hasSucceededSoFar = dependencyResults.every(
+    (each) => each === "success" || each === "not asked for",
+  );
+  if (!shouldRun(job.if, hasSucceededSoFar, context)) return "skipped";
   if (job.uses !== undefined) {
-    const calledJobResults = dryRun(path.basename(job.uses), { ...options, only: [] });
+    const calledJobResults = dryRunWorkflow(path.basename(job.uses), {
+      ...options,
+      selectedJobs: [],
+    });
     return [...calledJobResults.values()].every((each) => each === "success")
       ? "success"
       : "failure";
@@ -130,23 +138,23 @@ function runJob(
   const jobEnvironment: JobEnvironment = {
     directory: path.join(options.scratch, `checkout-${name}`),
     artifacts: path.join(options.scratch, "artifacts"),
-    live: options.live,
+    liveSite: options.liveSite,
     scratch,
     context,
     environment: { ...createRunnerEnvironment(env, context), RUNNER_TEMP: scratch, UNSIGNED: "1" },
     log: options.log,
   };
-  let isOk = true;
+  let hasSucceededSoFar = true;
   for (const [index, step] of job.steps.entries()) {
-    if (!shouldRun(step.if, isOk, context)) continue;
+    if (!shouldRun(step.if, hasSucceededSoFar, context)) continue;
     const result = runStep(step, jobEnvironment);
     outputs.set(step.id ?? String(index), result);
     if (!result.ok) options.log(`step ${index + 1} of ${name} failed`);
-    if (!result.ok && step["continue-on-error"] !== true) isOk = false;
+    if (!result.ok && step["continue-on-error"] !== true) hasSucceededSoFar = false;
   }
 
   jobOutputs.set(name.replace(/-\d+$/, ""), interpolateValues(job.outputs, context));
-  return isOk;
+  return hasSucceededSoFar;
 }
 
 /** Returns a hosted runner's environment. Only `PATH`, `HOME` and the registry settings come from the caller. */

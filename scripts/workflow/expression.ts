@@ -33,7 +33,7 @@ function consume(reader: TokenReader, token: string): boolean {
   return true;
 }
 
-/** Evaluates `||` to the operand that decides, as JavaScript does, but without short-circuiting. */
+/** Evaluates `||`. As in JavaScript, the result is one of the operands, but both operands are always evaluated. */
 function evaluateOr(reader: TokenReader, context: ExpressionContext): ExpressionValue {
   let left = evaluateAnd(reader, context);
   while (consume(reader, "||")) {

@@ -21,7 +21,7 @@ export type JobEnvironment = {
   /** Contains one directory for each uploaded artifact. */
   readonly artifacts: string;
   /** The stand-in for the live site. */
-  readonly live: string;
+  readonly liveSite: string;
   /** The directory for a step's script, outputs and summary. */
   readonly scratch: string;
   readonly environment: Readonly<Record<string, string>>;
@@ -85,13 +85,13 @@ export function runStep(step: WorkflowStep, job: JobEnvironment): StepResult {
 /** Returns whether a step runs, given its `if` and whether the earlier steps succeeded. */
 export function shouldRun(
   condition: string | undefined,
-  isOk: boolean,
+  hasSucceededSoFar: boolean,
   context: ExpressionContext,
 ): boolean {
-  if (condition === undefined) return isOk;
+  if (condition === undefined) return hasSucceededSoFar;
   const text = condition.replace(/^\$\{\{(.*)\}\}$/s, "$1");
   const checksStatus = /\b(always|cancelled|failure|success)\(/.test(text);
-  return (checksStatus || isOk) && isTruthy(evaluateExpression(text.trim(), context));
+  return (checksStatus || hasSucceededSoFar) && isTruthy(evaluateExpression(text.trim(), context));
 }
 
 type ActionInputs = Readonly<Record<string, string>>;
@@ -112,19 +112,19 @@ export function runAction(
       return actionInputs[first] ?? interpolate(inputs[first]?.default ?? "", job.context);
     },
   };
-  let isOk = true;
+  let hasSucceededSoFar = true;
   for (const { "working-directory": subdirectory = ".", ...step } of runs.steps) {
-    if (!shouldRun(step.if, isOk, context)) continue;
+    if (!shouldRun(step.if, hasSucceededSoFar, context)) continue;
     const directory = path.join(job.directory, interpolate(subdirectory, context));
     const result = runStep(step, { ...job, directory, context });
     results.set(step.id ?? "", result);
-    isOk &&= result.ok;
+    hasSucceededSoFar &&= result.ok;
   }
   const values = Object.entries(outputs).map(([name, { value }]) => [
     name,
     interpolate(value, context),
   ]);
-  return { ok: isOk, outputs: Object.fromEntries(values) };
+  return { ok: hasSucceededSoFar, outputs: Object.fromEntries(values) };
 }
 
 type ActionStandIn = (actionInputs: ActionInputs, job: JobEnvironment) => boolean | StepResult;
@@ -145,23 +145,28 @@ const actionStandIns: Readonly<Record<string, ActionStandIn>> = {
   },
   // This process already runs on the project's Node.
   "actions/setup-node": () => true,
-  "actions/configure-pages": (_, { live }) => ({
+  "actions/configure-pages": (_, { liveSite }) => ({
     ok: true,
-    outputs: { base_url: live, origin: "https://nobody.github.io", base_path: "/receipts" },
+    outputs: { base_url: liveSite, origin: "https://nobody.github.io", base_path: "/receipts" },
   }),
   "actions/upload-artifact": (
-    { name = "", path: from = "", ...actionInputs },
+    { name = "", path: sourcePath = "", ...actionInputs },
     { directory, artifacts },
   ) => {
-    const source = path.resolve(directory, from);
+    const source = path.resolve(directory, sourcePath);
     if (!existsSync(source)) return actionInputs["if-no-files-found"] !== "error";
     const target = path.join(artifacts, name);
     // A file is uploaded under its name, and a directory as its contents.
-    const isFile = path.extname(from) !== "";
-    cpSync(source, isFile ? path.join(target, path.basename(from)) : target, { recursive: true });
+    const isFile = path.extname(sourcePath) !== "";
+    cpSync(source, isFile ? path.join(target, path.basename(sourcePath)) : target, {
+      recursive: true,
+    });
     return true;
   },
-  "actions/download-artifact": ({ name, pattern, path: to = "." }, { directory, artifacts }) => {
+  "actions/download-artifact": (
+    { name, pattern, path: targetPath = "." },
+    { directory, artifacts },
+  ) => {
     mkdirSync(artifacts, { recursive: true });
     const namePattern = new RegExp(`^${(pattern ?? name ?? "").replace("*", ".*")}$`);
     const names = readdirSync(artifacts)
@@ -169,7 +174,7 @@ const actionStandIns: Readonly<Record<string, ActionStandIn>> = {
       .sort();
     // A single artifact is unpacked without its own subdirectory. A pattern may match no artifact.
     for (const each of names) {
-      const target = path.join(directory, to, names.length === 1 ? "" : each);
+      const target = path.join(directory, targetPath, names.length === 1 ? "" : each);
       cpSync(path.join(artifacts, each), target, { recursive: true });
     }
     return pattern !== undefined || names.length > 0;

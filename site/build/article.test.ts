@@ -23,6 +23,6 @@ test("converts a built post to a feed article with absolute links and no scripts
   expect(html).not.toMatch(/script|rerun-here|onclick|dateline|<h1/);
 });
 
-test("throws for a page that lacks a post's date", () => {
+test("throws for a post page that has no date element", () => {
   expect(() => parseArticle(page.replace("<time", "<b"))).toThrow("a post without time");
 });

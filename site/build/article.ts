@@ -48,7 +48,7 @@ export function parseArticle(page: string): FeedArticle {
   const url = requireAttribute(document, 'link[rel="canonical"]', "href");
   const article = requireElement(document, "article");
   const date = requireAttribute(article, "time", "datetime");
-  for (const unwanted of querySelectorAll(article, excludedSelector)) remove(unwanted);
+  for (const unwanted of querySelectorAll(article, excludedSelector)) removeNode(unwanted);
   walkSync(article, (node) => {
     if (node.type === ELEMENT_NODE) node.attributes = filterAttributes(node, url);
   });
@@ -78,7 +78,7 @@ function filterAttributes({ name, attributes }: ElementNode, url: string): Recor
   );
 }
 
-function remove(node: Node): void {
+function removeNode(node: Node): void {
   const { parent } = node;
   if (parent?.type !== ELEMENT_NODE)
     throw new Error("what is left out of an article lies within it");

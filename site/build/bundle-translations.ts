@@ -2,7 +2,8 @@ import { languages } from "@receipts/formats/site/languages.ts";
 
 /**
  * Returns a Vite plugin that replaces `importTranslations("NAME")` with static imports of that one module from each
- * catalogue, so that a bundle contains only the messages that it uses. Node cannot run `import.meta.glob` itself.
+ * language's message catalogue, so that a bundle contains only the messages that it uses. The sources cannot call
+ * `import.meta.glob` directly, because they also run in Node, which lacks it.
  */
 export function bundleTranslations() {
   return {

@@ -5,8 +5,9 @@ import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 
 /**
- * Writes a content security policy into every built page. The hashes come from the final HTML, so the browser blocks
- * any script that a later step adds or changes, and there is no allowlist to go stale.
+ * Returns an Astro integration that writes a content security policy into every built page. The hashes come from the
+ * final HTML, so the browser blocks any script that a later step adds or changes, and there is no allowlist to go
+ * stale.
  */
 export function contentSecurityPolicy(): AstroIntegration {
   return {
@@ -24,7 +25,7 @@ export function contentSecurityPolicy(): AstroIntegration {
   };
 }
 
-/** Inserts a page's policy right after its character set. */
+/** Inserts the content security policy into a page, right after its `<meta charset>` tag. */
 export function insertPolicy(html: string): string {
   const charset = /<meta charset="?utf-8"?\s*\/?>/i;
   if (!charset.test(html))

@@ -25,13 +25,13 @@ export function feeds(): AstroIntegration {
       "astro:build:done": async ({ dir }) => {
         const directory = fileURLToPath(dir);
         for (const language of languages) {
-          const home = new URL(`${base}${language}/`, site);
+          const homeUrl = new URL(`${base}${language}/`, site);
           const articles = await readArticles(path.join(directory, language, "blog"));
           // RSS requires an author to be an email address, and the posts give none.
           const withoutAuthors = articles.map((article) => ({ ...article, authors: [] }));
-          const rss = createFeed(withoutAuthors, language, home).rss2();
+          const rss = createFeed(withoutAuthors, language, homeUrl).rss2();
           await writeFile(path.join(directory, language, "rss.xml"), rss);
-          const atom = createFeed(articles, language, home).atom1();
+          const atom = createFeed(articles, language, homeUrl).atom1();
           await writeFile(path.join(directory, language, "atom.xml"), atom);
         }
       },
@@ -39,32 +39,34 @@ export function feeds(): AstroIntegration {
   };
 }
 
-async function readArticles(blog: string): Promise<readonly FeedArticle[]> {
-  const entries = await readdir(blog, { withFileTypes: true });
+async function readArticles(blogDirectory: string): Promise<readonly FeedArticle[]> {
+  const entries = await readdir(blogDirectory, { withFileTypes: true });
   const articles = await Promise.all(
     entries
       .filter((entry) => entry.isDirectory())
       .map(async ({ name }) =>
-        parseArticle(await readFile(path.join(blog, name, "index.html"), "utf8")),
+        parseArticle(await readFile(path.join(blogDirectory, name, "index.html"), "utf8")),
       ),
   );
-  return articles.toSorted((a, b) => compare(b.date, a.date) || compare(a.url, b.url));
+  return articles.toSorted(
+    (a, b) => compareStrings(b.date, a.date) || compareStrings(a.url, b.url),
+  );
 }
 
-/** Returns a feed dated by its newest post, so that the same pages give the same bytes. */
-function createFeed(articles: readonly FeedArticle[], language: Language, home: URL): Feed {
+/** Creates a feed whose update time is the date of its newest post, so that the output is reproducible. */
+function createFeed(articles: readonly FeedArticle[], language: Language, homeUrl: URL): Feed {
   const { siteName } = layoutMessages[language];
   const messages = homeMessages[language];
   const feed = new Feed({
     title: siteName,
     description: messages.description,
-    id: home.href,
-    link: home.href,
+    id: homeUrl.href,
+    link: homeUrl.href,
     language,
     updated: new Date(articles[0]?.date ?? 0),
     generator: siteName,
     copyright: "MIT",
-    feedLinks: { rss: new URL("rss.xml", home).href, atom: new URL("atom.xml", home).href },
+    feedLinks: { rss: new URL("rss.xml", homeUrl).href, atom: new URL("atom.xml", homeUrl).href },
   });
   for (const { title, url, description, date, authors, html } of articles) {
     const item = { title, id: url, link: url, description, content: html };
@@ -74,7 +76,7 @@ function createFeed(articles: readonly FeedArticle[], language: Language, home: 
   return feed;
 }
 
-function compare(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }

@@ -13,8 +13,8 @@ export function searchIndex(): AstroIntegration {
       "astro:build:done": async ({ dir }) => {
         const directory = fileURLToPath(dir);
         for (const language of languages) {
-          const home = path.join(directory, language);
-          const names = (await readdir(home, { recursive: true }))
+          const languageDirectory = path.join(directory, language);
+          const names = (await readdir(languageDirectory, { recursive: true }))
             .map((name) => name.split(path.sep).join("/"))
             .filter(
               (name) =>
@@ -24,11 +24,14 @@ export function searchIndex(): AstroIntegration {
           const pages = await Promise.all(
             names.map(async (name) => {
               const url = name.slice(0, -"index.html".length);
-              const page = await readFile(path.join(home, name), "utf8");
+              const page = await readFile(path.join(languageDirectory, name), "utf8");
               return extractSections(isFileListing(url) ? truncateToFirstSection(page) : page, url);
             }),
           );
-          await writeFile(path.join(home, "search.json"), `${JSON.stringify(pages.flat())}\n`);
+          await writeFile(
+            path.join(languageDirectory, "search.json"),
+            `${JSON.stringify(pages.flat())}\n`,
+          );
         }
       },
     },

@@ -20,15 +20,18 @@ test.each([
     "pg_snapshot_xmin(<a>)",
   ],
   ["a whole source file", '<p>a</p><pre class="numbered">b</pre>', "a"],
-])("the search text of %s has spaces only between words", (_, body, text) => {
-  expect(extractTexts(body)).toEqual([text]);
-});
+])(
+  "the search text extracted from %s has spaces between words, but not inside them",
+  (_, body, text) => {
+    expect(extractTexts(body)).toEqual([text]);
+  },
+);
 
-test("a redirect, which has no main element, has no sections", () => {
+test("a redirect page, which has no main element, yields no sections", () => {
   expect(extractSections("<p>Moved</p>", "a/")).toEqual([]);
 });
 
-test("a third-level heading begins a section only in the documentation", () => {
+test("an h3 heading starts a new section only on documentation pages", () => {
   const extractUrls = (url: string) =>
     extractSections(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), url).map((it) => it.address);
   expect(extractUrls("docs/x/")).toEqual(["docs/x/", "docs/x/#b", "docs/x/#c"]);

@@ -4,7 +4,10 @@ import { querySelector } from "ultrahtml/selector";
 import type { SearchSection } from "../search/search.ts";
 import { decodeEntities } from "./entities.ts";
 
-/** Controls, navigation and whole source files are excluded, because they would overwhelm the prose. */
+/**
+ * Controls, navigation and whole source files are not indexed, because they would overwhelm the prose in search
+ * results.
+ */
 const excludedElements = new Set([
   "script",
   "style",
@@ -34,12 +37,14 @@ type SectionDraft = {
   readonly anchor: string;
   readonly heading: string;
   text: string;
+  /** Extra search terms for the section, which are not displayed. */
   readonly also?: string | undefined;
   /** The former names of the next heading, which become its extra search terms. */
   nextHeadingAliases?: string | undefined;
 };
 
-type Collector = {
+type SectionCollector = {
+  /** The page's `h1` element. */
   readonly title: Node;
   /** The elements that begin a section. */
   readonly headings: readonly string[];
@@ -52,7 +57,7 @@ type Collector = {
  * page.
  */
 export function extractSections(page: string, url: string): readonly SearchSection[] {
-  // The header and the sidebar are not parsed.
+  // Start at `<main>`, so that the header and the sidebar are not parsed.
   const start = page.indexOf("<main");
   if (start < 0) return [];
   const main: Node = querySelector(parse(page.slice(start)), "main");
@@ -66,7 +71,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const isUntranslated =
     title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
   const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
-  collect(main, { title, headings, sections }, false);
+  collectSections(main, { title, headings, sections }, false);
   return sections
     .map(({ anchor, heading, text, also }) => ({
       address: `${url}${anchor}`,
@@ -79,36 +84,41 @@ export function extractSections(page: string, url: string): readonly SearchSecti
     .filter(({ text, heading }) => text !== "" || heading !== "");
 }
 
-function collect(node: Node, collector: Collector, isCode: boolean): void {
+function collectSections(node: Node, collector: SectionCollector, isCode: boolean): void {
   const { title, headings, sections } = collector;
-  if (node.type === TEXT_NODE) append(sections, node.value);
+  if (node.type === TEXT_NODE) appendText(sections, node.value);
   if (node.type !== ELEMENT_NODE || node === title || isExcluded(node)) return;
   const id = node.attributes["id"];
-  const last = sections.at(-1);
+  const currentSection = sections.at(-1);
   if (headings.includes(node.name) && id !== undefined) {
     sections.push({
       anchor: `#${id}`,
       heading: getText(node),
       text: "",
-      also: last?.nextHeadingAliases,
+      also: currentSection?.nextHeadingAliases,
     });
     return;
   }
-  if (node.attributes["class"] === "formerly" && last !== undefined) {
-    last.nextHeadingAliases = [last.nextHeadingAliases, id?.replaceAll("-", " ")]
+  // An element with the class "formerly" keeps an earlier anchor of the next heading working.
+  if (node.attributes["class"] === "formerly" && currentSection !== undefined) {
+    currentSection.nextHeadingAliases = [
+      currentSection.nextHeadingAliases,
+      id?.replaceAll("-", " "),
+    ]
       .filter(Boolean)
       .join(" ");
   }
-  // In code, spans only colour the tokens.
-  const gap = isCode || inlineElements.has(node.name) ? "" : " ";
-  append(sections, gap);
-  for (const child of node.children) collect(child, collector, isCode || node.name === "pre");
-  append(sections, gap);
+  // In a code block, spans only colour the tokens, so they do not separate words.
+  const separator = isCode || inlineElements.has(node.name) ? "" : " ";
+  appendText(sections, separator);
+  for (const child of node.children)
+    collectSections(child, collector, isCode || node.name === "pre");
+  appendText(sections, separator);
 }
 
-function append(sections: readonly SectionDraft[], text: string): void {
-  const last = sections.at(-1);
-  if (last !== undefined) last.text += text;
+function appendText(sections: readonly SectionDraft[], text: string): void {
+  const currentSection = sections.at(-1);
+  if (currentSection !== undefined) currentSection.text += text;
 }
 
 function isExcluded({ name, attributes }: ElementNode): boolean {

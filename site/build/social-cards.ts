@@ -15,15 +15,16 @@ import { buildScenes, type CardScene, type RecordedResults } from "../cards/scen
 import { cached } from "./cache.ts";
 import { decodeEntities } from "./entities.ts";
 
-const fontPackages = [
+const fontFileSpecifiers = [
   "@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
   "@fontsource/jetbrains-mono/files/jetbrains-mono-latin-400-normal.woff2",
   "@fontsource/zen-antique/files/zen-antique-japanese-400-normal.woff2",
 ];
 
 /**
- * Renders a social card PNG for every page that refers to its own card in `og:image`. The card shows the page's title
- * or its most surprising run result. Only fonts from npm packages are used, so every machine renders the same image.
+ * Returns an Astro integration that renders a social card PNG for every page whose `og:image` names a card of its own.
+ * The card shows either the page's title or an illustration of its main result. Only fonts from npm packages are used,
+ * so every machine renders the same image.
  */
 export function socialCards(): AstroIntegration {
   return {
@@ -35,10 +36,14 @@ export function socialCards(): AstroIntegration {
         const results = await readRecordedResults();
         for (const language of languages) {
           const scenes = buildScenes(language, results);
-          const home = path.join(directory, language);
-          for (const name of (await readdir(home, { recursive: true })).sort()) {
+          const languageDirectory = path.join(directory, language);
+          for (const name of (await readdir(languageDirectory, { recursive: true })).sort()) {
             if (!name.endsWith(".html")) continue;
-            const card = parseCard(await readFile(path.join(home, name), "utf8"), language, scenes);
+            const card = parseCard(
+              await readFile(path.join(languageDirectory, name), "utf8"),
+              language,
+              scenes,
+            );
             // Pages without a card of their own share the home page's card.
             if (card !== undefined && (card.isOwnCard || !cards.has(card.name)))
               cards.set(card.name, card.card);
@@ -50,7 +55,7 @@ export function socialCards(): AstroIntegration {
   };
 }
 
-/** Reads the results that cards show. */
+/** Reads the recorded program outputs that the cards illustrate. */
 async function readRecordedResults(): Promise<RecordedResults> {
   const artifacts = new URL("../../artifacts/", import.meta.url);
   const readArtifact = (name: string) => readFile(new URL(name, artifacts), "utf8");
@@ -92,11 +97,11 @@ async function renderCards(
   directory: string,
 ): Promise<void> {
   const svgs = [...cards].map(([name, card]) => [name, renderCard(card)] as const);
-  const moduleSource = await readFile(new URL(import.meta.url));
-  const fonts = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
+  const rendererSource = await readFile(new URL(import.meta.url));
+  const fontDirectory = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
   let fontFiles: Promise<string[]> | undefined;
-  const draw = async (svg: string) => {
-    fontFiles ??= writeFonts(fonts, svgs.map(([, each]) => each).join(""));
+  const renderPng = async (svg: string) => {
+    fontFiles ??= writeFonts(fontDirectory, svgs.map(([, svgSource]) => svgSource).join(""));
     const font = {
       fontFiles: await fontFiles,
       loadSystemFonts: false,
@@ -110,20 +115,23 @@ async function renderCards(
         await mkdir(path.dirname(path.join(directory, name)), { recursive: true });
         await writeFile(
           path.join(directory, name),
-          await cached([moduleSource, svg], () => draw(svg)),
+          await cached([rendererSource, svg], () => renderPng(svg)),
         );
       }),
     );
   } finally {
-    await rm(fonts, { recursive: true, force: true });
+    await rm(fontDirectory, { recursive: true, force: true });
   }
 }
 
-/** Writes the fonts as plain files for the renderer, subset to the cards' characters because full fonts are slow. */
+/**
+ * Writes the fonts as TrueType files for the renderer. Each font is reduced to the characters in `text`, because
+ * rendering with full fonts is slow.
+ */
 async function writeFonts(directory: string, text: string): Promise<string[]> {
   const resolve = createRequire(import.meta.url).resolve;
   return Promise.all(
-    fontPackages.map(async (name, index) => {
+    fontFileSpecifiers.map(async (name, index) => {
       const bytes = await subsetFont(await readFile(resolve(name)), text, {
         targetFormat: "truetype",
       });

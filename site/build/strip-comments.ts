@@ -1,8 +1,8 @@
 import type { Plugin } from "vite";
 
 /**
- * Strips the comments from the Bosatsu library, which a page loads with the solver but never shows. Comment lines are
- * left empty, so that line numbers do not change.
+ * Strips the comments from the standard library of the Bosatsu language. The browser downloads that library with the
+ * solver, but never displays it. Comment lines are left empty, so that line numbers do not change.
  */
 export function stripLibraryComments(): Plugin {
   return {

@@ -11,7 +11,7 @@ const card = { title: "T", language: "en", scene: undefined } as const;
 const extractLines = (svg: string) =>
   [...svg.matchAll(/<text [^>]*>([^<]*)</g)].map(([, text]) => text).slice(1);
 
-test("escapes a title, wraps it into lines and truncates it after four", () => {
+test("escapes a card's title, wraps it, and truncates it after four lines", () => {
   const short = renderCard({ ...card, title: "Ledgers & <locks>" });
   expect(extractLines(short)).toEqual(["Ledgers &amp; &lt;locks&gt;"]);
   const long = extractLines(renderCard({ ...card, title: "a word ".repeat(40).trim() }));
@@ -38,7 +38,7 @@ const recorded = {
 };
 
 test.each(languages)(
-  "the %s card illustrations show the run results in text that is legible on a card 300 pixels wide",
+  "the card illustrations in language %s show the recorded results in text that is legible at a width of 300 pixels",
   (language) => {
     const scenes = buildScenes(language, recorded);
     const svgs = Object.values(scenes).map((scene) => renderCard({ ...card, language, scene }));
@@ -49,6 +49,6 @@ test.each(languages)(
       expect(svg).not.toMatch(/undefined|NaN/);
     }
     expect(scenes["blog-why-the-watermark"]?.lines.join()).toMatch(/\b1 of 56\b|56通り中1通り/);
-    expect(scenes["blog-the-append-only-ledger"]?.picture).toContain(">1,800<");
+    expect(scenes["blog-the-append-only-ledger"]?.illustration).toContain(">1,800<");
   },
 );

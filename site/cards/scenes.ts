@@ -2,37 +2,42 @@ import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { walkInterleaving } from "@receipts/formats/solver/race-walk.ts";
+import { walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
 import { cardMessages } from "../i18n/messages/cards.ts";
 import { listCompletedInterleavings } from "../views/race-explorer/completed-interleavings.ts";
 import { formatThousands } from "../views/yen.ts";
 
-/** A page's most surprising result, with a two-line caption. */
+/** The illustration of a page's main result on its social card, with a two-line caption. */
 export type CardScene = {
   /** The SVG illustration above the caption, drawn in an area of 1200 by 370 pixels. */
-  readonly picture: string;
+  readonly illustration: string;
   readonly lines: readonly [string, string];
 };
 
 /** The run outputs from which the cards are drawn. */
 export type RecordedResults = {
+  /** The race in which two buyers compete for the last ticket. */
   readonly ticket: Race;
+  /** The race between writers and the relay that reads their outbox table. */
   readonly relay: Race;
+  /** The solver's decision on which transfers of a batch can commit together. */
   readonly admission: Admission;
+  /** The demo ledger with its original bill. */
   readonly bill: LedgerSnapshot;
+  /** The same ledger after the bill has been tampered with. */
   readonly forged: LedgerSnapshot;
 };
 
 const colours = {
-  ink: "#1c1b19",
-  soft: "#615d55",
-  good: "#1f6f4a",
-  wait: "#8f5210",
-  bad: "#a3262a",
+  text: "#1c1b19",
+  muted: "#615d55",
+  success: "#1f6f4a",
+  warning: "#8f5210",
+  failure: "#a3262a",
 };
 const leftMargin = 72;
 
-/** Returns the scenes by the names of their cards. */
+/** Returns the illustrated scenes, keyed by card name. */
 export function buildScenes(
   language: Language,
   { ticket, relay, admission, bill, forged }: RecordedResults,
@@ -43,9 +48,9 @@ export function buildScenes(
   const { operations } = admission;
   const admittedCount = operations.filter(({ verdict }) => verdict === "admitted").length;
   const admissionScene: CardScene = {
-    picture: operations
+    illustration: operations
       .map(({ id, verdict }, index) => {
-        const colour = verdict === "admitted" ? colours.good : colours.wait;
+        const colour = verdict === "admitted" ? colours.success : colours.warning;
         const x = leftMargin + index * 133;
         return `${renderSquare(x, 160, 122, colour)}${renderText(id, { x: x + 61, y: 241, size: 62, fill: "#fbfaf7", anchor: "middle" })}`;
       })
@@ -54,64 +59,67 @@ export function buildScenes(
   };
   return {
     home: {
-      picture: renderTicketRace(ticket, language),
+      illustration: renderTicketRace(ticket, language),
       lines: messages.home,
     },
     "blog-why-the-watermark": {
-      picture: renderGrid(interleavings.length, {
+      illustration: renderGrid(interleavings.length, {
         columns: 14,
         size: 64,
-        isBad: (index) => failingIndices.includes(index),
+        isFailing: (index) => failingIndices.includes(index),
       }),
       lines: messages.watermark(failingIndices.length, interleavings.length),
     },
     "blog-the-append-only-ledger": {
-      picture: [
-        renderText(formatShare(bill), { x: leftMargin, y: 300, size: 130, fill: colours.soft }),
-        `<path d="M${leftMargin} 258h400" stroke="${colours.soft}" stroke-width="9"/>`,
-        renderText(formatShare(forged), { x: 560, y: 300, size: 170, fill: colours.bad }),
+      illustration: [
+        renderText(formatShare(bill), { x: leftMargin, y: 300, size: 130, fill: colours.muted }),
+        `<path d="M${leftMargin} 258h400" stroke="${colours.muted}" stroke-width="9"/>`,
+        renderText(formatShare(forged), { x: 560, y: 300, size: 170, fill: colours.failure }),
       ].join(""),
       lines: messages.ledger,
     },
     "blog-admission-without-locks": admissionScene,
     "demos-admission": admissionScene,
     audit: {
-      picture: renderGrid(126, { columns: 21, size: 42, isBad: (index) => index === 50 }),
+      illustration: renderGrid(126, { columns: 21, size: 42, isFailing: (index) => index === 50 }),
       lines: messages.audit,
     },
   };
 }
 
-/** Draws the two buyers and the stock that each read before either had paid. */
+/** Draws the last-ticket race: the two buyers, and the stock level that each one read before either had paid. */
 function renderTicketRace(race: Race, language: Language): string {
   const messages = cardMessages[language];
   const [level] = race.levels;
+  // `clearest` is the simplest interleaving that leads to the outcome, and `who` below is a transaction's index.
   const steps = walkInterleaving(race, level?.start ?? 0, level?.outcomes[0]?.clearest ?? []);
   return race.transactions
     .map((name, participantIndex) => {
       const y = 210 + participantIndex * 120;
-      const read = steps
-        .flatMap(({ answers }) => answers)
-        .find((it) => it.who === participantIndex && "rows" in it.answer);
+      const readResponse = steps
+        .flatMap(({ responses }) => responses)
+        .find((it) => it.participantIndex === participantIndex && "rows" in it.response);
       const stockRead =
-        read !== undefined && "rows" in read.answer ? read.answer.rows?.[0]?.[0] : "";
+        readResponse !== undefined && "rows" in readResponse.response
+          ? readResponse.response.rows?.[0]?.[0]
+          : "";
       const buyer = name.slice(0, 1).toUpperCase() + name.slice(1);
       return [
-        renderText(buyer, { x: leftMargin, y: y + 22, size: 64, fill: colours.ink }),
+        renderText(buyer, { x: leftMargin, y: y + 22, size: 64, fill: colours.text }),
         `<path d="M250 ${y}H1128" stroke="#d9d5cb" stroke-width="4"/>`,
         renderBox(300 + participantIndex * 130, {
           y,
           width: 300,
-          label: messages.sees(String(stockRead)),
+          label: messages.stockSeen(String(stockRead)),
           fill: "#fbfaf7",
-          ink: colours.ink,
+          textColour: colours.text,
         }),
         renderBox(740 + participantIndex * 130, {
           y,
           width: 230,
           label: messages.pays,
-          fill: colours.bad,
-          ink: "#fbfaf7",
+          fill: colours.failure,
+          textColour: "#fbfaf7",
         }),
       ].join("");
     })
@@ -123,28 +131,28 @@ type Box = {
   readonly width: number;
   readonly label: string;
   readonly fill: string;
-  readonly ink: string;
+  readonly textColour: string;
 };
 
-function renderBox(x: number, { y, width, label, fill, ink }: Box): string {
-  const frame = `<rect x="${x}" y="${y - 46}" width="${width}" height="92" fill="${fill}" stroke="${colours.ink}" stroke-width="4"/>`;
-  return `${frame}${renderText(label, { x: x + width / 2, y: y + 21, size: 60, fill: ink, anchor: "middle" })}`;
+function renderBox(x: number, { y, width, label, fill, textColour }: Box): string {
+  const frame = `<rect x="${x}" y="${y - 46}" width="${width}" height="92" fill="${fill}" stroke="${colours.text}" stroke-width="4"/>`;
+  return `${frame}${renderText(label, { x: x + width / 2, y: y + 21, size: 60, fill: textColour, anchor: "middle" })}`;
 }
 
 type Grid = {
   readonly columns: number;
   readonly size: number;
-  readonly isBad: (index: number) => boolean;
+  readonly isFailing: (index: number) => boolean;
 };
 
-function renderGrid(count: number, { columns, size, isBad }: Grid): string {
+function renderGrid(count: number, { columns, size, isFailing }: Grid): string {
   const step = (1200 - 2 * leftMargin + 8) / columns;
   return Array.from({ length: count }, (_, index) => {
     const [x, y] = [
       leftMargin + (index % columns) * step,
       128 + Math.floor(index / columns) * (size + 8),
     ];
-    return renderSquare(x, y, size, isBad(index) ? colours.bad : "#a9c8b8");
+    return renderSquare(x, y, size, isFailing(index) ? colours.failure : "#a9c8b8");
   }).join("");
 }
 

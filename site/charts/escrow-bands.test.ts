@@ -3,10 +3,11 @@ import { expect, test } from "vitest";
 import { type BandFrame, layOutEscrowBands } from "./escrow-bands.ts";
 import { createLinearScale, findRange } from "./scale.ts";
 
-// The amounts 0 to 200 span 100 units, between a gutter of 10 for the name and a margin of 8.
+// In this frame, the amounts 0 to 200 span 100 chart units, between a gutter of 10 for the account name and a right
+// margin of 8.
 const frame: BandFrame = { width: 118, gutter: 10, nameWidth: 12, compact: false };
 
-const key: AdmissionKey = {
+const account: AdmissionKey = {
   key: "A",
   initial: "100",
   final: "80",
@@ -22,7 +23,7 @@ const key: AdmissionKey = {
   credits: [{ id: "t3", amount: "20" }],
 };
 
-const trace: BoundWhyTrace = {
+const deferralReason: BoundWhyTrace = {
   bound: "floor",
   key: "A",
   limit: "0",
@@ -36,11 +37,11 @@ const trace: BoundWhyTrace = {
   admissibleIf: { amountAtMost: "60" },
 };
 
-function layOut(...keys: readonly AdmissionKey[]) {
-  return layOutEscrowBands(admission(keys, []), frame);
+function layOutKeys(...keys: readonly AdmissionKey[]) {
+  return layOutEscrowBands(createAdmission(keys, []), frame);
 }
 
-function admission(
+function createAdmission(
   keys: readonly AdmissionKey[],
   deferrals: readonly (readonly [string, BoundWhyTrace])[],
 ): Pick<Admission, "keys" | "operations"> {
@@ -60,8 +61,8 @@ function admission(
 }
 
 test("lays out debits to the left of the initial balance and credits to the right, end to end", () => {
-  const [row] = layOut(key).rows;
-  const actual = row?.pieces.map(
+  const [row] = layOutKeys(account).rows;
+  const actual = row?.segments.map(
     ({ id, x, width, showsName }) => `${id} ${x}+${width} ${showsName}`,
   );
   expect(actual).toEqual(["t1 45+15 true", "t2 40+5 false", "t3 60+10 false"]);
@@ -69,47 +70,59 @@ test("lays out debits to the left of the initial balance and credits to the righ
   expect(row?.limits.map(({ x }) => x)).toEqual([10, 110]);
 });
 
-test("draws a deferred withdrawal from the remaining headroom to beyond the floor", () => {
-  const short = { ...trace, need: "80", shortfall: "20" };
-  const [row] = layOutEscrowBands(admission([key], [["t4", short]]), frame).rows;
-  const [excess] = row?.excesses ?? [];
-  expect(excess).toMatchObject({ id: "t4", kind: "short", shortfall: "20" });
+test("draws a deferred withdrawal as a bar that starts at the lowest reachable balance and crosses the lower bound", () => {
+  const belowFloorReason = { ...deferralReason, need: "80", shortfall: "20" };
+  const [row] = layOutEscrowBands(
+    createAdmission([account], [["t4", belowFloorReason]]),
+    frame,
+  ).rows;
+  const [overshoot] = row?.overshoots ?? [];
+  expect(overshoot).toMatchObject({ id: "t4", kind: "short", shortfall: "20" });
   // The scale now begins at -20, so a range of 220 is mapped to 100 units.
-  expect([excess?.from, excess?.limit, excess?.to]).toEqual([46.36, 19.09, 10]);
+  expect([overshoot?.from, overshoot?.limit, overshoot?.to]).toEqual([46.36, 19.09, 10]);
 });
 
-test("draws a deferred deposit extending beyond the cap", () => {
-  const over: BoundWhyTrace = {
-    ...trace,
+test("draws a deferred deposit as a bar that crosses the upper bound", () => {
+  const aboveCapReason: BoundWhyTrace = {
+    ...deferralReason,
     limit: "200",
     headroom: "80",
     need: "90",
     shortfall: "10",
     heldBy: { side: "credits", upTo: 1, total: "20" },
   };
-  const [row] = layOutEscrowBands(admission([key], [["t4", over]]), frame).rows;
-  const [excess] = row?.excesses ?? [];
-  expect(excess?.kind).toBe("over");
-  expect((excess?.from ?? 0) < (excess?.limit ?? 0)).toBe(true);
-  expect((excess?.limit ?? 0) < (excess?.to ?? 0)).toBe(true);
+  const [row] = layOutEscrowBands(createAdmission([account], [["t4", aboveCapReason]]), frame).rows;
+  const [overshoot] = row?.overshoots ?? [];
+  expect(overshoot?.kind).toBe("over");
+  expect((overshoot?.from ?? 0) < (overshoot?.limit ?? 0)).toBe(true);
+  expect((overshoot?.limit ?? 0) < (overshoot?.to ?? 0)).toBe(true);
 });
 
-test("draws the first eight deferrals, counts the rest, and puts the list below them", () => {
-  const deferrals = Array.from({ length: 11 }, (_, index) => [`t${index}`, trace] as const);
-  const [row] = layOutEscrowBands(admission([key], deferrals), { ...frame, compact: true }).rows;
-  expect(row?.excesses.map(({ id }) => id)).toEqual(deferrals.slice(0, 8).map(([id]) => id));
-  expect(row?.moreExcesses?.count).toBe(3);
-  const lowest = row?.excesses.at(-1)?.y ?? 0;
-  expect(row?.moreExcesses?.y).toBeGreaterThan(lowest);
-  expect(row?.listY).toBeGreaterThan(row?.moreExcesses?.y ?? 0);
+test("draws only the first eight deferred operations, followed by a count of the others and then the operation list", () => {
+  const deferrals = Array.from(
+    { length: 11 },
+    (_, index) => [`t${index}`, deferralReason] as const,
+  );
+  const [row] = layOutEscrowBands(createAdmission([account], deferrals), {
+    ...frame,
+    compact: true,
+  }).rows;
+  expect(row?.overshoots.map(({ id }) => id)).toEqual(deferrals.slice(0, 8).map(([id]) => id));
+  expect(row?.hiddenOvershoots?.count).toBe(3);
+  const lastOvershootY = row?.overshoots.at(-1)?.y ?? 0;
+  expect(row?.hiddenOvershoots?.y).toBeGreaterThan(lastOvershootY);
+  expect(row?.listY).toBeGreaterThan(row?.hiddenOvershoots?.y ?? 0);
 });
 
 test("stacks rows without overlap, and makes the chart tall enough for the last", () => {
-  const { rows, height } = layOutEscrowBands(admission([key, key, key], [["t4", trace]]), frame);
-  const tops = rows.map(({ y }) => y);
-  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-  expect(new Set(tops).size).toBe(3);
-  expect(height).toBeGreaterThan((tops.at(-1) ?? 0) + 42);
+  const { rows, height } = layOutEscrowBands(
+    createAdmission([account, account, account], [["t4", deferralReason]]),
+    frame,
+  );
+  const rowTops = rows.map(({ y }) => y);
+  expect(rowTops).toEqual(rowTops.toSorted((a, b) => a - b));
+  expect(new Set(rowTops).size).toBe(3);
+  expect(height).toBeGreaterThan((rowTops.at(-1) ?? 0) + 42);
 });
 
 test("scales amounts beyond 2^53 accurately", () => {

@@ -1,16 +1,19 @@
 import type { Admission, AdmissionKey, BoundWhyTrace } from "@receipts/formats/solver/admission.ts";
 import { createLinearScale, findRange, type Scale } from "./scale.ts";
 
-/** The dimensions of a chart, in the units of its view box. */
+/**
+ * The dimensions of an escrow chart, in the units of its SVG view box. The chart has one horizontal band for each key
+ * (account), which spans the balances that the key can reach in any order of the admitted operations.
+ */
 export type BandFrame = {
   readonly width: number;
   /** The space at the left for the key's name. */
   readonly gutter: number;
-  /** The minimum width of a band piece that can show its name. */
+  /** The minimum width that a band segment needs to show its name. */
   readonly nameWidth: number;
   /**
-   * For small charts. Limits are written as symbols, and a band's pieces are listed below it, because their names and
-   * amounts would not fit inside.
+   * Whether the chart is small. If so, limits are written as symbols, and a band's segments are listed below it,
+   * because their names and amounts would not fit inside.
    */
   readonly compact: boolean;
 };
@@ -18,8 +21,8 @@ export type BandFrame = {
 export const wideFrame: BandFrame = { width: 880, gutter: 44, nameWidth: 30, compact: false };
 export const narrowFrame: BandFrame = { width: 340, gutter: 26, nameWidth: 26, compact: true };
 
-/** A piece of a band: one admitted operation that may lower or raise the balance. */
-type BandPiece = {
+/** A segment of a band, which stands for one admitted operation that lowers or raises the balance. */
+type BandSegment = {
   readonly id: string;
   readonly amount: string;
   readonly side: "debits" | "credits";
@@ -32,8 +35,9 @@ type BandPiece = {
  * The overshoot of a deferred operation: how far it would have moved the balance, and the limit that it would have
  * crossed.
  */
-export type BandExcess = {
+export type BandOvershoot = {
   readonly id: string;
+  /** `short` if the balance would fall below its lower limit, `over` if it would exceed its upper limit. */
   readonly kind: "short" | "over";
   readonly shortfall: string;
   readonly from: number;
@@ -52,14 +56,15 @@ export type BandLimit = {
 
 export type BandRow = {
   readonly key: AdmissionKey;
-  /** The top of the row; everything else in it is relative to the row. */
+  /** The y coordinate of the top of the row. All other y coordinates in the row are relative to it. */
   readonly y: number;
+  /** The position and label of the initial balance. */
   readonly start: { readonly x: number; readonly text: string };
-  readonly pieces: readonly BandPiece[];
+  readonly segments: readonly BandSegment[];
   readonly limits: readonly BandLimit[];
-  readonly excesses: readonly BandExcess[];
+  readonly overshoots: readonly BandOvershoot[];
   /** The number of further deferrals that are not drawn, and the position of that note. */
-  readonly moreExcesses: { readonly count: number; readonly y: number } | undefined;
+  readonly hiddenOvershoots: { readonly count: number; readonly y: number } | undefined;
   /** The y coordinate of the first line of the list below the band. */
   readonly listY: number;
 };
@@ -74,27 +79,27 @@ export type BandLayout = {
 
 export const bandTop = 22;
 export const bandHeight = 20;
-export const listLine = 17;
-const belowBand = bandTop + bandHeight;
-const excessHeight = 18;
+export const listLineHeight = 17;
+const bandBottom = bandTop + bandHeight;
+const overshootHeight = 18;
 /** The maximum number of deferred operations drawn for one key. */
-const excessesMax = 8;
+const overshootsMax = 8;
 const rowGap = 16;
 /**
- * `startWidth` is half the width of the initial balance's label. `limitWidths` are the approximate widths of a limit's
- * label. Both are in chart units.
+ * `startLabelHalfWidth` is half the width of the initial balance's label. `limitLabelWidths` are the approximate
+ * widths of a limit's label. Both are in chart units.
  */
-const startWidth = 16;
-const limitWidths = { wide: 62, compact: 40 };
+const startLabelHalfWidth = 16;
+const limitLabelWidths = { wide: 62, compact: 40 };
 
-/** The part of an admission that the bands show, one band for each key. */
+/** The fields of a batch admission result that the chart needs. */
 type BandData = Pick<Admission, "keys" | "operations">;
 
 export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLayout {
   const deferrals = groupDeferralsByKey(admission);
-  const edge = 8;
-  const line = { left: frame.gutter, width: frame.width - frame.gutter - edge };
-  const scale = createScale(admission, deferrals, line);
+  const rightMargin = 8;
+  const axis = { left: frame.gutter, width: frame.width - frame.gutter - rightMargin };
+  const scale = createScale(admission, deferrals, axis);
   const rows: BandRow[] = [];
   let y = 0;
   for (const key of admission.keys) {
@@ -102,9 +107,10 @@ export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLa
     rows.push(row);
     y = row.y + getRowHeight(row, frame) + rowGap;
   }
-  return { width: frame.width, height: y, left: line.left, right: line.left + line.width, rows };
+  return { width: frame.width, height: y, left: axis.left, right: axis.left + axis.width, rows };
 }
 
+/** A deferred operation, with the details of the bound that it would have violated. */
 type Deferral = { readonly id: string; readonly trace: BoundWhyTrace };
 
 function groupDeferralsByKey(admission: BandData): ReadonlyMap<string, readonly Deferral[]> {
@@ -129,18 +135,18 @@ function getExtent({ trace }: Deferral): { readonly from: bigint; readonly to: b
 function createScale(
   admission: BandData,
   deferrals: ReadonlyMap<string, readonly Deferral[]>,
-  line: { readonly left: number; readonly width: number },
+  axis: { readonly left: number; readonly width: number },
 ): Scale {
-  const drawnDeferrals = [...deferrals.values()].flatMap((list) => list.slice(0, excessesMax));
-  const ends = drawnDeferrals.flatMap((deferral) => {
+  const drawnDeferrals = [...deferrals.values()].flatMap((list) => list.slice(0, overshootsMax));
+  const endpoints = drawnDeferrals.flatMap((deferral) => {
     const { from, to } = getExtent(deferral);
     return [from, to];
   });
   const balances = admission.keys.flatMap(({ interval, initial, bounds }) =>
     [interval.low, interval.high, initial, ...bounds.map(({ limit }) => limit)].map(BigInt),
   );
-  const { low, high } = findRange([0n, ...balances, ...ends]);
-  return createLinearScale(low, high, line);
+  const { low, high } = findRange([0n, ...balances, ...endpoints]);
+  return createLinearScale(low, high, axis);
 }
 
 type RowContext = { readonly y: number; readonly scale: Scale; readonly frame: BandFrame };
@@ -152,19 +158,22 @@ function layOutRow(
 ): BandRow {
   const { y, scale, frame } = context;
   const start = { x: scale(BigInt(key.initial)), text: key.initial };
-  const drawnDeferrals = deferrals.slice(0, excessesMax);
+  const drawnDeferrals = deferrals.slice(0, overshootsMax);
   const hiddenCount = deferrals.length - drawnDeferrals.length;
   const lines = drawnDeferrals.length + (hiddenCount > 0 ? 1 : 0);
   return {
     key,
     y,
     start,
-    pieces: [...layOutPieces(key, "debits", context), ...layOutPieces(key, "credits", context)],
+    segments: [
+      ...layOutSegments(key, "debits", context),
+      ...layOutSegments(key, "credits", context),
+    ],
     limits: key.bounds.map(({ kind, limit }) => {
       const x = scale(BigInt(limit));
       return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
     }),
-    excesses: drawnDeferrals.map((deferral, index) => {
+    overshoots: drawnDeferrals.map((deferral, index) => {
       const { from, to } = getExtent(deferral);
       return {
         id: deferral.id,
@@ -173,31 +182,35 @@ function layOutRow(
         from: scale(from),
         to: scale(to),
         limit: scale(BigInt(deferral.trace.limit)),
-        y: belowBand + 10 + index * excessHeight,
+        y: bandBottom + 10 + index * overshootHeight,
       };
     }),
-    moreExcesses:
+    hiddenOvershoots:
       hiddenCount > 0
-        ? { count: hiddenCount, y: belowBand + 14 + drawnDeferrals.length * excessHeight }
+        ? { count: hiddenCount, y: bandBottom + 14 + drawnDeferrals.length * overshootHeight }
         : undefined,
-    listY: belowBand + lines * excessHeight + (frame.compact ? listLine : 0),
+    listY: bandBottom + lines * overshootHeight + (frame.compact ? listLineHeight : 0),
   };
 }
 
 /** Chooses the side of a limit on which its label avoids both the chart's edge and the initial balance's label. */
 function chooseLabelSide(x: number, start: number, frame: BandFrame): "left" | "right" {
-  const width = frame.compact ? limitWidths.compact : limitWidths.wide;
+  const width = frame.compact ? limitLabelWidths.compact : limitLabelWidths.wide;
   const leavesFrame = x + width > frame.width;
-  const overlapsStartLabel = start + startWidth > x && start - startWidth < x + width;
+  const overlapsStartLabel =
+    start + startLabelHalfWidth > x && start - startLabelHalfWidth < x + width;
   return leavesFrame || overlapsStartLabel ? "left" : "right";
 }
 
-/** Lays out a band's pieces in arrival order: debits leftwards from the start, credits rightwards. */
-function layOutPieces(
+/**
+ * Lays out a band's segments in arrival order. Debits extend to the left of the initial balance, and credits to the
+ * right.
+ */
+function layOutSegments(
   key: AdmissionKey,
   side: "debits" | "credits",
   { scale, frame }: RowContext,
-): readonly BandPiece[] {
+): readonly BandSegment[] {
   const direction = side === "debits" ? -1n : 1n;
   let balance = BigInt(key.initial);
   return key[side].map(({ id, amount }) => {
@@ -212,5 +225,5 @@ function layOutPieces(
 function getRowHeight(row: BandRow, frame: BandFrame): number {
   if (!frame.compact) return row.listY + 4;
   const lines = (row.key.debits.length > 0 ? 1 : 0) + (row.key.credits.length > 0 ? 1 : 0);
-  return row.listY + Math.max(0, lines - 1) * listLine + 4;
+  return row.listY + Math.max(0, lines - 1) * listLineHeight + 4;
 }

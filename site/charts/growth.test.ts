@@ -2,8 +2,9 @@ import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { describe, expect, test } from "vitest";
 import { chooseTickValues, type GrowthFrame, layOutGrowthChart } from "./growth.ts";
 
-// The plot area is 128 high and starts at 12. With margins of 14, the amounts span 100 units, from 126 up to 26.
-const frame: GrowthFrame = { width: 242, field: 128, gutter: 100 };
+// The plot area is 128 units high and starts at y = 12. With margins of 14, the values span 100 units, from y = 126 up
+// to y = 26.
+const frame: GrowthFrame = { width: 242, plotHeight: 128, gutter: 100 };
 const exactSpread = (median: number) => ({ median, low: median, high: median });
 
 function createSeries(
@@ -38,17 +39,17 @@ describe("a curve on logarithmic axes", () => {
   });
 
   test("has ticks at the positions of their values", () => {
-    expect(layout.sizes).toEqual([
-      { at: 114, text: "1" },
-      { at: 164, text: "10" },
-      { at: 214, text: "100" },
+    expect(layout.xTicks).toEqual([
+      { position: 114, text: "1" },
+      { position: 164, text: "10" },
+      { position: 214, text: "100" },
     ]);
-    expect(layout.amounts.map(({ at }) => at)).toEqual([126, 76, 26]);
+    expect(layout.yTicks.map(({ position }) => position)).toEqual([126, 76, 26]);
   });
 
   test("has its legend entries stacked below the plot area", () => {
     const [first = 0, second = 0] = layout.legendYs;
-    expect(first).toBeGreaterThan(layout.field.bottom);
+    expect(first).toBeGreaterThan(layout.plotArea.bottom);
     expect(second).toBeGreaterThan(first);
     expect(layout.height).toBeGreaterThan(second);
   });

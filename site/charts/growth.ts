@@ -5,16 +5,16 @@ import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 export type GrowthFrame = {
   readonly width: number;
   /** The height of the plot area. */
-  readonly field: number;
+  readonly plotHeight: number;
   /** The space at the left for the value labels. */
   readonly gutter: number;
 };
 
-export const wideGrowthFrame: GrowthFrame = { width: 720, field: 250, gutter: 76 };
-export const narrowGrowthFrame: GrowthFrame = { width: 340, field: 220, gutter: 76 };
+export const wideGrowthFrame: GrowthFrame = { width: 720, plotHeight: 250, gutter: 76 };
+export const narrowGrowthFrame: GrowthFrame = { width: 340, plotHeight: 220, gutter: 76 };
 
-/** A tick at a round value. */
-type GrowthTick = { readonly at: number; readonly text: string };
+/** An axis tick at a round value. `position` is its coordinate along the axis. */
+type GrowthTick = { readonly position: number; readonly text: string };
 
 export type GrowthPoint = {
   readonly x: number;
@@ -27,50 +27,51 @@ export type GrowthPoint = {
 export type GrowthLayout = {
   readonly width: number;
   readonly height: number;
-  readonly field: { readonly left: number; readonly right: number; readonly bottom: number };
-  readonly sizes: readonly GrowthTick[];
-  readonly amounts: readonly GrowthTick[];
+  readonly plotArea: { readonly left: number; readonly right: number; readonly bottom: number };
+  readonly xTicks: readonly GrowthTick[];
+  readonly yTicks: readonly GrowthTick[];
   readonly lines: readonly (readonly GrowthPoint[])[];
   /** The y coordinate of each legend entry, below the plot area. */
   readonly legendYs: readonly number[];
 };
 
-const top = 12;
+const topMargin = 12;
 const margin = 14;
 /** Offsets below the plot area of the tick labels, axis title and legend, and the legend's line height. */
 const offsetsBelowPlot = { tickLabels: 18, axisTitle: 38, legend: 64, legendLineHeight: 20 };
 
 /** Returns the y coordinate of the horizontal axis title. */
-export function getAxisTitleY({ field }: Pick<GrowthLayout, "field">): number {
-  return field.bottom + offsetsBelowPlot.axisTitle;
+export function getAxisTitleY({ plotArea }: Pick<GrowthLayout, "plotArea">): number {
+  return plotArea.bottom + offsetsBelowPlot.axisTitle;
 }
 
 /** Lays out a curve on log-log axes, on which a power law is a straight line. */
 export function layOutGrowthChart(
   { series }: Pick<BenchmarkCurve, "series">,
-  { width, field, gutter }: GrowthFrame,
+  { width, plotHeight, gutter }: GrowthFrame,
 ): GrowthLayout {
+  // In the benchmark data, a point's `at` is its input size, which is plotted on the x axis.
   const points = series.flatMap((line) => line.points);
-  const bottom = top + field;
+  const bottom = topMargin + plotHeight;
   const xScale = createLogScale(
     points.map(({ at }) => at),
     { from: gutter + margin, to: width - margin * 2 },
   );
   const yScale = createLogScale(
     points.flatMap(({ value }) => [value.low, value.high]),
-    { from: bottom - margin, to: top + margin },
+    { from: bottom - margin, to: topMargin + margin },
   );
   const createTicks = ({ toCoordinate, low, high }: LogScale) =>
     chooseTickValues(low, high).map((amount) => ({
-      at: toCoordinate(amount),
+      position: toCoordinate(amount),
       text: formatMeasurement(amount),
     }));
   return {
     width,
     height: bottom + offsetsBelowPlot.legend + series.length * offsetsBelowPlot.legendLineHeight,
-    field: { left: gutter, right: width, bottom },
-    sizes: createTicks(xScale),
-    amounts: createTicks(yScale),
+    plotArea: { left: gutter, right: width, bottom },
+    xTicks: createTicks(xScale),
+    yTicks: createTicks(yScale),
     lines: series.map((line) =>
       line.points.map(({ at, value }) => ({
         x: xScale.toCoordinate(at),
@@ -86,8 +87,8 @@ export function layOutGrowthChart(
 }
 
 /** Returns the y coordinate of the horizontal axis labels. */
-export function getTickLabelY({ field }: Pick<GrowthLayout, "field">): number {
-  return field.bottom + offsetsBelowPlot.tickLabels;
+export function getTickLabelY({ plotArea }: Pick<GrowthLayout, "plotArea">): number {
+  return plotArea.bottom + offsetsBelowPlot.tickLabels;
 }
 
 type LogScale = {
@@ -107,13 +108,16 @@ function createLogScale(
     low,
     high,
     toCoordinate: (amount) => {
-      const share = span === 0 ? 0.5 : Math.log(amount / low) / span;
-      return Math.round((from + share * (to - from)) * 100) / 100;
+      const fraction = span === 0 ? 0.5 : Math.log(amount / low) / span;
+      return Math.round((from + fraction * (to - from)) * 100) / 100;
     },
   };
 }
 
-/** Returns the powers of ten from `low` to `high`. If there are few, adds their multiples of two and five. */
+/**
+ * Returns the powers of ten between `low` and `high`. If there are fewer than three, also returns their multiples by
+ * two and by five.
+ */
 export function chooseTickValues(low: number, high: number): readonly number[] {
   const first = Math.floor(Math.log10(low));
   const last = Math.ceil(Math.log10(high));

@@ -4,18 +4,18 @@ export type Scale = (value: bigint) => number;
 const precision = 100_000n;
 
 /**
- * Creates a linear scale from `low` to `high`. Only an amount's fraction of the range becomes a floating-point number,
- * never the amount itself, so equal inputs give identical charts everywhere.
+ * Creates a linear scale that maps the range from `low` to `high` onto an axis. Only a value's fraction of the range
+ * is converted to floating point, never the value itself, so equal inputs give identical charts everywhere.
  */
 export function createLinearScale(
   low: bigint,
   high: bigint,
-  line: { readonly left: number; readonly width: number },
+  axis: { readonly left: number; readonly width: number },
 ): Scale {
   const span = high > low ? high - low : 1n;
   return (value) => {
-    const share = Number(((value - low) * precision) / span) / Number(precision);
-    return Math.round((line.left + share * line.width) * 100) / 100;
+    const fraction = Number(((value - low) * precision) / span) / Number(precision);
+    return Math.round((axis.left + fraction * axis.width) * 100) / 100;
   };
 }
 

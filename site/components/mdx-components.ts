@@ -30,8 +30,8 @@ import Workbench from "./workbench.astro";
 import WriteRounds from "./write-rounds.astro";
 
 /**
- * The components that pages in `content/` can use without an import. A component whose run or file lacks the data it
- * needs fails the build and reports the line in the MDX file.
+ * The components that pages in `content/` can use without an import. If the data that a component needs is missing,
+ * the component fails the build and reports its line in the MDX file.
  */
 export const mdxComponents = {
   Attempt: RejectedAttempt,

@@ -3,7 +3,7 @@ import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/adm
 import { loadDocument } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 
-/** Returns a run and the admission result that it wrote. Fails the build if it wrote none. */
+/** Returns a run and the batch admission result among its outputs (`products`). Fails the build if there is none. */
 export function loadAdmission(
   id: string,
   location?: string,

@@ -13,7 +13,7 @@ export async function listPosts(language: Language): Promise<readonly Post[]> {
   const posts = selectTranslations(await getCollection("posts"), language);
   return posts
     .map(resolveFigures)
-    .toSorted((a, b) => compare(b.data.date, a.data.date) || compareWithinDay(a, b));
+    .toSorted((a, b) => compareStrings(b.data.date, a.data.date) || compareWithinDay(a, b));
 }
 
 /** Returns a post's title for use outside its own page, prefixed with its subject if it has one. */
@@ -26,17 +26,20 @@ export function formatTitleWithSubject(post: Post): string {
 /** Returns the posts before and after this one, in reading order. */
 export function findAdjacentPosts(post: Post, posts: readonly Post[]) {
   const sorted = posts.toSorted(
-    (a, b) => compare(a.data.date, b.data.date) || compareWithinDay(a, b),
+    (a, b) => compareStrings(a.data.date, b.data.date) || compareWithinDay(a, b),
   );
   const index = sorted.findIndex(({ id }) => id === post.id);
   return { before: sorted[index - 1], after: sorted[index + 1] };
 }
 
 function compareWithinDay(a: Post, b: Post): number {
-  return a.data.order - b.data.order || compare(getSlug(a), getSlug(b));
+  return a.data.order - b.data.order || compareStrings(getSlug(a), getSlug(b));
 }
 
-/** Fills the figures into an entry's title, description and standfirst. */
+/**
+ * Replaces the `{name}` placeholders in an entry's title, description and standfirst (its introduction) with values
+ * from runs.
+ */
 function resolveFigures<Entry extends Post | Note>(entry: Entry): Entry {
   const { figures, title, description, standfirst } = entry.data;
   const language = getEntryLanguage(entry);
@@ -55,14 +58,14 @@ const noteDirectories = { demo: "demos", design: "notes" } as const;
 
 export type NoteKind = keyof typeof noteDirectories;
 
-/** Returns notes of a kind in one language, in their order. */
+/** Returns the notes of one kind in one language, sorted by their `order` field. */
 export async function listNotes(language: Language, kind: NoteKind): Promise<readonly Note[]> {
   const notes = selectTranslations(await getCollection("notes"), language).filter(
     ({ data }) => data.kind === kind,
   );
   return notes
     .map(resolveFigures)
-    .toSorted((a, b) => a.data.order - b.data.order || compare(getSlug(a), getSlug(b)));
+    .toSorted((a, b) => a.data.order - b.data.order || compareStrings(getSlug(a), getSlug(b)));
 }
 
 /** Returns the title of every post and note, keyed by the path of its page. */
@@ -102,7 +105,7 @@ export async function getPostRoutes() {
   return (await Promise.all(routes)).flat();
 }
 
-function compare(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }

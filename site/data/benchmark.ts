@@ -40,7 +40,10 @@ const headlineIds = [
   "manifest/one-change",
 ];
 
-/** Splits a report into its headline figures and, grouped by subject, the remaining figures and the curves. */
+/**
+ * Splits a report into its headline results and the rest. The remaining results (`figures`) and the scaling curves are
+ * grouped by subject.
+ */
 export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
   const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
   const subjects = benchmarkSubjects
@@ -53,7 +56,10 @@ export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
   return { headline, subjects };
 }
 
-/** Returns the Promela models that SPIN checks, each with its URL and the figures for which it is the baseline. */
+/**
+ * Returns the Promela models that the SPIN model checker verifies. Each comes with its URL and the ids of the
+ * benchmark results that use it as their baseline.
+ */
 export function loadSpinModels() {
   const models = [
     { name: "outbox.pml", figures: ["interleaving/outbox-five", "interleaving/outbox-six"] },

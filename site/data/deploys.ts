@@ -3,7 +3,10 @@ import { type DeployDiff, deployDiffSchema } from "@receipts/formats/engine/depl
 import { computeDigest } from "./digests.ts";
 import { readRepositoryFile } from "./repository.ts";
 
-/** Returns the changes since the previous deploy, or undefined if no build of this manifest has recorded them. */
+/**
+ * Returns the changes since the previous deploy. Returns undefined if the recorded diff is missing or belongs to a
+ * different manifest.
+ */
 export function loadDeployDiff(): DeployDiff | undefined {
   const text = readRepositoryFile("build/deploy/diff.json");
   if (text === undefined) return undefined;
@@ -11,7 +14,7 @@ export function loadDeployDiff(): DeployDiff | undefined {
   return diff.after.sha256 === getManifestDigest() ? diff : undefined;
 }
 
-/** Returns the machines that executed this manifest, starting with the one that built these pages. */
+/** Returns the machines that executed the runs of the current manifest, starting with the one that built these pages. */
 export function loadBuilders(): BuildersReport["builders"] {
   const text = readRepositoryFile("build/deploy/builders.json");
   if (text === undefined) return [];

@@ -26,13 +26,16 @@ test.each([
   ],
   ["/operations", []],
   ["/rounds/serial", []],
-])("traces the value at %s to the input lines that it derives from", (pointer, lines) => {
-  if (run === undefined) throw new Error("the run is gone");
-  const steps = findDerivation(run, document, pointer, sources);
-  expect(steps.map(({ path, line }) => getLineText(path, line)?.slice(0, 21))).toEqual(lines);
-});
+])(
+  "traces the output value at %s back to the input lines that it derives from",
+  (pointer, lines) => {
+    if (run === undefined) throw new Error("the run is gone");
+    const steps = findDerivation(run, document, pointer, sources);
+    expect(steps.map(({ path, line }) => getLineText(path, line)?.slice(0, 21))).toEqual(lines);
+  },
+);
 
-test("returns no input lines for an output that is not an admission", () => {
+test("returns no input lines for an output that is not a batch admission result", () => {
   if (run === undefined) throw new Error("the run is gone");
   expect(findDerivation(run, { schema: "other" }, "/operations/0", sources)).toEqual([]);
 });

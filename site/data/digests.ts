@@ -6,12 +6,12 @@ import { readArtifactText } from "./outputs.ts";
 import { readRepositoryFile } from "./repository.ts";
 
 /**
- * Returns the SHA-256 of a text synchronously. Astro places a component's script beside the instance that is ready
- * first, so with asynchronous hashing a page would depend on which thread finishes first.
+ * Returns the SHA-256 of a text. It must be synchronous: Astro places a component's script beside whichever instance
+ * finishes rendering first, so asynchronous hashing would make the page's HTML depend on thread timing.
  */
 export const computeDigest = memoize((text) => hash("sha256", text));
 
-/** A file of a run with the digest of the bytes that the site shows and serves. */
+/** An input or output file of a run, with its SHA-256 digest and its size. */
 export type DigestedFile = {
   readonly name: string;
   readonly text: string;
@@ -19,7 +19,7 @@ export type DigestedFile = {
   readonly bytes: number;
 };
 
-/** Returns an input file of a run. Fails the build if the run does not declare it. */
+/** Returns an input file of a run. Fails the build if the file is not among the run's declared inputs (`materials`). */
 export function loadInputFile(run: Run, name: string, location?: string): DigestedFile {
   if (!run.materials.some((input) => input.name === name)) {
     return failBuild(location, `${name} is not among the files that the run "${run.id}" is given`);

@@ -12,7 +12,7 @@ test.each([
   ["one", "end", 'error: 2 lines contain "one"; name one'],
   ["four", "end", 'error: no line contains "four"'],
   ["end", "two", 'error: no line from 6 on contains "two"'],
-])("selects the excerpt from %s to %s, or reports why it cannot", (from, to, expected) => {
+])('extracts the lines from "%s" to "%s", or reports why it cannot', (from, to, expected) => {
   const result = extractExcerpt(text, from, to);
   const actual = result.ok
     ? `${result.value.first}-${result.value.last}: ${result.value.text.replaceAll("\n", "|")}`

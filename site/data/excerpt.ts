@@ -6,8 +6,9 @@ type Excerpt = { readonly text: string; readonly first: number; readonly last: n
 export type ExcerptResult = Result<Excerpt, string>;
 
 /**
- * Returns the lines from the one that contains `from` through the next one that equals `to` or, failing that, contains
- * `to`. `from` must be unique in the file, so that an excerpt cannot silently move when the file changes.
+ * Extracts a range of lines. It starts at the line that contains `from`, and ends at the next line that equals `to`
+ * or, if there is none, at the next line that contains `to`. `from` must be unique in the file, so that an excerpt
+ * cannot silently move when the file changes.
  */
 export function extractExcerpt(text: string, from: string, to: string): ExcerptResult {
   const lines = text.split("\n");
@@ -18,13 +19,14 @@ export function extractExcerpt(text: string, from: string, to: string): ExcerptR
     return { ok: false, error: `${starts.length} lines contain "${from}"; name one` };
   }
   const rest = lines.slice(start);
-  const exact = rest.indexOf(to);
-  const length = exact < 0 ? rest.findIndex((line) => line.includes(to)) : exact;
-  if (length < 0) return { ok: false, error: `no line from ${start + 1} on contains "${to}"` };
-  const selected = lines.slice(start, start + length + 1);
+  const exactMatchOffset = rest.indexOf(to);
+  const endOffset =
+    exactMatchOffset < 0 ? rest.findIndex((line) => line.includes(to)) : exactMatchOffset;
+  if (endOffset < 0) return { ok: false, error: `no line from ${start + 1} on contains "${to}"` };
+  const selected = lines.slice(start, start + endOffset + 1);
   return {
     ok: true,
-    value: { text: dedent(selected).join("\n"), first: start + 1, last: start + length + 1 },
+    value: { text: dedent(selected).join("\n"), first: start + 1, last: start + endOffset + 1 },
   };
 }
 

@@ -11,18 +11,20 @@ import { loadJsonOutput, readArtifactText } from "./outputs.ts";
 
 const parseExactJson = memoize((text) => parseJsonForDisplay(text));
 
-/** The formatted value from a run's output, with a link to its location on the run's page. */
+/** A value from a run's output, formatted for display in the text, with a link to its location on the run's page. */
 export type FigureView = { readonly text: string; readonly link: string; readonly title: string };
 
 type FigureRequest = {
+  /** A JSON pointer into the output. */
   readonly at: string;
   readonly kind?: FigureKind | undefined;
+  /** The name of the output file. */
   readonly product?: string | undefined;
 };
 
 /**
- * Reads the value at the JSON pointer `at` from a run's output (`product`). Fails the build if the pointer matches
- * nothing or a value of another type. `where` is the page location for that error.
+ * Reads and formats one value from a run's output. Fails the build if the pointer matches nothing, or matches a value
+ * of the wrong type. `where` is the location in the page that the error message reports.
  */
 export function loadFigure(
   run: Run,

@@ -34,7 +34,10 @@ test.each(cases)("formats the value at %s as a %s, giving %s", (pointer, kind, e
   expect(figure.ok ? figure.value : `error: ${figure.error}`).toBe(expected);
 });
 
-test.each(["9007199254740993", "2.50"])("the number %s keeps its digits", (text) => {
-  const figure = formatFigure(JSON.parse(text), "", "number", () => parseJsonForDisplay(text));
-  expect(figure).toEqual({ ok: true, value: text });
-});
+test.each(["9007199254740993", "2.50"])(
+  "formats the JSON number %s with exactly its original digits",
+  (text) => {
+    const figure = formatFigure(JSON.parse(text), "", "number", () => parseJsonForDisplay(text));
+    expect(figure).toEqual({ ok: true, value: text });
+  },
+);

@@ -1,10 +1,10 @@
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
 
-/** The type of value that a page expects at a pointer. */
+/** The type of a figure, which is a value that a page quotes from a program's JSON output. */
 export type FigureKind = "number" | "count" | "word";
 
-/** The text of a figure, or the problem with the request. */
+/** Either the formatted value or an error message. */
 export type FigureResult = Result<string, string>;
 
 /**

@@ -8,8 +8,8 @@ import { getRun, getRuns } from "./runs.ts";
 type FigureContext = { readonly language: Language; readonly where: string };
 
 /**
- * Replaces `{name}` with the value of that figure, and `{name in words}` with the value spelled out. Fails the build
- * if the figure or its value is missing.
+ * Replaces each `{name}` placeholder with the value that `figures[name]` points to in a run's output, and each `{name
+ * in words}` with that value spelled out. Fails the build if the name or its value is missing.
  */
 export function interpolateFigures(
   text: string,
@@ -27,7 +27,7 @@ export function interpolateFigures(
         id === "manifest"
           ? String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length)
           : loadFigure(getRun(id, location).run, request, { language, where: location }).text;
-      // An amount is shown without its sign, because the sentence says who owes it.
+      // Negative values are amounts owed. Their sign is dropped, because the surrounding sentence says who owes them.
       if (inWords === undefined) {
         return /^\D?\d+$/.test(figure)
           ? formatThousands(BigInt(figure.replace(/^\D/, "")))

@@ -4,8 +4,8 @@ import { readArtifactText } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 
 /**
- * The demo runs that try to tamper with a bill in the ledger, in page order. Each has a pattern for the output line
- * that reports its outcome.
+ * The demo runs that try to tamper with a bill in the ledger, in page order. Each entry holds the run id, the stream
+ * that reports the outcome, and a pattern that matches that line.
  */
 const attempts = [
   ["forgery/as-application", "stderr.txt", /permission denied/],
@@ -18,7 +18,9 @@ const attempts = [
 
 export type BillLine = {
   readonly member: string;
+  /** True for the line of the member who paid, and false for a member's share. */
   readonly isPaid: boolean;
+  /** The amount in the currency's minor units. */
   readonly minor: bigint;
 };
 
@@ -31,10 +33,7 @@ export type Forgery = {
   readonly bill: readonly BillLine[];
 };
 
-/**
- * Returns each forgery's message and the resulting bill. Stops the build if a run no longer prints the
- * expected line.
- */
+/** Returns each forgery's message and the resulting bill. Fails the build if a run no longer prints the expected line. */
 export function loadForgeries(): readonly Forgery[] {
   let bill = loadBill("forgery/untouched");
   return attempts.map(([id, file, pattern]) => {
@@ -43,8 +42,8 @@ export function loadForgeries(): readonly Forgery[] {
       .split("\n")
       .find((it) => pattern.test(it));
     if (line === undefined) return failBuild(undefined, `"${id}" prints no line like ${pattern}`);
-    // Two kinds of run write no snapshot and keep the previous bill: a rejected attempt, and the last run, which
-    // changes nothing further.
+    // A run without outputs (`products`) keeps the previous bill. This applies to the rejected attempts, and to the
+    // last run, which makes no further change.
     if (run.products.length > 0) bill = loadBill(id);
     return { run: id, title: run.title, message: shortenMessage(line), bill };
   });

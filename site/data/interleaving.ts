@@ -17,20 +17,23 @@ export type LoadedInterleaving = {
   readonly run: Run;
   readonly interleaving: InterleavingResult;
   /** The name of the output file that holds the result. */
-  readonly product: string;
-  /** The same schedules executed on PostgreSQL, if a run did that. */
+  readonly outputName: string;
+  /** The results of executing the same schedules on PostgreSQL, or undefined if no run did so. */
   readonly executed:
     | {
         readonly run: Run;
         readonly schedules: ExecutedSchedules;
-        readonly product: string;
+        readonly outputName: string;
         /** Maps each step to its SQL statements. */
         readonly database: ScenarioDatabase;
       }
     | undefined;
 };
 
-/** Loads the result of a `yichus interleave` run, and that of the run that executed its schedules on a server. */
+/**
+ * Loads the result of a model checker run (`yichus interleave`). If another run executed its schedules on PostgreSQL,
+ * loads that result too.
+ */
 export function loadInterleaving(id: string, location?: string): LoadedInterleaving {
   const { run } = getRun(id, location);
   const interleaving = loadDocument(
@@ -38,12 +41,12 @@ export function loadInterleaving(id: string, location?: string): LoadedInterleav
     { name: "yichus.interleaving/1", schema: interleavingSchema },
     location,
   );
-  const product = findOutputName(run, "yichus.interleaving/1");
+  const outputName = findOutputName(run, "yichus.interleaving/1");
   const [group, ...name] = id.split("/");
   const executionRun = getRuns().find(
     (entry) => entry.run.id === [group, "executed", ...name].join("/"),
   );
-  if (executionRun === undefined) return { run, interleaving, product, executed: undefined };
+  if (executionRun === undefined) return { run, interleaving, outputName, executed: undefined };
   const schedules = loadDocument(
     executionRun.run,
     { name: "evenly.schedules/1", schema: executedSchedulesSchema },
@@ -55,10 +58,10 @@ export function loadInterleaving(id: string, location?: string): LoadedInterleav
   const executed = {
     run: executionRun.run,
     schedules,
-    product: findOutputName(executionRun.run, "evenly.schedules/1"),
+    outputName: findOutputName(executionRun.run, "evenly.schedules/1"),
     database,
   };
-  return { run, interleaving, product, executed };
+  return { run, interleaving, outputName, executed };
 }
 
 /** Returns the name of the output with this schema. The caller has checked that it exists. */

@@ -22,23 +22,23 @@ export function loadSnapshot(id: string, location?: string): LedgerSnapshot {
     : loadDocument(run, { name: "evenly.book/1", schema: ledgerSnapshotV1Schema }, location);
 }
 
-/** Loads the findings of a verification run. */
+/** Loads the report of a run that verified the ledger. */
 export function loadVerification(id: string, location?: string): Verification {
   const { run } = getRun(id, location);
   return loadDocument(run, { name: "evenly.verification/1", schema: verificationSchema }, location);
 }
 
-/** Loads the changes that a rebuild run made. */
+/** Loads the report of a run that rebuilt the balances from the postings. */
 export function loadRebuild(id: string, location?: string): RebuildReport {
   const { run } = getRun(id, location);
   return loadDocument(run, { name: "evenly.rebuild/1", schema: rebuildSchema }, location);
 }
 
-/** A rejected step of an `evenly attempt` run. */
+/** A step that the ledger rejected during an `evenly attempt` run. */
 export type RejectedStep = {
   readonly run: Run;
   /** The zero-based index of the step. */
-  readonly at: number;
+  readonly stepIndex: number;
   readonly step: AttemptsReport["steps"][number];
   /** The anchor of the step in the run's output. */
   readonly anchor: string;
@@ -52,18 +52,18 @@ export function findRejectedStep(id: string, titlePrefix: string, location?: str
     { name: "evenly.attempts/1", schema: attemptsSchema },
     location,
   );
-  const matches = steps.flatMap((step, at) =>
-    step.outcome === "refused" && step.title.startsWith(titlePrefix) ? [{ step, at }] : [],
+  const matches = steps.flatMap((step, stepIndex) =>
+    step.outcome === "refused" && step.title.startsWith(titlePrefix) ? [{ step, stepIndex }] : [],
   );
-  const [only] = matches;
-  if (only === undefined || matches.length > 1) {
+  const [match] = matches;
+  if (match === undefined || matches.length > 1) {
     return failBuild(
       location,
       `${matches.length} refused steps of "${id}" begin with "${titlePrefix}", not one`,
     );
   }
   const product = run.products.find(({ schema }) => schema === "evenly.attempts/1");
-  return { run, ...only, anchor: `${product?.name ?? ""}/steps/${only.at}` };
+  return { run, ...match, anchor: `${product?.name ?? ""}/steps/${match.stepIndex}` };
 }
 
 /** Returns the group with that name or id, or the only group if no name is given. */
@@ -85,8 +85,8 @@ export function findGroup(
 }
 
 /**
- * Returns the journals whose keys start with one of the space-separated `keyPrefixes`, or all journals if it is
- * undefined.
+ * Returns the journals whose idempotency keys start with one of the space-separated `keyPrefixes`. Returns all
+ * journals if `keyPrefixes` is undefined.
  */
 export function filterJournals(
   group: SnapshotGroup,

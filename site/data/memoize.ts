@@ -1,6 +1,6 @@
 /**
- * Memoizes a function of a text. All languages, and many pages in each, show the same files. The text itself is the
- * key, so a file that is edited during development gets a new result.
+ * Memoizes a function that takes a string. This pays off because many pages, in every language, show the same files.
+ * The cache key is the text itself, so a file that is edited during development gets a new result.
  */
 export function memoize<Result>(compute: (text: string) => Result): (text: string) => Result {
   const cache = new Map<string, { readonly value: Result }>();

@@ -6,7 +6,7 @@ import { readRepositoryFile } from "./repository.ts";
 
 const parseJson = memoize<unknown>(JSON.parse);
 
-/** An output of a run, with its text from `artifacts/`. */
+/** The manifest entry (`product`) of one of a run's output files, with the file's text from `artifacts/`. */
 export type OutputText = { readonly product: RunOutput; readonly text: string };
 
 /** Returns the text of one file of a run: an output, `stdout.txt` or `stderr.txt`. */

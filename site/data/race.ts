@@ -19,26 +19,27 @@ export type RecordedRace = {
 };
 
 /**
- * Returns the race that a run recorded. Fails the build if any isolation level is undecided, since its figures would
- * be missing.
+ * Returns the race that a run recorded. Fails the build if the exploration of any isolation level was inconclusive,
+ * because its counts would be missing.
  */
 export function loadRace(id: string, language: Language, location?: string): RecordedRace {
   const { run } = getRun(id, location);
   const race: Race = loadDocument(run, { name: schema, schema: raceSchema }, location);
+  // `orders` is the number of interleavings, or null if the exploration was inconclusive.
   const undecided = race.levels.find(({ orders }) => orders === null);
   if (undecided !== undefined) {
     return failBuild(location, `the run "${id}" did not decide the orders at ${undecided.level}`);
   }
-  const product = run.products.find((it) => it.schema === schema)?.name ?? "";
-  const document = runLink(language, run.id, product);
+  const outputName = run.products.find((it) => it.schema === schema)?.name ?? "";
+  const documentUrl = runLink(language, run.id, outputName);
   return {
     run,
-    view: createRaceView(race, { language, run: run.id, document }),
-    artifact: artifactLink(run.id, product),
+    view: createRaceView(race, { language, run: run.id, document: documentUrl }),
+    artifact: artifactLink(run.id, outputName),
   };
 }
 
-/** Returns the index of an isolation level. Stops the build if the race did not run at that level. */
+/** Returns the index of an isolation level. Fails the build if the race did not run at that level. */
 export function findLevelIndex(
   { run, view }: RecordedRace,
   level: string,

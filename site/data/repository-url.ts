@@ -3,7 +3,7 @@ import {
   type RepositoryVariables,
 } from "@receipts/formats/site/repository-url.ts";
 
-/** Returns the repository's URL. Returns undefined if it is unknown, and pages then omit the link. */
+/** Returns the repository's URL, or undefined if it is unknown. In that case, pages omit their links to the repository. */
 export function getRepositoryUrl(variables: RepositoryVariables = process.env): string | undefined {
   return parseRepositoryUrl(variables);
 }

@@ -2,7 +2,10 @@ import type { Language } from "@receipts/formats/site/languages.ts";
 import { runMessages } from "../i18n/messages/run.ts";
 import { wereExecuted } from "./runs.ts";
 
-/** Returns `caption`, which says that these runs were executed for this build, or a notice if any of them was not. */
+/**
+ * Returns `caption` if all the given runs were executed for this build, as the caption claims. Otherwise returns a
+ * notice that they were not.
+ */
 export function getExecutionCaption(
   caption: string,
   ids: readonly string[],

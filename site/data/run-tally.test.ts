@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { layoutMessages } from "../i18n/messages/layout.ts";
 import { tallyRuns } from "./run-tally.ts";
 
+// The verdict "good" means that a run reproduced its accepted output, and "unavailable" that it was not executed.
 test.for([
   [["good", "good"], "good", "2 runs, 2 reproduced", "2件の実行、一致2件"],
   [["good", "unavailable"], "unavailable", "1 reproduced, 1 not run", "一致1件、未実行1件"],
@@ -13,11 +14,14 @@ test.for([
     "3 runs, 1 reproduced, 1 not run",
     "3件中、一致1件、未実行1件",
   ],
-] as const)("the verdicts %j are summarized as %s: %s", ([verdicts, ...expected]) => {
-  const counts = tallyRuns(verdicts.map((verdict) => ({ verdict })));
-  expect([
-    counts.mark,
-    layoutMessages.en.runSummary(counts),
-    layoutMessages.ja.runSummary(counts),
-  ]).toEqual(expected);
-});
+] as const)(
+  'runs with the verdicts %j get the overall verdict %s and the summary "%s"',
+  ([verdicts, ...expected]) => {
+    const counts = tallyRuns(verdicts.map((verdict) => ({ verdict })));
+    expect([
+      counts.mark,
+      layoutMessages.en.runSummary(counts),
+      layoutMessages.ja.runSummary(counts),
+    ]).toEqual(expected);
+  },
+);

@@ -1,11 +1,12 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 
 /**
- * The counts of a set of runs by verdict. `mark` is the overall verdict, which sets the colour and shape of their
+ * The number of runs with each verdict. `mark` is the overall verdict, which sets the colour and shape of the summary
  * badge.
  */
 export type RunTally = {
   readonly all: number;
+  /** The number of runs that reproduced their accepted output. */
   readonly good: number;
   readonly notRun: number;
   readonly mark: "good" | "unavailable" | "bad";

@@ -8,10 +8,11 @@ import {
 import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
-/** A run in the manifest, with its verdict from the rerun before this build. */
+/** A run from the manifest, with the verdict of the rerun that preceded this build. */
 export type RunView = {
   readonly run: Run;
   readonly verdict: Verdict;
+  /** The differences between the rerun and the accepted result. */
   readonly findings: readonly RerunFinding[];
 };
 
@@ -50,7 +51,7 @@ export function getRun(id: string, location?: string): RunView {
   );
 }
 
-/** Returns the sandbox in which a run was executed for this build; undefined if it was not executed. */
+/** Returns the sandbox in which a run was executed for this build, or undefined if it was not executed. */
 export function getRunSandbox({ id }: Run): Sandbox | undefined {
   return decodeSandboxes(readRepositoryFile(`artifacts/${sandboxesFileName}`)).get(id);
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { splitSourceLocations } from "./source-locations.ts";
 
+/** A run's `materials` are its input files. */
 const run = {
   directory: "content/demos/a",
   materials: ["content/demos/a/ledger.bosatsu", "content/demos/a/more/spec.bosatsu", "top.sql"].map(
@@ -22,9 +23,12 @@ const cases = [
   ["ledger.bosatsu says 12:30", "ledger.bosatsu says 12:30"],
 ] as const;
 
-test.each(cases)('links only the locations in the run\'s inputs in "%s"', (text, expected) => {
-  const rendered = splitSourceLocations(text, run).map((part) =>
-    typeof part === "string" ? part : `[${part.text} ${part.path} ${part.line}]`,
-  );
-  expect(rendered.join("")).toBe(expected);
-});
+test.each(cases)(
+  'turns only references to the run\'s input files into links in "%s"',
+  (text, expected) => {
+    const rendered = splitSourceLocations(text, run).map((part) =>
+      typeof part === "string" ? part : `[${part.text} ${part.path} ${part.line}]`,
+    );
+    expect(rendered.join("")).toBe(expected);
+  },
+);

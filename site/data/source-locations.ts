@@ -7,7 +7,10 @@ export type SourceLocationLink = {
   readonly line: number;
 };
 
-/** Splits a text into plain parts and references to the run's files, such as `account.bosatsu:12:3`. */
+/**
+ * Splits a text into plain parts and references to the run's input files (`materials`), such as
+ * `account.bosatsu:12:3`.
+ */
 export function splitSourceLocations(
   text: string,
   run: Pick<Run, "directory" | "materials">,

@@ -10,7 +10,7 @@ export type SourcePage = {
   readonly runs: readonly Run[];
 };
 
-/** Files that a released page once quoted. Their pages are kept. */
+/** Files that an earlier release of the site quoted. Their pages are kept, so that links to them still work. */
 const formerlyQuoted = ["ledger/README.md", "ledger/migrations/0001_journals_and_postings.sql"];
 
 /** Returns every file that has a page, by path. */

@@ -18,10 +18,10 @@ const files = {
 
 export type StressTestKind = keyof typeof files;
 
-/** The tables of the page, in its order. */
+/** The kinds of stress test, in the order in which the page shows their tables. */
 export const stressTestKinds: readonly StressTestKind[] = ["fuzz", "faults", "mutation"];
 
-/** Returns the path under which the site publishes the counts. */
+/** Returns the path under which the site publishes the results of a stress test. */
 export function getStressTestPath(kind: StressTestKind): string {
   return `hard-use/${kind}.json`;
 }

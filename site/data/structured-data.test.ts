@@ -17,7 +17,7 @@ const page = {
   crumbs: [{ label: "Home", link: "/en/" }, { label: "Engineering" }],
 } as const;
 
-test("escapes a title so that it cannot close the script element, and parses back to the same data", () => {
+test("escapes a title so that it cannot close the script element, without changing the parsed data", () => {
   const text = renderStructuredData(page);
   expect(text).not.toContain("<");
   expect(JSON.parse(text)["@graph"][0]).toMatchObject({

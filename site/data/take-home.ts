@@ -8,14 +8,14 @@ import {
   getArchivePath,
   getProgramPath,
   siteAuditFile,
-} from "@receipts/formats/site/take-home.ts";
+} from "@receipts/formats/site/downloads.ts";
 import { readRepositoryFile } from "./repository.ts";
 
-/** Commands for the reader's shell. */
+/** The shell commands with which readers reproduce a run on their own machines. */
 type TakeHomeCommands = {
   /** Installs the run's program, so that it can be started by name. */
   readonly install: string;
-  /** Repeats the run and reports whether the output is identical. It needs no prior installation. */
+  /** Repeats the run and reports whether the output is identical. It works without running `install` first. */
   readonly rerun: string;
 };
 
@@ -35,7 +35,10 @@ export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands
   };
 }
 
-/** Returns the command that repeats all runs of the site at `siteUrl`, or undefined if no build has made its packages. */
+/**
+ * Returns the command that repeats all runs of the site at `siteUrl`, or undefined if the packages have not been
+ * built.
+ */
 export function getRerunAllCommand(siteUrl: string): string | undefined {
   const digests = readDigests();
   const programs = downloadablePrograms.map((program) =>

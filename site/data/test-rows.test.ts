@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { buildTestRows } from "./test-rows.ts";
 
-test("a package's row lists its second-level suites, or its top-level suite if there are none", () => {
+test("a package's row lists its second-level test suites, or its top-level suite if it has no others", () => {
   const suite = (depth: number, name: string) => ({ depth, name, passed: 1, failed: 0 });
   const counts = { passed: 2, failed: 1, failures: [] };
   const tests = {
@@ -19,7 +19,7 @@ test("a package's row lists its second-level suites, or its top-level suite if t
     untested: [],
   };
   expect(buildTestRows(tests)).toEqual([
-    { name: "A", at: "/packages/0", failed: 1, subjects: ["one", "two"] },
-    { name: "B", at: "/packages/1", failed: 1, subjects: ["alone"] },
+    { name: "A", pointer: "/packages/0", failed: 1, suiteNames: ["one", "two"] },
+    { name: "B", pointer: "/packages/1", failed: 1, suiteNames: ["alone"] },
   ]);
 });

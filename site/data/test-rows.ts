@@ -1,19 +1,21 @@
-import type { TestsReport } from "@receipts/formats/solver/tests.ts";
+import type { TestsReport } from "@receipts/formats/solver/tests-report.ts";
 
-/** The test results of one package: its counts, their location in the output, and its suite names. */
+/** A table row with the test results of one package. */
 export type PackageTestRow = {
   readonly name: string;
-  /** A JSON pointer to the package. */
-  readonly at: string;
+  /** The JSON pointer to the package's results in the test report. */
+  readonly pointer: string;
   readonly failed: number;
   /** The names of the second-level suites, or of the top-level suite if there are none. */
-  readonly subjects: readonly string[];
+  readonly suiteNames: readonly string[];
 };
 
 export function buildTestRows({ packages }: TestsReport): readonly PackageTestRow[] {
   return packages.map(({ package: name, failed, suites }, index) => {
-    const inner = suites.filter(({ depth }) => depth === 1);
-    const subjects = (inner.length > 0 ? inner : suites).map((suite) => suite.name);
-    return { name, at: `/packages/${index}`, failed, subjects };
+    const secondLevelSuites = suites.filter(({ depth }) => depth === 1);
+    const suiteNames = (secondLevelSuites.length > 0 ? secondLevelSuites : suites).map(
+      (suite) => suite.name,
+    );
+    return { name, pointer: `/packages/${index}`, failed, suiteNames };
   });
 }

@@ -1,4 +1,4 @@
-import { type TestsReport, testsSchema } from "@receipts/formats/solver/tests.ts";
+import { type TestsReport, testsSchema } from "@receipts/formats/solver/tests-report.ts";
 import { loadDocument } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 

@@ -3,7 +3,10 @@ import { defaultLanguage, type Language, parseLanguage } from "@receipts/formats
 /** A post or note, whose id is `<language>/<slug>`. */
 type ContentEntry = { readonly id: string };
 
-/** Returns each article in a language, or in English if it has no translation. Throws if an original is missing. */
+/**
+ * Returns each article in the given language, or in English if it has no translation. Throws if a translation has no
+ * English original.
+ */
 export function selectTranslations<Entry extends ContentEntry>(
   entries: readonly Entry[],
   language: Language,

@@ -3,10 +3,10 @@ import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import type { LedgerMessages } from "../i18n/messages/ledger.ts";
 import { formatLedgerAmount, getMemberName } from "../views/ledger-text.ts";
 
-/** One check of a verification, with its findings. */
+/** A table row for one check of the ledger verification, with the problems that the check found (its findings). */
 export type VerificationRow = {
-  /** Where the findings are in the document, as a JSON pointer. */
-  readonly at: string;
+  /** The JSON pointer to the check's findings in the verification report. */
+  readonly pointer: string;
   readonly label: string;
   readonly findings: readonly FindingFields[];
 };
@@ -26,18 +26,21 @@ export function buildVerificationRows(
 ): readonly VerificationRow[] {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents, deep } =
     verification;
-  const main = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
+  const mainChecks = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
   const buildRows = (
     lists: Readonly<Record<string, readonly Finding[]>>,
     labels: Readonly<Record<string, string>>,
-    parent: string,
+    parentPointer: string,
   ) =>
     Object.entries(lists).map(([name, findings]) => ({
-      at: `${parent}/${name}`,
+      pointer: `${parentPointer}/${name}`,
       label: labels[name] ?? name,
       findings: findings.map((finding) => formatFields(finding, messages, snapshot)),
     }));
-  return [...buildRows(main, messages.checks, ""), ...buildRows(deep, messages.deep, "/deep")];
+  return [
+    ...buildRows(mainChecks, messages.checks, ""),
+    ...buildRows(deep, messages.deep, "/deep"),
+  ];
 }
 
 function formatFields(

@@ -1,6 +1,6 @@
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
-import { conceptToMarkdown } from "./concept-twin.ts";
+import { conceptToMarkdown } from "./concept-to-markdown.ts";
 import { addDownloadCommands, getEditUrl, rewriteLinks } from "./links.ts";
 import { getPagePath } from "./paths.ts";
 import { renderMarkdown } from "./render.ts";
@@ -15,7 +15,7 @@ test.each([
   ["content/notes/ja/language.mdx", "notes/language"],
   ["LICENSE", "docs/license"],
   ["site/README.md", undefined],
-])("the page of %s is %s", (file, path) => {
+])("the file %s maps to the page path %s", (file, path) => {
   expect(getPagePath(file)).toBe(path);
 });
 
@@ -57,15 +57,15 @@ test.each([
   ["[a](#b) [c](https://example.com/) `[d](e.md)`", undefined, undefined],
 ])(
   "the link in %s is rewritten for the site when the repository is %s",
-  (text, repository, linked) => {
+  (text, repository, expected) => {
     const source = { file: "docs/race/a.md", text, links: parseOutline(text).links };
     const page = (path: string) => `/${path}/`;
     const published = (file: string) => `/files/${file}`;
-    expect(rewriteLinks(source, { page, published, repository })).toBe(linked ?? text);
+    expect(rewriteLinks(source, { page, published, repository })).toBe(expected ?? text);
   },
 );
 
-test("an install line downloads exactly the published archives that it names", () => {
+test("an npm install line is prefixed with a download of exactly the published archives that it names", () => {
   const programs = ["a-1.tgz", "a-b-1.tgz"].map((name) => `https://x.example/programs/${name}`);
   const lines = ["npm install -D ./a-b-1.tgz pg", "npm install ./build/a-1.tgz"];
   expect(addDownloadCommands(lines.join("\n"), programs).split("\n")).toEqual([
@@ -78,13 +78,13 @@ test.each([
   ["refs/heads/main", "edit/main"],
   ["refs/pull/1/merge", "blob/HEAD"],
   [undefined, "blob/HEAD"],
-])("the edit link of a build of %s uses %s", (gitRef, view) => {
+])("the edit link in a build of the Git ref %s points to %s", (gitRef, view) => {
   expect(getEditUrl("https://git.example/r/", "docs/a.md", gitRef)).toBe(
     `https://git.example/r/${view}/docs/a.md`,
   );
 });
 
-test("a rendered page has no title or comment, and keeps digits and double hyphens", async () => {
+test("rendering Markdown drops the title and HTML comments, and leaves digits and double hyphens unchanged", async () => {
   const page = await renderMarkdown(
     "# T\n\n<!-- x -->\n\nPass --all to `a` 2.5 times. More.\n\n## B\n",
   );
@@ -95,12 +95,12 @@ test("a rendered page has no title or comment, and keeps digits and double hyphe
   });
 });
 
-test("only a block that is marked as output is wrapped as output", async () => {
+test("only a code block that is marked as output is wrapped in an output container", async () => {
   const { html } = await renderMarkdown("# T\n\n```text\na\n```\n\n```text output\nb\n```\n");
   expect(html).toMatch(/^<pre.*>a<.*<\/pre>\n<div class="output"><pre.*>b<.*<\/pre><\/div>$/);
 });
 
-test("the Markdown version of a concept page replaces components outside code blocks, and rejects unknown ones", () => {
+test("converting a concept page to Markdown replaces components outside code blocks, and throws for an unknown component", () => {
   const resolvers = {
     excerpt: (...args: readonly string[]) => args.join(" "),
     runLink: (run: string) => `Run ${run}`,

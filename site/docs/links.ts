@@ -6,9 +6,9 @@ import {
 import { getPagePath } from "./paths.ts";
 
 export type LinkResolvers = {
-  /** Returns the URL of a page from its path without the language. */
+  /** Returns the URL of a page, given its path without the language prefix. */
   readonly page: (path: string) => string;
-  /** Returns the URL of a published file. Generated pages link to the JSON Schemas. */
+  /** Returns the URL of a file that the site publishes, such as a JSON Schema that a generated page links to. */
   readonly published: (file: string) => string;
   /** The repository's URL, if it is known. */
   readonly repository: string | undefined;
@@ -59,7 +59,10 @@ export function addDownloadCommands(text: string, programs: readonly string[]): 
   });
 }
 
-/** Returns the URL for editing a file. GitHub's editor needs a branch; without one, the file's page is linked. */
+/**
+ * Returns the URL for editing a file on GitHub. The editor needs a branch, so if `gitRef` is not one, returns the URL
+ * for viewing the file.
+ */
 export function getEditUrl(repository: string, file: string, gitRef: string | undefined): string {
   const branch = /^refs\/heads\/(.+)$/.exec(gitRef ?? "")?.[1];
   return getFileUrl(repository, file, branch === undefined ? undefined : `edit/${branch}`);

@@ -7,7 +7,7 @@ import { readRepositoryFile } from "../data/repository.ts";
 import { getRun } from "../data/runs.ts";
 import { pageLink, runLink } from "../i18n/links.ts";
 import { runMessages } from "../i18n/messages/run.ts";
-import { conceptToMarkdown } from "./concept-twin.ts";
+import { conceptToMarkdown } from "./concept-to-markdown.ts";
 import { getDocsPages, renderDocsPage, toMarkdownVersion } from "./pages.ts";
 
 /** A documentation page as plain Markdown. */
@@ -17,7 +17,7 @@ type MarkdownVersion = {
   readonly text: string;
 };
 
-/** Returns the Markdown version of every documentation page that is written in a language. */
+/** Returns the Markdown version of every documentation page that exists in the given language. */
 export async function listMarkdownVersions(
   language: Language,
 ): Promise<readonly MarkdownVersion[]> {
@@ -31,6 +31,7 @@ export async function listMarkdownVersions(
   return [...(await Promise.all(pages)), ...concepts.map((note) => convertConcept(note, language))];
 }
 
+/** Converts a concept page, which is a design note written in MDX, to plain Markdown. */
 function convertConcept(note: Note, language: Language): MarkdownVersion {
   const path = getNotePath(note);
   const { title, description, standfirst } = note.data;

@@ -24,7 +24,10 @@ import { addUnlistedPages, buildSidebar, type SidebarSection } from "./sidebar.t
 export type DocsPage = {
   /** The page's URL path, without the language prefix. */
   readonly path: string;
-  /** The source file, relative to the repository. A generated page has the name that it would have in docs/. */
+  /**
+   * The source file, relative to the repository root. A generated page has no source, and uses the path that it would
+   * have in docs/.
+   */
   readonly file: string;
   readonly title: string;
   readonly text: string;
@@ -43,7 +46,7 @@ const getOutline = memoize(parseOutline);
 const render = memoize(renderMarkdown);
 const cache = new Map<Language, readonly DocsPage[]>();
 
-/** Returns every documentation page that is written in Markdown, in a language or else in English. */
+/** Returns every Markdown documentation page in the given language. Untranslated pages fall back to English. */
 export function getDocsPages(language: Language): readonly DocsPage[] {
   const pages = (import.meta.env.PROD ? cache.get(language) : undefined) ?? readPages(language);
   cache.set(language, pages);
@@ -65,7 +68,7 @@ export async function renderDocsPage(page: DocsPage): Promise<RenderedMarkdown> 
   return { ...rendered, html: addOriginalAnchors(rendered, page) };
 }
 
-/** Returns a page's Markdown version, whose links lead to the other Markdown versions. */
+/** Returns a page as plain Markdown, with links that point to the Markdown versions of other pages. */
 export function toMarkdownVersion(page: DocsPage): string {
   return prepareMarkdown(page, {
     page: createMarkdownUrlResolver(page.language),
@@ -74,8 +77,8 @@ export function toMarkdownVersion(page: DocsPage): string {
 }
 
 /**
- * Creates a function from a page's path to the absolute URL of its Markdown version, which is English if the page is
- * untranslated.
+ * Creates a function that maps a page's path to the absolute URL of its Markdown version. For an untranslated page,
+ * that is the English version.
  */
 export function createMarkdownUrlResolver(language: Language): (path: string) => string {
   const languageByPath = new Map(getDocsPages(language).map((page) => [page.path, page.language]));
@@ -100,7 +103,7 @@ function prepareMarkdown(
 }
 
 /**
- * Also gives each heading of a translation the anchor of the English heading, because untranslated pages link to the
+ * Adds the anchor of the English heading to each heading of a translated page, because untranslated pages link to the
  * English anchors.
  */
 function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: DocsPage): string {

@@ -1,9 +1,9 @@
 import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
 
-/** The documentation's index. Its lists are the sidebar. */
+/** The index page of the documentation. The sidebar is built from its lists. */
 export const indexFile = "docs/README.md";
 
-/** Files outside docs/ that are documentation pages too, with their paths. */
+/** Maps the files outside docs/ that are also documentation pages to their page paths. */
 export const projectFiles: ReadonlyMap<string, string> = new Map([
   ["ARCHITECTURE.md", "docs/architecture"],
   ["CHANGELOG.md", "docs/changelog"],
@@ -12,8 +12,8 @@ export const projectFiles: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Returns the site path, without the language, of a repository file, or undefined if it has no page. A directory's
- * README.md or quick-start.md is the page of the directory, and a translation has the path of its original.
+ * Returns the page path (without the language prefix) of a repository file, or undefined if the file has no page. A
+ * README.md or quick-start.md gets the path of its directory, and a translation gets the path of its English original.
  */
 export function getPagePath(file: string): string | undefined {
   const concept = /^content\/notes\/[\w-]+\/([^/]+)\.mdx$/.exec(file)?.[1];
@@ -27,7 +27,7 @@ export function getOriginalFile(file: string): string {
   return file.replace(new RegExp(`^docs/(?:${languages.join("|")})/`), "docs/");
 }
 
-/** Returns where the translation of an English file would be. */
+/** Returns the path of an English file's translation, whether or not the translation exists. */
 export function getTranslationFile(file: string, language: Language): string {
   return language === defaultLanguage ? file : file.replace(/^docs\//, `docs/${language}/`);
 }

@@ -5,7 +5,7 @@ import { scrollableTables } from "../markdown/scrollable-tables.ts";
 import { type TreeNode, walk } from "../markdown/tree.ts";
 
 export type RenderedMarkdown = {
-  /** Everything below the title. */
+  /** The HTML of everything below the title. */
   readonly html: string;
   readonly headings: readonly MarkdownHeading[];
   /** The first sentence of the first paragraph, as plain text. */
@@ -15,7 +15,8 @@ export type RenderedMarkdown = {
 /** Only these languages are highlighted, because loading another grammar for a single block would slow down the build. */
 const highlightedLanguages = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
 
-// Unlike posts, documentation may contain digits, and `--flag` must not become a dash.
+// Unlike posts, documentation may contain hard-coded numbers, so they are not checked. Smartypants is off, because it
+// would turn the hyphens of `--flag` into a dash.
 const processor = createMarkdownProcessor({
   smartypants: false,
   remarkPlugins: [remarkCjkFriendly, () => prepareTree],
@@ -58,7 +59,7 @@ function isComment({ type, value }: TreeNode): boolean {
   return type === "html" && value?.startsWith("<!--") === true;
 }
 
-/** Wraps a `text output` block in `<div class="output">`, so that it does not look like something to type. */
+/** Wraps a `text output` block in `<div class="output">`, so that readers do not mistake it for a command. */
 function markOutput(node: TreeNode): TreeNode {
   if (node.type !== "code" || !node.meta?.startsWith("output")) return node;
   const data = { hName: "div", hProperties: { className: ["output"] } };

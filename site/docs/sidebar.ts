@@ -22,7 +22,7 @@ type IndexItem = SidebarEntry & { readonly file: string; readonly end: number };
 type IndexSection = {
   readonly title: string;
   readonly items: readonly IndexItem[];
-  /** The directories of its pages, and those that it names as `<!-- also docs/DIRECTORY -->`. */
+  /** The directories that contain the section's pages, plus any that it names with `<!-- also docs/DIRECTORY -->`. */
   readonly directories: readonly string[];
 };
 
@@ -35,8 +35,9 @@ export function buildSidebar(index: IndexFile): readonly SidebarSection[] {
 }
 
 /**
- * Adds a list item to the index for each page that it lacks, so that no page is unreachable. A page is added to the
- * last section that has a page from the same directory, or else to the last section.
+ * Adds a list item to the index for each page that the index omits, so that no page is unreachable. A page goes into
+ * the last section that has a page from the same directory. If there is no such section, it goes into the final
+ * section.
  */
 export function addUnlistedPages(
   index: IndexFile,

@@ -11,12 +11,15 @@ import { type Command, EditorView, keymap } from "@codemirror/view";
 import { promptPanel, showPrompt } from "./prompt-panel.ts";
 
 type CompletionList = {
+  /** The range of text that a completion replaces. */
   readonly replaces: { readonly start: number; readonly end: number };
   readonly items: readonly {
     readonly name: string;
     readonly type: string;
+    /** The package that the name must be imported from, or null if it needs no import. */
     readonly from: string | null;
-    readonly importEdit: { readonly at: number; readonly text: string } | undefined;
+    /** The edit that adds the import: the `text` to insert at the offset `at`. */
+    readonly importEdit: { readonly offset: number; readonly text: string } | undefined;
   }[];
 };
 
@@ -36,8 +39,8 @@ export type LanguageFeatureMessages = {
   readonly close: string;
 };
 
-/** Adds completion, go-to-definition and renaming, on the usual keys. */
-export function languageFeatures(
+/** Creates an extension for completion, go-to-definition (F12), renaming (F2) and formatting (Shift-Alt-F). */
+export function createLanguageFeatures(
   commands: LanguageCommands,
   messages: LanguageFeatureMessages,
 ): Extension {
@@ -87,18 +90,18 @@ async function getCompletions(
       label: name,
       detail: from ?? type,
       sortText: String(index).padStart(5, "0"),
-      ...(importEdit === undefined ? {} : { apply: withImport(importEdit) }),
+      ...(importEdit === undefined ? {} : { apply: createApplyWithImport(importEdit) }),
     })),
   };
 }
 
-/** Inserts a completion and its import as one undo step. */
-function withImport(importEdit: { readonly at: number; readonly text: string }) {
+/** Returns a function that inserts a completion and its import as one undo step. */
+function createApplyWithImport(importEdit: { readonly offset: number; readonly text: string }) {
   return (view: EditorView, picked: Completion, from: number, to: number): void => {
     const inserted = insertCompletionText(view.state, picked.label, from, to);
     view.dispatch(
       { ...inserted, annotations: pickedCompletion.of(picked), userEvent: "input.complete" },
-      { changes: { from: importEdit.at, insert: importEdit.text }, sequential: true },
+      { changes: { from: importEdit.offset, insert: importEdit.text }, sequential: true },
     );
   };
 }

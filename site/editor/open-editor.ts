@@ -14,7 +14,7 @@ import { jsonTokens } from "../highlight/json-tokens.ts";
 import { markedLine, markLine } from "./marked-line.ts";
 import { editorTheme } from "./theme.ts";
 import { createStreamLanguage } from "./token-language.ts";
-import { type TypeInfo, typeTooltip } from "./type-tooltip.ts";
+import { createTypeTooltipExtension, type TypeInfo } from "./type-tooltip.ts";
 
 type EditedFile = {
   /** Identifies the file to callers. */
@@ -79,14 +79,14 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
     state: getFileState(states, activeFile),
     parent: root,
     root,
-    dispatchTransactions: (transactions, { state: before }) => {
+    dispatchTransactions: (transactions, { state: previousState }) => {
       view.update(transactions);
       states.set(activeFile, view.state);
       if (
         transactions.some(
           (transaction) => transaction.docChanged && !transaction.isUserEvent("outside"),
         ) &&
-        before !== view.state
+        previousState !== view.state
       ) {
         options.onChange(activeFile, view.state.doc.toString());
       }
@@ -174,19 +174,19 @@ function createFileState(
   { getTypeAt, messages }: EditorOptions,
 ): EditorState {
   const isBosatsu = language === "bosatsu";
-  const types: Extension = isBosatsu
-    ? typeTooltip((offset) => getTypeAt(name, offset), messages.noTypeInfo)
+  const typeTooltipExtension: Extension = isBosatsu
+    ? createTypeTooltipExtension((offset) => getTypeAt(name, offset), messages.noTypeInfo)
     : [];
   return EditorState.create({
     doc: text,
     extensions: [
       lineNumbers(),
       history(),
-      types,
+      typeTooltipExtension,
       lazyExtensions.of([]),
       keymap.of([...lintKeymap, ...defaultKeymap, ...historyKeymap]),
       indentUnit.of("  "),
-      isBosatsu ? bosatsu : json,
+      isBosatsu ? bosatsuLanguage : jsonLanguage,
       markedLine,
       editorTheme,
       // The content is focusable anyway, but tools that only read attributes need the tabindex.
@@ -195,8 +195,8 @@ function createFileState(
   });
 }
 
-const bosatsu = createStreamLanguage(bosatsuTokens);
-const json = createStreamLanguage(jsonTokens);
+const bosatsuLanguage = createStreamLanguage(bosatsuTokens);
+const jsonLanguage = createStreamLanguage(jsonTokens);
 
 function getFileState(states: ReadonlyMap<string, EditorState>, name: string): EditorState {
   const state = states.get(name);

@@ -37,7 +37,7 @@ const highlightStyle = HighlightStyle.define(
  * Returns the style of a wavy underline. CodeMirror's default uses images, which the content security policy would
  * block.
  */
-const wavyUnderline = (colour: string) => ({
+const createWavyUnderline = (colour: string) => ({
   backgroundImage: "none",
   paddingBottom: "0",
   textDecoration: `underline wavy var(${colour}) 1px`,
@@ -58,8 +58,8 @@ const baseTheme = EditorView.theme({
   ".cm-line": { padding: "0 0.8rem 0 0.4rem" },
   ".cm-gutters": { backgroundColor: "var(--wash)", color: "var(--soft)", border: "0" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "2.6rem", padding: "0 0.5rem 0 0.2rem" },
-  ".cm-lintRange-error": wavyUnderline("--bad"),
-  ".cm-lintRange-warning": wavyUnderline("--wait"),
+  ".cm-lintRange-error": createWavyUnderline("--bad"),
+  ".cm-lintRange-warning": createWavyUnderline("--wait"),
   ".cm-lintRange-active": { backgroundColor: "color-mix(in srgb, var(--bad) 12%, transparent)" },
   ".cm-tooltip": {
     backgroundColor: "var(--paper)",

@@ -21,15 +21,16 @@ export const tagByTokenClass: Readonly<Record<TokenClass, Tag>> = {
 type TokenizerState = {
   /** The constructs, such as strings, that are still open from one line to the next. */
   open: OpenRules;
-  line: readonly HighlightToken[];
-  next: number;
+  // The tokens of the current line.
+  lineTokens: readonly HighlightToken[];
+  nextTokenIndex: number;
 };
 
 /** Adapts a grammar to the editor. Tokenizes each line at its start, then returns one token at a time. */
 export function createStreamLanguage(grammar: Grammar): StreamLanguage<TokenizerState> {
   return StreamLanguage.define<TokenizerState>({
     name: grammar.name,
-    startState: () => ({ open: [], line: [], next: 0 }),
+    startState: () => ({ open: [], lineTokens: [], nextTokenIndex: 0 }),
     copyState: (state) => ({ ...state }),
     tokenTable: Object.fromEntries(Object.entries(tagByTokenClass)),
     languageData:
@@ -37,12 +38,12 @@ export function createStreamLanguage(grammar: Grammar): StreamLanguage<Tokenizer
     token(stream, state) {
       if (stream.sol()) {
         const { tokens, open } = tokenizeLine(stream.string, grammar, state.open);
-        Object.assign(state, { line: tokens, next: 0, open });
+        Object.assign(state, { lineTokens: tokens, nextTokenIndex: 0, open });
       }
-      let token = state.line[state.next];
+      let token = state.lineTokens[state.nextTokenIndex];
       while (token !== undefined && token.end <= stream.pos) {
-        state.next += 1;
-        token = state.line[state.next];
+        state.nextTokenIndex += 1;
+        token = state.lineTokens[state.nextTokenIndex];
       }
       if (token === undefined) {
         stream.skipToEnd();

@@ -17,7 +17,7 @@ export type TypeInfo = {
 export type TypeSource = (offset: number) => Promise<TypeInfo | undefined>;
 
 /** Shows a name's type in a tooltip on hover or on Ctrl+I. Ctrl+I also announces the type to screen readers. */
-export function typeTooltip(source: TypeSource, noTypeMessage: string): Extension {
+export function createTypeTooltipExtension(source: TypeSource, noTypeMessage: string): Extension {
   const hover = hoverTooltip(async (_, offset) => {
     const info = await source(offset);
     return info === undefined ? null : createTooltip(info);

@@ -15,18 +15,21 @@ import { type OpenRules, tokenizeLine } from "./tokenize.ts";
 
 const highlighter = await createShikiHighlighter({ langs: codeLanguages, theme: codeTheme });
 
-/** Returns the role of each character in the build's highlighter, or `plain` if it has none. */
+/**
+ * Returns the highlighting role (such as "keyword") that the build-time highlighter gives each character, or "plain"
+ * if it gives none.
+ */
 async function getBuildRoles(text: string): Promise<readonly string[]> {
   const root = await highlighter.codeToHast(text, "bosatsu", {
     wrap: null,
     transformers: codeTransformers,
   });
   const roles: string[] = [];
-  collect(root, "plain", roles);
+  collectRoles(root, "plain", roles);
   return roles;
 }
 
-/** Returns the role of each character in the editor's highlighter. */
+/** Returns the highlighting role that the editor's highlighter gives each character. */
 function getEditorRoles(text: string): readonly string[] {
   let open: OpenRules = [];
   return text.split("\n").flatMap((line, index) => {
@@ -42,22 +45,22 @@ function getEditorRoles(text: string): readonly string[] {
   });
 }
 
-function collect(node: object, role: string, roles: string[]): void {
+function collectRoles(node: object, role: string, roles: string[]): void {
   const { value, properties, children } = nodeSchema.parse(node);
   const className = String(properties["class"] ?? "");
   const innerRole = className.startsWith("c-") ? className.slice(2) : role;
   for (let index = 0; index < value.length; index += 1) roles.push(innerRole);
-  for (const child of children) collect(child, innerRole, roles);
+  for (const child of children) collectRoles(child, innerRole, roles);
 }
 
-/** The visible parts of a node in the highlighter's tree. */
+/** The fields that these tests read from a node of the highlighter's syntax tree. */
 const nodeSchema = z.object({
   value: z.string().default(""),
   properties: z.record(z.string(), z.unknown()).default({}),
   children: z.array(z.looseObject({})).default([]),
 });
 
-/** A span of source that the parser recognizes, with the roles that it may have. */
+/** A span of source code that the parser recognizes, with the highlighting roles that are valid for it. */
 type SourceSpan = {
   readonly label: string;
   readonly region: Region;
@@ -122,22 +125,22 @@ describe("the build and editor highlighters agree with the parser", () => {
       if (!parsed.ok) throw new Error(`${path} does not parse`);
       const roles = await getBuildRoles(text);
       expect(roles.length).toBe(text.trimEnd().length);
-      const isText = (index: number) => !/\s/.test(text.charAt(index));
+      const isNonWhitespace = (index: number) => !/\s/.test(text.charAt(index));
       const editorRoles = getEditorRoles(text.trimEnd());
       const disagreements = roles.flatMap((role, index) => {
-        if (role === editorRoles[index] || !isText(index)) return [];
+        if (role === editorRoles[index] || !isNonWhitespace(index)) return [];
         const line = text.slice(0, index).split("\n").length;
         return [
           `line ${line}: ${text.charAt(index)} is ${role} in the build, ${editorRoles[index]} in the editor`,
         ];
       });
       expect(disagreements).toEqual([]);
-      const mismatches = collectSpans(parsed.product).flatMap(
+      const mismatches = collectSpans(parsed.output).flatMap(
         ({ label, region, roles: allowed }) => {
-          const inside = roles.slice(region.start, region.end);
+          const rolesInSpan = roles.slice(region.start, region.end);
           // The end of a line has no role.
           const spanRoles = new Set(
-            inside.filter((_, index) => text[region.start + index] !== "\n"),
+            rolesInSpan.filter((_, index) => text[region.start + index] !== "\n"),
           );
           const unexpectedRoles = [...spanRoles].filter((role) => !allowed.includes(role));
           if (unexpectedRoles.length === 0) return [];
@@ -153,6 +156,7 @@ describe("the build and editor highlighters agree with the parser", () => {
 });
 
 describe("every keyword is highlighted as a keyword", () => {
+  // In each example, `@` marks the start of the keyword.
   const examples: Readonly<Record<string, string>> = {
     as: "from A import b @as c",
     case: "  @case _: 1",
@@ -181,7 +185,7 @@ describe("every keyword is highlighted as a keyword", () => {
   };
   const keywords: readonly string[] = [...reservedWords, ...contextualWords];
 
-  test("each keyword has an example", () => {
+  test("every keyword has a test example", () => {
     expect(Object.keys(examples)).toEqual(keywords.toSorted());
   });
 
@@ -193,7 +197,7 @@ describe("every keyword is highlighted as a keyword", () => {
     });
   }
 
-  test("a name that starts with a keyword, or is a contextual keyword, is not highlighted as one", async () => {
+  test("a keyword is not highlighted as a prefix of a longer name, and neither is a contextual keyword that is used as a name", async () => {
     for (const word of keywords) {
       const roles = await getBuildRoles(`y = (${word}s_x, 1)`);
       expect(roles[5], word).not.toBe("keyword");

@@ -9,7 +9,7 @@ test.each([
   ["json", '{"total": 1}'],
   ["bosatsu", "total = add(1, 2)"],
 ])(
-  "highlights %s identically on a machine so slow that each step takes a second",
+  "highlights %s identically on a slow machine, simulated by a clock that advances one second per reading",
   async (kind, text) => {
     const expectedHtml = await renderCodeHtml({ name: `quick.${kind}`, text });
     expect(expectedHtml).toContain('<span class="c-number">');

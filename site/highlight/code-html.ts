@@ -13,7 +13,7 @@ export type CodeBlock = {
   readonly anchor?: string | undefined;
 };
 
-/** Caches blocks by name, anchor and text, because all languages and many pages show the same files. */
+/** Caches rendered blocks by name, anchor and text, because many pages, in every language, show the same files. */
 const blocks = new Map<string, Promise<string>>();
 
 /** Returns a file as a block of highlighted code. */
@@ -25,7 +25,9 @@ export function renderCodeHtml(code: CodeBlock): Promise<string> {
 }
 
 async function highlight({ text, name, anchor }: CodeBlock): Promise<string> {
-  const grammar = [jsonTokens, bosatsuTokens].find((each) => name.endsWith(`.${each.name}`));
+  const grammar = [jsonTokens, bosatsuTokens].find((candidate) =>
+    name.endsWith(`.${candidate.name}`),
+  );
   if (grammar !== undefined) return renderHtml(renderCodeMarkup(text, grammar, anchor));
   const transformers = [
     ...codeTransformers,

@@ -12,7 +12,7 @@ const getText = (markup: Markup): string =>
     .join("");
 
 test.each([jsonTokens, bosatsuTokens])(
-  "$name: highlighting preserves the text exactly",
+  "highlighting $name leaves the text of the code unchanged",
   (grammar) => {
     const unit = fc.constantFrom(..."\"'\\{}$:#\n 1aA(<😀", "def ", "true", "from A import ");
     const property = fc.property(fc.string({ unit, maxLength: 30 }), (text) => {
@@ -26,7 +26,7 @@ test.each([
   [undefined, '{<span class="c-key">&quot;&lt;&quot;</span>:\n<span class="c-number">1</span>}'],
   ["", '\n<span class="line" id="L2"><a class="number" href="#L2"'],
   ["a.json", '\n<span class="line" id="a.json-L2"><a class="number" href="#a.json-L2"'],
-])("a JSON block with the anchor %j contains %j", (anchor, html) => {
+])("a JSON block rendered with the line anchor prefix %j contains %j", (anchor, html) => {
   expect(renderHtml(renderCodeMarkup('{"<":\r\n1}', jsonTokens, anchor))).toContain(html);
 });
 

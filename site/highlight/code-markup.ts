@@ -4,11 +4,13 @@ import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts
 import type { Grammar } from "./tokens.ts";
 
 /**
- * Renders a block of code with the editor's tokenizer. Pages show megabytes of JSON and Bosatsu, and this is faster
- * than Shiki and creates fewer elements. `anchor` numbers the lines as `lineNumbers` does.
+ * Renders a block of code with the editor's tokenizer. Pages show megabytes of JSON and Bosatsu, and this tokenizer is
+ * faster than Shiki and creates fewer elements. If `anchor` is given, the lines are numbered and get ids with that
+ * prefix.
  */
 export function renderCodeMarkup(text: string, grammar: Grammar, anchor?: string): Markup {
-  // JSON has no plain text, so the block takes the colour of its punctuation, which then needs no elements.
+  // Every character of JSON is highlighted, so the whole block takes the punctuation colour, and punctuation needs no
+  // spans of its own.
   const inheritedRole = grammar.name === "json" ? "punctuation" : undefined;
   let openRules: OpenRules = [];
   const lines = text
@@ -36,7 +38,7 @@ export function renderCodeMarkup(text: string, grammar: Grammar, anchor?: string
 
 type RoleSpan = { readonly role: HighlightRole | undefined; text: string };
 
-/** Joins neighbouring tokens of one role. */
+/** Merges adjacent tokens that have the same highlighting role. */
 function mergeTokens(line: string, tokens: readonly HighlightToken[]): readonly RoleSpan[] {
   const merged: RoleSpan[] = [];
   let from = 0;

@@ -5,8 +5,9 @@ import { type LanguageDefinition, toTextMate } from "./textmate.ts";
 type Transformer = NonNullable<ShikiConfig["transformers"]>[number];
 
 /**
- * The highlighting roles. The theme gives each a placeholder colour, which the transformer below turns into a
- * class. The content security policy forbids inline styles, and classes work in both themes.
+ * The highlighting roles, with their TextMate scopes. The theme gives each role a placeholder colour, which the
+ * transformer below turns into a CSS class. The content security policy forbids inline styles, and classes work in
+ * both the light and the dark theme.
  */
 const roles = [
   { name: "comment", scopes: ["comment", "punctuation.definition.comment"] },
@@ -79,8 +80,8 @@ const withoutTimeLimit: Transformer = {
 export const codeTransformers: Transformer[] = [withoutTimeLimit, roleClasses];
 
 /**
- * Numbers the lines and gives each a link target: line 3 of `ledger` is `#ledger-L3`, or `#L3` without an anchor. The
- * numbers are excluded from the tab order and from copied text.
+ * Returns a transformer that numbers the lines and gives each an id. With the anchor `ledger`, line 3 is `#ledger-L3`,
+ * and with an empty anchor it is `#L3`. The numbers are excluded from the tab order and from copied text.
  */
 export function lineNumbers(anchor: string): Transformer {
   return {

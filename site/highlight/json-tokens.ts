@@ -2,7 +2,7 @@ import { type Grammar, match } from "./tokens.ts";
 
 const stringPattern = '"(?:[^"\\\\]|\\\\.)*"?';
 
-/** The tokens of JSON, for the editor and for files that pages print. */
+/** The token grammar of JSON, used by the editor and for the files that pages display. */
 export const jsonTokens: Grammar = {
   name: "json",
   rules: [

@@ -22,14 +22,14 @@ const scopes: Readonly<Record<TokenClass, string>> = {
 /** Converts a grammar to TextMate form, for the build's highlighter. */
 export function toTextMate({ name, rules }: Grammar): LanguageDefinition {
   const repository: Record<string, Pattern> = {};
-  const names = new Map<readonly GrammarRule[], string>();
-  const include = (inside: readonly GrammarRule[]): Pattern => {
-    const existingKey = names.get(inside);
-    const key = existingKey ?? `inside-${names.size}`;
+  const keyByRules = new Map<readonly GrammarRule[], string>();
+  const include = (innerRules: readonly GrammarRule[]): Pattern => {
+    const existingKey = keyByRules.get(innerRules);
+    const key = existingKey ?? `inside-${keyByRules.size}`;
     if (existingKey === undefined) {
       // Register the name first, because the rules are recursive: a string can contain a string.
-      names.set(inside, key);
-      repository[key] = { patterns: inside.map((rule) => toPattern(rule, name, include)) };
+      keyByRules.set(innerRules, key);
+      repository[key] = { patterns: innerRules.map((rule) => toPattern(rule, name, include)) };
     }
     return { include: `#${key}` };
   };
@@ -40,23 +40,24 @@ export function toTextMate({ name, rules }: Grammar): LanguageDefinition {
 function toPattern(
   rule: GrammarRule,
   language: string,
-  include: (inside: readonly GrammarRule[]) => Pattern,
+  include: (innerRules: readonly GrammarRule[]) => Pattern,
 ): Pattern {
-  const scope = (token: TokenClass) => ({ name: `${scopes[token]}.${language}` });
+  const toScope = (token: TokenClass) => ({ name: `${scopes[token]}.${language}` });
   if (rule.tag === "match") {
     const { pattern: match, token } = rule;
-    if (typeof token === "string") return { match, ...scope(token) };
-    return { match, captures: toCaptures(token.map(scope)) };
+    if (typeof token === "string") return { match, ...toScope(token) };
+    return { match, captures: toCaptures(token.map(toScope)) };
   }
-  const { begin, end, delimiterClass, content, inside } = rule;
-  const captures = { 0: scope(delimiterClass) };
+  const { begin, end, delimiterClass, contentClass, getInnerRules: innerRules } = rule;
+  const captures = { 0: toScope(delimiterClass) };
   return {
     begin,
     end,
     beginCaptures: captures,
     endCaptures: captures,
-    contentName: content === undefined ? `meta.embedded.${language}` : scope(content).name,
-    patterns: [include(inside())],
+    contentName:
+      contentClass === undefined ? `meta.embedded.${language}` : toScope(contentClass).name,
+    patterns: [include(innerRules())],
   };
 }
 

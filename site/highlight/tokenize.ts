@@ -1,11 +1,14 @@
 import type { Grammar, GrammarRule, TokenClass } from "./tokens.ts";
 
-/** A span of a line that ends before `end`. Without a class it is plain text. */
+/**
+ * A span of a line, from the end of the previous token up to the offset `end` (exclusive). A token without a class is
+ * plain text.
+ */
 export type HighlightToken = { readonly end: number; readonly class: TokenClass | undefined };
 
-type DelimitedRule = Extract<GrammarRule, { readonly tag: "between" }>;
+type DelimitedRule = Extract<GrammarRule, { readonly tag: "delimited" }>;
 
-/** The constructs that are open at the end of a line, outermost first. */
+/** The delimited regions, such as strings, that are still open at the end of a line, outermost first. */
 export type OpenRules = readonly DelimitedRule[];
 
 /**
@@ -30,22 +33,26 @@ export function tokenizeLine(
 }
 
 type TokenizerState = { readonly grammar: Grammar; readonly stack: OpenRules };
-type Step = { readonly tokens: readonly HighlightToken[]; readonly stack: OpenRules };
+type ScanResult = { readonly tokens: readonly HighlightToken[]; readonly stack: OpenRules };
 
-function scanNext(line: string, offset: number, { grammar, stack }: TokenizerState): Step {
-  const top = stack.at(-1);
-  const closingEnd = top === undefined ? offset : findMatchEnd(top.end, line, offset);
-  if (top !== undefined && closingEnd > offset) {
-    return { tokens: [{ end: closingEnd, class: top.delimiterClass }], stack: stack.slice(0, -1) };
+function scanNext(line: string, offset: number, { grammar, stack }: TokenizerState): ScanResult {
+  const innermostRule = stack.at(-1);
+  const closingEnd =
+    innermostRule === undefined ? offset : findMatchEnd(innermostRule.end, line, offset);
+  if (innermostRule !== undefined && closingEnd > offset) {
+    return {
+      tokens: [{ end: closingEnd, class: innermostRule.delimiterClass }],
+      stack: stack.slice(0, -1),
+    };
   }
-  for (const rule of top === undefined ? grammar.rules : top.inside()) {
+  for (const rule of innermostRule === undefined ? grammar.rules : innermostRule.getInnerRules()) {
     const end = findMatchEnd(rule.tag === "match" ? rule.pattern : rule.begin, line, offset);
     if (end === offset) continue;
     if (rule.tag === "match") return { tokens: toTokens(rule, line, offset, end), stack };
     return { tokens: [{ end, class: rule.delimiterClass }], stack: [...stack, rule] };
   }
   const width = (line.codePointAt(offset) ?? 0) > 0xffff ? 2 : 1;
-  return { tokens: [{ end: offset + width, class: top?.content }], stack };
+  return { tokens: [{ end: offset + width, class: innermostRule?.contentClass }], stack };
 }
 
 function toTokens(

@@ -25,14 +25,15 @@ export type GrammarRule =
     }
   | {
       /** A delimited region, which may span several lines. */
-      readonly tag: "between";
+      readonly tag: "delimited";
       readonly begin: string;
       readonly end: string;
       /** The class of the two delimiters. */
       readonly delimiterClass: TokenClass;
       /** The class of inner text that matches no rule; undefined for interpolated code. */
-      readonly content: TokenClass | undefined;
-      readonly inside: () => readonly GrammarRule[];
+      readonly contentClass: TokenClass | undefined;
+      /** Returns the rules that apply inside the region. It is a function because the rules can be recursive. */
+      readonly getInnerRules: () => readonly GrammarRule[];
     };
 
 export type Grammar = {

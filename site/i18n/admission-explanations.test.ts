@@ -4,7 +4,7 @@ import { explainOperation } from "@receipts/formats/solver/admission-messages.ts
 import { expect, test } from "vitest";
 import { renderHtml } from "../markup/html.ts";
 import { element } from "../markup/markup.ts";
-import { renderPriceFigures } from "../views/admission-figures.ts";
+import { renderAnyOrderCost } from "../views/admission-figures.ts";
 import { renderRichText } from "../views/rich-text.ts";
 import { admissionMessages } from "./messages/admission.ts";
 import { emphasise, type RichText } from "./rich-text.ts";
@@ -18,7 +18,7 @@ const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((
 const toPlainText = (richText: RichText) =>
   richText.map((part) => (typeof part === "string" ? part : part.strong)).join("");
 
-test("a deferral is explained in the command line's sentences, with the invariant in bold", () => {
+test("the site explains a deferred operation with the same sentences as the CLI, and shows the invariant in bold", () => {
   const { explainVerdict } = admissionMessages.en;
   for (const admission of accepted) {
     for (const operation of admission.operations) {
@@ -36,7 +36,7 @@ test("a deferral is explained in the command line's sentences, with the invarian
 });
 
 test.for(["en", "ja"] as const)(
-  "a deferral in %s states the largest admissible amount once",
+  "the explanation of a deferred operation in language %s states the largest admissible amount exactly once",
   (language) => {
     const [admission] = accepted;
     const t4 = admission?.operations.find(({ id }) => id === "t4");
@@ -49,7 +49,7 @@ test.for(["en", "ja"] as const)(
   },
 );
 
-test("emphasise marks each given part wherever it occurs, and ignores empty or absent parts", () => {
+test("emphasise marks every occurrence of each given substring, and ignores empty or absent substrings", () => {
   expect(emphasise("b of a and b", ["a", "b", "", "c"])).toEqual([
     { strong: "b" },
     " of ",
@@ -59,23 +59,23 @@ test("emphasise marks each given part wherever it occurs, and ignores empty or a
   ]);
 });
 
-test("labels a best size proved by table or sorted prefix as exact, and an upper bound as a bound", () => {
+test("the size of the largest admissible set is labelled as exact if it was proved, and as an upper bound otherwise", () => {
   const messages = admissionMessages.en.rounds;
-  const text = (proof: "table" | "sorted prefix" | "bound") => {
+  const renderWithProof = (proof: "table" | "sorted prefix" | "bound") => {
     const best = { size: 2, proof };
     const price = { admitted: 1, arrivalSerial: 1, bestAnyOrder: best, bestFixedOrder: best };
     return renderHtml(
       element(
         "div",
         {},
-        renderPriceFigures(price, messages, (at) => at),
+        renderAnyOrderCost(price, messages, (at) => at),
       ),
     );
   };
   for (const proof of ["table", "sorted prefix"] as const) {
-    expect(text(proof)).toContain(messages.best);
-    expect(text(proof)).toContain(messages.fixed);
+    expect(renderWithProof(proof)).toContain(messages.bestAnyOrder);
+    expect(renderWithProof(proof)).toContain(messages.bestFixedOrder);
   }
-  expect(text("bound")).toContain(messages.bestAtMost);
-  expect(text("bound")).toContain(messages.fixedAtMost);
+  expect(renderWithProof("bound")).toContain(messages.bestAnyOrderUpperBound);
+  expect(renderWithProof("bound")).toContain(messages.bestFixedOrderUpperBound);
 });

@@ -2,9 +2,9 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import type { CatalogueModules } from "./fallback.ts";
 
 /**
- * Imports the module of this name from each catalogue that has it. This body runs only in Node: in tests and in the
- * build's integrations. In pages and browser bundles, `build/bundle-translations.ts` replaces each call with static
- * imports, so `name` must be a string literal.
+ * Imports the message module called `name` from each language's catalogue that has it. This implementation runs only
+ * in Node: in tests and in the build's integrations. In pages and browser bundles, `build/bundle-translations.ts`
+ * replaces each call with static imports, so `name` must be a string literal.
  */
 export function importTranslations(name: string): CatalogueModules {
   const { existsSync } = process.getBuiltinModule("node:fs");

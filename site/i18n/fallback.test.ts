@@ -14,20 +14,20 @@ function translate(messages: Translation<typeof english>): typeof english {
   return withFallback(english, { "../ja/runs.ts": { messages } }).ja;
 }
 
-test("every language falls back to English if its catalogue lacks the module", () => {
+test("every language falls back to English if it has no translation of the module", () => {
   expect(withFallback(english, {})).toEqual(
     Object.fromEntries(languages.map((language) => [language, english])),
   );
 });
 
-test("a missing message falls back to English, also inside a group", () => {
+test("a missing message falls back to English, even inside a nested object", () => {
   expect(translate({ theme: { dark: "暗い" } })).toEqual({
     ...english,
     theme: { light: "Light", dark: "暗い" },
   });
 });
 
-test("a translated list, function or empty text replaces the English one", () => {
+test("a translated list, function or empty string replaces the English message", () => {
   const messages = { separator: "", count: (runs: number) => `${runs}件`, steps: ["読む"] };
   expect(translate(messages)).toEqual({ ...english, ...messages });
 });

@@ -1,13 +1,13 @@
 import { type Language, languages } from "@receipts/formats/site/languages.ts";
 
-/** A translation of an English module. Any message may be missing, but a list is translated as a whole. */
+/** A translation of an English message module. Any message may be omitted, but a list must be translated as a whole. */
 export type Translation<Messages> = Messages extends
   | readonly unknown[]
   | ((...args: never) => unknown)
   ? Messages
   : { readonly [Key in keyof Messages]?: Translation<Messages[Key]> };
 
-/** The modules of one name in all catalogues, by their paths: `../LANGUAGE/NAME.ts`. */
+/** All translations of one message module, keyed by path: `../LANGUAGE/NAME.ts`. */
 export type CatalogueModules = Readonly<Record<string, { readonly messages: unknown }>>;
 
 /** Returns a module's messages in every language, with English in place of a missing module or message. */
@@ -16,9 +16,12 @@ export function withFallback<Messages>(
   modules: CatalogueModules,
 ): Readonly<Record<Language, Messages>> {
   return mapLanguages((language) => {
-    const found = Object.entries(modules).find(([file]) => file.startsWith(`../${language}/`));
-    // Each translation declares its type, so the compiler has compared it with the English module.
-    return merge(english, found?.[1].messages) as Messages;
+    const moduleEntry = Object.entries(modules).find(([file]) =>
+      file.startsWith(`../${language}/`),
+    );
+    // The cast is safe: each translation declares its type, so the compiler has already checked it against the English
+    // module.
+    return merge(english, moduleEntry?.[1].messages) as Messages;
   });
 }
 
@@ -31,11 +34,11 @@ export function mapLanguages<Value>(
 }
 
 function merge(english: unknown, translation: unknown): unknown {
-  if (!isGroup(english) || !isGroup(translation)) return translation ?? english;
+  if (!isPlainObject(english) || !isPlainObject(translation)) return translation ?? english;
   const keys = Object.keys({ ...english, ...translation });
   return Object.fromEntries(keys.map((key) => [key, merge(english[key], translation[key])]));
 }
 
-function isGroup(value: unknown): value is Readonly<Record<string, unknown>> {
+function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

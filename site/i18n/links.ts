@@ -29,7 +29,10 @@ export function artifactLink(run: string, name: string): string {
   return fileLink(`artifacts/${run}/${name}`);
 }
 
-/** Returns the URL of a file's page, or of one line on it. `path` is relative to the repository. */
+/**
+ * Returns the URL of the page that displays a source file, or of one line on that page. `path` is relative to the
+ * repository root.
+ */
 export function sourcePageLink(language: Language, path: string, line?: number): string {
   const page = pageLink(language, `sources/${path}`);
   return line === undefined ? page : `${page}#L${line}`;

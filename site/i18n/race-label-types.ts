@@ -1,11 +1,11 @@
 import type { FailurePhrase, StatementLabels } from "./en/race.ts";
 
-/** A column of the committed tables that the player shows beside the steps. */
+/** A database column whose committed values the race player shows beside the steps. */
 export type WatchedColumn = {
-  /** `table.column`. */
+  /** The column's name, in the form `table.column`. */
   readonly column: string;
   readonly label: string;
-  /** Only rows in which this column of the table is true. */
+  /** The name of a boolean column. If set, only the rows in which that column is true are shown. */
   readonly where?: string;
 };
 
@@ -13,9 +13,11 @@ export type WatchedColumn = {
 export type RaceLabels = {
   /** Labels for this race's statements. They take precedence over the generic ones. */
   readonly statements?: readonly StatementLabels[];
-  readonly failing: FailurePhrase;
-  /** The messages for an interleaving that violates the rule, and for one that satisfies it. */
-  readonly broken: string;
-  readonly passed: string;
-  readonly watched?: readonly WatchedColumn[];
+  /** The verb phrase that says what a failing interleaving does, such as "sells the ticket twice". */
+  readonly failurePhrase: FailurePhrase;
+  /** The verdict on an interleaving that violates the race's rule. */
+  readonly failureVerdict: string;
+  /** The verdict on an interleaving that satisfies the rule. */
+  readonly successVerdict: string;
+  readonly watchedColumns?: readonly WatchedColumn[];
 };

@@ -3,7 +3,7 @@ export type RichText = readonly (string | { readonly strong: string })[];
 
 export const strong = (text: string): { readonly strong: string } => ({ strong: text });
 
-/** Emphasises the parts in a sentence. Earlier parts take precedence. */
+/** Emphasises the given substrings of a text. If two of them overlap, the one listed first takes precedence. */
 export function emphasise(text: string, parts: readonly string[]): RichText {
   const [part, ...others] = parts;
   if (part === undefined) return [text];

@@ -3,13 +3,16 @@ import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { element, showStatus } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
-// The report is generated from the built pages, so this page has to fetch it.
+// The accessibility report is generated from the built pages. It cannot be embedded in one of them, so this widget
+// fetches it.
 
 type AccessibilityReport = {
+  /** The version of axe-core that checked the pages. */
   readonly axe: string;
   readonly pages: readonly {
     readonly passes: number;
     readonly violations: readonly unknown[];
+    /** The rules that axe-core could not decide, which need a manual review. */
     readonly undecided: readonly string[];
   }[];
 };

@@ -5,8 +5,8 @@ import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
 
 /**
- * `<correct-bill data-typed="54000" data-names="[…]">` shows the three journals of a corrected bill for the price that
- * the reader selects.
+ * `<correct-bill data-typed="54000" data-names="[…]">` lets the reader correct the price of a bill with a slider. It
+ * shows the three resulting ledger journals: the original entry, its reversal and the corrected entry.
  */
 defineWidget("correct-bill", (host) => {
   const priceSlider = queryRequired<HTMLInputElement>(host, "input");

@@ -15,7 +15,7 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
     fetchText(artifactLink(origin.run, origin.file)),
     fetchText(artifactLink(origin.run, "stdout.txt")),
   ]);
-  const line = findOutputLine({ name: origin.file, text, printed: stdout }, origin.pointer);
+  const line = findOutputLine({ name: origin.file, text, stdout }, origin.pointer);
   if (line === undefined) throw new Error(`nothing is at ${origin.pointer}`);
   const messages = outputLineMessages[pageLanguage];
   const isFromStdout = line.file === "stdout.txt";
@@ -54,6 +54,7 @@ function getFigureOrigin(figure: HTMLAnchorElement) {
     : figure;
   const { href = "", pathname = "", hash = "" } = link ?? {};
   const run = /\/runs\/(.+?)\/?$/.exec(pathname)?.[1] ?? "";
+  // The link has the form `/runs/RUN/#FILE/JSON/POINTER`.
   const [, file = "", pointer = ""] = /^#([^/]+)(.*)$/.exec(decodeURI(hash)) ?? [];
   return { href, run, file, pointer };
 }

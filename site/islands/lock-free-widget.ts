@@ -8,7 +8,10 @@ import {
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
 
-/** `<no-lock>` lets the reader change the transfer amounts, and force a deferred transfer into the batch. */
+/**
+ * `<no-lock>` illustrates lock-free batch admission. It lets the reader change the amounts of the transfers, and force
+ * a deferred transfer (one that could violate an account's limit) into the batch.
+ */
 defineWidget("no-lock", (host) => {
   const transfers: readonly Transfer[] = JSON.parse(host.dataset["transfers"] ?? "[]");
   let figureState: EscrowFigureState = {

@@ -13,10 +13,12 @@ import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { setContent } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
-// The page sizes are measured on the built pages, so this page has to fetch them.
+// The page sizes are measured on the built pages. They cannot be embedded in one of those pages, so this widget
+// fetches them.
 
 const messages = accessibilityMessages[pageLanguage];
 const labels = messages.weightTable;
+/** The size categories of a page. `reading` is its HTML and CSS. */
 const columns = ["reading", "scripts", "fonts"] as const;
 
 type Sizes = Readonly<Record<(typeof columns)[number], number>>;
@@ -53,7 +55,7 @@ function renderTables({ budget, pages, parts }: WeightReport): Markup {
   const titles = [labels.page, ...columns.map((entry) => labels[entry]), labels.requests];
   return [
     renderWeightTable(labels.caption, titles, [rows, budgetRow]),
-    renderWeightTable(labels.parts, [labels.part, "kB", labels.budget], partRows),
+    renderWeightTable(labels.onDemandTitle, [labels.component, "kB", labels.budget], partRows),
   ];
 }
 

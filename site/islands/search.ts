@@ -43,7 +43,7 @@ function mount(form: HTMLFormElement): void {
         ...results.sections.map((section) => renderResult(section, query, home)),
       );
     } catch {
-      status.textContent = messages.broken;
+      status.textContent = messages.loadFailed;
     }
   };
   preload(field, loadSearch);
@@ -57,16 +57,18 @@ function mount(form: HTMLFormElement): void {
 }
 
 function formatStatus({ sections, dropped, approximate }: SearchResult): string {
-  if (sections.length === 0) return messages.none;
-  const count = { 1: messages.one, [resultsMax]: messages.most }[sections.length] ?? messages.some;
+  if (sections.length === 0) return messages.noResults;
+  const countTemplate =
+    { 1: messages.oneResult, [resultsMax]: messages.topResults }[sections.length] ??
+    messages.severalResults;
   const formatWordList = (template: string, list: readonly string[]) => {
     const joined = messages.quoteWords(list);
     return list.length === 0 ? [] : [template.replace("#", () => joined)];
   };
   return [
-    ...formatWordList(messages.dropped, dropped),
-    ...formatWordList(messages.approximate, approximate),
-    count.replace("#", String(sections.length)),
+    ...formatWordList(messages.droppedWords, dropped),
+    ...formatWordList(messages.approximateWords, approximate),
+    countTemplate.replace("#", String(sections.length)),
   ].join(" ");
 }
 
@@ -76,6 +78,7 @@ function renderResult(
   home: string,
 ) {
   const label = heading === "" ? title : `${title}: ${heading}`;
+  // A section's `address` is its URL relative to the home page.
   const link = element("a", { href: home + address }, label);
   return element("li", { lang }, link, line(getExcerpt(text, query, excerptLength)));
 }

@@ -1,8 +1,8 @@
 import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /**
- * Returns a remark plugin that passes each component its file and line as `where`, so that errors point at
- * the author's text.
+ * Returns a remark plugin that passes each MDX component its file and line in the `where` prop, so that error messages
+ * point to the author's source.
  */
 export function componentPositions(): (tree: TreeNode, file: TreeFile) => void {
   return (tree, file) => {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { figureOrigins } from "./figure-origins.ts";
 import type { TreeNode } from "./tree.ts";
 
+/** Creates a `<Figure>` node, which quotes the value at the JSON pointer `at` in a run's output. */
 const figure = (run: string, at: string): TreeNode => ({
   type: "mdxJsxTextElement",
   name: "Figure",
@@ -13,7 +14,7 @@ const figure = (run: string, at: string): TreeNode => ({
 });
 const getNumber = (node: TreeNode) => node.attributes?.find(({ name }) => name === "number")?.value;
 
-test("numbers figures in reading order, reuses the number for a repeated value, and appends the list of origins", () => {
+test("numbers the Figure elements in reading order, reuses a number for a repeated value, and appends an Origins element", () => {
   const figures = [figure("a/b", "/x"), figure("a/b", "/y"), figure("a/b", "/x")];
   const tree: TreeNode = { type: "root", children: [{ type: "paragraph", children: figures }] };
   figureOrigins()(tree);
@@ -26,7 +27,7 @@ test("numbers figures in reading order, reuses the number for a repeated value, 
   ]);
 });
 
-test("a page without figures gets no list", () => {
+test("appends no Origins element to a page without Figure elements", () => {
   const tree: TreeNode = { type: "root", children: [{ type: "paragraph", children: [] }] };
   figureOrigins()(tree);
   expect(tree.children).toHaveLength(1);

@@ -1,8 +1,8 @@
 import { type TreeNode, walk } from "./tree.ts";
 
 /**
- * Returns a remark plugin that numbers a page's figures in reading order, and appends a list of their origins. Figures
- * that refer to the same value share a number.
+ * Returns a remark plugin that numbers a page's `<Figure>` elements in reading order, and appends an `<Origins>`
+ * element, which lists where their values come from. Figures that refer to the same value share a number.
  */
 export function figureOrigins(): (tree: TreeNode) => void {
   return (tree) => {
@@ -29,10 +29,10 @@ export function figureOrigins(): (tree: TreeNode) => void {
 }
 
 function getStringAttributes(node: TreeNode): Readonly<Record<string, string>> {
-  const texts = (node.attributes ?? []).flatMap(({ name, value }) =>
+  const entries = (node.attributes ?? []).flatMap(({ name, value }) =>
     name !== undefined && typeof value === "string" ? [[name, value] as const] : [],
   );
-  return Object.fromEntries(texts);
+  return Object.fromEntries(entries);
 }
 
 function createAttribute(name: string, value: string) {

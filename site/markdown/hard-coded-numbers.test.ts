@@ -16,7 +16,7 @@ describe("the check for hard-coded numbers in prose", () => {
     ["rejects a count in digits", "All 5 were admitted.", "5"],
     ["rejects a count in Japanese text", "受理は5件。", "5"],
     ["accepts 1 to 3 with a Japanese counter", "2人とも1回だけ読む。3つ目は待つ。", undefined],
-    ["rejects a larger count that ends in an allowed digit", "受理は12件。", "12"],
+    ["rejects a larger Japanese count whose last digit is between 1 and 3", "受理は12件。", "12"],
     ["accepts a year", "O’Neil, 1986", undefined],
     ["accepts a Japanese year", "2026年の話", undefined],
     ["rejects a longer number that starts like a year", "in 19861", "19861"],

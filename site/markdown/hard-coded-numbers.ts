@@ -2,8 +2,8 @@ import { locales } from "../i18n/messages/locale.ts";
 import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /**
- * Digits that prose may contain because no run could produce them: the names and dates of other people's work. Every
- * other number must come from a run through `<Figure>`.
+ * Numbers that may be hard-coded in prose, because they are dates or parts of names and not program results. Every
+ * other number must be taken from a program's output with `<Figure>`.
  */
 const allowedNumberPatterns = [
   /\b(?:19|20)\d\d\b/g, // a year

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { estimateReadingMinutes } from "./reading-time.ts";
 
 test.each([
-  ["takes at least one minute for an empty text", "", 1],
-  ["takes at least one minute for a single word", "word", 1],
+  ["is one minute for an empty text", "", 1],
+  ["is one minute for a single word", "word", 1],
   ["counts English at 240 words per minute", "word ".repeat(1200), 5],
   ["counts Japanese at 600 characters per minute", "字".repeat(1800), 3],
   ["counts kana and long vowel marks by character", "カタカナー".repeat(240), 2],

@@ -2,7 +2,10 @@ import { defaultLanguage, type Language, languages } from "@receipts/formats/sit
 import { locales } from "../i18n/messages/locale.ts";
 import { type TreeFile, type TreeNode, walk } from "./tree.ts";
 
-/** Estimates the reading time in minutes, at least one. Writing without spaces is counted by letter, and the rest by word. */
+/**
+ * Estimates the reading time in minutes, with a minimum of one. Scripts without spaces, such as Japanese, are counted
+ * by character, and all other text by word.
+ */
 export function estimateReadingMinutes(text: string, language: Language): number {
   const { wordsPerMinute, unspacedReading: unspaced } = locales[language];
   const letterMinutes =

@@ -14,7 +14,7 @@ test.each([
   ["is accepted after a paragraph", [heading, paragraph, receipt], true],
   ["is rejected directly after a heading", [paragraph, heading, receipt], false],
   ["is rejected at the start of a page", [receipt, paragraph], false],
-])("a receipt %s", (_, children, isValid) => {
+])("a Receipt component %s", (_, children, isValid) => {
   const check = () => checkReceiptPlacement()({ type: "root", children }, file);
   if (isValid) expect(check).not.toThrow();
   else expect(check).toThrow("content/notes/en/a.mdx:12: put the receipt after the sentence");

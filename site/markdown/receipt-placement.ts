@@ -1,8 +1,8 @@
 import { formatLocation, type TreeFile, type TreeNode } from "./tree.ts";
 
 /**
- * Returns a remark plugin that rejects a receipt between a heading and its first sentence. A receipt supports a claim,
- * so the claim must come first.
+ * Returns a remark plugin that rejects a `<Receipt>` at the start of a page or directly after a heading. A receipt
+ * shows the evidence for a claim, so the claim must come first.
  */
 export function checkReceiptPlacement(): (tree: TreeNode, file: TreeFile) => void {
   return (tree, file) => {

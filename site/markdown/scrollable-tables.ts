@@ -1,6 +1,9 @@
 import type { TreeNode } from "./tree.ts";
 
-/** Returns a rehype plugin that wraps each table in a box that scrolls sideways, by keyboard too. */
+/**
+ * Returns a rehype plugin that wraps each table in a container that scrolls horizontally. The container is focusable,
+ * so that it can be scrolled with the keyboard.
+ */
 export function scrollableTables(): (tree: TreeNode) => void {
   return wrapTables;
 }

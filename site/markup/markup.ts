@@ -7,7 +7,10 @@ export type MarkupElement = {
   readonly children: readonly Markup[];
 };
 
-/** `false` and `undefined` leave the attribute out, `true` gives it no value. */
+/**
+ * An element's attributes. A value of `false` or `undefined` omits the attribute, and `true` renders it without a
+ * value.
+ */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export function element(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createSearch, getExcerpt } from "./search.ts";
 
-const find = createSearch(
+const search = createSearch(
   Object.entries({
     "docs/a/": "Letting a debt go is a write-off.",
     "docs/b/": "Getting started takes a minute.",
@@ -13,23 +13,53 @@ const find = createSearch(
 );
 
 test.for([
-  ["a word that a page contains, without matching similar words", "getting", ["b"], [], []],
-  ["a phrase, ranked above the same words scattered", "double-entry", ["d", "c"], [], []],
-  ["a word that no page contains", "ledger vitest", ["d"], ["vitest"], []],
   [
-    "words that no single section contains together",
+    "an exact word returns only the pages that contain it, not those with similar words",
+    "getting",
+    ["b"],
+    [],
+    [],
+  ],
+  [
+    "a phrase ranks the page that contains it above a page with the same words apart",
+    "double-entry",
+    ["d", "c"],
+    [],
+    [],
+  ],
+  [
+    "a word that no page contains is dropped from the query",
+    "ledger vitest",
+    ["d"],
+    ["vitest"],
+    [],
+  ],
+  [
+    "words that never occur in one section are reduced to the largest matching subset",
     "getting started ledger",
     ["b"],
     ["ledger"],
     [],
   ],
-  ["a typo", "wattermark", ["d"], [], ["wattermark"]],
-  ["part of a Japanese phrase", "複式簿記とは", ["e"], [], ["複式簿記とは"]],
-  ["a Japanese term that only an English page has", "デプロイ", ["f"], [], ["デプロイ"]],
-  ["a query without any match", "zzz", [], ["zzz"], []],
-  ["punctuation alone", "( *", [], [], []],
-] as const)("search reports what it matched for %s", ([, query, pages, dropped, approximate]) => {
-  const result = find(query);
+  ["a misspelled word matches approximately", "wattermark", ["d"], [], ["wattermark"]],
+  [
+    "a Japanese phrase matches approximately if a page contains part of it",
+    "複式簿記とは",
+    ["e"],
+    [],
+    ["複式簿記とは"],
+  ],
+  [
+    "a Japanese term finds an English page through its translation",
+    "デプロイ",
+    ["f"],
+    [],
+    ["デプロイ"],
+  ],
+  ["a query without any match returns no results", "zzz", [], ["zzz"], []],
+  ["a query of only punctuation returns no results", "( *", [], [], []],
+] as const)("search: %s", ([, query, pages, dropped, approximate]) => {
+  const result = search(query);
   expect({
     ...result,
     sections: result.sections.map(({ address }) => address.split("/")[1]),
@@ -40,7 +70,7 @@ test.for([
   });
 });
 
-test("an excerpt begins and ends between words", () => {
+test("an excerpt begins and ends at word boundaries", () => {
   const text = "alpha bravo charlie delta echo foxtrot golf hotel india juliett";
   expect(getExcerpt(text, "Echo", 24)).toBe("…delta echo foxtrot golf…");
 });

@@ -5,16 +5,16 @@ import { isUnspaced, tokenizeQuery, tokenizeText } from "./tokens.ts";
 
 /** The unit of search: the text below one heading. */
 export type SearchSection = {
-  /** Relative to the language's home page, with its anchor if it has one. */
+  /** The section's URL, relative to the language's home page, including its anchor if it has one. */
   readonly address: string;
   /** The page's title. */
   readonly title: string;
   /** Empty for the text above the first heading. */
   readonly heading: string;
   readonly text: string;
-  /** Further search terms: earlier headings, the page's label in the sidebar and the words of its URL. */
+  /** Extra search terms: former names of the heading, the page's label in the sidebar, and the words of its URL. */
   readonly also?: string;
-  /** Set on the English text of an untranslated page. */
+  /** The language of the text. It is set only for an untranslated page, whose text is in English. */
   readonly lang?: Language;
 };
 
@@ -23,14 +23,14 @@ export type SearchResult = {
   readonly sections: readonly SearchSection[];
   /** The words of the query that the results do not contain. */
   readonly dropped: readonly string[];
-  /** The words of the query that no page contains, and for which the results have a similar word. */
+  /** The words of the query that no page contains exactly, and that matched a similar word instead. */
   readonly approximate: readonly string[];
 };
 
 export type SearchFunction = (query: string) => SearchResult;
 
 /** A word of the query, with the score of each section that contains it, by section index. */
-type Match = {
+type WordMatch = {
   readonly word: string;
   /** The word itself, or its English translation if that was looked up instead. */
   readonly term: string;
@@ -38,7 +38,7 @@ type Match = {
   readonly scores: ReadonlyMap<number, number>;
 };
 
-/** The most results to show. */
+/** The maximum number of results to show. */
 export const resultsMax = 20;
 
 /** Manuals and articles rank above generated listings and records. The first matching pattern applies. */
@@ -72,7 +72,7 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
       title: section.heading === "" ? title : "",
     })),
   );
-  const match = (word: string): Match => {
+  const matchWord = (word: string): WordMatch => {
     const exact = index.search(word);
     const term = exact.length > 0 ? word : (englishTerms.get(word) ?? word);
     const results = exact.length > 0 ? exact : index.search(term, getFallbackOptions(term));
@@ -81,18 +81,24 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
   };
   return (query) => {
     const words = query.split(/\s+/).filter((word) => tokenizeQuery(word).length > 0);
-    return rankMatches(sections, [...new Set(words)].map(match));
+    return rankMatches(sections, [...new Set(words)].map(matchWord));
   };
 }
 
-/** Allows a typo in a word. Any part of a phrase without spaces may match. */
+/**
+ * Returns the options for a second search, used if a word has no exact match. They tolerate a typo, or accept a
+ * partial match of a phrase in a script without spaces, such as Japanese.
+ */
 function getFallbackOptions(word: string) {
   if (tokenizeQuery(word).some(isUnspaced)) return { combineWith: "OR" } as const;
   return { fuzzy: (term: string) => (term.length > 4 ? 0.2 : false) };
 }
 
 /** Finds the section that matches the most words of the query, and returns all sections that match those words. */
-function rankMatches(sections: readonly SearchSection[], matches: readonly Match[]): SearchResult {
+function rankMatches(
+  sections: readonly SearchSection[],
+  matches: readonly WordMatch[],
+): SearchResult {
   const ranked = sections
     .flatMap((section, id) => {
       const matched = matches.filter(({ scores }) => scores.has(id));
@@ -125,8 +131,9 @@ function getWeight({ address, lang }: SearchSection): number {
 }
 
 /**
- * Returns a score multiplier. The largest goes to the first section of a page whose title contains the phrase. A
- * smaller one goes to a section in which the phrase's words are adjacent, as in "double-entry" or "getting started".
+ * Returns a score multiplier. It is highest for the first section of a page whose title contains the phrase. It is
+ * lower, but still above one, for a section in which the phrase's words are adjacent, as in "double-entry" or "getting
+ * started".
  */
 function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string): number {
   if (heading === "" && title.toLowerCase().includes(phrase.toLowerCase())) return 4;

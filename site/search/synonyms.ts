@@ -14,7 +14,7 @@ export function normalizeSynonyms(text: string): string {
   return text.replace(synonymPattern, (word) => preferredTerms.get(word) ?? word);
 }
 
-/** The English name of each term that a catalogue lists. */
+/** Maps search terms in other languages to their English translations. */
 export const englishTerms: ReadonlyMap<string, string> = new Map(
   Object.values(searchTerms).flatMap((terms) => terms.englishTerms),
 );

@@ -1,7 +1,7 @@
 import { searchTerms } from "../i18n/messages/search-terms.ts";
 import { normalizeSynonyms } from "./synonyms.ts";
 
-// A page may quote any language, so every index uses the rules of all catalogues.
+// A page may quote text in any language, so every search index applies the tokenization rules of all languages.
 const unspacedLetters = Object.values(searchTerms)
   .map((terms) => terms.unspacedLetters)
   .join("");
@@ -12,8 +12,8 @@ const segmentPattern = new RegExp(
 const unspacedStart = new RegExp(`^[${unspacedLetters}]`, "u");
 
 /**
- * Returns the index terms of a text: whole words in lower case and, for writing without spaces, each
- * pair of adjacent characters plus the last character.
+ * Returns the index terms of a text: its words in lower case. For scripts without spaces, such as Japanese, the terms
+ * are each pair of adjacent characters, plus the last character.
  */
 export function tokenizeText(text: string): readonly string[] {
   return splitSegments(text).flatMap((segment) =>
@@ -21,13 +21,17 @@ export function tokenizeText(text: string): readonly string[] {
   );
 }
 
-/** Returns the terms of a query. Writing without spaces is split into character pairs, unless it is a single character. */
+/**
+ * Returns the terms of a query. Text in a script without spaces is split into character pairs, unless it is a single
+ * character.
+ */
 export function tokenizeQuery(query: string): readonly string[] {
   return splitSegments(query).flatMap((segment) =>
     isUnspaced(segment) && segment.length > 1 ? toBigrams(segment) : [segment],
   );
 }
 
+/** Checks whether a token is in a script that is written without spaces. */
 export function isUnspaced(token: string): boolean {
   return unspacedStart.test(token);
 }

@@ -2,7 +2,10 @@ import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admissi
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
-/** Renders the value at a JSON pointer into the admission result. In the build, it links to the value's origin. */
+/**
+ * Renders the number at a JSON pointer into the admission result. On statically built pages, the number links to the
+ * output that it comes from.
+ */
 export type FigureRenderer = (pointer: string, kind?: "number" | "count") => Markup;
 
 type LabelledFigure = { readonly pointer: string; readonly label: string };
@@ -22,26 +25,30 @@ export function renderWriteRounds(
 }
 
 /**
- * Renders the cost of order independence: how many operations were admitted, compared with the alternatives. Sizes
- * that are only upper bounds are labelled as such.
+ * Renders the cost (`price`) of requiring that a batch is safe in any order: how many operations were admitted,
+ * compared with how many other policies would admit. Counts that are only upper bounds are labelled as such.
  */
-export function renderPriceFigures(
+export function renderAnyOrderCost(
   price: AdmissionPrice,
   messages: AdmissionMessages["rounds"],
   renderFigure: FigureRenderer,
 ): MarkupElement {
-  const isBound = ({ proof }: AdmissionPrice["bestAnyOrder"]) => proof === "bound";
+  const isUpperBound = ({ proof }: AdmissionPrice["bestAnyOrder"]) => proof === "bound";
   return renderFigureList(
     [
       { pointer: "/price/admitted", label: messages.admitted },
       {
         pointer: "/price/bestAnyOrder/size",
-        label: isBound(price.bestAnyOrder) ? messages.bestAtMost : messages.best,
+        label: isUpperBound(price.bestAnyOrder)
+          ? messages.bestAnyOrderUpperBound
+          : messages.bestAnyOrder,
       },
-      { pointer: "/price/arrivalSerial", label: messages.arrival },
+      { pointer: "/price/arrivalSerial", label: messages.arrivalOrder },
       {
         pointer: "/price/bestFixedOrder/size",
-        label: isBound(price.bestFixedOrder) ? messages.fixedAtMost : messages.fixed,
+        label: isUpperBound(price.bestFixedOrder)
+          ? messages.bestFixedOrderUpperBound
+          : messages.bestFixedOrder,
       },
     ],
     renderFigure,
@@ -49,8 +56,8 @@ export function renderPriceFigures(
 }
 
 /**
- * Renders each component (a group of dependent operations) that the solver searched: its properties, its candidates
- * and the order found.
+ * Renders each component (a group of dependent operations) that the solver searched: its properties, its candidate
+ * operations, and the witness, which is a safe order that the search found.
  */
 export function renderWitnesses(
   { components }: Pick<Admission, "components">,
@@ -69,7 +76,7 @@ function renderWitness(
   counts: { readonly candidates: Markup; readonly bound: Markup },
 ): MarkupElement {
   const { witness: labels } = messages;
-  const fact = (name: string, ...value: readonly Markup[]) => [
+  const renderDefinition = (name: string, ...value: readonly Markup[]) => [
     element("dt", {}, name),
     element("dd", {}, value),
   ];
@@ -78,19 +85,22 @@ function renderWitness(
   return element(
     "dl",
     { class: "facts witness" },
-    fact(
+    renderDefinition(
       labels.property,
-      element("b", {}, messages.list(properties.map(messages.translateName))),
-      ` (${labels.reads} ${messages.list(keys)})`,
+      element("b", {}, messages.formatList(properties.map(messages.translateName))),
+      ` (${labels.reads} ${messages.formatList(keys)})`,
     ),
-    fact(labels.candidates, counts.candidates, `: ${messages.list(candidates)}`),
-    fact(labels.bound, counts.bound),
-    fact(labels.admitted, formatAdmitted(component, messages)),
+    renderDefinition(labels.candidates, counts.candidates, `: ${messages.formatList(candidates)}`),
+    renderDefinition(labels.bound, counts.bound),
+    renderDefinition(labels.admitted, formatAdmitted(component, messages)),
     order.length === 0
       ? undefined
       : [
-          fact(labels.order, element("ol", { class: "order" }, steps)),
-          fact(labels.orders, labels.orderCount(safeOrders ?? "0", allOrders ?? "0")),
+          renderDefinition(labels.safeOrder, element("ol", { class: "order" }, steps)),
+          renderDefinition(
+            labels.safeOrders,
+            labels.orderCount(safeOrders ?? "0", allOrders ?? "0"),
+          ),
         ],
   );
 }
@@ -100,7 +110,7 @@ function formatAdmitted(
   messages: AdmissionMessages,
 ): string {
   if (!searched) return messages.witness.tooLarge;
-  return admitted.length === 0 ? messages.witness.none : messages.list(admitted);
+  return admitted.length === 0 ? messages.witness.none : messages.formatList(admitted);
 }
 
 function renderFigureList(

@@ -1,14 +1,14 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import {
-  type BandExcess,
   type BandFrame,
   type BandLayout,
   type BandLimit,
+  type BandOvershoot,
   type BandRow,
   bandHeight,
   bandTop,
   layOutEscrowBands,
-  listLine,
+  listLineHeight,
 } from "../charts/escrow-bands.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
@@ -22,9 +22,12 @@ type ChartOptions = {
   readonly name: string;
 };
 
-const middle = bandTop + bandHeight / 2;
+const bandCenterY = bandTop + bandHeight / 2;
 
-/** Renders the chart as SVG. The style sheet supplies the colours for both themes. */
+/**
+ * Renders the escrow chart as SVG. Each key has a band that spans the lowest to the highest value that it can reach.
+ * The style sheet supplies the colours for both themes.
+ */
 export function renderBandChart(
   admission: Pick<Admission, "keys" | "operations">,
   options: ChartOptions,
@@ -53,14 +56,14 @@ function renderBandRow(
   { left, right }: BandLayout,
   { frame, messages }: ChartOptions,
 ): Markup {
-  const { key, y, start, pieces, limits, excesses, moreExcesses } = row;
+  const { key, y, start, segments, limits, overshoots, hiddenOvershoots } = row;
   const anchor = start.x > right - 20 ? "end" : "middle";
   return element(
     "g",
     { transform: `translate(0 ${y})` },
-    element("text", { class: "name", x: 0, y: middle + 5 }, key.key),
-    element("line", { class: "base", x1: left, x2: right, y1: middle, y2: middle }),
-    pieces.map((piece) => [
+    element("text", { class: "name", x: 0, y: bandCenterY + 5 }, key.key),
+    element("line", { class: "base", x1: left, x2: right, y1: bandCenterY, y2: bandCenterY }),
+    segments.map((piece) => [
       element("rect", {
         class: piece.side,
         x: piece.x,
@@ -71,7 +74,7 @@ function renderBandRow(
       piece.showsName
         ? renderLabel(
             "piece",
-            { x: piece.x + piece.width / 2, y: middle + 4.5, anchor: "middle" },
+            { x: piece.x + piece.width / 2, y: bandCenterY + 4.5, anchor: "middle" },
             piece.id,
           )
         : undefined,
@@ -82,16 +85,21 @@ function renderBandRow(
     ]),
     renderTick("start", start.x),
     renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
-    excesses.map((excess) => renderExcess(excess, messages)),
-    moreExcesses === undefined
+    overshoots.map((excess) => renderExcess(excess, messages)),
+    hiddenOvershoots === undefined
       ? undefined
-      : renderLabel("soft", { x: left, y: moreExcesses.y }, messages.more(moreExcesses.count)),
+      : renderLabel(
+          "soft",
+          { x: left, y: hiddenOvershoots.y },
+          messages.more(hiddenOvershoots.count),
+        ),
     frame.compact ? renderOperationLists(row, left, messages) : undefined,
   );
 }
 
+/** Draws how far a deferred operation would push the value past a limit. */
 function renderExcess(
-  { id, kind, shortfall, from, to, limit, y }: BandExcess,
+  { id, kind, shortfall, from, to, limit, y }: BandOvershoot,
   messages: BandMessages,
 ): Markup {
   const position =
@@ -112,15 +120,19 @@ function renderOperationLists(
   left: number,
   messages: BandMessages,
 ): Markup {
-  const items = (list: readonly { id: string; amount: string }[]) =>
+  const formatOperations = (list: readonly { id: string; amount: string }[]) =>
     list.map(({ id, amount }) => `${id} ${amount}`);
-  const creditsY = listY + (key.debits.length > 0 ? listLine : 0);
+  const creditsY = listY + (key.debits.length > 0 ? listLineHeight : 0);
   return [
     key.debits.length > 0
-      ? renderLabel("soft", { x: left, y: listY }, messages.debits(items(key.debits)))
+      ? renderLabel("soft", { x: left, y: listY }, messages.debits(formatOperations(key.debits)))
       : undefined,
     key.credits.length > 0
-      ? renderLabel("soft", { x: left, y: creditsY }, messages.credits(items(key.credits)))
+      ? renderLabel(
+          "soft",
+          { x: left, y: creditsY },
+          messages.credits(formatOperations(key.credits)),
+        )
       : undefined,
   ];
 }

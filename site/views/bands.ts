@@ -15,8 +15,8 @@ import {
 } from "./table.ts";
 
 /**
- * Renders the escrow intervals as a chart and as a table. The chart is rendered in a wide and a narrow size, and the
- * style sheet shows one of them.
+ * Renders the escrow intervals (the lowest and highest value that each key can reach in any order) as a chart of bands
+ * and as a table. The chart is rendered in a wide and a narrow size, and the style sheet shows one of them.
  */
 export function renderBands(
   admission: Pick<Admission, "keys" | "operations">,

@@ -7,7 +7,7 @@ import { renderBenchmarkTable } from "./benchmark-table.ts";
 const context = { language: "en", messages: benchmarkMessages.en } as const;
 const spread = { median: 10, low: 9, high: 12 };
 
-function figure(outcome: BenchmarkFigure["outcome"], limit?: number): BenchmarkFigure {
+function createFigure(outcome: BenchmarkFigure["outcome"], limit?: number): BenchmarkFigure {
   return {
     id: "ledger/relay",
     subject: "ledger",
@@ -20,7 +20,7 @@ function figure(outcome: BenchmarkFigure["outcome"], limit?: number): BenchmarkF
   };
 }
 
-const measured = (met: boolean | null, rounds = 5) =>
+const createMeasuredOutcome = (met: boolean | null, rounds = 5) =>
   ({ status: "measured", rounds, value: spread, reference: spread, ratio: spread, met }) as const;
 const unavailable = { status: "unavailable", why: "failed", detail: "it <drifts>" } as const;
 
@@ -28,26 +28,31 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
   [
     [
       "that meets its target",
-      figure(measured(true), 10),
+      createFigure(createMeasuredOutcome(true), 10),
       ["≤ 10 ms", "mark good", ">met<"],
       ["mark bad", "missed"],
     ],
     [
       "that misses its target",
-      figure(measured(false), 9),
+      createFigure(createMeasuredOutcome(false), 9),
       ["≤ 9 ms", "mark bad", ">missed<"],
       ["mark good"],
     ],
     [
       "without a target",
-      figure(measured(null)),
+      createFigure(createMeasuredOutcome(null)),
       ["10 ms", "9× to 12×", "5 rounds"],
       ['class="mark', "≤"],
     ],
-    ["that was measured once", figure(measured(null, 1)), ["10×", "measured once"], ["9× to 12×"]],
+    [
+      "that was measured once",
+      createFigure(createMeasuredOutcome(null, 1)),
+      ["10×", "measured once"],
+      ["9× to 12×"],
+    ],
     [
       "that was not measured",
-      figure(unavailable, 9),
+      createFigure(unavailable, 9),
       ["≤ 9 ms", "mark unavailable", "the measurement failed (it &lt;drifts&gt;)"],
       ["10 ms", "mark good", "mark bad"],
     ],
@@ -65,18 +70,18 @@ test.each(cases)(
   },
 );
 
-test("counts each target once as met, missed or absent", () => {
+test("countTargets counts each benchmark target once, as met, missed or not measured", () => {
   const figures = cases.map(([, benchmarkFigure]) => benchmarkFigure);
   expect(countTargets(figures)).toEqual({ met: 1, missed: 1, absent: 1 });
 });
 
-test("a figure's row links only to its own model file", () => {
+test("the table row of a benchmark links only to the model file that it was measured on", () => {
   const models = [
     { name: "a.pml", href: "/a.pml", figures: ["ledger/relay"] },
     { name: "b.pml", href: "/b.pml", figures: ["ledger/other"] },
   ];
   const html = renderHtml(
-    renderBenchmarkTable("A table", [figure(unavailable)], { ...context, models }),
+    renderBenchmarkTable("A table", [createFigure(unavailable)], { ...context, models }),
   );
   expect(html.match(/<a href.*?<\/a>/g)).toEqual(['<a href="/a.pml">a.pml</a>']);
 });

@@ -1,4 +1,4 @@
-import type { BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure, BenchmarkMeasurement } from "@receipts/formats/site/benchmark.ts";
 import {
   formatRatio,
   formatTarget,
@@ -10,7 +10,10 @@ import { createVerdictBadge, element, type Markup, type MarkupElement } from "..
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
-/** A model file that the reference measurement of some figures ran on. */
+/**
+ * A model file that was the input of a reference measurement. `figures` lists the ids of the benchmark results that
+ * used it.
+ */
 type ReferenceModel = {
   readonly name: string;
   readonly href: string;
@@ -32,7 +35,10 @@ const figuresWithoutBaseline: ReadonlySet<string> = new Set([
   "site/weight-scripts",
 ]);
 
-/** Renders a row for each figure, with its measurement, reference and target. */
+/**
+ * Renders a row for each figure (one benchmark result), with its measurement, its reference measurement and its
+ * target.
+ */
 export function renderBenchmarkTable(
   title: string,
   figures: readonly BenchmarkFigure[],
@@ -117,7 +123,7 @@ function renderRow(
   );
 }
 
-function renderRatio({ ratio, rounds }: BenchmarkMeasured, messages: BenchmarkMessages): Markup {
+function renderRatio({ ratio, rounds }: BenchmarkMeasurement, messages: BenchmarkMessages): Markup {
   const { low, median, high } = ratio;
   if (rounds === 1) return formatRatio(median);
   const range = messages.range(formatRatio(low), formatRatio(high));
@@ -129,7 +135,7 @@ function renderVerdict(outcome: BenchmarkFigure["outcome"], messages: BenchmarkM
     const { why: reason, detail } = outcome;
     return [
       createVerdictBadge("unavailable", messages.unavailable),
-      `: ${messages.reasons[reason]}${detail === null ? "" : ` (${detail})`}`,
+      `: ${messages.absenceReasons[reason]}${detail === null ? "" : ` (${detail})`}`,
     ];
   }
   if (outcome.met === null) return undefined;

@@ -8,18 +8,19 @@ import { formatSignedYen } from "./yen.ts";
 export type NetAmounts = readonly bigint[];
 
 /**
- * Returns the three journals of a corrected bill that the last member paid and all share equally. Prices are
- * multiples of `members`, so nothing is rounded.
+ * Returns the three journals of a corrected bill: the original entry, its reversal and the corrected entry. The last
+ * member paid the bill, and all members share it equally. Prices are multiples of `memberCount`, so nothing is
+ * rounded.
  */
 export function computeCorrectionJournals(
   enteredPrice: bigint,
   correctPrice: bigint,
-  members: number,
+  memberCount: number,
 ): readonly NetAmounts[] {
   const computeNets = (price: bigint) =>
-    Array.from({ length: members }, (_, member) => {
-      const share = -price / BigInt(members);
-      return member === members - 1 ? price + share : share;
+    Array.from({ length: memberCount }, (_, member) => {
+      const share = -price / BigInt(memberCount);
+      return member === memberCount - 1 ? price + share : share;
     });
   return [
     computeNets(enteredPrice),
@@ -35,15 +36,19 @@ export function renderCorrectionTable(
   language: Language,
 ): Markup {
   const { correction: messages } = forgeryMessages[language];
-  const amount = (net: bigint, name = "amount") =>
-    element("td", { class: name }, formatSignedYen(net));
-  const netRow = (title: string | undefined, nets: NetAmounts) =>
-    row([rowHead(title), nets.map((net) => amount(net)), amount(sumAmounts(nets), "amount zero")]);
+  const renderAmountCell = (net: bigint, className = "amount") =>
+    element("td", { class: className }, formatSignedYen(net));
+  const renderNetRow = (title: string | undefined, nets: NetAmounts) =>
+    row([
+      rowHead(title),
+      nets.map((net) => renderAmountCell(net)),
+      renderAmountCell(sumAmounts(nets), "amount zero"),
+    ]);
   const owed = names.map((_, member) => sumAmounts(journals.map((nets) => nets[member] ?? 0n)));
   return table({
     head: [messages.journal, ...names, messages.sum].map(columnHead),
-    rows: journals.map((nets, index) => netRow(messages.rows[index], nets)),
-    foot: netRow(messages.owed, owed),
+    rows: journals.map((nets, index) => renderNetRow(messages.rows[index], nets)),
+    foot: renderNetRow(messages.owed, owed),
   }).children;
 }
 

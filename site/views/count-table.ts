@@ -2,7 +2,7 @@ import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
-/** A subject, and how often each outcome occurred. */
+/** A row of the table: a name, and how often each outcome occurred. */
 export type CountRow = { readonly name: Markup; readonly counts: readonly number[] };
 
 /** Renders a table of counts. Highlights any nonzero count in `failureColumns`. */

@@ -21,7 +21,7 @@ export function renderDigestStatus(
     element("span", {}, explanation),
   ];
   return differingDigits === 0
-    ? renderStatus("good", messages.same, messages.sameDetail)
+    ? renderStatus("good", messages.unchanged, messages.unchangedDetail)
     : renderStatus(
         "bad",
         messages.changed(findFirstChangedLine(text, accepted.text)),

@@ -46,27 +46,31 @@ export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions):
 }
 
 function describeCurve(
-  { along, unit, series }: BenchmarkCurve,
+  { along: xAxisLabel, unit, series }: BenchmarkCurve,
   { language, messages }: ChartOptions,
 ): string {
   const descriptions = series.map(({ title, points }) => {
-    const ends = [points[0], points.at(-1)].map((point) =>
+    const endpointValues = [points[0], points.at(-1)].map((point) =>
       formatWithUnit(translateUnit(unit, language), point?.value.median ?? 0),
     );
-    return messages.line(stripBackticks(localize(title, language)), ends[0] ?? "", ends[1] ?? "");
+    return messages.line(
+      stripBackticks(localize(title, language)),
+      endpointValues[0] ?? "",
+      endpointValues[1] ?? "",
+    );
   });
-  return messages.describe(localize(along, language), descriptions);
+  return messages.describe(localize(xAxisLabel, language), descriptions);
 }
 
 function renderAxes(
-  { along, unit }: BenchmarkCurve,
+  { along: xAxisLabel, unit }: BenchmarkCurve,
   layout: GrowthLayout,
   language: Language,
 ): Markup {
-  const { left, right, bottom } = layout.field;
+  const { left, right, bottom } = layout.plotArea;
   const unitLabel = translateUnit(unit, language);
   return [
-    layout.amounts.map(({ at: position, text }) => [
+    layout.yTicks.map(({ position, text }) => [
       element("line", { class: "base", x1: left, x2: right, y1: position, y2: position }),
       element(
         "text",
@@ -75,7 +79,7 @@ function renderAxes(
       ),
     ]),
     element("line", { class: "edge", x1: left, x2: right, y1: bottom, y2: bottom }),
-    layout.sizes.map(({ at: position, text }) => [
+    layout.xTicks.map(({ position, text }) => [
       element("line", { class: "edge", x1: position, x2: position, y1: bottom, y2: bottom + 4 }),
       element(
         "text",
@@ -86,7 +90,7 @@ function renderAxes(
     element(
       "text",
       { class: "soft", x: right, y: getAxisTitleY(layout), "text-anchor": "end" },
-      `${localize(along, language)} →`,
+      `${localize(xAxisLabel, language)} →`,
     ),
   ];
 }

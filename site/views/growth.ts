@@ -44,15 +44,17 @@ export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext
 
 /** Renders a row for each size and a column for each series, with the growth exponents below. */
 function renderGrowthTable(
-  { series, along, unit }: BenchmarkCurve,
+  { series, along: xAxisLabel, unit }: BenchmarkCurve,
   { language, messages }: RenderContext,
 ): MarkupElement {
-  const sizes = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))];
+  const sizes = [
+    ...new Set(series.flatMap(({ points }) => points.map(({ at: inputSize }) => inputSize))),
+  ];
   const rows = sizes
     .toSorted((left, right) => left - right)
     .map((size) => {
       const cells = series.map(({ points }) => {
-        const point = points.find(({ at }) => at === size);
+        const point = points.find(({ at: inputSize }) => inputSize === size);
         return point && formatWithUnit(translateUnit(unit, language), point.value.median);
       });
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
@@ -60,5 +62,5 @@ function renderGrowthTable(
   const exponents = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
   const names = series.map(({ title }) => numberHead(renderInlineCode(localize(title, language))));
   const foot = row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
-  return table({ head: [columnHead(localize(along, language)), names], rows, foot });
+  return table({ head: [columnHead(localize(xAxisLabel, language)), names], rows, foot });
 }

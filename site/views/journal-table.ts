@@ -25,9 +25,9 @@ export function renderJournalTable(
   journals: readonly SnapshotJournal[],
   options: JournalTableOptions,
 ): Markup {
-  const { member, line, credit, debit, currency } = ledgerMessages[options.language];
+  const { member, postingType, credit, debit, currency } = ledgerMessages[options.language];
   const head = [
-    [member, line].map(columnHead),
+    [member, postingType].map(columnHead),
     [credit, debit].map(numberHead),
     columnHead(currency),
   ];
@@ -57,7 +57,7 @@ function renderJournalRows(
     [element("span", { class: "sequence" }, String(sequence)), " "],
     [
       element("b", {}, messages.journals[kind]),
-      title === null ? "" : ` · ${messages.title(title)}`,
+      title === null ? "" : ` · ${messages.translateTitle(title)}`,
     ],
     element("span", { class: "soft" }, details, element("br"), element("code", {}, key)),
   );

@@ -9,10 +9,13 @@ import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { row } from "./table.ts";
 import { formatCellValue } from "./value-text.ts";
 
-/** Another execution of the same schedule. `same` records, for each step, whether its cell values matched the model's. */
+/**
+ * Another execution of the same schedule. `matchesModel` records, for each step, whether the values of the shared
+ * cells matched those in the model.
+ */
 export type ComparisonLane = {
   readonly name: string;
-  readonly same: readonly (boolean | undefined)[];
+  readonly matchesModel: readonly (boolean | undefined)[];
 };
 
 export type LanesDiagramOptions = {
@@ -35,9 +38,9 @@ export function renderLanesDiagram(
   lanes: ScheduleLanes,
   options: LanesDiagramOptions,
 ): MarkupElement {
-  const steps = lanes.states.length - 1;
+  const stepCount = lanes.states.length - 1;
   const horizontal =
-    steps > horizontalStepsMax ? undefined : renderHorizontal(lanes, options, steps);
+    stepCount > horizontalStepsMax ? undefined : renderHorizontal(lanes, options, stepCount);
   return element(
     "div",
     {
@@ -49,7 +52,7 @@ export function renderLanesDiagram(
     element(
       "div",
       horizontal === undefined ? {} : { class: "only-narrow" },
-      renderVertical(lanes, options, steps),
+      renderVertical(lanes, options, stepCount),
     ),
   );
 }
@@ -57,9 +60,9 @@ export function renderLanesDiagram(
 function renderHorizontal(
   lanes: ScheduleLanes,
   options: LanesDiagramOptions,
-  steps: number,
+  stepCount: number,
 ): MarkupElement {
-  const columns = Array.from({ length: steps }, (_, column) => column);
+  const columns = Array.from({ length: stepCount }, (_, column) => column);
   return element(
     "table",
     {},
@@ -73,10 +76,10 @@ function renderHorizontal(
         columns.map((column) => renderStepCell(lanes, options, { column, marks })),
       ),
     ),
-    options.comparisons.map(({ name, same }) =>
+    options.comparisons.map(({ name, matchesModel }) =>
       row(
         element("th", {}, name),
-        columns.map((column) => renderComparisonCell(column, same[column])),
+        columns.map((column) => renderComparisonCell(column, matchesModel[column])),
       ),
     ),
   );
@@ -85,7 +88,7 @@ function renderHorizontal(
 function renderVertical(
   lanes: ScheduleLanes,
   options: LanesDiagramOptions,
-  steps: number,
+  stepCount: number,
 ): MarkupElement {
   const names = [
     ...lanes.lanes.map(({ operation }) => options.messages.translateName(operation)),
@@ -98,11 +101,13 @@ function renderVertical(
       element("td", {}),
       names.map((name) => element("th", {}, name)),
     ),
-    Array.from({ length: steps }, (_, column) =>
+    Array.from({ length: stepCount }, (_, column) =>
       row(
         renderStepNumber(options, column),
         lanes.lanes.map(({ marks }) => renderStepCell(lanes, options, { column, marks })),
-        options.comparisons.map(({ same }) => renderComparisonCell(column, same[column])),
+        options.comparisons.map(({ matchesModel }) =>
+          renderComparisonCell(column, matchesModel[column]),
+        ),
       ),
     ),
   );
@@ -138,13 +143,13 @@ function renderStepBox(
     isViolation,
   }: { readonly messages: InterleavingMessages; readonly isViolation: boolean },
 ): MarkupElement {
-  if (mark.what === "waits") return element("span", { class: "box waits" }, messages.box.waits);
+  if (mark.kind === "waits") return element("span", { class: "box waits" }, messages.box.waits);
   const changes = mark.writes.flatMap((entry) => describeWrite(entry, before, messages));
   const kind = `${changes.length > 0 ? " writes" : ""}${isViolation ? " breaks" : ""}`;
-  const read = mark.reads.map(({ cell, value }) =>
+  const readDescriptions = mark.reads.map(({ cell, value }) =>
     messages.box.reads(cell, formatCellValue(value)),
   );
-  const lines = changes.length > 0 ? changes : read;
+  const lines = changes.length > 0 ? changes : readDescriptions;
   return element(
     "span",
     { class: `box${kind}` },
@@ -179,7 +184,7 @@ function describeWrite(
 
 type Value = CellValue["value"];
 
-/** Lists the items that are not in `existing`, counting duplicates. */
+/** Lists the items that are not in `existing`. Each existing item cancels only one equal item. */
 function listMissingItems(existing: readonly Value[], items: readonly Value[]): string {
   const remaining = existing.map((item) => JSON.stringify(item));
   const missing = items.filter((item) => {
@@ -190,8 +195,10 @@ function listMissingItems(existing: readonly Value[], items: readonly Value[]): 
   return missing.map(formatCellValue).join(", ");
 }
 
-function renderComparisonCell(column: number, same: boolean | undefined): MarkupElement {
+function renderComparisonCell(column: number, matchesModel: boolean | undefined): MarkupElement {
   const mark: Markup =
-    same === undefined ? undefined : element("span", { class: same ? "mark good" : "mark bad" });
+    matchesModel === undefined
+      ? undefined
+      : element("span", { class: matchesModel ? "mark good" : "mark bad" });
   return element("td", { class: "further", "data-column": column + 1 }, mark);
 }

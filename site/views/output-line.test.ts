@@ -5,7 +5,7 @@ import { findOutputLine } from "./output-line.ts";
 /** Formats the line of a run's accepted output that holds a value, with the value in brackets. */
 function formatOutputLine(run: string, name: string, pointer: string): string {
   const read = (file: string) => readFileSync(`accepted/${run}/${file}`, "utf8");
-  const line = findOutputLine({ name, text: read(name), printed: read("stdout.txt") }, pointer);
+  const line = findOutputLine({ name, text: read(name), stdout: read("stdout.txt") }, pointer);
   return line === undefined ? "" : `${line.file}: ${line.before}[${line.value}]${line.after}`;
 }
 
@@ -21,7 +21,7 @@ test.each([
     "serializable     the rule holds in all [24] interleavings; 22 need a retry (serialization failure)",
   ],
 ])(
-  "finds the stdout line in which the run %s printed the value at %s",
+  "finds the stdout line in which the run %s printed the JSON value at %s",
   (run, location, expected) => {
     const [name = "", ...pointer] = location.split("/");
     const line = formatOutputLine(run, name, `/${pointer.join("/")}`);
@@ -31,11 +31,19 @@ test.each([
 );
 
 test.each([
-  ["the preceding fields of its object", "/keys/0/initial", '"key": "A",\n"initial": ["200"],'],
-  ["the first line of a list", "/operations", '"operations": [[]'],
-  ["the key of its object", "/rounds/serial", '"rounds": {\n  "serial": [5],'],
+  [
+    "the value with the preceding fields of its object",
+    "/keys/0/initial",
+    '"key": "A",\n"initial": ["200"],',
+  ],
+  ["the first line of the list", "/operations", '"operations": [[]'],
+  [
+    "the value with the key of its enclosing object",
+    "/rounds/serial",
+    '"rounds": {\n  "serial": [5],',
+  ],
 ])(
-  "for a value that the run did not print, shows %s from the JSON output",
+  "for a value that is not in stdout, findOutputLine returns %s from the JSON output",
   (_, pointer, expected) => {
     expect(formatOutputLine("admission/escrow", "admission.json", pointer)).toBe(
       `admission.json: ${expected}`,
@@ -46,7 +54,7 @@ test.each([
 test("falls back to the JSON output when the printed line has a different number", () => {
   const text = '{\n  "scanned": {\n    "journals": 11\n  }\n}\n';
   const line = findOutputLine(
-    { name: "v.json", text, printed: "scanned 10 journals" },
+    { name: "v.json", text, stdout: "scanned 10 journals" },
     "/scanned/journals",
   );
   expect(line?.file).toBe("v.json");

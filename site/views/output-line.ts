@@ -7,7 +7,10 @@ export type OutputLine = {
   /** `stdout.txt`, or the output file that holds the value. */
   readonly file: string;
   readonly before: string;
-  /** Empty for a list, whose length is not in the file. */
+  /**
+   * The number's text. It is empty if the number is the length of a list, because the file does not contain that
+   * length.
+   */
   readonly value: string;
   readonly after: string;
 };
@@ -16,7 +19,7 @@ export type OutputLine = {
 export type RunOutputTexts = {
   readonly name: string;
   readonly text: string;
-  readonly printed: string;
+  readonly stdout: string;
 };
 
 type PatternBuilder = (document: unknown, pointer: string) => string;
@@ -46,7 +49,7 @@ const printedPatterns: readonly (readonly [RegExp, PatternBuilder])[] = [
   [/^\/levels\/\d+\/broken$/, fromSiblingField("level", (level) => `^${level} .*?(\\d+) of`)],
 ];
 
-/** Builds a pattern from the value's sibling field `key`. */
+/** Returns a pattern builder that passes the sibling field `key` of the JSON value to `buildPattern`. */
 function fromSiblingField(key: string, buildPattern: (value: string) => string): PatternBuilder {
   return (document, pointer) => {
     const value = getAtPointer(document, pointer.replace(/[^/]*$/, key));
@@ -59,7 +62,7 @@ function fromSiblingField(key: string, buildPattern: (value: string) => string):
  * of the JSON output. Returns `undefined` if the pointer matches nothing.
  */
 export function findOutputLine(
-  { name, text, printed: stdout }: RunOutputTexts,
+  { name, text, stdout }: RunOutputTexts,
   pointer: string,
 ): OutputLine | undefined {
   const document: unknown = JSON.parse(text);

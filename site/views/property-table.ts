@@ -6,8 +6,12 @@ import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
 import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 
-/** The style of mark for each verdict. */
-const markByVerdict = { holds: "good", violated: "bad", inconclusive: "inconclusive" } as const;
+/** The badge style for each verdict. */
+const badgeStyleByVerdict = {
+  holds: "good",
+  violated: "bad",
+  inconclusive: "inconclusive",
+} as const;
 
 /**
  * Renders a table of the properties with their verdicts and exact interleaving counts, followed by a summary of the
@@ -47,7 +51,10 @@ function renderPropertyRow(
       element("br"),
       element("small", {}, messages.expectation(property)),
     ]),
-    cell([createVerdictBadge(markByVerdict[verdict], messages.verdicts[verdict]), reasonLine]),
+    cell([
+      createVerdictBadge(badgeStyleByVerdict[verdict], messages.verdicts[verdict]),
+      reasonLine,
+    ]),
     cell(countText),
   );
 }

@@ -51,7 +51,7 @@ export function renderHandlerLink(
     : element("a", { href: location.href, "data-line": location.line }, name);
 }
 
-/** Renders a schedule as lanes, and as a table. */
+/** Renders a schedule (one interleaving of steps) as a diagram with a lane for each operation, and as a table. */
 export function renderSchedule(view: ScheduleViewOptions): MarkupElement {
   const { schedule, messages, name, controls } = view;
   return element(
@@ -74,7 +74,7 @@ export function renderSchedule(view: ScheduleViewOptions): MarkupElement {
   );
 }
 
-/** Renders a schedule as lanes alone. */
+/** Renders only the lane diagram of a schedule. */
 function renderLanes(view: ScheduleViewOptions): Markup {
   const { schedule, messages, executions } = view;
   return renderLanesDiagram(computeLanes(view), {
@@ -118,7 +118,10 @@ function toComparisonLane(
   { name, states }: ObservedExecution,
   { steps }: InterleavingSchedule,
 ): ComparisonLane {
-  return { name, same: steps.map(({ state }, index) => matchesModel(state, states[index])) };
+  return {
+    name,
+    matchesModel: steps.map(({ state }, index) => matchesModel(state, states[index])),
+  };
 }
 
 function matchesModel(
@@ -136,15 +139,17 @@ function findDifference(
   return expected === JSON.stringify(value) ? undefined : formatCellValue(value);
 }
 
-/** Returns the columns after which an `always` property becomes false. */
+/** Returns the indexes of the steps after which an `always` property becomes false. */
 function findViolationSteps({ interleaving, schedule }: ScheduleViewOptions): ReadonlySet<number> {
   const { steps } = schedule;
   return new Set(
-    steps.keys().filter((index) => getPropertiesBrokenAt(interleaving, steps, index).length > 0),
+    steps
+      .keys()
+      .filter((index) => getPropertiesViolatedAtStep(interleaving, steps, index).length > 0),
   );
 }
 
-function getPropertiesBrokenAt(
+function getPropertiesViolatedAtStep(
   { properties }: InterleavingResult,
   steps: readonly InterleavingStep[],
   index: number,
@@ -184,10 +189,10 @@ function describeStep(
     step.holds.includes(shownProperty) &&
     (index === 0 || !holdsAfter(schedule.steps, index - 1, shownProperty));
   const parts = [
-    ...(step.preempts === null ? [] : [messages.interrupts(step.preempts)]),
+    ...(step.preempts === null ? [] : [messages.preempts(step.preempts)]),
     ...step.waiting.map(messages.waits),
     ...(accessDescriptions.length > 0 ? accessDescriptions : [messages.noSharedState]),
-    ...getOwnViolations(interleaving, schedule, index).map(messages.breaks),
+    ...getDemonstratedViolations(interleaving, schedule, index).map(messages.violates),
     ...(isWitnessReached ? [messages.reaches(shownProperty)] : []),
   ];
   return `${messages.translateName(step.operation)}: ${parts.join(messages.separator)}`;
@@ -197,14 +202,14 @@ function describeStep(
  * Returns the property that this schedule demonstrates, if it is violated at this step. Other properties are ignored,
  * because the schedule may stop early.
  */
-function getOwnViolations(
+function getDemonstratedViolations(
   interleaving: InterleavingResult,
   { steps, property, shows }: InterleavingSchedule,
   index: number,
 ): readonly string[] {
   return shows === "witness"
     ? []
-    : getPropertiesBrokenAt(interleaving, steps, index).filter((name) => name === property);
+    : getPropertiesViolatedAtStep(interleaving, steps, index).filter((name) => name === property);
 }
 
 function renderStepTable(
@@ -273,9 +278,9 @@ function renderObservedCell(
   if (observed === undefined) return "–";
   const differences = observed.flatMap((entry) => {
     const difference = findDifference(state, entry);
-    return difference === undefined ? [] : [messages.other(entry.cell, difference)];
+    return difference === undefined ? [] : [messages.differingValue(entry.cell, difference)];
   });
   return differences.length === 0
-    ? createVerdictBadge("good", messages.same)
+    ? createVerdictBadge("good", messages.matchesModel)
     : [createVerdictBadge("bad", messages.differs), " ", differences.join(", ")];
 }

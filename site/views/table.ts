@@ -36,7 +36,10 @@ export const rowHead = (name: Markup) => element("th", { scope: "row" }, name);
 export const columnHead = (name: Markup) => element("th", { scope: "col" }, name);
 export const numberHead = (name: Markup) => element("th", { scope: "col", class: "number" }, name);
 
-/** Wraps wide content in a box that scrolls, also with the keyboard, so that the page itself does not scroll sideways. */
+/**
+ * Wraps wide content in a box that can be scrolled with the mouse or the keyboard, so that the page itself does not
+ * scroll sideways.
+ */
 export function scrollable(label: string, content: Markup, className = "scroll"): MarkupElement {
   return element("div", scrollAttributes(label, className), content);
 }

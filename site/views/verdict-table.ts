@@ -8,11 +8,11 @@ import { columnHead, scrollable, table } from "./table.ts";
 type DecidedBatch = Pick<Admission, "operations" | "replay">;
 type Row = ReturnType<typeof buildOperationTable>["rows"][number];
 
-/** Renders the operations in arrival order, with the reasons below each one that was not admitted. */
+/** Renders the operations in arrival order. Below each operation that was not admitted, a row gives the reasons. */
 export function renderVerdictTable(
   admission: DecidedBatch,
   messages: AdmissionMessages,
-  anchor: (id: string) => string | undefined,
+  getAnchor: (id: string) => string | undefined,
 ): Markup {
   const { columns, rows } = buildOperationTable(admission);
   const headings: Readonly<Record<string, string>> = messages.fields;
@@ -28,7 +28,7 @@ export function renderVerdictTable(
     return [
       element(
         "tr",
-        { id: anchor(id), class: reasons.length > 0 && "has-reason" },
+        { id: getAnchor(id), class: reasons.length > 0 && "has-reason" },
         element("th", { scope: "row" }, element("code", {}, id)),
         values,
         element("td", {}, createVerdictBadge(verdict, messages.verdicts[verdict])),
@@ -41,7 +41,10 @@ export function renderVerdictTable(
   return scrollable(label, table({ class: "verdicts", label, head, rows: rows.map(renderRow) }));
 }
 
-/** Explains which initial value each limiting key would need for every order to be safe. */
+/**
+ * Explains, for each key whose limit deferred an operation, which initial value it would need for every order to be
+ * safe.
+ */
 export function renderIndependenceHints(
   admission: Pick<Admission, "keys">,
   messages: AdmissionMessages,

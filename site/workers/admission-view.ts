@@ -3,22 +3,23 @@ import { formatFigure } from "../data/figure.ts";
 
 /** The maximum number of operations that a page lists. Larger batches also get totals by account. */
 const operationsMax = 100;
-/** The maximum numbers of keys to draw, and of ids to name in a list. */
+/** The maximum number of keys to draw. */
 const keysMax = 40;
-const namesMax = 40;
+/** The maximum number of operation ids to name in a list. */
+const listedIdsMax = 40;
 
 /** The part of an admission result that a page renders. It stays small however large the batch is. */
 export type AdmissionView = {
-  /** The result, truncated to its first operations, keys and names. */
+  /** The result, with its lists of operations, keys and ids truncated. */
   readonly admission: Admission;
-  readonly counts: Counts;
-  /** The totals by key if the batch is truncated. Otherwise empty. */
+  readonly counts: BatchCounts;
+  /** The totals for each key if the list of operations is truncated. Otherwise an empty list. */
   readonly accounts: readonly AccountCounts[];
   /** Values from the complete result, by JSON pointer. */
   readonly figures: ReadonlyMap<string, string>;
 };
 
-type Counts = {
+type BatchCounts = {
   readonly operations: number;
   readonly keys: number;
   readonly admitted: number;
@@ -35,7 +36,7 @@ type AccountCounts = {
   readonly inconclusive: number;
   readonly refused: number;
   /** The number of operations that were deferred because of a bound on this key. */
-  readonly turnedAway: number;
+  readonly deferredByAccount: number;
 };
 
 /** Reduces an admission to what the page shows. */
@@ -64,12 +65,12 @@ export function toAdmissionView(admission: Admission): AdmissionView {
 }
 
 function truncateIds(ids: readonly string[]): string[] {
-  return ids.length <= namesMax ? [...ids] : [...ids.slice(0, namesMax), "…"];
+  return ids.length <= listedIdsMax ? [...ids] : [...ids.slice(0, listedIdsMax), "…"];
 }
 
 function countByAccount({ keys, operations }: Admission): readonly AccountCounts[] {
   const verdicts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
-  const zeroCounts = { operations: 0, ...verdicts, turnedAway: 0 };
+  const zeroCounts = { operations: 0, ...verdicts, deferredByAccount: 0 };
   const sums = new Map(keys.map(({ key }) => [key, { key, ...zeroCounts }]));
   for (const operation of operations) {
     for (const key of new Set(operation.footprint)) {
@@ -77,7 +78,7 @@ function countByAccount({ keys, operations }: Admission): readonly AccountCounts
       if (sum === undefined) continue;
       sum.operations += 1;
       sum[operation.verdict] += 1;
-      if (isDeferredByKey(key, operation)) sum.turnedAway += 1;
+      if (isDeferredByKey(key, operation)) sum.deferredByAccount += 1;
     }
   }
   return [...sums.values()];

@@ -3,6 +3,6 @@ import type { CommandRequest, CommandResult } from "@receipts/command-line/run-i
 /** The protocol of a worker that runs commands. A stage is the name of the program's current phase. */
 export type CommandProtocol = {
   readonly call: { readonly tag: "run" } & CommandRequest;
-  readonly answers: { readonly run: CommandResult };
+  readonly responses: { readonly run: CommandResult };
   readonly stage: string;
 };

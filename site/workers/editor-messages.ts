@@ -51,9 +51,9 @@ type SourcePosition = {
 
 type Region = { readonly start: number; readonly end: number };
 
-/** Where a name is defined: in one of the texts, or in the library. */
+/** Where a name is defined: in one of the edited source files, or in the standard library. */
 export type DefinitionLocation =
-  | { readonly tag: "here"; readonly path: string; readonly region: Region }
+  | { readonly tag: "source"; readonly path: string; readonly region: Region }
   | { readonly tag: "library"; readonly package: string; readonly name: string };
 
 type Completions = {
@@ -63,9 +63,10 @@ type Completions = {
     readonly name: string;
     readonly kind: string;
     readonly type: string;
-    /** The package to import the name from. `importing` is the edit that adds the import. */
+    /** The package that the name must be imported from, or null if it needs no import. */
     readonly from: string | null;
-    readonly importEdit: { readonly at: number; readonly text: string } | undefined;
+    /** The edit that adds the import: the `text` to insert at the offset `at`. */
+    readonly importEdit: { readonly offset: number; readonly text: string } | undefined;
   }[];
 };
 
@@ -77,7 +78,7 @@ export type RenameResponse = Result<
 export type SolverStage = "compile" | "read" | "decide" | "replay" | "result";
 
 /** A diagnostic with its location in a text. Offsets are in UTF-16 code units. */
-export type EditorFinding = {
+export type SourceDiagnostic = {
   readonly path: string;
   readonly region: { readonly start: number; readonly end: number };
   readonly severity: "error" | "lint";
@@ -86,22 +87,25 @@ export type EditorFinding = {
 };
 
 /**
- * The diagnostics of a check. `located` lists those that have a position, and `printed` is all of them as the command
- * line prints them.
+ * The diagnostics of a check. `located` lists those that have a source position. `printed` is the text of all
+ * diagnostics, as the command line prints it.
  */
-export type EditorFindings = {
-  readonly located: readonly EditorFinding[];
+export type CheckDiagnostics = {
+  readonly located: readonly SourceDiagnostic[];
   readonly printed: string;
 };
 
 export type TypeAtOffset = {
   readonly name: string;
   readonly region: { readonly start: number; readonly end: number };
-  /** The type in display order: as written, as instantiated at this use, and with aliases expanded. */
+  /** The forms of the type, in display order: as written, as instantiated at this use, and with aliases expanded. */
   readonly types: readonly string[];
 };
 
-/** The verdict of the certificate checker, which shares no code with the solver. */
+/**
+ * The verdict of the certificate checker, which shares no code with the solver. On success, `checked` counts the
+ * verified claims, and `rerun` lists the claims that only a rerun can verify.
+ */
 export type CertificateCheck =
   | { readonly ok: true; readonly checked: number; readonly rerun: readonly string[] }
   | {
@@ -112,10 +116,11 @@ export type CertificateCheck =
     };
 
 export type AdmitResponse = {
+  /** The exit code that the command line would return. */
   readonly status: number;
-  readonly findings: EditorFindings;
+  readonly diagnostics: CheckDiagnostics;
   /** The result, or undefined if the solver could not run. */
-  readonly decided:
+  readonly decision:
     | {
         readonly view: AdmissionView;
         /** The result file, in UTF-8. */
@@ -128,11 +133,11 @@ export type AdmitResponse = {
 
 export type EditorProtocol = {
   readonly call: EditorCall;
-  readonly answers: {
+  readonly responses: {
     readonly admit: AdmitResponse;
     readonly certify: CertificateCheck;
-    readonly check: EditorFindings;
-    readonly "check scenario": EditorFindings;
+    readonly check: CheckDiagnostics;
+    readonly "check scenario": CheckDiagnostics;
     readonly type: TypeAtOffset | undefined;
     readonly definition: DefinitionLocation | undefined;
     readonly complete: Completions;

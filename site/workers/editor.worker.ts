@@ -3,8 +3,8 @@ import { admit, inspect, interleave, type Problem, verifyCertificate } from "yic
 import { toAdmissionView } from "./admission-view.ts";
 import type {
   AdmitResponse,
+  CheckDiagnostics,
   EditorCall,
-  EditorFindings,
   EditorProtocol,
   SolverStage,
   TypeAtOffset,
@@ -16,8 +16,8 @@ import { serveCalls } from "./serve.ts";
 // batch.
 
 serveCalls<EditorProtocol>(handleCall, (response) =>
-  typeof response === "object" && "decided" in response && response.decided !== undefined
-    ? [response.decided.bytes.buffer]
+  typeof response === "object" && "decision" in response && response.decision !== undefined
+    ? [response.decision.bytes.buffer]
     : [],
 );
 
@@ -48,24 +48,24 @@ async function runAdmission(
   const startTime = performance.now();
   const result = await admit({ sources, batch, searchBound, onStage, explain: false });
   const milliseconds = performance.now() - startTime;
-  const findings = toFindings(result);
+  const diagnostics = toDiagnostics(result);
   if (!result.ok) {
     const isInternalError = result.problems.some(({ code }) => code === "SolverFault");
-    return { status: isInternalError ? 3 : 2, findings, decided: undefined, milliseconds };
+    return { status: isInternalError ? 3 : 2, diagnostics, decision: undefined, milliseconds };
   }
   lastResult = result.document;
   const view = toAdmissionView(decodeAdmission(lastResult));
   const bytes = new TextEncoder().encode(lastResult);
-  return { status: result.isClean ? 0 : 1, findings, decided: { view, bytes }, milliseconds };
+  return { status: result.isClean ? 0 : 1, diagnostics, decision: { view, bytes }, milliseconds };
 }
 
-function toFindings({
+function toDiagnostics({
   problems,
   printed,
 }: {
   readonly problems: readonly Problem[];
   readonly printed: string;
-}): EditorFindings {
+}): CheckDiagnostics {
   const located = problems.flatMap(({ place: location, severity, message, hint }) => {
     if (location === undefined) return [];
     const { path, start, end } = location;
@@ -78,19 +78,19 @@ function toFindings({
 let lastResult = "";
 
 /**
- * Runs a full admission, because a specification can compile and still be invalid. Uses an empty batch if the
- * real one is too long to decide between keystrokes.
+ * Checks the sources by running a full admission, because a specification can compile and still be invalid. Uses an
+ * empty batch if the real one is too large to process between keystrokes.
  */
 async function checkBatch({
   sources,
   batch,
-}: Extract<EditorCall, { tag: "check" }>): Promise<EditorFindings> {
+}: Extract<EditorCall, { tag: "check" }>): Promise<CheckDiagnostics> {
   const checkedBatch = {
     ...batch,
     text: batch.text.length <= checkedBatchLengthMax ? batch.text : "[]",
   };
   const limits = { searchBound: 0, replay: "witness", explain: false } as const;
-  return toFindings(await admit({ sources, batch: checkedBatch, ...limits }));
+  return toDiagnostics(await admit({ sources, batch: checkedBatch, ...limits }));
 }
 
 /** The longest batch to check between keystrokes, in UTF-16 code units. It is about two hundred transfers. */
@@ -100,9 +100,9 @@ const checkedBatchLengthMax = 20_000;
 async function checkScenario({
   sources,
   scenario,
-}: Extract<EditorCall, { tag: "check scenario" }>): Promise<EditorFindings> {
+}: Extract<EditorCall, { tag: "check scenario" }>): Promise<CheckDiagnostics> {
   const limits = { lints: "warn", bound: 1, stepsMax: checkStepsMax } as const;
-  return toFindings(await interleave({ sources, scenario, ...limits }));
+  return toDiagnostics(await interleave({ sources, scenario, ...limits }));
 }
 
 /** The step limit of a check between keystrokes. */

@@ -16,7 +16,7 @@ import type {
 /** Handles an editor's definition, completion, rename and format requests, as `yichus lsp` does. */
 export function handleLanguageRequest(
   call: LanguageCall,
-): EditorProtocol["answers"][LanguageCall["tag"]] {
+): EditorProtocol["responses"][LanguageCall["tag"]] {
   switch (call.tag) {
     case "definition":
       return locateDefinition(call);
@@ -37,10 +37,10 @@ function locateDefinition({
   const location = findDefinition(sources, path, offset);
   if (location === undefined) return undefined;
   const library = findLibraryName(location);
-  return library === undefined ? { tag: "here", ...location } : { tag: "library", ...library };
+  return library === undefined ? { tag: "source", ...location } : { tag: "library", ...library };
 }
 
-/** Renames in all programs. Edits a file once even if programs share it. */
+/** Renames a symbol in all programs. A file that several programs share is edited only once. */
 function renameInPrograms({
   programs,
   ...request

@@ -12,7 +12,7 @@ const ledgerRuns = decodeManifest(read("deploy-manifest.json")).runs.filter(
 /** A loader that loads nothing, because in Node the database engine finds its own files. */
 const loadNoFiles = async () => undefined;
 
-/** One sample run per command, because starting a database is slow and every run is also executed as a process anyway. */
+/** One sample run for each command. Starting a database is slow, and the build already executes every run as a process. */
 const sampleRuns = [...new Map(ledgerRuns.map((run) => [run.command[1], run])).values()];
 
 test("every ledger run that needs no server is marked as repeatable in a browser", () => {
@@ -20,8 +20,9 @@ test("every ledger run that needs no server is marked as repeatable in a browser
 });
 
 test.each(sampleRuns)(
-  "$id: the browser's command runner writes the accepted outputs",
+  "the browser's command runner reproduces the expected outputs of the ledger run $id",
   async (run) => {
+    // A manifest lists a run's inputs under `materials` and its outputs under `products`.
     const files = run.materials.map(({ name }) => ({
       name: path.posix.relative(run.directory, name),
       text: read(name),

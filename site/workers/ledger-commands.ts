@@ -6,7 +6,7 @@ import {
 import { evenly } from "evenly/command-line.ts";
 import { createBrowserServices, type EngineFiles } from "evenly/in-page.ts";
 
-/** Runs one `evenly` command on the files in the request, as a shell would. */
+/** Runs one command of the ledger's CLI, `evenly`, on the files in the request, as a shell would. */
 export function runLedgerCommand(
   request: CommandRequest,
   load: () => Promise<EngineFiles | undefined>,

@@ -4,7 +4,7 @@ import { loadDatabaseFiles } from "./database/load-files.ts";
 import { runLedgerCommand } from "./ledger-commands.ts";
 import { serveCalls } from "./serve.ts";
 
-// Runs commands of `evenly` in a browser's worker, on PGlite.
+// Runs commands of the ledger's CLI, `evenly`, in a browser worker, on PGlite.
 
 serveCalls<CommandProtocol>((request, onStage) => {
   const load = async () => {

@@ -8,9 +8,11 @@ export type LedgerCall =
   | { readonly tag: "record"; readonly events: string }
   | { readonly tag: "relay"; readonly at: string; readonly seed: string }
   | { readonly tag: "view"; readonly language: Feed["language"] }
-  | { readonly tag: "book" }
+  // Returns the snapshot of the ledger as JSON text.
+  | { readonly tag: "snapshot" }
   | { readonly tag: "verify" }
   | { readonly tag: "rebuild" }
+  // Runs SQL statements with the database role `as`.
   | { readonly tag: "statements"; readonly as: "owner" | "application"; readonly sql: string }
   | { readonly tag: "query"; readonly sql: string };
 
@@ -22,7 +24,7 @@ export type LedgerResponses = {
   readonly record: MethodResult<"record">;
   readonly relay: MethodResult<"relay">;
   readonly view: LedgerView;
-  readonly book: string;
+  readonly snapshot: string;
   readonly verify: MethodResult<"verify">;
   readonly rebuild: MethodResult<"rebuild">;
   readonly statements: ConsoleResponse;

@@ -6,10 +6,10 @@ import type { LedgerCall, LedgerResponses } from "./live-ledger.messages.ts";
 // Runs a ledger on PostgreSQL in a browser worker, for as long as the page keeps the worker alive.
 
 serveDatabase<OpenLedger, LedgerCall, AnyResponse>({
-  open: async (from, onStage) => {
+  open: async (engineFiles, onStage) => {
     onStage({ tag: "starting" });
-    // The cluster was published with this script.
-    return openPrebuiltLedger(from);
+    // The database files were published together with this script, so they already contain the ledger.
+    return openPrebuiltLedger(engineFiles);
   },
   handleCall,
 });
@@ -26,7 +26,7 @@ async function handleCall(ledger: OpenLedger, call: LedgerCall): Promise<AnyResp
       return ledger.relay(call);
     case "view":
       return ledger.view(call.language);
-    case "book":
+    case "snapshot":
       return ledger.book();
     case "verify":
       return ledger.verify();

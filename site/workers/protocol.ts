@@ -1,7 +1,7 @@
 /** The message types of a worker: its calls, the response for each call's tag, and its progress reports. */
 export type WorkerProtocol = {
   readonly call: { readonly tag: string };
-  readonly answers: object;
+  readonly responses: object;
   readonly stage: unknown;
 };
 
@@ -11,19 +11,22 @@ export type WorkerCall<Messages extends WorkerProtocol, Tag> = Extract<
 >;
 
 export type WorkerResponse<Messages extends WorkerProtocol> =
-  Messages["answers"][keyof Messages["answers"]];
+  Messages["responses"][keyof Messages["responses"]];
 
 export type RequestMessage<Messages extends WorkerProtocol> = {
   readonly id: number;
   readonly call: Messages["call"];
 };
 
-/** A worker's message about the call `id`: any number of stages, then a response or a failure. */
+/**
+ * A message that a worker sends about the call with this `id`. It sends any number of progress stages, followed by
+ * either a response or an error ("broken").
+ */
 export type ResponseMessage<
   Messages extends WorkerProtocol,
-  Tag extends keyof Messages["answers"] = keyof Messages["answers"],
+  Tag extends keyof Messages["responses"] = keyof Messages["responses"],
 > = { readonly id: number } & (
   | { readonly tag: "stage"; readonly stage: Messages["stage"] }
-  | { readonly tag: "answer"; readonly answer: Messages["answers"][Tag] }
+  | { readonly tag: "response"; readonly response: Messages["responses"][Tag] }
   | { readonly tag: "broken"; readonly message: string }
 );

@@ -12,6 +12,7 @@ const solverRuns = runs.filter(
 );
 
 function toRequest({ command, directory, materials }: Run): CommandRequest {
+  // A manifest lists a run's inputs under `materials` and its outputs under `products`.
   return {
     args: command.slice(1),
     files: materials.map(({ name }) => ({
@@ -22,7 +23,7 @@ function toRequest({ command, directory, materials }: Run): CommandRequest {
 }
 
 describe("rerunning the solver's runs with the browser's command runner", () => {
-  test("every solver run is marked as repeatable in a browser except language/library, which needs library comments that the browser bundle strips", () => {
+  test("every solver run can be repeated in a browser, except language/library, whose doc comments are not in the browser bundle", () => {
     const withoutBrowser = solverRuns.filter(({ browser }) => browser?.worker !== "solver");
     expect(withoutBrowser.map(({ id }) => id)).toEqual(["language/library"]);
   });
@@ -32,9 +33,10 @@ describe("rerunning the solver's runs with the browser's command runner", () => 
     ({ id, browser }) => browser && id !== "language/conformance",
   );
 
-  test("finds at least one run to compare", () => expect(quickRuns).not.toEqual([]));
+  test("the manifest has at least one solver run that a browser can repeat quickly", () =>
+    expect(quickRuns).not.toEqual([]));
 
-  test.each(quickRuns)("$id writes the accepted outputs", async (run) => {
+  test.each(quickRuns)("reproduces the expected outputs of the run $id", async (run) => {
     const result = await runCommand(toRequest(run), () => undefined);
     expect(result.exitCode).toBe(run.exitCode);
     const outputs = Object.fromEntries(result.files.map(({ name, text }) => [name, text]));
@@ -50,7 +52,7 @@ const files = [
 ];
 const run = (line: string) => runCommand({ args: line.split(" "), files }, () => undefined);
 
-describe("the request's files behave like a directory on disk", () => {
+describe("the in-memory files of a command request behave like a directory on disk", () => {
   test.each([
     ["check .", 0, "2 of 2 packages without errors, 0 errors, 0 lints\n"],
     ["check ./more/ more/../a.bosatsu", 0, "2 of 2 packages without errors, 0 errors, 0 lints\n"],

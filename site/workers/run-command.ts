@@ -5,7 +5,7 @@ import {
 } from "@receipts/command-line/run-in-memory.ts";
 import { yichus } from "yichus/command-line.ts";
 
-/** Runs one `yichus` command on the files in the request, as a shell would. */
+/** Runs one command of the solver's CLI, `yichus`, on the files in the request, as a shell would. */
 export function runCommand(
   request: CommandRequest,
   onStage: (name: string) => void,

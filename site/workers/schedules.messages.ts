@@ -5,11 +5,11 @@ import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
 /** Asks the database to run a schedule that needs only one connection. */
 export type ScheduleCall = {
-  readonly tag: "take";
+  readonly tag: "execute";
   readonly database: ScenarioDatabase;
   readonly steps: readonly InterleavingStep[];
 };
 
-export type ScheduleResponses = { readonly take: SingleConnectionExecution };
+export type ScheduleResponses = { readonly execute: SingleConnectionExecution };
 
 export type ScheduleProtocol = DatabaseProtocol<ScheduleCall, ScheduleResponses>;

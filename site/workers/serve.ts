@@ -20,9 +20,7 @@ export function serveCalls<Messages extends WorkerProtocol>(
       const send = (outgoing: ResponseMessage<Messages>, transfer: Transferable[] = []) =>
         self.postMessage(outgoing, { transfer });
       handleCall(call, (stage) => send({ id, tag: "stage", stage }))
-        .then((response) =>
-          send({ id, tag: "answer", answer: response }, getTransferables(response)),
-        )
+        .then((response) => send({ id, tag: "response", response }, getTransferables(response)))
         // Report every failure to the page, which cannot see a worker's unhandled rejection and would otherwise wait
         // forever.
         .catch((error: unknown) => {

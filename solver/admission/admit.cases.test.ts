@@ -12,7 +12,10 @@ import { encodeDecision } from "./cases/demo.testing.ts";
 import { type ExpectedAnswer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
 import { decideBatch } from "./decide-batch.ts";
 
-/** Runs every known-answer case end to end, through a Bosatsu specification and handlers. */
+/**
+ * Runs every known-answer case (a batch and its expected result, from `cases.jsonl`) end to end, through a
+ * specification and handlers that are generated in the Bosatsu language.
+ */
 
 const knownAnswers = readKnownAnswers(
   readFileSync(new URL("cases/cases.jsonl", import.meta.url), "utf8"),
@@ -86,6 +89,8 @@ function sortByKey<Item extends { readonly key: string }>(items: readonly Item[]
 function toCaseVerdict(operation: AdmissionOperation, admission: Admission): object {
   const { id, verdict } = operation;
   if (operation.verdict === "inconclusive") {
+    // In the result's JSON, `about` holds the details of an inconclusive verdict, and `why` the reasons for a
+    // deferral.
     const { reason, about } = operation;
     const component =
       about.component === undefined
@@ -102,8 +107,8 @@ function toCaseVerdict(operation: AdmissionOperation, admission: Admission): obj
   }
   if (operation.verdict === "admitted") return { id, verdict, path: operation.path };
   if (operation.verdict === "refused") return { id, verdict };
-  const bounds = operation.why.flatMap((why) => ("bound" in why ? [why] : []));
-  if (bounds.length === 0) {
+  const boundViolations = operation.why.flatMap((why) => ("bound" in why ? [why] : []));
+  if (boundViolations.length === 0) {
     const [why] = operation.why;
     if (why === undefined || "bound" in why) throw new Error("no reason");
     const component = admission.components[why.component];
@@ -121,30 +126,34 @@ function toCaseVerdict(operation: AdmissionOperation, admission: Admission): obj
   }
   const findPosition = (operationId: string): number =>
     admission.operations.findIndex((each) => each.id === operationId);
-  const consumers = bounds.map(({ key, heldBy }) => {
-    const list = admission.keys.find((each) => each.key === key)?.[heldBy.side] ?? [];
-    return list
+  const consumers = boundViolations.map(({ key, heldBy }) => {
+    const holders = admission.keys.find((each) => each.key === key)?.[heldBy.side] ?? [];
+    return holders
       .slice(0, heldBy.upTo)
       .map((holder) => ({ id: holder.id, amount: BigInt(holder.amount) }));
   });
-  const later = consumers.flat().some((holder) => findPosition(holder.id) > findPosition(id));
+  const blamesLaterOperation = consumers
+    .flat()
+    .some((holder) => findPosition(holder.id) > findPosition(id));
   return {
     id,
     verdict,
     path: operation.path,
     why: {
       kind: "bound",
-      ...(later ? { later } : {}),
-      bounds: bounds.map(({ bound, key, initial, limit, headroom, need, shortfall }, index) => ({
-        bound,
-        key,
-        initial: BigInt(initial),
-        limit: BigInt(limit),
-        headroom: BigInt(headroom),
-        need: BigInt(need),
-        shortfall: BigInt(shortfall),
-        consumers: consumers[index],
-      })),
+      ...(blamesLaterOperation ? { later: blamesLaterOperation } : {}),
+      bounds: boundViolations.map(
+        ({ bound, key, initial, limit, headroom, need, shortfall }, index) => ({
+          bound,
+          key,
+          initial: BigInt(initial),
+          limit: BigInt(limit),
+          headroom: BigInt(headroom),
+          need: BigInt(need),
+          shortfall: BigInt(shortfall),
+          consumers: consumers[index],
+        }),
+      ),
     },
   };
 }
@@ -169,8 +178,8 @@ describe("known-answer cases, compiled from Bosatsu", () => {
       const result = runCase(knownAnswer, index);
       if ("error" in expected) {
         const field = { id: "id", op: "operation" }[expected.field] ?? `input/${expected.field}`;
-        expect(result).toHaveProperty("at", {
-          tag: "question",
+        expect(result).toHaveProperty("origin", {
+          tag: "input pointer",
           pointer: `/${expected.at}/${field}`,
         });
         return;
@@ -186,6 +195,7 @@ describe("known-answer cases, compiled from Bosatsu", () => {
       // Re-encoding changes nothing, because the result already has its fields in the schema's order.
       expect(result).toBe(encodeWith(anyAdmissionSchema, admission));
       const { maximum, withSomeOrder } = expected.measured;
+      // `price` reports how many operations other admission strategies could have admitted.
       if (admission.price === null || maximum === undefined) return;
       expect(admission.price.bestAnyOrder).toEqual({ size: maximum.size, proof: "table" });
       expect(admission.price.bestFixedOrder).toEqual({ size: withSomeOrder, proof: "table" });

@@ -19,7 +19,7 @@ import {
   withFile,
 } from "./cases/demo.testing.ts";
 
-const edit =
+const createFileEdit =
   (name: string, from: string, to: string) =>
   (files: DemoFiles): DemoFiles =>
     replaceInFile(files, name, from, to);
@@ -38,15 +38,15 @@ function summarizeVerdicts({ operations }: Admission): readonly string[] {
     if (operation.verdict === "admitted") return `${id} ${verdict} ${operation.path}`;
     if (operation.verdict === "refused") return `${id} ${verdict} ${operation.rule}`;
     if (operation.verdict === "inconclusive") return `${id} ${verdict} ${operation.reason}`;
-    const why = operation.why.map((each) =>
+    const reasons = operation.why.map((each) =>
       "bound" in each ? `${each.bound} ${each.key}` : each.property,
     );
-    return `${id} ${verdict} ${why.join(" + ")}`;
+    return `${id} ${verdict} ${reasons.join(" + ")}`;
   });
 }
 
-describe("the sample batch", () => {
-  test("defers the transfers that would violate a lower bound or D's upper bound", async () => {
+describe("admission of the sample batch of eight transfers", () => {
+  test("defers the transfers that would violate a lower or an upper bound on a balance", async () => {
     const outcome = await admitFiles(miniLedger, "error");
     expect(outcome).toMatchObject({ status: 0, problems: "" });
     expect(summarizeVerdicts(decodeAdmission(outcome.result ?? ""))).toEqual([
@@ -61,7 +61,7 @@ describe("the sample batch", () => {
     ]);
   });
 
-  test("with the parity property, also defers t5 and admits by both escrow and search", async () => {
+  test("with a property that keeps one balance even, searches for a safe order and also defers the transfer that would make it odd", async () => {
     const outcome = await admitFiles(parity, "error");
     expect(outcome).toMatchObject({ status: 0, problems: "" });
     expect(summarizeVerdicts(decodeAdmission(outcome.result ?? ""))).toEqual([
@@ -105,7 +105,7 @@ describe("the sample batch", () => {
 
   test("gives the same result regardless of input field order and integer notation", async () => {
     const baseline = await runAdmission(miniLedger);
-    const shuffleFields = edit(
+    const shuffleFields = createFileEdit(
       batchFileName,
       '"source": "A", "target": "D", "amount": "30"',
       '"amount": 30, "target": "D", "source": "A"',
@@ -138,9 +138,9 @@ describe("a bound on a sum of keys", () => {
     '    AtMost("credit-cap"',
     '    AtLeast("reserve", SumOf(["B", "C"]), _ -> 90),\n    AtMost("credit-cap"',
   );
-  const batch = (...moves: readonly (readonly [string, string, number])[]): string =>
+  const encodeTransfers = (...transfers: readonly (readonly [string, string, number])[]): string =>
     JSON.stringify(
-      moves.map(([source, target, amount], index) => ({
+      transfers.map(([source, target, amount], index) => ({
         id: `t${index + 1}`,
         operation: "transfer",
         input: { source, target, amount },
@@ -148,8 +148,8 @@ describe("a bound on a sum of keys", () => {
     );
 
   test("ignores transfers within the sum and limits transfers out of it", async () => {
-    const moves = batch(["B", "C", 60], ["C", "A", 10], ["C", "A", 10]);
-    const outcome = await admitFiles(withFile(withSumBound, batchFileName, moves));
+    const batchText = encodeTransfers(["B", "C", 60], ["C", "A", 10], ["C", "A", 10]);
+    const outcome = await admitFiles(withFile(withSumBound, batchFileName, batchText));
     expect(outcome.status).toBe(0);
     const admission = decodeAdmission(outcome.result ?? "");
     expect(summarizeVerdicts(admission)).toEqual([
@@ -180,10 +180,10 @@ describe("a bound on a sum of keys", () => {
     );
   });
 
-  test("if violated initially, makes only the operations on its keys inconclusive", async () => {
-    const moves = batch(["B", "A", 1], ["A", "D", 1]);
+  test("makes only the operations on its keys inconclusive if the initial state violates it", async () => {
+    const batchText = encodeTransfers(["B", "A", 1], ["A", "D", 1]);
     const belowBound = replaceInFile(
-      withFile(withSumBound, batchFileName, moves),
+      withFile(withSumBound, batchFileName, batchText),
       specFileName,
       "_ -> 90",
       "_ -> 101",
@@ -197,17 +197,21 @@ describe("a bound on a sum of keys", () => {
   });
 });
 
-describe("model drift makes the whole batch inconclusive", () => {
-  const credit = "debited.with_balance(target, balance_of(debited, target).add(amount))";
+describe("a handler that deviates from its specification (model drift) makes the whole batch inconclusive", () => {
+  const creditExpression = "debited.with_balance(target, balance_of(debited, target).add(amount))";
   const cases: readonly (readonly [string, (files: DemoFiles) => DemoFiles, string])[] = [
     [
       "when the handler applies a credit twice",
-      edit(handlersFileName, ".add(amount))", ".add(amount).add(amount))"),
+      createFileEdit(handlersFileName, ".add(amount))", ".add(amount).add(amount))"),
       "Model drift at step 1 of the witness order, t1 (transfer): D should be 180 and is 210. See ledger_handlers.bosatsu:19:10.",
     ],
     [
       "when the handler omits a debit",
-      edit(handlersFileName, "balance_of(now, source).sub(amount)", "balance_of(now, source)"),
+      createFileEdit(
+        handlersFileName,
+        "balance_of(now, source).sub(amount)",
+        "balance_of(now, source)",
+      ),
       "Model drift at step 1 of the witness order, t1 (transfer): A should be 170 and is 200. See ledger_handlers.bosatsu:19:10.",
     ],
     [
@@ -227,22 +231,30 @@ describe("model drift makes the whole batch inconclusive", () => {
     ],
     [
       "when the handler writes a key that no effect declares",
-      edit(handlersFileName, credit, `${credit}.with_balance("FEE", 1)`),
+      createFileEdit(
+        handlersFileName,
+        creditExpression,
+        `${creditExpression}.with_balance("FEE", 1)`,
+      ),
       "Model drift at step 1 of the witness order, t1 (transfer): FEE should not exist and is 1. See ledger_handlers.bosatsu:19:10.",
     ],
     [
       "when the handler deletes a key",
-      edit(handlersFileName, credit, `${credit}.remove_key("B")`),
+      createFileEdit(handlersFileName, creditExpression, `${creditExpression}.remove_key("B")`),
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is missing. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "when several keys drift, reporting the first in view order",
-      edit(handlersFileName, credit, `${credit}.with_balance("C", 0).with_balance("B", 0)`),
+      "when several keys have wrong balances, and the error names the key that the specification lists first",
+      createFileEdit(
+        handlersFileName,
+        creditExpression,
+        `${creditExpression}.with_balance("C", 0).with_balance("B", 0)`,
+      ),
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is 0. See ledger_handlers.bosatsu:19:10.",
     ],
     [
       "when a guard stricter than the bound rejects a transfer in some orders only",
-      edit(
+      createFileEdit(
         handlersFileName,
         "if now.permits(request)",
         "if cmp_Int(balance_of(now, source), amount.add(40)) matches GT",
@@ -251,7 +263,7 @@ describe("model drift makes the whole batch inconclusive", () => {
     ],
     [
       "when the cell's initial state differs from the declared one",
-      edit(
+      createFileEdit(
         handlersFileName,
         'cell("accounts", opening)',
         'cell("accounts", opening.with_balance("A", 5))',
@@ -259,8 +271,8 @@ describe("model drift makes the whole batch inconclusive", () => {
       "Model drift before the first operation: A should be 200 and is 5. See ledger_handlers.bosatsu:11:1.",
     ],
     [
-      "when the handler writes twice, pointing to the last write",
-      edit(
+      "when the handler writes twice, and the error points to the last write",
+      createFileEdit(
         handlersFileName,
         "    pure(True)",
         "    _ <- accounts.write(now).bind()\n    pure(True)",
@@ -292,8 +304,12 @@ describe("model drift makes the whole batch inconclusive", () => {
     const overSearchBound = Array.from({ length: 9 }, (_, index) =>
       transfer(`d${index}`, "A", "D"),
     );
-    const batch = [...overSearchBound, transfer("unknown", "A", "Z"), transfer("runs", "A", "B")];
-    const files = withFile(parity, batchFileName, JSON.stringify(batch));
+    const operations = [
+      ...overSearchBound,
+      transfer("unknown", "A", "Z"),
+      transfer("runs", "A", "B"),
+    ];
+    const files = withFile(parity, batchFileName, JSON.stringify(operations));
     const verdictsWithoutDrift = summarizeVerdicts(await runAdmission(files)).map((line) =>
       line.replace(/^\w+ /, ""),
     );
@@ -315,10 +331,10 @@ describe("model drift makes the whole batch inconclusive", () => {
     }
   });
 
-  test("when only the subset replay reveals that a guard is too strict", async () => {
+  test("when a guard is too strict in a state that is only reached by replaying a subset of the operations", async () => {
     // The edited guard rejects t3, the transfer out of B, only when t2 alone has run. None of the full orders that are
     // replayed starts that way.
-    const files = edit(
+    const files = createFileEdit(
       handlersFileName,
       "if now.permits(request)",
       'if not(balance_of(now, "A").eq_Int(100).and(source.eq_String("B")))',
@@ -329,13 +345,17 @@ describe("model drift makes the whole batch inconclusive", () => {
   });
 
   test("removing the handler's guard causes no drift and changes only the source digest", async () => {
-    const unguarded = edit(handlersFileName, "if now.permits(request)", "if True")(miniLedger);
+    const unguarded = createFileEdit(
+      handlersFileName,
+      "if now.permits(request)",
+      "if True",
+    )(miniLedger);
     const { sources: _, ...rest } = await runAdmission(unguarded);
     expect(await runAdmission(miniLedger)).toMatchObject(rest);
   });
 
-  test("a handler that enforces the parity property itself causes no drift in the witness order", async () => {
-    const files = edit(
+  test("a handler that itself checks that a balance stays even causes no drift in the order that the search found", async () => {
+    const files = createFileEdit(
       handlersFileName,
       "if now.permits(request)",
       'if now.permits(request).and(balance_of(now, "D").mod_Int(2).eq_Int(0))',
@@ -366,9 +386,9 @@ function withImportedHelper(
   definition: string,
   ioImports: string,
 ): DemoFiles {
-  const tools = `package MiniLedger/Tools\nfrom Yichus/IO import ${ioImports}\nexport ${name}\nexposes Yichus/IO\n\n${definition}`;
+  const helperPackage = `package MiniLedger/Tools\nfrom Yichus/IO import ${ioImports}\nexport ${name}\nexposes Yichus/IO\n\n${definition}`;
   return replaceInFile(
-    withFile(files, "tools.bosatsu", tools),
+    withFile(files, "tools.bosatsu", helperPackage),
     handlersFileName,
     "from MiniLedger/Ledger",
     `from MiniLedger/Tools import ${name}\nfrom MiniLedger/Ledger`,
@@ -478,7 +498,7 @@ describe("static detection of handlers that write the state cell", () => {
     const change = addResetHandler(
       'audit = cell("audit", 0)\n\ndef reset(_: Int) -> IO[Int]:\n  now <- accounts.read().bind()\n  _ <- audit.write(1).bind()\n  pure(now.balance_of("A"))',
     );
-    const addResetOperation = edit(
+    const addResetOperation = createFileEdit(
       batchFileName,
       "[",
       '[\n  { "id": "t0", "operation": "reset", "input": 3 },',
@@ -498,16 +518,22 @@ describe("static detection of handlers that write the state cell", () => {
         `${definitions}# Moves the amount`,
       );
   };
-  const log = 'log = cell("log", opening)\n\n';
-  const withoutWrite: readonly (readonly [string, (files: DemoFiles) => DemoFiles])[] = [
+  const logCellDefinition = 'log = cell("log", opening)\n\n';
+  const nonWritingHandlerCases: readonly (readonly [string, (files: DemoFiles) => DemoFiles])[] = [
     ["does nothing", replaceWrite("_ = credited")],
     [
       "has a helper that writes another cell",
-      replaceWrite("_ <- put(credited).bind()", `${log}def put(now): log.write(now)\n\n`),
+      replaceWrite(
+        "_ <- put(credited).bind()",
+        `${logCellDefinition}def put(now): log.write(now)\n\n`,
+      ),
     ],
     [
       "has a lambda that writes another cell",
-      replaceWrite("put = after -> log.write(after)\n    _ <- put(credited).bind()", log),
+      replaceWrite(
+        "put = after -> log.write(after)\n    _ <- put(credited).bind()",
+        logCellDefinition,
+      ),
     ],
     [
       "passes the cell to an imported package that only reads it",
@@ -522,8 +548,8 @@ describe("static detection of handlers that write the state cell", () => {
         ),
     ],
   ];
-  for (const [name, change] of withoutWrite) {
-    test(`effects declared for a handler that ${name}: no implementing write`, async () => {
+  for (const [name, change] of nonWritingHandlerCases) {
+    test(`operations are inconclusive if their handler has declared effects but ${name}`, async () => {
       const admission = await runAdmission(change(miniLedger));
       expect(summarizeVerdicts(admission)).toEqual(
         Array.from({ length: 8 }, (_, index) => `t${index + 1} inconclusive no implementing write`),
@@ -535,7 +561,7 @@ describe("static detection of handlers that write the state cell", () => {
 });
 
 describe("a handler with no declared effects that reads the state", () => {
-  const createBoxProgram = (fieldType: string, field: string, run: string): DemoFiles =>
+  const createBoxProgram = (fieldType: string, fieldValue: string, pokeBody: string): DemoFiles =>
     new Map([
       [
         "box.bosatsu",
@@ -547,7 +573,7 @@ exposes (Yichus/IO, Yichus/Spec)
 
 struct Box(amount: Int, more: ${fieldType})
 
-box = cell("box", Box(0, ${field}))
+box = cell("box", Box(0, ${fieldValue}))
 
 def put(amount: Int) -> IO[Unit]:
   Box(now, more) <- box.read().bind()
@@ -555,13 +581,13 @@ def put(amount: Int) -> IO[Unit]:
 
 def poke(_: Int) -> IO[Unit]:
   Box(_, more) <- box.read().bind()
-  ${run}
+  ${pokeBody}
 
 def amount_in(Box(amount, _): Box, _: String) -> Int: amount
 
 spec: Spec[Box] = Spec {
   cell: "box",
-  initial: Box(0, ${field}),
+  initial: Box(0, ${fieldValue}),
   view: Balances(state -> [("box", amount_in(state, "box"))], amount_in),
   operations: [Operation("put", [Inc(_ -> "box", amount -> amount)])],
 }
@@ -570,7 +596,7 @@ spec: Spec[Box] = Spec {
       [batchFileName, '[{"id": "p", "operation": "put", "input": 3}]'],
     ]);
 
-  test("counts as a writer if the state can contain an IO action", async () => {
+  test("counts as a writer of the state if the state can contain an IO action", async () => {
     const admission = await runAdmission(createBoxProgram("IO[Unit]", "pure(())", "more"));
     expect(summarizeVerdicts(admission)).toEqual(["p inconclusive unclassified write"]);
   });

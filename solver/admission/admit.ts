@@ -4,14 +4,14 @@ import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type CompileOptions, compile } from "../bosatsu/compile.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import {
-  createErrorFinding,
-  createLimitFinding,
-  type Findings,
-  renderFindings,
-  withWarnings,
-} from "../program/findings.ts";
 import { InputError, type InputErrorInfo } from "../program/input-error.ts";
+import {
+  createErrorDiagnostics,
+  createLimitDiagnostics,
+  type RenderedDiagnostics,
+  renderDiagnostics,
+  withWarnings,
+} from "../program/rendered-diagnostics.ts";
 import { isUndecided } from "./decide/question.ts";
 import type { BatchDecision } from "./decide-batch.ts";
 import {
@@ -32,13 +32,19 @@ export type AdmissionSubmission = {
   /** True when the sources were generated from a JSON declaration, so the user wrote no handlers. */
   readonly isDeclared?: boolean | undefined;
   readonly batch: InputFile;
-  /** The operations that earlier batches deferred, as a file with the schema `yichus.deferred`. */
+  /**
+   * The queue of operations that earlier batches deferred and that are carried over to this one, as a file with the
+   * schema `yichus.deferred`.
+   */
   readonly carried?: Source | undefined;
   /** Accepts a state that differs from the one recorded in the queue of deferred operations (`carried`). */
   readonly acceptState?: boolean | undefined;
   /** The balances to start from, in place of the specification's initial balances. */
   readonly state?: InputFile | undefined;
-  /** The path of the file for the state after the write. That state is encoded only if this path is set. */
+  /**
+   * The output path for the state after the admitted operations are applied. That state is encoded only if this path
+   * is set.
+   */
   readonly nextState?: string | undefined;
   readonly layout?: FileLayout | undefined;
   /** Loads the code that reads state files and batches other than JSON arrays. Callers in the browser omit this option. */
@@ -48,18 +54,24 @@ export type AdmissionSubmission = {
 
 export type AdmitOptions = CompileOptions & DecideOptions;
 
-export type AdmitOutcome = Findings &
+export type AdmitOutcome = RenderedDiagnostics &
   (
     | {
-        /** 0: every operation is decided and the replay is clean. 1: something is inconclusive or drifted. */
+        /**
+         * 0: every operation was admitted, deferred or rejected, and the handlers behaved as specified. 1: an
+         * operation is inconclusive, or a handler deviated from the specification (model drift).
+         */
         readonly status: 0 | 1;
         readonly admission: LazyAdmission;
-        /** The text of the queue for the next batch; undefined unless a queue was given. */
+        /** The contents of the queue file for the next batch. Undefined unless a queue was given. */
         readonly deferred: string | undefined;
-        /** The text of the state after the write; undefined unless it was requested. */
+        /** The contents of the state file after the admitted operations are applied. Undefined unless it was requested. */
         readonly nextState: string | undefined;
       }
-    /** 2: nothing could be run. 3: the replay contradicts the decision, which is a bug in the solver. */
+    /**
+     * 2: the input is invalid or exceeds a limit. 3: running the handlers contradicts the decision, which is a bug in
+     * the solver.
+     */
     | { readonly status: 2 | 3; readonly admission?: undefined }
   );
 
@@ -70,7 +82,7 @@ export async function admit(submission: AdmissionSubmission): Promise<AdmitOutco
   const compilation = compile(sources, options);
   const toFailure = async (diagnostic?: InputErrorInfo): Promise<AdmitOutcome> => ({
     status: 2,
-    ...(await renderFindings({ ...compilation, ok: false, error: diagnostic }, batch)),
+    ...(await renderDiagnostics({ ...compilation, ok: false, error: diagnostic }, batch)),
   });
   if (compilation.failed) return toFailure();
   try {
@@ -78,14 +90,14 @@ export async function admit(submission: AdmissionSubmission): Promise<AdmitOutco
       withUserPackages(compilation, sources),
       submission,
     );
-    const findings = await renderFindings({ ...compilation, ok: true }, batch);
-    return { ...outcome, ...withWarnings(findings, warnings) };
+    const diagnosticOutput = await renderDiagnostics({ ...compilation, ok: true }, batch);
+    return { ...outcome, ...withWarnings(diagnosticOutput, warnings) };
   } catch (error) {
     if (error instanceof InputError) return toFailure(stripGeneratedLocation(error.info));
-    if (error instanceof EvaluationLimit) return { status: 2, ...createLimitFinding(error) };
+    if (error instanceof EvaluationLimit) return { status: 2, ...createLimitDiagnostics(error) };
     if (!(error instanceof ReplayContradictionError)) throw error;
     const message = `Internal error in the solver, not in your program: ${error.message}.`;
-    return { status: 3, ...createErrorFinding("SolverFault", message) };
+    return { status: 3, ...createErrorDiagnostics("SolverFault", message) };
   }
 }
 
@@ -94,9 +106,14 @@ export async function admit(submission: AdmissionSubmission): Promise<AdmitOutco
  * sees the generated program.
  */
 export function stripGeneratedLocation(diagnostic: InputErrorInfo): InputErrorInfo {
-  const { at, message } = diagnostic;
-  if (at.tag !== "source" || !at.place.path.toLowerCase().endsWith(".json")) return diagnostic;
-  return { ...diagnostic, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
+  const { origin, message } = diagnostic;
+  if (origin.tag !== "source" || !origin.location.path.toLowerCase().endsWith(".json"))
+    return diagnostic;
+  return {
+    ...diagnostic,
+    origin: { tag: "sources" },
+    message: `${origin.location.path}: ${message}`,
+  };
 }
 
 async function admitCompiled(compiled: CompiledSources, submission: AdmissionSubmission) {
@@ -106,29 +123,36 @@ async function admitCompiled(compiled: CompiledSources, submission: AdmissionSub
   const queue =
     carried &&
     (await import("./state/queue.ts")).readQueue(carried, stateDigest, { scale, acceptState });
-  const { states, createReader } = await loadReaders(submission, queue?.batchNumber);
+  const { states: stateIo, createReader } = await loadReaders(submission, queue?.batchNumber);
   const batchDecision = decideBatch(compiled, batch.text, {
     ...options,
     carried: queue,
     createReader,
-    createProblemSource: states && ((program) => states.createProblemSource(program, state)),
+    createProblemSource: stateIo && ((program) => stateIo.createProblemSource(program, state)),
   });
   options.onStage?.("result");
-  const nextStateText = nextState && states?.encodeNextState(batchDecision.replay.final, nextState);
-  const size = batchDecision.startState?.size ?? 0;
+  const nextStateText =
+    nextState && stateIo?.encodeNextState(batchDecision.replay.final, nextState);
+  const keyCount = batchDecision.startState?.size ?? 0;
   const admission = buildLazyResult(batchDecision, {
     ...files,
-    ...(stateDigest === undefined ? {} : { state: { ...stateDigest, keys: size } }),
+    ...(stateDigest === undefined ? {} : { state: { ...stateDigest, keys: keyCount } }),
     ...(submission.isDeclared === true ? { handlers: "none" } : {}),
     ...(scale === 0 ? {} : { scale }),
   });
-  const deferred = await queue?.encodeNextQueue(batchDecision, {
+  const nextQueueText = await queue?.encodeNextQueue(batchDecision, {
     before: stateDigest,
     next: nextStateText,
   });
   const status = isClean(batchDecision) ? 0 : 1;
-  const warnings = states?.warnings ?? [];
-  return { status, admission, deferred, nextState: nextStateText, warnings } as const;
+  const warnings = stateIo?.warnings ?? [];
+  return {
+    status,
+    admission,
+    deferred: nextQueueText,
+    nextState: nextStateText,
+    warnings,
+  } as const;
 }
 
 /** Loads the readers for a state and for a batch other than a JSON array, if the submission needs them. */
@@ -153,7 +177,7 @@ function isJsonArray({ text }: Source): boolean {
   return first === "[";
 }
 
-/** Returns whether every operation is decided and the replay found no drift. */
+/** Returns whether no operation is inconclusive and the handlers behaved as the specification declares. */
 export function isClean({ decision, replay: replayResult }: BatchDecision): boolean {
   return replayResult.drift === undefined && !decision.reasons.some(isUndecided);
 }

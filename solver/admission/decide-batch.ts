@@ -1,5 +1,5 @@
 import type { Compilation } from "../bosatsu/compile.ts";
-import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
+import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { type AdmissionDecision, type AdmissionMode, decide } from "./decide/decide.ts";
 import type { AdmissionProblem } from "./decide/question.ts";
@@ -16,14 +16,15 @@ import type { ReplayMode } from "./replay/orders.ts";
 import { type ReplayResult, replayDecision } from "./replay/replay.ts";
 
 export type DecideOptions = MeterOptions & {
-  /** Components with more operations than this are not searched. */
+  /** The largest number of interdependent operations (a component) for which a safe order is searched. */
   readonly searchBound: number;
   /** Defaults to `greedy`, which admits in arrival order. */
   readonly mode?: AdmissionMode;
-  /** The orders to replay; `all` by default. */
+  /** Which orders of the admitted operations are run through the real handlers as a check. Defaults to `all`. */
   readonly replay?: ReplayMode;
   /** Called as each stage begins, to show progress. */
   readonly onStage?: ((stage: Stage) => void) | undefined;
+  /** The operations that earlier batches deferred and that are carried over to this one. */
   readonly carried?: DeferredQueue | undefined;
   /** Returns the reader for a batch that is not a JSON array. */
   readonly createReader?: ((program: AdmissionProgram) => BatchReader) | undefined;
@@ -31,7 +32,10 @@ export type DecideOptions = MeterOptions & {
   readonly createProblemSource?: ((program: AdmissionProgram) => ProblemSource) | undefined;
 };
 
-/** A batch with its decision and replay: everything that a result is built from. */
+/**
+ * A batch, the decision on it, and the outcome of replaying that decision through the handlers. The result file is
+ * built from this.
+ */
 export type BatchDecision = ParsedBatch & {
   readonly problem: AdmissionProblem;
   readonly decision: AdmissionDecision;
@@ -79,7 +83,10 @@ export function prepareProgram(
   return { program, buildProblem, texts: compiled.texts, startState };
 }
 
-/** Maps each key to its index in the problem. Bounded sums, which follow the real keys, are omitted. */
+/**
+ * Maps each key to its index in the problem. The pseudo-keys that stand for sums of keys come after the real keys, and
+ * are omitted.
+ */
 export function indexKeys({ keys }: AdmissionProblem): ReadonlyMap<string, number> {
   const keyIndices = new Map<string, number>();
   for (const { key, sumOf } of keys) if (sumOf === undefined) keyIndices.set(key, keyIndices.size);
@@ -94,7 +101,10 @@ export type PreparedProgram = {
   readonly startState?: StartState | undefined;
 };
 
-/** Reads the batch, reduces it to numbers, decides it, and replays the decision through the handlers. */
+/**
+ * Parses the batch, converts it to a numeric admission problem, decides it, and replays the decision through the
+ * handlers.
+ */
 export function decidePreparedBatch(
   { program, buildProblem, texts, startState }: PreparedProgram,
   batch: string,

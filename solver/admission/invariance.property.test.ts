@@ -70,13 +70,13 @@ function encodeBatch(
   names: readonly string[],
   { fieldOrder, usesNumbers }: JsonStyle = defaultStyle,
 ): string {
-  const object = (fields: readonly string[]): string =>
+  const formatObject = (fields: readonly string[]): string =>
     `{${fieldOrder.map((fieldIndex) => fields[fieldIndex]).join()}}`;
   const operations = batchTransfers.map(({ source, target, amount }, index) =>
-    object([
+    formatObject([
       `"id": ${JSON.stringify(names[index])}`,
       '"operation": "transfer"',
-      `"input": ${object([
+      `"input": ${formatObject([
         `"source": ${JSON.stringify(source)}`,
         `"target": ${JSON.stringify(target)}`,
         `"amount": ${usesNumbers ? amount : `"${amount}"`}`,
@@ -86,23 +86,25 @@ function encodeBatch(
   return `[${operations.join(",\n")}]`;
 }
 
-const parity = loadScaled(parityLedger);
+const parityProgram = loadScaled(parityLedger);
 
 test("property: the result is byte-identical regardless of field order and integer notation, even with unusual ids", () => {
   assertProperty(
     fc.property(transfers, ids, jsonStyles, (batchTransfers, names, style) => {
-      const baseline = encodeAdmission(admitBatch(parity, encodeBatch(batchTransfers, names)));
-      expect(encodeAdmission(admitBatch(parity, encodeBatch(batchTransfers, names, style)))).toBe(
-        baseline,
+      const baseline = encodeAdmission(
+        admitBatch(parityProgram, encodeBatch(batchTransfers, names)),
       );
-      expect(encodeAdmission(admitBatch(reloadedParity, encodeBatch(batchTransfers, names)))).toBe(
-        baseline,
-      );
+      expect(
+        encodeAdmission(admitBatch(parityProgram, encodeBatch(batchTransfers, names, style))),
+      ).toBe(baseline);
+      expect(
+        encodeAdmission(admitBatch(reloadedParityProgram, encodeBatch(batchTransfers, names))),
+      ).toBe(baseline);
     }),
   );
 });
 
-const reloadedParity = loadScaled(parityLedger);
+const reloadedParityProgram = loadScaled(parityLedger);
 
 test("property: renaming operation ids changes no verdict or order", () => {
   const baseline = Array.from({ length: 8 }, (_, index) => `t${index}`);
@@ -110,12 +112,12 @@ test("property: renaming operation ids changes no verdict or order", () => {
     fc.property(transfers, ids, (batchTransfers, names) => {
       const {
         operations,
-        admitted: set,
+        admitted: admittedIds,
         order,
-      } = admitBatch(parity, encodeBatch(batchTransfers, names));
-      const baselineResult = admitBatch(parity, encodeBatch(batchTransfers, baseline));
+      } = admitBatch(parityProgram, encodeBatch(batchTransfers, names));
+      const baselineResult = admitBatch(parityProgram, encodeBatch(batchTransfers, baseline));
       const renameId = (id: string): string => names[baseline.indexOf(id)] ?? id;
-      expect(set).toEqual(baselineResult.admitted.map(renameId));
+      expect(admittedIds).toEqual(baselineResult.admitted.map(renameId));
       expect(order).toEqual(
         baselineResult.order === "any" ? "any" : baselineResult.order.map(renameId),
       );
@@ -127,7 +129,7 @@ test("property: renaming operation ids changes no verdict or order", () => {
 });
 
 const unscaledProgram = loadScaled(miniLedger);
-/** A prime above 2^64, so that any loss of precision in a product shows. */
+/** A prime above 2^64, so that any loss of precision in a product changes the result. */
 const factor = 18446744073709551629n;
 const scaledProgram = loadScaled(miniLedger, factor);
 
@@ -142,16 +144,16 @@ test("property: scaling all amounts beyond 2^53 scales the result exactly", () =
       );
       const unscaledResult = admitBatch(unscaledProgram, encodeBatch(batchTransfers, names));
       const {
-        keys: smallKeys,
-        operations: smallOperations,
-        order: smallOrder,
-        price: smallPrice,
+        keys: unscaledKeys,
+        operations: unscaledOperations,
+        order: unscaledOrder,
+        price: unscaledPrice,
       } = unscaledResult;
       const expected = {
-        keys: smallKeys,
-        operations: smallOperations,
-        order: smallOrder,
-        price: smallPrice,
+        keys: unscaledKeys,
+        operations: unscaledOperations,
+        order: unscaledOrder,
+        price: unscaledPrice,
       };
       expect({ keys, operations, order, price }).toEqual(scaleIntegers(expected));
     }),

@@ -6,8 +6,8 @@ import { createBatchReader } from "./batch/batch-formats.ts";
 import { createStateIo } from "./state/state-io.ts";
 
 /**
- * Support for tables, states and compact results. It is loaded on demand because the site's pages do not need it.
- * Callers of `admit` that do need it pass `() => import("./tables.ts")`.
+ * The code for CSV input, state files and compact results. It is loaded on demand because the website does not need
+ * it. Callers of `admit` that do need it pass `() => import("./tables.ts")`.
  */
 export const tables = {
   streamCompactJson,

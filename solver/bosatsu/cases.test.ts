@@ -5,7 +5,7 @@ import { readCase, rewriteCase } from "./cases/case-file.testing.ts";
 import type { Compilation } from "./compile.ts";
 import { compile } from "./compile.ts";
 import { evaluate } from "./evaluate/evaluate.ts";
-import { libraryExternals } from "./evaluate/externals.ts";
+import { createLibraryExternals } from "./evaluate/externals.ts";
 import { collectTransitiveImports } from "./evaluate/transitive-imports.ts";
 import { formatValueLiteral } from "./evaluate/value-text.ts";
 import { createValueTypes } from "./evaluate/value-types.ts";
@@ -27,16 +27,16 @@ function listFiles(extension: string): readonly string[] {
 
 type Outcome = { readonly kind: string; readonly text: string };
 
-function runCase(sources: readonly Source[], wantsValue: boolean): Outcome {
+function runCase(sources: readonly Source[], shouldEvaluate: boolean): Outcome {
   const compilation = compile(sources);
   if (compilation.problems.length > 0) {
-    return { kind: "problem", text: renderAll(compilation).trim() };
+    return { kind: "problem", text: renderProblems(compilation).trim() };
   }
-  if (!wantsValue) return { kind: "ok", text: "" };
+  if (!shouldEvaluate) return { kind: "ok", text: "" };
   return { kind: "value", text: formatLastValue(compilation, sources) };
 }
 
-function renderAll({ problems, texts }: Compilation): string {
+function renderProblems({ problems, texts }: Compilation): string {
   return problems
     .map((problem) => renderProblem(problem, texts.get(problem.path) ?? ""))
     .join("\n");
@@ -53,7 +53,7 @@ function formatLastValue({ packages }: Compilation, sources: readonly Source[]):
   const needed = collectTransitiveImports(packages, last.resolved.name);
   const evaluation = evaluate(
     needed,
-    libraryExternals(() => {}),
+    createLibraryExternals(() => {}),
   );
   const result = evaluation.value(last.resolved.name, value.name);
   return formatValueLiteral(result, type, createValueTypes(needed, evaluation));
@@ -72,21 +72,21 @@ describe("cases", () => {
   }
 });
 
-describe("programs with known answers", () => {
+describe("programs whose first line declares the expected value or error", () => {
   for (const path of listFiles(".bosatsu")) {
     test(path, () => {
       const file = join(directory, path);
       const source = { path: relative(directory, file), text: readFileSync(file, "utf8") };
-      const [, directive, answer] = /^# (expect|reject): (.*)/.exec(source.text) ?? [];
+      const [, directive, expectedOutcome] = /^# (expect|reject): (.*)/.exec(source.text) ?? [];
       if (directive === "expect") {
-        expect(runCase([source], true)).toEqual({ kind: "value", text: answer });
+        expect(runCase([source], true)).toEqual({ kind: "value", text: expectedOutcome });
         return;
       }
       const diagnostics = compile([source]).problems.map(({ code, region }) => {
         const { line, column } = getLineAndColumn(source.text, region.start);
         return `${code} ${line}:${column}`;
       });
-      expect(diagnostics).toEqual([answer]);
+      expect(diagnostics).toEqual([expectedOutcome]);
     });
   }
 });
@@ -104,13 +104,13 @@ describe("case coverage", () => {
   ]);
 
   for (const code of Object.keys(messageFormatters).filter((it) => !testedElsewhere.has(it))) {
-    test(`some case is rejected with ${code}`, () => {
+    test(`at least one case file expects the diagnostic ${code}`, () => {
       const heading = new RegExp(`^\\S+:\\d+:\\d+: ${code}(?: \\(lint\\)|:.*)?$`, "m");
       expect(cases.some(({ expected }) => heading.test(expected))).toBe(true);
     });
   }
 
-  test("there are more than 300 case programs", () => {
+  test("the case files contain more than 300 programs in total", () => {
     const caseSourceCount = cases.flatMap(({ sources }) => sources).length;
     const listedProgramCounts = listFiles(".programs").map(
       (path) => readFileSync(join(directory, path), "utf8").match(/^# /gm)?.length ?? 0,

@@ -24,12 +24,16 @@ const programs: readonly (readonly Source[])[] = readdirSync(directory, {
     return [readCase(basename(path, ".txt"), text).sources];
   });
 
-type TextMutation = { readonly at: number; readonly size: number; readonly text: string };
+type TextMutation = {
+  readonly offset: number;
+  readonly deletedLength: number;
+  readonly text: string;
+};
 
 /** Typical editing mistakes: dropping a piece, repeating one, or inserting a misplaced word. */
 const mutation: fc.Arbitrary<TextMutation> = fc.record({
-  at: fc.nat(),
-  size: fc.oneof(fc.constant(0), fc.nat({ max: 12 })),
+  offset: fc.nat(),
+  deletedLength: fc.oneof(fc.constant(0), fc.nat({ max: 12 })),
   text: fc.constantFrom(
     ..."( ) [ ] { } , : = -> <- * . ... .. | _ \" ' $ \\ # x xs Some None Int a".split(" "),
     ..."\n|\n  |  |match x:|case |recur |loop | if | else |def f(x): |import |export ".split("|"),
@@ -39,9 +43,12 @@ const mutation: fc.Arbitrary<TextMutation> = fc.record({
   ),
 });
 
-function applyMutation(text: string, { at, size, text: inserted }: TextMutation): string {
-  const start = at % (text.length + 1);
-  return text.slice(0, start) + inserted + text.slice(start + size);
+function applyMutation(
+  text: string,
+  { offset, deletedLength, text: inserted }: TextMutation,
+): string {
+  const start = offset % (text.length + 1);
+  return text.slice(0, start) + inserted + text.slice(start + deletedLength);
 }
 
 /** Checks that compiling any text returns a list of problems with valid locations. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { check } from "./check/check.ts";
 import { compile, problemsMax } from "./compile.ts";
 import { librarySources } from "./library/sources.ts";
-import { libraryNames } from "./library-selection.ts";
+import { getLibraryPackageNames } from "./library-selection.ts";
 import { parse, sourceLengthMax } from "./parse/parse.ts";
 import { orderPackages } from "./resolve/package-graph.ts";
 import { resolve } from "./resolve/resolve.ts";
@@ -28,21 +28,21 @@ test("Predef is always included, and other library packages only when imported",
   ).toEqual(["Bosatsu/Predef", "Bosatsu/Lazy", "Bosatsu/Eval", "A"]);
 });
 
-test("every library package compiles without errors or lints", () => {
+test("every standard library package compiles without errors or lint warnings", () => {
   const phases = librarySources.map(parse);
-  const ordered = orderPackages(phases.flatMap((phase) => (phase.ok ? [phase.product] : [])));
-  const packages = ordered.ok ? ordered.product : [];
-  expect(packages.map(({ name }) => name.text).sort()).toEqual(libraryNames().toSorted());
+  const ordered = orderPackages(phases.flatMap((phase) => (phase.ok ? [phase.output] : [])));
+  const packages = ordered.ok ? ordered.output : [];
+  expect(packages.map(({ name }) => name.text).sort()).toEqual(getLibraryPackageNames().toSorted());
   const resolved = new Map<string, ResolvedPackage>();
   const checked = new Map<string, CheckedPackage>();
   const problems = [...phases.flatMap((phase) => phase.problems), ...ordered.problems];
   for (const syntax of packages) {
     const names = resolve(syntax, resolved);
-    const types = names.ok ? check(names.product, checked) : names;
+    const types = names.ok ? check(names.output, checked) : names;
     problems.push(...names.problems, ...types.problems);
     if (!names.ok || !types.ok) continue;
-    resolved.set(syntax.name.text, names.product);
-    checked.set(syntax.name.text, types.product);
+    resolved.set(syntax.name.text, names.output);
+    checked.set(syntax.name.text, types.output);
   }
   expect(problems).toEqual([]);
   expect(checked.size).toBe(librarySources.length);
@@ -127,7 +127,7 @@ test("the compilation has every source text by path, including the library's", (
   expect(texts.get("library/predef.bosatsu")).toContain("package Bosatsu/Predef");
 });
 
-test("lints fail a compilation unless they are warnings, and the package is returned either way", () => {
+test('lint diagnostics fail a compilation only when `lints` is "error", and do not drop the package', () => {
   const text = "package A\nexport x\nexposes B\nx = 1";
   for (const lints of ["error", "warn"] as const) {
     const { failed, problems, packages } = compile(sources(text), { lints });
@@ -137,15 +137,15 @@ test("lints fail a compilation unless they are warnings, and the package is retu
   }
 });
 
-describe("chains of ten thousand elements compile", () => {
+describe("very long programs", () => {
   const repeatMany = (piece: string) => piece.repeat(10_000);
-  const then = [
+  const thenDefinition = [
     "def then(o: Option[Int], f: Int -> Option[Int]) -> Option[Int]:",
     "  match o:\n    case Some(n): f(n)\n    case None: None\n",
   ].join("\n");
   const rows: readonly (readonly [string, string])[] = [
     ["bindings with patterns", `x = (${repeatMany("\n  (a, _) = (1, 2)")}\n  a)`],
-    ["left applies", `${then}x = (${repeatMany("\n  a <- Some(1).then()")}\n  Some(a))`],
+    ["`<-` bindings", `${thenDefinition}x = (${repeatMany("\n  a <- Some(1).then()")}\n  Some(a))`],
     ["method calls", `x = 1${repeatMany(".add(1)")}`],
     ["operators", `operator + = add\nx = 1${repeatMany(" + 1")}`],
     [
@@ -153,9 +153,9 @@ describe("chains of ten thousand elements compile", () => {
       `y = 1\nx = (\n  if eq_Int(y, 0): 0${repeatMany("\n  elif eq_Int(y, 1): 1")}\n  else: 2)`,
     ],
     ["bindings", `x = (\n  a = 1${repeatMany("\n  a = add(a, 1)")}\n  a)`],
-    ["items", `x = [${repeatMany("1, ")}1]`],
+    ["list items", `x = [${repeatMany("1, ")}1]`],
   ];
-  test.each(rows)("%s", (_, body) => {
+  test.each(rows)("compiles a chain of 10,000 %s", (_, body) => {
     const { problems } = compile(sources(`package A\nexport x\n${body}`), { lints: "warn" });
     expect(problems.filter((problem) => !isLint(problem))).toEqual([]);
   });

@@ -1,7 +1,7 @@
 import { check } from "./check/check.ts";
 import { isStackOverflow } from "./evaluate/limit.ts";
 import { librarySources } from "./library/sources.ts";
-import { libraryNames, scanPackageName, selectLibrary } from "./library-selection.ts";
+import { getLibraryPackageNames, scanPackageName, selectLibrary } from "./library-selection.ts";
 import { parse } from "./parse/parse.ts";
 import { orderPackages } from "./resolve/package-graph.ts";
 import { resolve } from "./resolve/resolve.ts";
@@ -14,13 +14,13 @@ import { normalizeSource, type Source } from "./tree/source.ts";
 import type { PackageSyntax } from "./tree/syntax.ts";
 import { predef } from "./tree/type.ts";
 
-/** `lints` sets whether a lint fails the compilation. Lints are reported either way. */
+/** `lints` sets whether a lint diagnostic fails the compilation. Lint diagnostics are reported either way. */
 export type CompileOptions = { readonly lints: "error" | "warn" };
 
 export type Compilation = {
   /**
-   * The packages without errors in themselves or their imports, in dependency order. The library
-   * packages that they need come first.
+   * The packages that have no errors and import no package with errors, in dependency order. The library packages that
+   * they need come first.
    */
   readonly packages: readonly CheckedPackage[];
   /** Sorted by package in the order of `packages`, then by location. Parse failures come first. */
@@ -29,18 +29,18 @@ export type Compilation = {
   /** Every source text by path, including the library's, for showing problems. */
   readonly texts: ReadonlyMap<string, string>;
   /** The types that could be inferred for each file, by path. Includes files with errors. */
-  readonly typed: ReadonlyMap<string, TypedFile>;
+  readonly typedFiles: ReadonlyMap<string, TypedFile>;
 };
 
 /**
- * A file with its inferred types, for use by an editor. It may have errors, unless it is also in the compilation's
- * `packages`.
+ * A file with its inferred types, for use by an editor. The file may have errors, unless it is also listed in the
+ * compilation's `packages`.
  */
 export type TypedFile = { readonly syntax: PackageSyntax; readonly checked: CheckedPackage };
 
 /**
- * Compiles Bosatsu sources: parses them, orders the packages, resolves names and checks. Adds Predef
- * and every imported library package, unless a source declares a package of the same name.
+ * Compiles Bosatsu sources: parses them, sorts the packages by dependency, resolves names and type-checks. Adds Predef
+ * (the prelude) and every imported library package, unless a source declares a package of the same name.
  */
 export function compile(
   rawSources: readonly Source[],
@@ -48,27 +48,27 @@ export function compile(
 ): Compilation {
   const sources = rawSources.map(normalizeSource);
   const parsed = sources.map((source) => ({ source, phase: parse(source) }));
-  const parsedPackages = parsed.flatMap(({ phase }) => (phase.ok ? [phase.product] : []));
+  const parsedPackages = parsed.flatMap(({ phase }) => (phase.ok ? [phase.output] : []));
   const unparsedNames = parsed.flatMap(({ source, phase }) =>
     phase.ok ? [] : (scanPackageName(source) ?? []),
   );
   const partialPackages = parsed.flatMap(({ phase }) => (phase.ok ? [] : (phase.partial ?? [])));
-  const { asShipped, changed } = selectLibrary(
+  const { unchangedNames, packagesToRecompile } = selectLibrary(
     [...parsedPackages, ...partialPackages],
     unparsedNames,
   );
-  const libraryPackages = asShipped.map(loadLibraryPackage);
-  const syntaxes = [...changed, ...parsedPackages];
+  const libraryPackages = unchangedNames.map(loadLibraryPackage);
+  const syntaxes = [...packagesToRecompile, ...parsedPackages];
   const ordered = orderPackages(syntaxes, {
     paths: new Map(libraryPackages.map(({ resolved }) => [resolved.name, resolved.path])),
-    names: libraryNames(),
+    names: getLibraryPackageNames(),
   });
-  const packages = ordered.ok ? ordered.product : [];
+  const packages = ordered.ok ? ordered.output : [];
   const state: CompileState = {
     resolved: new Map(libraryPackages.map(({ resolved }) => [resolved.name, resolved])),
     checked: new Map(libraryPackages.map((each) => [each.resolved.name, each])),
     failedPackages: new Set([...unparsedNames, ...findUnorderedPackages(syntaxes, packages)]),
-    typed: new Map(),
+    typedFiles: new Map(),
     problems: [
       ...parsed.flatMap(({ phase }) => phase.problems),
       ...ordered.problems.filter((problem) => !concernsUnparsedFile(problem, unparsedNames)),
@@ -82,7 +82,7 @@ export function compile(
     problems,
     failed: problems.some((problem) => lints === "error" || !isLint(problem)),
     texts: new Map([...librarySources, ...sources].map(({ path, text }) => [path, text])),
-    typed: state.typed,
+    typedFiles: state.typedFiles,
   };
 }
 
@@ -91,14 +91,14 @@ type CompileState = {
   readonly resolved: Map<string, ResolvedPackage>;
   readonly checked: Map<string, CheckedPackage>;
   readonly failedPackages: Set<string>;
-  readonly typed: Map<string, TypedFile>;
+  readonly typedFiles: Map<string, TypedFile>;
   readonly problems: Problem[];
 };
 
 /** Resolves and checks a package, and makes it importable if it has no errors. */
 function compilePackage(state: CompileState, syntax: PackageSyntax): void {
   const name = syntax.name.text;
-  if (isBlocked(state, syntax)) {
+  if (skipIfImportFailed(state, syntax)) {
     state.failedPackages.add(name);
     return;
   }
@@ -106,7 +106,7 @@ function compilePackage(state: CompileState, syntax: PackageSyntax): void {
     runPhases(state, syntax),
   );
   addProblems(state, problems);
-  if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
+  if (checked !== undefined) state.typedFiles.set(syntax.path, { syntax, checked });
   if (resolved === undefined || checked === undefined || !problems.every(isLint)) {
     state.failedPackages.add(name);
     return;
@@ -115,7 +115,7 @@ function compilePackage(state: CompileState, syntax: PackageSyntax): void {
   state.checked.set(name, checked);
 }
 
-/** Appends one by one: spreading could exceed the limit on arguments. */
+/** Appends the problems one by one, because spreading them could exceed the limit on the number of arguments. */
 function addProblems(state: CompileState, problems: readonly Problem[]): void {
   for (const problem of problems) state.problems.push(problem);
 }
@@ -135,10 +135,10 @@ function runPhases(state: CompileState, syntax: PackageSyntax): PackageOutcome {
       problems: resolved.problems.toSorted(compareLocations),
     };
   }
-  const checked = check(resolved.product, state.checked);
+  const checked = check(resolved.output, state.checked);
   return {
-    resolved: resolved.product,
-    checked: checked.ok ? checked.product : checked.partial,
+    resolved: resolved.output,
+    checked: checked.ok ? checked.output : checked.partial,
     problems: [...resolved.problems, ...checked.problems].sort(compareLocations),
   };
 }
@@ -150,7 +150,7 @@ function runPhases(state: CompileState, syntax: PackageSyntax): PackageOutcome {
 function inferPartialFile(state: CompileState, syntax: PackageSyntax): void {
   if (!syntax.imports.every((it) => state.checked.has(it.package.text))) return;
   const { checked } = catchStackOverflow(syntax, () => runPhases(state, syntax));
-  if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
+  if (checked !== undefined) state.typedFiles.set(syntax.path, { syntax, checked });
 }
 
 /** Runs `run`, and turns a stack overflow into a `NestedTooDeep` problem. */
@@ -168,10 +168,10 @@ function catchStackOverflow(
 }
 
 /**
- * Returns whether a package must be skipped because an import is missing or has errors, and reports the
- * latter once.
+ * Returns true if a package must be skipped because one of its imports is missing or has errors. Also reports the
+ * first import that has errors.
  */
-function isBlocked(state: CompileState, { path, name, imports }: PackageSyntax): boolean {
+function skipIfImportFailed(state: CompileState, { path, name, imports }: PackageSyntax): boolean {
   const needed = imports.map((it) => it.package);
   const missing = needed.filter(({ text }) => !state.checked.has(text));
   const [blocker] = missing.filter(({ text }) => state.failedPackages.has(text));
@@ -199,12 +199,12 @@ function findUnorderedPackages(
   return all.map(({ name }) => name.text).filter((name) => !orderedNames.has(name));
 }
 
-/** The most problems that one compilation reports. */
+/** The maximum number of problems that one compilation reports. */
 export const problemsMax = 1000;
 
 /**
- * Cuts the list at `problemsMax` and adds an entry that counts the rest. That entry is a lint if all
- * the rest are.
+ * Truncates the list to `problemsMax` entries and appends one that counts the omitted problems. That entry is a lint
+ * diagnostic if all the omitted problems are.
  */
 function truncateProblems(problems: readonly Problem[]): readonly Problem[] {
   const omitted = problems.slice(problemsMax);

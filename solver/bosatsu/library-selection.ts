@@ -7,9 +7,9 @@ import { predef } from "./tree/type.ts";
 /** The packages of the library that a program needs. */
 export type LibrarySelection = {
   /** The names of the packages that can be used unchanged, in dependency order. */
-  readonly asShipped: readonly string[];
+  readonly unchangedNames: readonly string[];
   /** Packages to recompile, because they depend on one that the program replaces. */
-  readonly changed: readonly PackageSyntax[];
+  readonly packagesToRecompile: readonly PackageSyntax[];
 };
 
 /**
@@ -24,14 +24,14 @@ export function selectLibrary(
   const replaced = new Set(declared.filter((name) => !isReservedPackage(name)));
   const requested = [predef, ...declared, ...userPackages.flatMap(getImportNames)];
   const needed = sortByImports(requested, replaced);
-  const asShipped: string[] = [];
+  const unchangedNames: string[] = [];
   const changed = new Set(replaced);
   for (const name of needed) {
-    if (libraryImports(name).some((each) => changed.has(each))) changed.add(name);
-    else asShipped.push(name);
+    if (getLibraryImports(name).some((each) => changed.has(each))) changed.add(name);
+    else unchangedNames.push(name);
   }
   const isChanged = (name: string) => changed.has(name);
-  return { asShipped, changed: needed.filter(isChanged).map(parseLibraryPackage) };
+  return { unchangedNames, packagesToRecompile: needed.filter(isChanged).map(parseLibraryPackage) };
 }
 
 /** Returns whether a package cannot be replaced, because the evaluator and the solver rely on its types. */
@@ -47,45 +47,45 @@ function getImportNames({ imports }: PackageSyntax): readonly string[] {
 function sortByImports(names: readonly string[], replaced: ReadonlySet<string>): readonly string[] {
   const sortedNames = new Set<string>();
   const visit = (name: string): void => {
-    if (sortedNames.has(name) || replaced.has(name) || !sourcesByName().has(name)) return;
-    for (const each of libraryImports(name)) visit(each);
+    if (sortedNames.has(name) || replaced.has(name) || !getSourcesByName().has(name)) return;
+    for (const each of getLibraryImports(name)) visit(each);
     sortedNames.add(name);
   };
   for (const name of [...names].sort()) visit(name);
   return [...sortedNames];
 }
 
-let byName: ReadonlyMap<string, Source> | undefined;
+let cachedSourcesByName: ReadonlyMap<string, Source> | undefined;
 
-function sourcesByName(): ReadonlyMap<string, Source> {
-  byName ??= new Map(
+function getSourcesByName(): ReadonlyMap<string, Source> {
+  cachedSourcesByName ??= new Map(
     librarySources.map((source) => [scanPackageName(source) ?? source.path, source]),
   );
-  return byName;
+  return cachedSourcesByName;
 }
 
 /** Returns the names of all packages of the library. */
-export function libraryNames(): readonly string[] {
-  return [...sourcesByName().keys()];
+export function getLibraryPackageNames(): readonly string[] {
+  return [...getSourcesByName().keys()];
 }
 
-export function librarySource(name: string): Source {
-  const source = sourcesByName().get(name);
+export function getLibrarySource(name: string): Source {
+  const source = getSourcesByName().get(name);
   if (source === undefined) throw new Error(`the library has no ${name}`);
   return source;
 }
 
 /** Returns a library package's imports by scanning its text, which is much cheaper than parsing. */
-export function libraryImports(name: string): readonly string[] {
-  const importNames = scanImports(librarySource(name).text);
+export function getLibraryImports(name: string): readonly string[] {
+  const importNames = scanImports(getLibrarySource(name).text);
   return name === predef ? importNames : [predef, ...importNames];
 }
 
 export function parseLibraryPackage(name: string): PackageSyntax {
-  const source = librarySource(name);
+  const source = getLibrarySource(name);
   const phase = parse(source);
   if (!phase.ok) throw new Error(`${source.path} does not parse`);
-  return phase.product;
+  return phase.output;
 }
 
 /** Returns the name that a file seems to declare, even if it does not parse. */

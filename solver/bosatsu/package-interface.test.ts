@@ -3,50 +3,53 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { compile } from "./compile.ts";
 import { evaluate } from "./evaluate/evaluate.ts";
-import { libraryExternals } from "./evaluate/externals.ts";
+import { createLibraryExternals } from "./evaluate/externals.ts";
 import { collectTransitiveImports } from "./evaluate/transitive-imports.ts";
-import { libraryNames } from "./library-selection.ts";
+import { getLibraryPackageNames } from "./library-selection.ts";
 import {
   decodeInterface,
   decodeValues,
   encodeInterface,
   encodeValues,
-  valuesKey,
+  getValuesKey,
 } from "./package-interface.ts";
 import { loadLibraryPackage } from "./shipped-library.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 import type { Source } from "./tree/source.ts";
 
-test.each(libraryNames())("%s is the same after encoding and decoding", (name) => {
-  const fullPackage = loadLibraryPackage(name);
-  const requested: string[] = [];
-  const decoded = decodeInterface(encodeInterface(fullPackage), {
-    values: () => {
-      requested.push("values");
-      return fullPackage.resolved.values;
-    },
-    checked: () => {
-      requested.push("checked");
-      return fullPackage;
-    },
-  });
-  expect({ ...decoded.resolved }).toEqual(fullPackage.resolved);
-  expect(decodeValues(encodeValues(fullPackage.resolved))).toEqual(fullPackage.resolved.values);
-  expect(decoded.types).toEqual(fullPackage.types);
-  expect(decoded.valueTypes).toEqual(fullPackage.valueTypes);
-  requested.length = 0;
-  expect(decoded.resolved.values).toBe(fullPackage.resolved.values);
-  expect(decoded.exprTypes).toBe(fullPackage.exprTypes);
-  expect(decoded.patternTypes).toBe(fullPackage.patternTypes);
-  expect(decoded.localTypes).toBe(fullPackage.localTypes);
-  expect(requested).toEqual(["values", "checked", "checked", "checked"]);
-});
+test.each(getLibraryPackageNames())(
+  "the interface of library package %s is unchanged by encoding and decoding",
+  (name) => {
+    const fullPackage = loadLibraryPackage(name);
+    const requested: string[] = [];
+    const decoded = decodeInterface(encodeInterface(fullPackage), {
+      values: () => {
+        requested.push("values");
+        return fullPackage.resolved.values;
+      },
+      checked: () => {
+        requested.push("checked");
+        return fullPackage;
+      },
+    });
+    expect({ ...decoded.resolved }).toEqual(fullPackage.resolved);
+    expect(decodeValues(encodeValues(fullPackage.resolved))).toEqual(fullPackage.resolved.values);
+    expect(decoded.types).toEqual(fullPackage.types);
+    expect(decoded.valueTypes).toEqual(fullPackage.valueTypes);
+    requested.length = 0;
+    expect(decoded.resolved.values).toBe(fullPackage.resolved.values);
+    expect(decoded.exprTypes).toBe(fullPackage.exprTypes);
+    expect(decoded.patternTypes).toBe(fullPackage.patternTypes);
+    expect(decoded.localTypes).toBe(fullPackage.localTypes);
+    expect(requested).toEqual(["values", "checked", "checked", "checked"]);
+  },
+);
 
 test("compiling with precompiled interfaces gives the same results as without", async () => {
   const interfaces = Object.fromEntries(
-    libraryNames().flatMap((name) => [
+    getLibraryPackageNames().flatMap((name) => [
       [name, encodeInterface(loadLibraryPackage(name))],
-      [valuesKey(name), encodeValues(loadLibraryPackage(name).resolved)],
+      [getValuesKey(name), encodeValues(loadLibraryPackage(name).resolved)],
     ]),
   );
   vi.resetModules();
@@ -70,7 +73,7 @@ test("compiling with precompiled interfaces gives the same results as without", 
   const needed = collectTransitiveImports(fromInterfaces.packages, "Conformance/Library/Json");
   const evaluation = evaluate(
     needed,
-    libraryExternals(() => {}),
+    createLibraryExternals(() => {}),
   );
   const [text] = [evaluation.value("Bosatsu/Json", "nan_text")];
   expect(text).toBe("NaN:0x7ff8000000000000");

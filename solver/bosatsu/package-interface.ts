@@ -4,7 +4,7 @@ import type { Type } from "./tree/type.ts";
 
 // Serializes checked packages, so that bundles can ship the library precompiled.
 
-/** Loads on demand what an interface leaves out. */
+/** Loaders for the parts of a package that its serialized interface omits. */
 export type PackageBody = {
   readonly values: () => readonly TopLevel[];
   readonly checked: () => CheckedPackage;
@@ -21,13 +21,13 @@ type EncodedInterface = {
   readonly valueTypes: readonly (readonly [string, Type])[];
 };
 
-/** Serializes what importers need to know of a package. */
+/** Serializes the parts of a package that its importers need. */
 export function encodeInterface({ resolved, types, valueTypes }: CheckedPackage): string {
   const { values: _, ...header } = resolved;
   const kinds = header.types.map(({ name }) => {
-    const kinded = types.get(name);
-    if (kinded === undefined) throw new Error(`${resolved.name} has no kind for ${name}`);
-    return { params: kinded.params, existentials: [...kinded.existentials] };
+    const kindedType = types.get(name);
+    if (kindedType === undefined) throw new Error(`${resolved.name} has no kind for ${name}`);
+    return { params: kindedType.params, existentials: [...kindedType.existentials] };
   });
   const encoded: EncodedInterface = { resolved: header, kinds, valueTypes: [...valueTypes] };
   return JSON.stringify(encoded);
@@ -37,8 +37,8 @@ export function encodeInterface({ resolved, types, valueTypes }: CheckedPackage)
 export function decodeInterface(text: string, body: PackageBody): CheckedPackage {
   // The cast is safe, because `encodeInterface` produced the text from a value of this type.
   const { resolved: header, kinds, valueTypes } = JSON.parse(text) as EncodedInterface;
-  const types = header.types.map((declaration, at): readonly [string, KindedType] => {
-    const { params = [], existentials = [] } = kinds[at] ?? {};
+  const types = header.types.map((declaration, index): readonly [string, KindedType] => {
+    const { params = [], existentials = [] } = kinds[index] ?? {};
     const existentialEntries = existentials.map(([name, vars = []]) => [name, vars] as const);
     return [declaration.name, { declaration, params, existentials: new Map(existentialEntries) }];
   });
@@ -64,14 +64,14 @@ export function decodeInterface(text: string, body: PackageBody): CheckedPackage
 }
 
 /** Returns the key of a package's code in `libraryInterfaces`. */
-export function valuesKey(name: string): string {
+export function getValuesKey(name: string): string {
   return `values of ${name}`;
 }
 
 type EncodedValues = {
   readonly values: readonly TopLevel[];
   /** The path and the text of each number that JSON cannot represent. */
-  readonly numbers: readonly { readonly way: readonly string[]; readonly text: string }[];
+  readonly numbers: readonly { readonly keyPath: readonly string[]; readonly text: string }[];
 };
 
 /** Serializes a package's code. */
@@ -84,25 +84,24 @@ function* findNonJsonNumbers(
   tree: unknown,
   keyPath: readonly string[],
 ): Generator<EncodedValues["numbers"][number]> {
-  if (typeof tree === "bigint") yield { way: keyPath, text: `${tree}n` };
-  if (typeof tree === "number" && !Number.isFinite(tree))
-    yield { way: keyPath, text: String(tree) };
-  if (Object.is(tree, -0)) yield { way: keyPath, text: "-0" };
+  if (typeof tree === "bigint") yield { keyPath, text: `${tree}n` };
+  if (typeof tree === "number" && !Number.isFinite(tree)) yield { keyPath, text: String(tree) };
+  if (Object.is(tree, -0)) yield { keyPath, text: "-0" };
   if (typeof tree !== "object" || tree === null) return;
   for (const [key, value] of Object.entries(tree))
     yield* findNonJsonNumbers(value, [...keyPath, key]);
 }
 
 /**
- * Reverses `encodeValues`. Patches numbers by path, since searching for them would cost more than
- * parsing.
+ * Reverses `encodeValues`. The numbers that JSON cannot represent are restored by their recorded paths, because
+ * searching the tree for them would cost more than parsing it.
  */
 export function decodeValues(encoded: string): readonly TopLevel[] {
   const { values, numbers } = JSON.parse(encoded) as EncodedValues;
-  for (const { way: keyPath, text } of numbers) {
-    let holder = values as unknown as Record<string, unknown>;
-    for (const key of keyPath.slice(0, -1)) holder = holder[key] as Record<string, unknown>;
-    holder[keyPath.at(-1) ?? ""] = text.endsWith("n") ? BigInt(text.slice(0, -1)) : Number(text);
+  for (const { keyPath, text } of numbers) {
+    let parent = values as unknown as Record<string, unknown>;
+    for (const key of keyPath.slice(0, -1)) parent = parent[key] as Record<string, unknown>;
+    parent[keyPath.at(-1) ?? ""] = text.endsWith("n") ? BigInt(text.slice(0, -1)) : Number(text);
   }
   return values;
 }

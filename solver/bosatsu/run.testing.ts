@@ -1,6 +1,6 @@
 import { compile } from "./compile.ts";
 import { type EvaluateOptions, type Evaluation, evaluate } from "./evaluate/evaluate.ts";
-import { libraryExternals } from "./evaluate/externals.ts";
+import { createLibraryExternals } from "./evaluate/externals.ts";
 import { collectTransitiveImports } from "./evaluate/transitive-imports.ts";
 import { formatValueLiteral } from "./evaluate/value-text.ts";
 import { createValueTypes, type ValueTypes } from "./evaluate/value-types.ts";
@@ -14,17 +14,17 @@ export type TestProgram = {
   readonly types: ValueTypes;
   readonly value: (name: string) => Value;
   readonly type: (name: string) => Type;
-  /** The value as a literal. */
+  /** Returns the named value, formatted as a literal. */
   readonly text: (name: string) => string;
 };
 
-export type RunOptions = {
+export type TestProgramOptions = {
   readonly trace?: (line: string) => void;
   readonly externals?: Externals;
 } & EvaluateOptions;
 
 /** Compiles `body` as the package `Test/Run`, and prepares it for evaluation. Lints are ignored. */
-export function run(body: string, options: RunOptions = {}): TestProgram {
+export function loadTestProgram(body: string, options: TestProgramOptions = {}): TestProgram {
   const name = "Test/Run";
   const source = { path: "run.bosatsu", text: `package ${name}\n\n${body}\n` };
   const { packages, problems } = compile([source], { lints: "warn" });
@@ -33,7 +33,7 @@ export function run(body: string, options: RunOptions = {}): TestProgram {
     throw new Error([...problems.map(formatOnOneLine), source.text].join("\n"));
   const needed = collectTransitiveImports(packages, name);
   const externals = new Map([
-    ...libraryExternals(options.trace ?? (() => undefined)),
+    ...createLibraryExternals(options.trace ?? (() => undefined)),
     ...(options.externals ?? []),
   ]);
   const evaluation = evaluate(needed, externals, options);
@@ -66,9 +66,9 @@ function formatOnOneLine(problem: Problem): string {
 export function evaluateExpressions(
   declarations: string,
   expressions: readonly string[],
-  options: RunOptions = {},
+  options: TestProgramOptions = {},
 ): readonly string[] {
   const values = expressions.map((expression, index) => `v${index} = ${expression}`);
-  const program = run([declarations, ...values].join("\n\n"), options);
+  const program = loadTestProgram([declarations, ...values].join("\n\n"), options);
   return expressions.map((_, index) => program.text(`v${index}`));
 }

@@ -1,13 +1,13 @@
 import { checkTypes } from "./check/check.ts";
 import { libraryInterfaces } from "./library/interfaces.ts";
-import { libraryImports, parseLibraryPackage } from "./library-selection.ts";
-import { decodeInterface, decodeValues, valuesKey } from "./package-interface.ts";
+import { getLibraryImports, parseLibraryPackage } from "./library-selection.ts";
+import { decodeInterface, decodeValues, getValuesKey } from "./package-interface.ts";
 import { resolve } from "./resolve/resolve.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 import type { ResolvedPackage } from "./tree/core.ts";
 
-// Loads the standard library. Its packages are known to be correct, so each is only resolved and typed,
-// once and on demand.
+// Loads the standard library. Its packages are known to be correct, so they go through only name resolution and type
+// inference. Each is loaded once, on demand.
 
 const cache = new Map<string, CheckedPackage>();
 
@@ -23,7 +23,7 @@ export function loadLibraryPackage(name: string): CheckedPackage {
 function buildPackage(name: string): CheckedPackage {
   const encodedInterface = libraryInterfaces[name];
   if (encodedInterface === undefined) return typeCheckLibraryPackage(resolveLibraryPackage(name));
-  const values = libraryInterfaces[valuesKey(name)];
+  const values = libraryInterfaces[getValuesKey(name)];
   return decodeInterface(encodedInterface, {
     values: once(() =>
       values === undefined ? resolveLibraryPackage(name).values : decodeValues(values),
@@ -32,10 +32,10 @@ function buildPackage(name: string): CheckedPackage {
   });
 }
 
-function once<Result>(make: () => Result): () => Result {
+function once<Result>(compute: () => Result): () => Result {
   let cached: { readonly result: Result } | undefined;
   return () => {
-    cached ??= { result: make() };
+    cached ??= { result: compute() };
     return cached.result;
   };
 }
@@ -46,7 +46,7 @@ function resolveLibraryPackage(name: string): ResolvedPackage {
   );
   const phase = resolve(parseLibraryPackage(name), new Map(imports));
   if (!phase.ok) throw new Error(`the names of ${name} cannot be resolved`);
-  return phase.product;
+  return phase.output;
 }
 
 function typeCheckLibraryPackage(resolved: ResolvedPackage): CheckedPackage {
@@ -55,14 +55,14 @@ function typeCheckLibraryPackage(resolved: ResolvedPackage): CheckedPackage {
   );
   const phase = checkTypes(resolved, new Map(imports));
   if (!phase.ok) throw new Error(`${resolved.name} is not well typed`);
-  return phase.product;
+  return phase.output;
 }
 
 /** Returns a package's transitive imports. */
 function getTransitiveImports(name: string): readonly string[] {
-  const importNames = new Set(libraryImports(name));
+  const importNames = new Set(getLibraryImports(name));
   for (const each of importNames) {
-    for (const imported of libraryImports(each)) importNames.add(imported);
+    for (const imported of getLibraryImports(each)) importNames.add(imported);
   }
   return [...importNames];
 }

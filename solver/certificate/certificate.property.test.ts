@@ -64,7 +64,7 @@ test("property: every result that admission produces passes certificate verifica
     ),
     {
       numRuns: 150,
-      reached: () => expect(seenOutcomes.size).toBe(8),
+      assertCoverage: () => expect(seenOutcomes.size).toBe(8),
     },
   );
 });

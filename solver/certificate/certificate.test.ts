@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
 import { verifyCertificate } from "./certificate.ts";
 import { formatCertificateResult } from "./format-result.ts";
-import { getFixtureResult, getTransfersResult, unitTransfersThen } from "./results.testing.ts";
+import {
+  getFixtureResult,
+  getTransfersResult,
+  repeatUnitTransfersBefore,
+} from "./results.testing.ts";
 
 const commonClaims = [
   "the file digests, the mode and the search bound",
@@ -31,7 +35,7 @@ test.for<readonly [string, readonly string[]]>([
   ["drift in reverse", [driftClaim, replayClaim]],
   ["drift in the witness", [...searchClaims.slice(1), driftClaim, replayClaim]],
 ])(
-  "lists the claims that only a rerun can verify, for the fixture: %s",
+  "certificate verification lists the claims that only a rerun can confirm, for a result with: %s",
   async ([name, extraClaims]) => {
     const verification = verifyCertificate(await getFixtureResult(name));
     expect(verification).toMatchObject({
@@ -41,7 +45,7 @@ test.for<readonly [string, readonly string[]]>([
   },
 );
 
-test("reports the number of verified claims before listing those that need a rerun", async () => {
+test("the certificate report gives the number of verified claims, then lists those that need a rerun", async () => {
   const verification = verifyCertificate(await getFixtureResult("all admitted"));
   expect(verification).toEqual({
     ok: true,
@@ -53,10 +57,10 @@ test("reports the number of verified claims before listing those that need a rer
 });
 
 test.for([12, 13])(
-  "with %i operations, the `price` field (the cost of the guarantees) needs a rerun only if there are more than 12",
+  "with %i operations, verifying the reported maximum set sizes needs a rerun only if there are more than 12",
   async (count) => {
     const verification = verifyCertificate(
-      await getTransfersResult(unitTransfersThen(count - 1, "B>A:1")),
+      await getTransfersResult(repeatUnitTransfersBefore(count - 1, "B>A:1")),
     );
     const [priceClaim] = searchClaims;
     const extraClaims = count === 12 ? [replayClaim] : [priceClaim, replayClaim];

@@ -7,13 +7,16 @@ import { checkDeferred } from "./deferred.ts";
 import { isBound } from "./inconclusive.ts";
 import { type CheckGroup, type IndexedResult, indexResult } from "./indexed-result.ts";
 import { checkKeys } from "./keys.ts";
-import { checkPrice, isEnumerated } from "./price.ts";
+import { canEnumerateSubsets, checkPrice } from "./price.ts";
 import { checkTotals } from "./totals.ts";
 
-/** Every claim that arithmetic can verify holds. `rerun` lists the claims that only a rerun can verify. */
+/**
+ * The outcome when every claim that arithmetic can verify holds. `checked` is the number of those claims, and `rerun`
+ * lists the claims that only rerunning the solver can verify.
+ */
 type VerifiedClaims = { readonly checked: number; readonly rerun: readonly string[] };
 
-/** The outcome of checking a result. A failure is the first false claim. */
+/** The outcome of verifying an admission result. A failure holds the first claim that is false. */
 export type CertificateResult = Result<VerifiedClaims, RefutedClaim>;
 
 const checkGroups: readonly CheckGroup[] = [
@@ -25,9 +28,9 @@ const checkGroups: readonly CheckGroup[] = [
 ];
 
 /**
- * Recomputes a result from its text alone: sums, intervals, deferrals, orders, counts and, for bounds, that no
- * deferred operation could be added. It shares no code with the solver. Throws a zod error or a SyntaxError if the
- * text is not a result.
+ * Verifies an admission result by recomputing it from its text alone: the sums, intervals, deferrals, orders and
+ * counts. It also verifies that no operation that a bound deferred could be added. It shares no code with the solver.
+ * Throws a zod error or a SyntaxError if the text is not an admission result.
  */
 export function verifyCertificate(text: string): CertificateResult {
   return verifyAdmission(anyAdmissionSchema.parse(parsePlainJson(text)));
@@ -36,9 +39,9 @@ export function verifyCertificate(text: string): CertificateResult {
 /** Checks a result that is already parsed. */
 export function verifyAdmission(admission: Admission): CertificateResult {
   let checked = 0;
-  const check: ClaimCheck = (pointer, found, expected) => {
+  const check: ClaimCheck = (pointer, actual, expected) => {
     checked += 1;
-    assertSameJson(pointer, found, expected);
+    assertSameJson(pointer, actual, expected);
   };
   try {
     const indexedResult = indexResult(admission, check);
@@ -53,14 +56,14 @@ export function verifyAdmission(admission: Admission): CertificateResult {
 /** Lists the claims that only a rerun can confirm. */
 function listRerunClaims(indexedResult: IndexedResult): readonly string[] {
   const { components, operations, price, replay, carried } = indexedResult.admission;
-  const reasons = operations.flatMap((each) =>
+  const inconclusiveDetails = operations.flatMap((each) =>
     each.verdict === "inconclusive" ? [each.about] : [],
   );
-  const isDrifted = replay.drift !== null;
+  const hasDrift = replay.drift !== null;
   const dependsOnWriteAnalysis =
-    !isDrifted && reasons.some(({ operation }) => operation !== undefined);
-  const violated = reasons.flatMap((about) => about.violated ?? []);
-  const claims: readonly (readonly [isNeeded: boolean, sentence: string])[] = [
+    !hasDrift && inconclusiveDetails.some(({ operation }) => operation !== undefined);
+  const violated = inconclusiveDetails.flatMap((details) => details.violated ?? []);
+  const claims: readonly (readonly [isNeeded: boolean, claim: string])[] = [
     [true, "the file digests, the mode and the search bound"],
     [true, "the initial keys, balances and bounds"],
     [true, "the arrival order, footprints and effects of the operations"],
@@ -70,7 +73,7 @@ function listRerunClaims(indexedResult: IndexedResult): readonly string[] {
     ],
     [carried !== undefined, "the age of each carried operation"],
     [
-      price !== null && !isEnumerated(indexedResult),
+      price !== null && !canEnumerateSubsets(indexedResult),
       "that the set sizes under price are achievable and maximal",
     ],
     [
@@ -82,7 +85,7 @@ function listRerunClaims(indexedResult: IndexedResult): readonly string[] {
       violated.some((name) => !isBound(indexedResult, name)),
       "that the initial state violates a property",
     ],
-    [isDrifted, "which operations were searched together before drift invalidated the decision"],
+    [hasDrift, "which operations were searched together before drift invalidated the decision"],
     [replay.status !== "not run", "the behavior of the handlers during replay"],
   ];
   return claims.flatMap(([isNeeded, claim]) => (isNeeded ? [claim] : []));

@@ -1,3 +1,4 @@
+/** A value in an admission result that verification showed to be wrong. */
 export type RefutedClaim = {
   /** A JSON pointer (RFC 6901) into the result. */
   readonly pointer: string;
@@ -15,25 +16,25 @@ export class RefutationError extends Error {
   }
 }
 
-/** Refutes the result unless `found`, the value at the pointer, is the same JSON as `expected`. */
-export type ClaimCheck = (pointer: string, found: unknown, expected: unknown) => void;
+/** Throws a `RefutationError` unless `actual`, the value at the pointer, is the same JSON as `expected`. */
+export type ClaimCheck = (pointer: string, actual: unknown, expected: unknown) => void;
 
 /**
  * A description of acceptable values. It never equals an actual value, so a check against it always refutes the
  * result.
  */
 export class Expectation {
-  readonly words: string;
+  readonly description: string;
   constructor(description: string) {
-    this.words = description;
+    this.description = description;
   }
 }
 
 /**
- * Returns the expected value for a check: the value itself if it is acceptable, and otherwise an `Expectation`, which
- * makes the check fail.
+ * Returns the expected value for a check of a condition. If `isAcceptable` is true, that is the value itself, so the
+ * check passes. Otherwise it is an `Expectation`, which makes the check fail with the description.
  */
-export function valueIf<Value>(
+export function expectedIf<Value>(
   value: Value,
   isAcceptable: boolean,
   description: string,
@@ -42,29 +43,29 @@ export function valueIf<Value>(
 }
 
 /** Returns the expected value for a check that `number` is between `low` and `high`. */
-export function valueInRange<Numeric extends number | bigint>(
+export function expectedInRange<Numeric extends number | bigint>(
   number: Numeric,
   low: Numeric,
   high: Numeric,
 ): Numeric | Expectation {
   if (low === high) return low;
-  return valueIf(number, number >= low && number <= high, `${low} to ${high}`);
+  return expectedIf(number, number >= low && number <= high, `${low} to ${high}`);
 }
 
 /** Throws a `RefutationError` at the first location where the two values differ. */
-export function assertSameJson(pointer: string, found: unknown, expected: unknown): void {
-  if (Object.is(found, expected)) return;
+export function assertSameJson(pointer: string, actual: unknown, expected: unknown): void {
+  if (Object.is(actual, expected)) return;
   if (expected instanceof Expectation)
-    throw new RefutationError({ pointer, found: found ?? null, expected: expected.words });
+    throw new RefutationError({ pointer, found: actual ?? null, expected: expected.description });
   if (
-    !isContainer(found) ||
+    !isContainer(actual) ||
     !isContainer(expected) ||
-    Array.isArray(found) !== Array.isArray(expected)
+    Array.isArray(actual) !== Array.isArray(expected)
   ) {
-    throw new RefutationError({ pointer, found: found ?? null, expected: expected ?? null });
+    throw new RefutationError({ pointer, found: actual ?? null, expected: expected ?? null });
   }
-  for (const name of new Set([...Object.keys(expected), ...Object.keys(found)])) {
-    assertSameJson(`${pointer}/${name}`, found[name], expected[name]);
+  for (const name of new Set([...Object.keys(expected), ...Object.keys(actual)])) {
+    assertSameJson(`${pointer}/${name}`, actual[name], expected[name]);
   }
 }
 

@@ -1,8 +1,11 @@
 import type { AdmissionComponent } from "@receipts/formats/solver/admission.ts";
-import { type ClaimCheck, Expectation, valueIf, valueInRange } from "./claim.ts";
+import { type ClaimCheck, Expectation, expectedIf, expectedInRange } from "./claim.ts";
 import type { CheckGroup, IndexedResult } from "./indexed-result.ts";
 
-/** Checks each component's members and order, and that no other operation needed a search. */
+/**
+ * Checks the members and the order of each component, which is a group of operations that affect the same properties
+ * and are searched together. Also checks that no operation outside a component needed a search.
+ */
 export const checkComponents: CheckGroup = (indexedResult, check) => {
   const { admission, indexById, admitted, decided } = indexedResult;
   const { components } = admission;
@@ -18,7 +21,7 @@ export const checkComponents: CheckGroup = (indexedResult, check) => {
     check(
       `${pointer}/candidates`,
       candidates,
-      valueIf(candidates, isNew, "other operations, in arrival order"),
+      expectedIf(candidates, isNew, "other operations, in arrival order"),
     );
     for (const id of candidates) componentById.set(id, index);
     previousFirstIndex = firstIndex;
@@ -57,7 +60,8 @@ function checkComponent(
   );
   const candidateIds = new Set(candidates);
   const members = operationsOnKeys.filter((each) => {
-    // A drift revokes all verdicts, so nothing else shows which operations were candidates.
+    // When a handler deviates from the specification (drift), all verdicts are revoked, so only the component's own
+    // list shows which operations were candidates.
     if (replay.drift !== null) return candidateIds.has(each.id);
     return each.verdict !== "inconclusive" || each.reason === "search bound exhausted";
   });
@@ -73,7 +77,7 @@ function checkComponent(
     check(
       `/operations/${index}/verdict`,
       each.verdict,
-      valueIf(each.verdict, isDecided === searched, "another verdict"),
+      expectedIf(each.verdict, isDecided === searched, "another verdict"),
     );
   }
   const admitted = members.flatMap(({ id, verdict }) => (verdict === "admitted" ? [id] : []));
@@ -83,7 +87,7 @@ function checkComponent(
   const orderCount = admitted.reduce((product, _, position) => product * BigInt(position + 1), 1n);
   const isEmpty = admitted.length === 0;
   check(`${pointer}/allOrders`, component.allOrders, isEmpty ? null : String(orderCount));
-  const safeOrdersInRange = valueInRange(BigInt(safeOrders ?? 0), 1n, orderCount);
+  const safeOrdersInRange = expectedInRange(BigInt(safeOrders ?? 0), 1n, orderCount);
   const expectedSafeOrders =
     safeOrdersInRange instanceof Expectation ? safeOrdersInRange : String(safeOrdersInRange);
   check(`${pointer}/safeOrders`, safeOrders, isEmpty ? null : expectedSafeOrders);

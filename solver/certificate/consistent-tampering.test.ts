@@ -5,7 +5,7 @@ import { withValue } from "./tamperings.testing.ts";
 
 const emptyIdSet = { count: 0, ids: [] };
 
-const brokenBound = {
+const forgedBoundExplanation = {
   bound: "non-negative",
   key: "A",
   limit: "0",
@@ -19,7 +19,7 @@ const brokenBound = {
   admissibleIf: { depositAtLeast: "1", amountAtMost: "200" },
 };
 
-const component = {
+const emptyComponent = {
   keys: [],
   properties: [],
   candidates: [],
@@ -45,10 +45,13 @@ const forgedDeferral = {
   fitsAfterWrite: false,
 };
 
-/** Each case makes mutually consistent edits, so that only one impossible value reveals the tampering. */
+/**
+ * Each case makes mutually consistent edits, so that only one impossible value reveals the tampering. A case lists its
+ * title, the fixture, the edits by JSON pointer, the pointer that must be refuted and, optionally, the expected value.
+ */
 test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, string?]>([
   [
-    'a duplicate key whose name equals the "another name" text of the error message',
+    "a duplicate key, even if its name equals the text that describes the expected value",
     "all admitted",
     { "/keys/2/key": "another name", "/keys/3/key": "another name" },
     "/keys/3/key",
@@ -99,14 +102,14 @@ test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, st
   [
     "a deferral blamed on a bound instead of a property",
     "deferrals by a property",
-    { "/operations/0/why": [brokenBound] },
+    { "/operations/0/why": [forgedBoundExplanation] },
     "/operations/0/why",
     "a property, since no bound is broken",
   ],
   [
     "an empty component",
     "deferrals by bounds",
-    { "/components": [component] },
+    { "/components": [emptyComponent] },
     "/components/0/candidates",
     "other operations, in arrival order",
   ],
@@ -238,7 +241,7 @@ test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, st
 
 const repeat = (count: number, transfer: string): string =>
   Array.from({ length: count }, () => transfer).join(" ");
-const oneLargeManySmall = `A>B:150 ${repeat(17, "A>B:10")}`;
+const oneLargeThenManySmallTransfers = `A>B:150 ${repeat(17, "A>B:10")}`;
 const multiKeyConflicts = `${repeat(6, "A>D:9")} ${repeat(6, "A>B:30")} ${repeat(6, "B>D:10")}`;
 
 /**
@@ -246,10 +249,16 @@ const multiKeyConflicts = `${repeat(6, "A>D:9")} ${repeat(6, "A>B:30")} ${repeat
  * to enumerate every subset.
  */
 test.for([
-  ["an any-order size above the proven maximum", oneLargeManySmall, "maximum", "bestAnyOrder", 18],
+  [
+    "an any-order size above the proven maximum",
+    oneLargeThenManySmallTransfers,
+    "maximum",
+    "bestAnyOrder",
+    18,
+  ],
   [
     "a fixed-order size below the any-order size",
-    oneLargeManySmall,
+    oneLargeThenManySmallTransfers,
     "greedy",
     "bestFixedOrder",
     16,
@@ -257,11 +266,11 @@ test.for([
   ["an upper bound below the admitted count", multiKeyConflicts, "maximum", "bestAnyOrder", 9],
   ["a size above the number of operations", multiKeyConflicts, "maximum", "bestFixedOrder", 19],
 ] as const)(
-  "certificate verification refutes a `price` field with %s",
-  async ([, transfers, mode, best, size]) => {
+  "certificate verification refutes a report of maximum set sizes that has %s",
+  async ([, transfers, mode, sizeField, size]) => {
     const result = await getTransfersResult(transfers, { mode });
     expect(verifyCertificate(result)).toMatchObject({ ok: true });
-    const pointer = `/price/${best}/size`;
+    const pointer = `/price/${sizeField}/size`;
     const changed = JSON.stringify(withValue(JSON.parse(result), pointer, size));
     expect(verifyCertificate(changed)).toMatchObject({ ok: false, error: { pointer } });
   },

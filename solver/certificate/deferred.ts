@@ -1,5 +1,5 @@
 import type { AdmissionKey, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
-import { type ClaimCheck, Expectation, valueIf } from "./claim.ts";
+import { type ClaimCheck, Expectation, expectedIf } from "./claim.ts";
 import { checkInconclusive, getInitiallyViolatedBounds } from "./inconclusive.ts";
 import {
   type CheckGroup,
@@ -15,15 +15,19 @@ import { computeAdmittedRange, countEarlierHolders, dependsOnlyOnEarlier } from 
 
 type Reservations = AdmissionKey["debits"];
 
-/** The most holders that an explanation lists individually. */
+/**
+ * The maximum number of holders that an explanation lists individually. A holder is an admitted operation that debits
+ * or credits the key.
+ */
 const namedHoldersMax = 32;
 
 /**
- * Recomputes each deferral from its holders, the admitted operations that reserve the headroom. Also recomputes each
- * operation's range of admissible amounts.
+ * Recomputes the explanation of each deferred operation from the admitted operations that use up the distance to the
+ * bound (the headroom). Also recomputes the range of amounts for which each operation is admitted, which the result
+ * stores as `admittedIff`.
  */
 export const checkDeferred: CheckGroup = (indexedResult, check) => {
-  const isDrifted = indexedResult.admission.replay.drift !== null;
+  const hasDrift = indexedResult.admission.replay.drift !== null;
   for (const [index, operation] of indexedResult.admission.operations.entries()) {
     const pointer = `/operations/${index}`;
     if (operation.verdict === "inconclusive") {
@@ -32,13 +36,13 @@ export const checkDeferred: CheckGroup = (indexedResult, check) => {
     }
     if (operation.verdict === "refused") {
       // A drift revokes every verdict.
-      check(`${pointer}/verdict`, operation.verdict, isDrifted ? "inconclusive" : "refused");
+      check(`${pointer}/verdict`, operation.verdict, hasDrift ? "inconclusive" : "refused");
       check(`${pointer}/effects`, operation.effects, []);
       continue;
     }
     const touchedKeys = getTouchedKeys(indexedResult, operation.footprint);
     const isBlocked =
-      isDrifted ||
+      hasDrift ||
       touchedKeys.some((key) => getInitiallyViolatedBounds(indexedResult, key).length > 0);
     check(`${pointer}/verdict`, operation.verdict, isBlocked ? "inconclusive" : operation.verdict);
     check(
@@ -58,29 +62,29 @@ function checkDeferral(
   index: number,
   check: ClaimCheck,
 ): void {
-  const { effects, why, path, fitsAfterWrite } = operation;
+  const { effects, why: explanations, path, fitsAfterWrite } = operation;
   const fits = effects.every(({ key, delta }) => fitsFinalBalance(indexedResult, key, delta));
   // An operation that fits its bounds may still violate a property.
   const expectedFits = fits && path === "search" ? (fitsAfterWrite ?? fits) : fits;
   check(`/operations/${index}/fitsAfterWrite`, fitsAfterWrite, expectedFits);
   const expected = computeBoundViolations(indexedResult, operation, index);
   const pointer = `/operations/${index}/why`;
-  if (expected.length > 0 || path === "escrow") check(pointer, why, expected);
-  else checkByProperty(indexedResult, operation, pointer, check);
+  if (expected.length > 0 || path === "escrow") check(pointer, explanations, expected);
+  else checkPropertyDeferral(indexedResult, operation, pointer, check);
 }
 
 /** Checks the fields of a deferral by a property. Evaluating the property itself needs a rerun. */
-function checkByProperty(
+function checkPropertyDeferral(
   { admission: { components } }: IndexedResult,
-  { id, why }: DeferredOperationEntry,
+  { id, why: explanations }: DeferredOperationEntry,
   pointer: string,
   check: ClaimCheck,
 ): void {
-  const [first] = why;
+  const [first] = explanations;
   const index = components.findIndex(({ candidates }) => candidates.includes(id));
   const { admitted = [], properties = [] } = components[index] ?? {};
   if (first === undefined || "bound" in first) {
-    check(pointer, why, new Expectation("a property, since no bound is broken"));
+    check(pointer, explanations, new Expectation("a property, since no bound is broken"));
     return;
   }
   const { property, smallest, repair } = first;
@@ -89,16 +93,19 @@ function checkByProperty(
     return { count: ids.length, ids };
   };
   const expected = {
-    property: valueIf(property, properties.includes(property), "a property of the component"),
+    property: expectedIf(property, properties.includes(property), "a property of the component"),
     component: index,
     with: admitted,
     smallest: toExpectedIdSet(smallest),
     repair: repair === null ? null : toExpectedIdSet(repair),
   };
-  check(pointer, why, [expected]);
+  check(pointer, explanations, [expected]);
 }
 
-/** Returns the bounds that defer an operation. Later holders count only if the earlier ones leave enough headroom. */
+/**
+ * Returns the bound violations that defer an operation. Holders that arrived after the operation are counted only if
+ * the earlier ones leave enough headroom.
+ */
 export function computeBoundViolations(
   indexedResult: IndexedResult,
   operation: DeferredOperationEntry,
@@ -124,8 +131,8 @@ function listViolations(
     const side = getDeltaSide(delta);
     const need = parseMagnitude(delta);
     const reservations = state?.[side] ?? [];
-    const upTo = countHolders(reservations);
-    const holders = reservations.slice(0, upTo);
+    const holderCount = countHolders(reservations);
+    const holders = reservations.slice(0, holderCount);
     const total = sumAmounts(holders);
     return (state?.bounds ?? []).flatMap((bound) => {
       const headroom = getBoundHeadroom(state?.initial ?? "0", bound);
@@ -142,9 +149,9 @@ function listViolations(
           shortfall: String(shortfall),
           heldBy: {
             side,
-            upTo,
+            upTo: holderCount,
             total: String(total),
-            ...(upTo <= namedHoldersMax ? { ids: holders.map(({ id }) => id) } : {}),
+            ...(holderCount <= namedHoldersMax ? { ids: holders.map(({ id }) => id) } : {}),
           },
           smallest: findFewestHolders(holders, headroom - need + 1n),
           repair: findFewestHolders(holders, shortfall),
@@ -181,7 +188,7 @@ function findFewestHolders(holders: Reservations, threshold: bigint): unknown {
   return { count, ids };
 }
 
-/** Returns whether the change, applied on its own to the balance after the write, keeps the key within its bounds. */
+/** Returns whether the change keeps the key within its bounds when it is applied on its own to the key's final balance. */
 export function fitsFinalBalance({ keys }: IndexedResult, key: string, delta: string): boolean {
   const state = keys.get(key);
   const side = getDeltaSide(delta);

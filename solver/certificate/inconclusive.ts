@@ -4,21 +4,24 @@ import { getBoundHeadroom, getTouchedKeys, type IndexedResult } from "./indexed-
 
 type InconclusiveOperation = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
-/** Checks the reason for an inconclusive verdict, as far as the result shows it. */
+/**
+ * Checks the reason for an inconclusive verdict and its details (the result's `about` field), as far as they can be
+ * verified from the result alone.
+ */
 export function checkInconclusive(
   indexedResult: IndexedResult,
   inconclusive: InconclusiveOperation,
   pointer: string,
   check: ClaimCheck,
 ): void {
-  const { reason, about, footprint, operation, id } = inconclusive;
+  const { reason, about: details, footprint, operation, id } = inconclusive;
   const { components, replay, searchBound } = indexedResult.admission;
   const unknownKeys = footprint.filter((key) => !indexedResult.keys.has(key));
   if (replay.drift !== null) {
     check(`${pointer}/reason`, reason, "model drift");
     check(
       `${pointer}/about`,
-      about,
+      details,
       replay.drift.id === null ? {} : { operation: replay.drift.id },
     );
     return;
@@ -33,25 +36,25 @@ export function checkInconclusive(
       return;
     case "unknown key":
       // The suggested similar keys (`near`) cannot be checked without the state.
-      check(`${pointer}/about`, about, {
+      check(`${pointer}/about`, details, {
         key: unknownKeys[0],
         keys: unknownKeys,
-        ...(about.near === undefined ? {} : { near: about.near }),
+        ...(details.near === undefined ? {} : { near: details.near }),
       });
       return;
     case "search bound exhausted": {
       const component = components.findIndex((each) => each.candidates.includes(id));
       const size = components[component]?.candidates.length;
-      check(`${pointer}/about`, about, { component, size, bound: searchBound });
+      check(`${pointer}/about`, details, { component, size, bound: searchBound });
       return;
     }
     case "unclassified write":
-      check(`${pointer}/about`, about, {
-        operation: about.operation ?? new Expectation("a handler"),
+      check(`${pointer}/about`, details, {
+        operation: details.operation ?? new Expectation("a handler"),
       });
       return;
     case "no implementing write":
-      check(`${pointer}/about`, about, { operation });
+      check(`${pointer}/about`, details, { operation });
       return;
     default:
       check(
@@ -63,10 +66,10 @@ export function checkInconclusive(
   }
 }
 
-/** Checks the bounds that the initial state breaks. Broken properties need a rerun. */
+/** Checks the reported bounds that the initial state violates. Violated properties can only be verified by a rerun. */
 function checkInitialViolations(
   indexedResult: IndexedResult,
-  { reason, about, footprint }: InconclusiveOperation,
+  { reason, about: details, footprint }: InconclusiveOperation,
   pointer: string,
   check: ClaimCheck,
 ): void {
@@ -77,7 +80,7 @@ function checkInitialViolations(
   const bounds = [
     ...new Set(violatedKeys.flatMap((key) => getInitiallyViolatedBounds(indexedResult, key))),
   ];
-  const { violated = [], key = "" } = about;
+  const { violated = [], key = "" } = details;
   const properties = new Set(violated.filter((name) => !isBound(indexedResult, name)));
   // The result does not show which of the touched keys a property reads, so any of them is accepted.
   const [first] = properties.size === 0 ? violatedKeys : touchedKeys.filter((each) => each === key);
@@ -89,11 +92,11 @@ function checkInitialViolations(
     key: first ?? new Expectation("a key of the footprint"),
     violated: [...expectedNames, ...remainingBounds],
   };
-  check(`${pointer}/about`, about, expected);
+  check(`${pointer}/about`, details, expected);
   check(`${pointer}/reason`, reason, `initial state violates ${violated[0]}`);
 }
 
-/** Returns the bounds that the key's initial balance breaks. */
+/** Returns the names of the bounds that the key's initial balance violates. */
 export function getInitiallyViolatedBounds(
   { keys }: IndexedResult,
   key: string,

@@ -3,7 +3,7 @@ import type {
   AdmissionKey,
   AdmissionOperation,
 } from "@receipts/formats/solver/admission.ts";
-import { type ClaimCheck, valueIf } from "./claim.ts";
+import { type ClaimCheck, expectedIf } from "./claim.ts";
 
 /** An operation that is either admitted or deferred. */
 export type DecidedOperation = Extract<
@@ -11,7 +11,7 @@ export type DecidedOperation = Extract<
   { readonly verdict: "admitted" | "deferred" }
 >;
 
-/** A result with indexes for the checks. */
+/** An admission result, with lookup tables for the certificate checks. */
 export type IndexedResult = {
   readonly admission: Admission;
   readonly keys: ReadonlyMap<string, AdmissionKey>;
@@ -20,7 +20,10 @@ export type IndexedResult = {
   /** The keys that are sums of other keys. */
   readonly sums: readonly AdmissionKey[];
   readonly decided: readonly DecidedOperation[];
-  /** False after a drift, and when a non-empty batch is entirely inconclusive. */
+  /**
+   * False if a handler deviated from the specification (drift), or if the batch is not empty and all its operations
+   * are inconclusive.
+   */
   readonly isDecided: boolean;
   /** Ids of admitted operations, in arrival order. */
   readonly admitted: readonly string[];
@@ -39,7 +42,7 @@ export function parseMagnitude(delta: string): bigint {
   return BigInt(delta.replace("-", ""));
 }
 
-/** Returns the side that a bound restricts. */
+/** Returns the side that a bound restricts: debits for a lower bound, and credits for an upper bound. */
 export function getBoundSide({ kind }: { readonly kind: string }): DeltaSide {
   return kind === "at_least" ? "debits" : "credits";
 }
@@ -66,7 +69,7 @@ export function findMinimum(numbers: readonly bigint[]): bigint | undefined {
   );
 }
 
-/** Returns the keys of a footprint and the sums that they are part of. */
+/** Returns the keys that an operation names (its footprint), followed by the sums that include any of them. */
 export function getTouchedKeys(
   { sums }: Pick<IndexedResult, "sums">,
   footprint: readonly string[],
@@ -75,16 +78,19 @@ export function getTouchedKeys(
   return [...footprint, ...touchedSums.map(({ key }) => key)];
 }
 
-/** Indexes a result, and checks that names are unique and effects well formed, which all other checks assume. */
+/**
+ * Indexes a result. It also checks that names are unique and that effects are well formed, because all other checks
+ * assume this.
+ */
 export function indexResult(admission: Admission, check: ClaimCheck): IndexedResult {
   const keys = new Map<string, AdmissionKey>();
   for (const [index, key] of admission.keys.entries()) {
-    check(`/keys/${index}/key`, key.key, valueIf(key.key, !keys.has(key.key), "another name"));
+    check(`/keys/${index}/key`, key.key, expectedIf(key.key, !keys.has(key.key), "another name"));
     keys.set(key.key, key);
   }
   const indexById = new Map<string, number>();
   for (const [index, { id }] of admission.operations.entries()) {
-    check(`/operations/${index}/id`, id, valueIf(id, !indexById.has(id), "another id"));
+    check(`/operations/${index}/id`, id, expectedIf(id, !indexById.has(id), "another id"));
     indexById.set(id, index);
   }
   const sums = admission.keys.filter(({ sumOf }) => sumOf !== undefined);
@@ -121,8 +127,8 @@ function checkEffects(
     check(
       `${effect}/key`,
       key,
-      valueIf(key, changeableKeys.delete(key), "another key of the footprint"),
+      expectedIf(key, changeableKeys.delete(key), "another key of the footprint"),
     );
-    check(`${effect}/delta`, delta, valueIf(delta, delta !== "0", "a change"));
+    check(`${effect}/delta`, delta, expectedIf(delta, delta !== "0", "a change"));
   }
 }

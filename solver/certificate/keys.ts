@@ -3,7 +3,7 @@ import type {
   AdmissionKey,
   AdmissionOperation,
 } from "@receipts/formats/solver/admission.ts";
-import { type ClaimCheck, valueIf } from "./claim.ts";
+import { type ClaimCheck, expectedIf } from "./claim.ts";
 import {
   type CheckGroup,
   type DeltaSide,
@@ -35,19 +35,20 @@ export const checkKeys: CheckGroup = ({ admission, decided, isDecided }, check) 
     check(`${pointer}/interval`, key.interval, { low: String(low), high: String(high) });
     check(`${pointer}/final`, key.final, String(low + high - BigInt(key.initial)));
     for (const [position, bound] of key.bounds.entries()) {
-      // A bound that is violated initially is reported on the operations that it blocks.
-      const balance =
+      // A bound that the initial state violates is not checked here. It is reported on the operations that it blocks.
+      const intervalEnds =
         debits.length + credits.length === 0 ? undefined : { debits: low, credits: high };
-      const end = balance?.[getBoundSide(bound)];
-      const holds = end === undefined || getBoundHeadroom(String(end), bound) >= 0n;
+      const worstCaseBalance = intervalEnds?.[getBoundSide(bound)];
+      const holds =
+        worstCaseBalance === undefined || getBoundHeadroom(String(worstCaseBalance), bound) >= 0n;
       check(
         `${pointer}/bounds/${position}/limit`,
         bound.limit,
-        valueIf(bound.limit, holds, `a limit that ${end} satisfies`),
+        expectedIf(bound.limit, holds, `a limit that ${worstCaseBalance} satisfies`),
       );
     }
     const range = isDecided
-      ? computeIndependentRange(key, getRequestedReservations(key.key))
+      ? computeSafeInitialRange(key, getRequestedReservations(key.key))
       : undefined;
     check(`${pointer}/independentIff`, key.independentIff, range);
   }
@@ -72,8 +73,11 @@ function indexReservations(
   return getReservations;
 }
 
-/** Returns the initial balances for which all decided operations, even deferred ones, keep the key's bounds. */
-function computeIndependentRange(
+/**
+ * Returns the range of initial balances for which all decided operations, even deferred ones, satisfy the key's
+ * bounds.
+ */
+function computeSafeInitialRange(
   { initial, bounds }: AdmissionKey,
   requested: KeyReservations,
 ): unknown {
@@ -90,7 +94,10 @@ function computeIndependentRange(
   };
 }
 
-/** Checks that each sum is named after its bound, and starts and changes as the total of its keys. */
+/**
+ * Checks that each sum of keys is named after its bound, and that its initial value and its changes equal the totals
+ * over its keys.
+ */
 function checkSums({ keys, operations }: Admission, check: ClaimCheck): void {
   for (const [index, { key: name, sumOf, initial, bounds }] of keys.entries()) {
     if (sumOf === undefined) continue;
@@ -98,8 +105,8 @@ function checkSums({ keys, operations }: Admission, check: ClaimCheck): void {
     const partKeys = new Set(parts.map(({ key }) => key));
     check(`/keys/${index}/key`, name, bounds[0]?.name);
     check(`/keys/${index}/sumOf`, sumOf, [...new Set(sumOf.filter((key) => partKeys.has(key)))]);
-    const start = parts.reduce((total, part) => total + BigInt(part.initial), 0n);
-    check(`/keys/${index}/initial`, initial, String(start));
+    const initialSum = parts.reduce((total, part) => total + BigInt(part.initial), 0n);
+    check(`/keys/${index}/initial`, initial, String(initialSum));
     for (const [position, { effects }] of operations.entries()) {
       const changes = effects.filter(({ key }) => partKeys.has(key));
       const delta = changes.reduce((total, change) => total + BigInt(change.delta), 0n);
@@ -107,7 +114,8 @@ function checkSums({ keys, operations }: Admission, check: ClaimCheck): void {
       const sumEffectIndex = effects.findIndex(({ key }) => key === name);
       if (sumEffectIndex !== -1)
         check(`${pointer}/${sumEffectIndex}/delta`, effects[sumEffectIndex]?.delta, String(delta));
-      else check(pointer, effects, valueIf(effects, delta === 0n, `${delta} on ${name} as well`));
+      else
+        check(pointer, effects, expectedIf(effects, delta === 0n, `${delta} on ${name} as well`));
     }
   }
 }

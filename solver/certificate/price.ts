@@ -1,5 +1,5 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
-import { Expectation, valueInRange } from "./claim.ts";
+import { Expectation, expectedInRange } from "./claim.ts";
 import {
   type CheckGroup,
   type DecidedOperation,
@@ -8,8 +8,8 @@ import {
 } from "./indexed-result.ts";
 
 /**
- * Checks the result's `price`, the cost of the guarantees, by recounting and, for few operations, by trying every
- * subset.
+ * Checks the result's `price` field, which compares the number of admitted operations with what other strategies could
+ * admit. It recounts them and, if there are few operations, tries every subset.
  */
 export const checkPrice: CheckGroup = (indexedResult, check) => {
   const { admission, admitted, decided, isDecided } = indexedResult;
@@ -22,23 +22,23 @@ export const checkPrice: CheckGroup = (indexedResult, check) => {
   const size = admitted.length;
   const decidedCount = decided.length;
   check("/price/admitted", price.admitted, size);
-  // In maximum mode the admitted set must be a largest one, unless the proof is only a bound.
+  // In maximum mode, the admitted set must be a largest one, unless the reported size is only an upper bound.
   const maxSize = mode === "maximum" && bestAnyOrder.proof !== "bound" ? size : decidedCount;
   check(
     "/price/bestAnyOrder/size",
     bestAnyOrder.size,
-    valueInRange(bestAnyOrder.size, size, maxSize),
+    expectedInRange(bestAnyOrder.size, size, maxSize),
   );
   // A set that is safe in any order is also safe in a fixed one.
   const minSize = Math.max(arrivalSerial, bestAnyOrder.size);
   check(
     "/price/bestFixedOrder/size",
     bestFixedOrder.size,
-    valueInRange(bestFixedOrder.size, minSize, decidedCount),
+    expectedInRange(bestFixedOrder.size, minSize, decidedCount),
   );
   if (admission.components.length > 0) return;
-  check("/price/arrivalSerial", arrivalSerial, countSerial(indexedResult));
-  if (!isEnumerated(indexedResult)) return;
+  check("/price/arrivalSerial", arrivalSerial, countAdmittedSerially(indexedResult));
+  if (!canEnumerateSubsets(indexedResult)) return;
   const { anyOrder, fixedOrder } = findLargestSets(indexedResult);
   check("/price/bestAnyOrder", bestAnyOrder, { size: anyOrder, proof: "table" });
   check("/price/bestFixedOrder", bestFixedOrder, { size: fixedOrder, proof: "table" });
@@ -48,7 +48,7 @@ export const checkPrice: CheckGroup = (indexedResult, check) => {
 const enumeratedOperationsMax = 12;
 
 /** Returns whether the largest sets can be recomputed: there are few operations and no properties. */
-export function isEnumerated({
+export function canEnumerateSubsets({
   admission,
   decided,
 }: Pick<IndexedResult, "admission" | "decided">): boolean {
@@ -67,7 +67,7 @@ function getInitialBalances({ keys }: Admission): Map<string, bigint> {
   return new Map(keys.map(({ key, initial }) => [key, BigInt(initial)]));
 }
 
-/** Returns a test of whether the given balances keep their keys' bounds. */
+/** Returns a function that checks whether the given balances are within their keys' bounds. */
 function createBoundsCheck({ keys }: Admission): (balances: Balances) => boolean {
   const bounds = new Map(
     keys.map(({ key, bounds }) => [
@@ -84,13 +84,13 @@ function createBoundsCheck({ keys }: Admission): (balances: Balances) => boolean
 }
 
 /** Counts the operations that fit when applied one by one in arrival order. */
-function countSerial({ admission, decided }: IndexedResult): number {
-  const isWithin = createBoundsCheck(admission);
+function countAdmittedSerially({ admission, decided }: IndexedResult): number {
+  const isWithinBounds = createBoundsCheck(admission);
   const balances = getInitialBalances(admission);
   let count = 0;
   for (const operation of decided) {
     const after = applyChanges(balances, getChanges(operation));
-    if (!isWithin(after)) continue;
+    if (!isWithinBounds(after)) continue;
     count += 1;
     for (const [key, balance] of after) balances.set(key, balance);
   }
@@ -115,7 +115,7 @@ function findLargestSets({ admission, decided }: IndexedResult): {
   readonly anyOrder: number;
   readonly fixedOrder: number;
 } {
-  const isWithin = createBoundsCheck(admission);
+  const isWithinBounds = createBoundsCheck(admission);
   const initial = getInitialBalances(admission);
   const changes = decided.map(getChanges);
   const isReachable = [true];
@@ -126,12 +126,15 @@ function findLargestSets({ admission, decided }: IndexedResult): {
     const allChanges = members.flat();
     const debits = allChanges.filter(({ delta }) => delta < 0n);
     const credits = allChanges.filter(({ delta }) => delta > 0n);
-    const isSafe = [debits, credits].every((side) => isWithin(applyChanges(initial, side)));
+    const isSafe = [debits, credits].every((side) => isWithinBounds(applyChanges(initial, side)));
     if (isSafe) anyOrder = Math.max(anyOrder, members.length);
     // Checks whether removing one member gives a reachable subset. Flipping an unset bit gives a superset instead,
     // which is harmless because supersets are not marked yet.
-    const isReached = changes.some((_, index) => isReachable[subset ^ (1 << index)] === true);
-    isReachable[subset] = isReached && isWithin(applyChanges(initial, allChanges));
+    const hasReachablePredecessor = changes.some(
+      (_, index) => isReachable[subset ^ (1 << index)] === true,
+    );
+    isReachable[subset] =
+      hasReachablePredecessor && isWithinBounds(applyChanges(initial, allChanges));
     if (isReachable[subset]) fixedOrder = Math.max(fixedOrder, members.length);
   }
   return { anyOrder, fixedOrder };

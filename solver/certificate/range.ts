@@ -11,14 +11,18 @@ import {
   sumAmounts,
 } from "./indexed-result.ts";
 
-/** Returns whether each verdict depends only on earlier operations: greedy mode without a search. */
+/**
+ * Returns whether each verdict depends only on earlier operations. That is the case in greedy mode when no order was
+ * searched.
+ */
 export function dependsOnlyOnEarlier({ admission: { components, mode } }: IndexedResult): boolean {
   return mode === "greedy" && components.every(({ searched }) => !searched);
 }
 
 /**
- * Returns the range of amounts for which the operation is admitted. Negative amounts move in the opposite direction.
- * Returns undefined if the operation affects a property, or if its effects do not have exactly one magnitude.
+ * Returns the range of amounts for which the operation is admitted. A negative amount stands for the same effects in
+ * the opposite direction. Returns undefined if the operation affects a property, has no effects, or has effects of
+ * different magnitudes.
  */
 export function computeAdmittedRange(
   indexedResult: IndexedResult,
@@ -55,7 +59,10 @@ export function computeAdmittedRange(
   };
 }
 
-/** Returns how many of the holders arrived before the operation at `index`. */
+/**
+ * Returns how many of the holders (the admitted operations that debit or credit a key) arrived before the operation at
+ * `index`.
+ */
 export function countEarlierHolders(
   { indexById }: IndexedResult,
   holders: AdmissionKey["debits"],

@@ -3,10 +3,17 @@ import { expect, test } from "vitest";
 import * as z from "zod";
 import { verifyCertificate } from "./certificate.ts";
 import { formatCertificateResult } from "./format-result.ts";
-import { getFixtureResult, getTransfersResult, unitTransfersThen } from "./results.testing.ts";
+import {
+  getFixtureResult,
+  getTransfersResult,
+  repeatUnitTransfersBefore,
+} from "./results.testing.ts";
 import { withValue } from "./tamperings.testing.ts";
 
-/** Checks the refutation message when one value in a result is replaced. */
+/**
+ * Each case replaces one value in a result and checks the error message. It lists the fixture, the JSON pointer, the
+ * new value and the message.
+ */
 test.for<readonly [string, string, unknown, string]>([
   [
     "deferrals by bounds",
@@ -208,9 +215,9 @@ test.for([
   [33, "heldBy"],
   [33, "smallest"],
 ] as const)(
-  "with %i operations reserving a key, the explanation's %s field must list their ids only if there are at most 32",
+  "with %i operations debiting a key, a deferral's `%s` field must list their ids only if there are at most 32",
   async ([count, part]) => {
-    const result = await getTransfersResult(unitTransfersThen(count, `A>B:${201 - count}`));
+    const result = await getTransfersResult(repeatUnitTransfersBefore(count, `A>B:${201 - count}`));
     expect(verifyCertificate(result)).toMatchObject({ ok: true });
     const json: unknown = JSON.parse(result);
     const pointer = `/operations/${count}/why/0/${part}`;

@@ -21,8 +21,8 @@ import { convertRules } from "../declared/convert-rules.ts";
  * copies.
  */
 
-const escrow = withoutPositiveAmountRule(miniLedger);
-const parity = withoutPositiveAmountRule(parityLedger);
+const boundsOnlyLedger = withoutPositiveAmountRule(miniLedger);
+const evenBalanceLedger = withoutPositiveAmountRule(parityLedger);
 
 /** An edit: the file, the text to find, and its replacement. */
 type Edit = readonly [file: string, from: string, to: string];
@@ -32,11 +32,11 @@ function withEdits(files: DemoFiles, ...edits: readonly Edit[]): DemoFiles {
 }
 
 /** Parses transfers. `A>B:30` is a transfer of 30 from A to B. Ids follow the position, starting at `t1`. */
-function parseTransfers(text: string, first = 1, operation = "transfer") {
+function parseTransfers(text: string, firstId = 1, operation = "transfer") {
   return text.split(" ").flatMap((each, index) => {
     const [, source = "", target = "", amount = ""] = /^(.)>(.):(-?\d+)$/.exec(each) ?? [];
     const input = { source, target, amount };
-    return each === "" ? [] : [{ id: `t${first + index}`, operation, input }];
+    return each === "" ? [] : [{ id: `t${firstId + index}`, operation, input }];
   });
 }
 
@@ -44,37 +44,45 @@ function withBatch(files: DemoFiles, text: string): DemoFiles {
   return withFile(files, batchFileName, JSON.stringify(parseTransfers(text)));
 }
 
-const imports = "AtLeast, AtMost, AllKeys, Key,";
-const bounds = "bounds: [\n";
-const even = 'KeyProperty("d-stays-even", ["D"], is_even)';
-const write = "accounts.write(credited)";
-const guard = "now.permits(request)";
+const specImports = "AtLeast, AtMost, AllKeys, Key,";
+const boundsListStart = "bounds: [\n";
+const evenPropertySource = 'KeyProperty("d-stays-even", ["D"], is_even)';
+const writeExpression = "accounts.write(credited)";
+const guardExpression = "now.permits(request)";
 const addGuard = (condition: string): Edit => [
   handlersFileName,
-  guard,
-  `${guard}.and(${condition})`,
+  guardExpression,
+  `${guardExpression}.and(${condition})`,
 ];
 const atLeast60 = "cmp_Int(balance_of(now, source).sub(amount), 60) matches GT | EQ";
 const atMost75 = "cmp_Int(balance_of(now, target).add(amount), 75) matches LT | EQ";
-const effectRows = "[Dec(source_of, amount_of), Inc(target_of, amount_of)]";
+const declaredEffects = "[Dec(source_of, amount_of), Inc(target_of, amount_of)]";
 
 /** Adds a bound on the sum of A and B. */
 const withSumBound = (limit: number): DemoFiles =>
   withEdits(
-    escrow,
-    [specFileName, imports, `${imports} SumOf,`],
-    [specFileName, bounds, `${bounds}    AtLeast("a-and-b", SumOf(["A", "B"]), _ -> ${limit}),\n`],
+    boundsOnlyLedger,
+    [specFileName, specImports, `${specImports} SumOf,`],
+    [
+      specFileName,
+      boundsListStart,
+      `${boundsListStart}    AtLeast("a-and-b", SumOf(["A", "B"]), _ -> ${limit}),\n`,
+    ],
   );
 
-/** Two properties that read other keys: one at every step, one at the end. */
+/** Has two properties on different keys. One must hold after every step, and the other only at the end. */
 const twoProperties = withEdits(
-  parity,
+  evenBalanceLedger,
   [specFileName, "KeyProperty\n", "KeyProperty, CommitProperty\n"],
-  [specFileName, even, `${even}, CommitProperty("b-ends-even", ["B", "C"], is_even)`],
+  [
+    specFileName,
+    evenPropertySource,
+    `${evenPropertySource}, CommitProperty("b-ends-even", ["B", "C"], is_even)`,
+  ],
 );
 
 /** Forbids one balance of D, so an operation that is safe alone may be unsafe after another. */
-const forbiddenBalance = withEdits(parity, [
+const forbiddenBalance = withEdits(evenBalanceLedger, [
   specFileName,
   ".mod_Int(2).eq_Int(0)",
   ".cmp_Int(160) matches LT | GT",
@@ -82,7 +90,7 @@ const forbiddenBalance = withEdits(parity, [
 
 /** Credits twice the debited amount, in both the handler and the specification. */
 const doubleCredit = withEdits(
-  escrow,
+  boundsOnlyLedger,
   [handlersFileName, "target).add(amount)", "target).add(amount).add(amount)"],
   [specFileName, "Inc(target_of, amount_of)", "Inc(target_of, twice_of)"],
   [
@@ -95,7 +103,7 @@ const doubleCredit = withEdits(
 /** Adds a second handler, `look`, that reads the state and then runs `action`. */
 const withHandler = (action: string): DemoFiles =>
   withEdits(
-    escrow,
+    boundsOnlyLedger,
     [handlersFileName, "export (accounts, transfer)", "export (accounts, transfer, look)"],
     [
       handlersFileName,
@@ -107,11 +115,11 @@ const withHandler = (action: string): DemoFiles =>
 const withUndeclaredWriter = withHandler("_ <- accounts.write(now).bind()\n  pure(True)");
 const withNonWritingHandler = withEdits(withHandler('pure(now.get_key("A") matches Some(_))'), [
   specFileName,
-  `Operation("transfer", ${effectRows}),`,
-  `Operation("transfer", ${effectRows}), Operation("look", ${effectRows}),`,
+  `Operation("transfer", ${declaredEffects}),`,
+  `Operation("transfer", ${declaredEffects}), Operation("look", ${declaredEffects}),`,
 ]);
 
-const violatedInitially = withEdits(escrow, [
+const violatedInitially = withEdits(boundsOnlyLedger, [
   domainFileName,
   '"C": 40, "D": 150',
   '"C": -40, "D": 250',
@@ -119,11 +127,11 @@ const violatedInitially = withEdits(escrow, [
 
 /** Programs whose handlers match their specifications, each with different bounds and properties. */
 export const ledgerVariants: Readonly<Record<string, DemoFiles>> = {
-  escrow,
-  parity,
+  escrow: boundsOnlyLedger,
+  parity: evenBalanceLedger,
   doubled: doubleCredit,
   broken: violatedInitially,
-  "never so": forbiddenBalance,
+  "forbidden balance": forbiddenBalance,
   "two properties": twoProperties,
   summed: withSumBound(220),
 };
@@ -146,7 +154,7 @@ function withCarried(
   );
 }
 
-const withLookBatch = (files: DemoFiles, text: string, lookTransfers: string): DemoFiles =>
+const withSecondHandlerBatch = (files: DemoFiles, text: string, lookTransfers: string): DemoFiles =>
   withFile(
     files,
     batchFileName,
@@ -157,39 +165,45 @@ const withState = (files: DemoFiles): DemoFiles =>
   withFile(files, stateFileName, "key,balance\nA,200\nB,60\nC,40\nX,7\nb,1\nz,0\n");
 
 /** Credits a key that no operation declares. */
-const creditsX = withEdits(escrow, [
+const creditsUndeclaredKey = withEdits(boundsOnlyLedger, [
   handlersFileName,
-  write,
-  write.replace("credited", 'credited.add_key("X", 1)'),
+  writeExpression,
+  writeExpression.replace("credited", 'credited.add_key("X", 1)'),
 ]);
 
 type Options = Parameters<typeof admitFiles>[2];
 
 /** The files and admission options of each fixture, by name. */
 const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
-  "deferrals by bounds": [withBatch(escrow, "A>D:30 D>B:5 A>C:180 B>D:25 B>B:7")],
-  "maximum mode": [withBatch(escrow, "A>B:150 A>C:60 A>D:50 A>B:40"), { mode: "maximum" }],
+  "deferrals by bounds": [withBatch(boundsOnlyLedger, "A>D:30 D>B:5 A>C:180 B>D:25 B>B:7")],
+  "maximum mode": [
+    withBatch(boundsOnlyLedger, "A>B:150 A>C:60 A>D:50 A>B:40"),
+    { mode: "maximum" },
+  ],
   "a sum bound": [withBatch(withSumBound(220), "A>B:30 A>C:30 B>D:20 C>A:10")],
   "effects of two sizes": [withBatch(doubleCredit, "A>B:30 B>D:30 A>C:10 C>C:5 A>D:20")],
-  "many holders": [withBatch(escrow, "A>B:10 A>C:50 A>B:20 A>D:30 A>C:30 A>B:90 A>B:81")],
-  carried: [withCarried(escrow, [1, 2], "A>B:250 A>C:300", "A>D:50 A>B:160")],
-  "an empty queue": [withCarried(escrow, [], "", "A>D:50")],
-  "witness-only replay": [withBatch(escrow, "A>D:30 D>B:15"), { replay: "witness" }],
-  "an empty batch": [withBatch(escrow, "")],
-  "all admitted": [withBatch(escrow, "A>B:30 B>C:10 D>C:0")],
-  "none admitted": [withBatch(escrow, "A>B:300 B>C:110")],
-  "all inconclusive": [withBatch(escrow, "A>X:1 Y>Z:2")],
-  "one inconclusive operation": [withBatch(escrow, "A>X:1")],
+  "many holders": [withBatch(boundsOnlyLedger, "A>B:10 A>C:50 A>B:20 A>D:30 A>C:30 A>B:90 A>B:81")],
+  carried: [withCarried(boundsOnlyLedger, [1, 2], "A>B:250 A>C:300", "A>D:50 A>B:160")],
+  "an empty queue": [withCarried(boundsOnlyLedger, [], "", "A>D:50")],
+  "witness-only replay": [withBatch(boundsOnlyLedger, "A>D:30 D>B:15"), { replay: "witness" }],
+  "an empty batch": [withBatch(boundsOnlyLedger, "")],
+  "all admitted": [withBatch(boundsOnlyLedger, "A>B:30 B>C:10 D>C:0")],
+  "none admitted": [withBatch(boundsOnlyLedger, "A>B:300 B>C:110")],
+  "all inconclusive": [withBatch(boundsOnlyLedger, "A>X:1 Y>Z:2")],
+  "one inconclusive operation": [withBatch(boundsOnlyLedger, "A>X:1")],
   "unknown key and broken bound": [withBatch(violatedInitially, "A>Z:1 C>D:5 A>B:10 C>C:1")],
   "broken sum": [withBatch(withSumBound(300), "A>D:1 C>D:5")],
   "broken property": [
-    withBatch(withEdits(parity, [domainFileName, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
+    withBatch(
+      withEdits(evenBalanceLedger, [domainFileName, '"D": 150', '"D": -151']),
+      "A>D:1 D>C:5 A>B:10",
+    ),
   ],
-  "unclassified write": [withLookBatch(withUndeclaredWriter, "A>B:1", "A>B:1")],
-  "no implementing write": [withLookBatch(withNonWritingHandler, "A>B:1", "A>B:1")],
-  "deferrals by a property": [withBatch(parity, "A>D:3 D>B:5 A>D:7 B>C:10 D>C:151")],
+  "unclassified write": [withSecondHandlerBatch(withUndeclaredWriter, "A>B:1", "A>B:1")],
+  "no implementing write": [withSecondHandlerBatch(withNonWritingHandler, "A>B:1", "A>B:1")],
+  "deferrals by a property": [withBatch(evenBalanceLedger, "A>D:3 D>B:5 A>D:7 B>C:10 D>C:151")],
   "a property in maximum mode": [
-    withBatch(parity, "A>D:3 A>D:5 A>D:2 B>C:10"),
+    withBatch(evenBalanceLedger, "A>D:3 A>D:5 A>D:2 B>C:10"),
     { mode: "maximum" },
   ],
   "two components": [withBatch(twoProperties, "A>D:2 A>B:3 D>A:1 B>A:4 C>A:10")],
@@ -197,37 +211,56 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   "a conflict between two operations": [withBatch(forbiddenBalance, "A>D:4 A>D:6")],
   "a reordered witness": [withBatch(forbiddenBalance, "A>D:10 D>B:2 A>D:4")],
   "one component too large": [withBatch(twoProperties, "A>B:2 A>D:2 D>A:2"), { searchBound: 1 }],
-  "an exhausted search bound": [withBatch(parity, "A>D:2 B>C:20 D>A:2 B>A:50"), { searchBound: 1 }],
+  "an exhausted search bound": [
+    withBatch(evenBalanceLedger, "A>D:2 B>C:20 D>A:2 B>A:50"),
+    { searchBound: 1 },
+  ],
   "drift at the start": [
     withBatch(
-      withEdits(escrow, [specFileName, "initial: opening", 'initial: opening.add_key("A", 201)']),
+      withEdits(boundsOnlyLedger, [
+        specFileName,
+        "initial: opening",
+        'initial: opening.add_key("A", 201)',
+      ]),
       "A>B:1",
     ),
   ],
   "drift in an empty batch": [
     withBatch(
-      withEdits(escrow, [specFileName, "initial: opening", 'initial: opening.add_key("A", 201)']),
+      withEdits(boundsOnlyLedger, [
+        specFileName,
+        "initial: opening",
+        'initial: opening.add_key("A", 201)',
+      ]),
       "",
     ),
   ],
   "drift in the witness": [
     withBatch(
-      withEdits(parity, [handlersFileName, write, `${write.replace("credited", "debited")}`]),
+      withEdits(evenBalanceLedger, [
+        handlersFileName,
+        writeExpression,
+        `${writeExpression.replace("credited", "debited")}`,
+      ]),
       "B>B:4 A>D:2 A>B:3 D>C:1",
     ),
   ],
-  "drift in reverse": [withBatch(withEdits(escrow, addGuard(atLeast60)), "A>B:10 B>C:10")],
-  "drift with debits first": [
-    withBatch(withEdits(escrow, addGuard(atLeast60)), "A>B:10 B>C:10 A>B:10"),
+  "drift in reverse": [
+    withBatch(withEdits(boundsOnlyLedger, addGuard(atLeast60)), "A>B:10 B>C:10"),
   ],
-  "drift of a subset": [withBatch(withEdits(escrow, addGuard(atMost75)), "A>B:10 B>C:10 A>B:10")],
-  "drift to an unknown key": [withBatch(creditsX, "A>B:1")],
+  "drift with debits first": [
+    withBatch(withEdits(boundsOnlyLedger, addGuard(atLeast60)), "A>B:10 B>C:10 A>B:10"),
+  ],
+  "drift of a subset": [
+    withBatch(withEdits(boundsOnlyLedger, addGuard(atMost75)), "A>B:10 B>C:10 A>B:10"),
+  ],
+  "drift to an unknown key": [withBatch(creditsUndeclaredKey, "A>B:1")],
   // These results need version 2 of the schema.
   "rejections by a rule": [withBatch(miniLedger, "A>B:30 A>C:-5 A>Z:0 A>C:180")],
-  "a supplied state": [withBatch(withState(escrow), "A>B:30 A>Z:1 B>C:100")],
-  "drift to a key that is not listed": [withBatch(withState(creditsX), "A>B:1")],
+  "a supplied state": [withBatch(withState(boundsOnlyLedger), "A>B:30 A>Z:1 B>C:100")],
+  "drift to a key that is not listed": [withBatch(withState(creditsUndeclaredKey), "A>B:1")],
   "drift of a given state": [
-    withBatch(withState(withEdits(escrow, addGuard(atLeast60))), "A>B:10 B>C:10"),
+    withBatch(withState(withEdits(boundsOnlyLedger, addGuard(atLeast60))), "A>B:10 B>C:10"),
   ],
 };
 
@@ -249,11 +282,11 @@ export function getFixtureResult(name: string): Promise<string> {
 
 /** Returns the result text for transfers that only bounds constrain. */
 export function getTransfersResult(text: string, options?: Options): Promise<string> {
-  return computeResult(withBatch(escrow, text), options);
+  return computeResult(withBatch(boundsOnlyLedger, text), options);
 }
 
-/** Returns `count` transfers of 1, followed by `last`. */
-export function unitTransfersThen(count: number, last: string): string {
+/** Returns a batch in the notation of `parseTransfers`: `count` transfers of 1 from A to B, followed by `last`. */
+export function repeatUnitTransfersBefore(count: number, last: string): string {
   return [...Array.from({ length: count }, () => "A>B:1"), last].join(" ");
 }
 

@@ -6,7 +6,10 @@ import type { RefutedClaim } from "./claim.ts";
 import { fixtureNames, getFixtureResult } from "./results.testing.ts";
 import { generateTamperings } from "./tamperings.testing.ts";
 
-/** The claims that arithmetic cannot verify: the start of the certificate's message, and the pointers that it covers. */
+/**
+ * The claims that arithmetic cannot verify. Each entry has the start of the claim's text in the certificate, and a
+ * pattern for the JSON pointers that the claim covers.
+ */
 const rerunOnlyClaims: readonly (readonly [string, RegExp])[] = [
   ["the file digests", /^\/(sources|batch|carried|state|mode|searchBound)\b/],
   ["the initial keys", /^\/keys(\/\d+(\/(key|sumOf|initial|bounds)\b.*)?)?$/],
@@ -26,7 +29,7 @@ const rerunOnlyClaims: readonly (readonly [string, RegExp])[] = [
 ];
 
 test.for(fixtureNames)(
-  "any tampering is refuted or listed as needing a rerun, for the fixture: %s",
+  "every tampered copy of a result is refuted or listed as needing a rerun, for the fixture: %s",
   async (name) => {
     const result = await getFixtureResult(name);
     const verification = verifyCertificate(result);
@@ -60,7 +63,7 @@ function verifyTampered(json: unknown, kind: string): CertificateResult | undefi
   if (schemaRejected.has(kind)) return undefined;
   const parsed = anyAdmissionSchema.safeParse(json);
   if (parsed.success) return verifyAdmission(parsed.data);
-  if (/: (null|taken out)$/.test(kind)) schemaRejected.add(kind);
+  if (/: (null|removed)$/.test(kind)) schemaRejected.add(kind);
   return undefined;
 }
 

@@ -20,8 +20,9 @@ const tagFamilies: readonly (readonly string[])[] = [
 ];
 
 /**
- * Yields every small change to a document: numbers off by one, other strings, tags and booleans, null, and
- * items or fields removed, doubled, moved or copied from a neighbour.
+ * Yields every small change to a document. It changes numbers by one, replaces strings, tags and booleans, and sets
+ * values to null. It also removes, duplicates and moves list items, removes fields, and copies fields from other
+ * items.
  */
 export function* generateTamperings(json: unknown): Generator<Tampering> {
   for (const { path, value } of walkJson(json, [])) {
@@ -63,7 +64,7 @@ function getReplacements(value: unknown): readonly unknown[] {
   return [...family.filter((tag) => tag !== value), null];
 }
 
-type StructuralEdit = readonly [part: string | undefined, what: string, value: unknown];
+type StructuralEdit = readonly [childPath: string | undefined, description: string, value: unknown];
 
 /** Yields the list or object with one part removed, added or moved. */
 function* generateStructuralEdits(value: unknown): Generator<StructuralEdit> {
@@ -71,25 +72,25 @@ function* generateStructuralEdits(value: unknown): Generator<StructuralEdit> {
   else if (typeof value === "object" && value !== null) {
     for (const name of Object.keys(value)) {
       const rest = Object.entries(value).filter(([other]) => other !== name);
-      yield [name, "taken out", Object.fromEntries(rest)];
+      yield [name, "removed", Object.fromEntries(rest)];
     }
   }
 }
 
 function* generateListEdits(list: readonly unknown[]): Generator<StructuralEdit> {
   for (const [index, item] of list.entries()) {
-    yield [String(index), "taken out", list.toSpliced(index, 1)];
+    yield [String(index), "removed", list.toSpliced(index, 1)];
     yield [undefined, `${index} twice`, list.toSpliced(index, 0, item)];
     if (index < list.length - 1)
       yield [undefined, `${index} last`, [...list.toSpliced(index, 1), item]];
     for (const [name, part] of getMissingFields(item, list)) {
       const filled = Object.assign({}, item, { [name]: part });
-      yield [`${index}/${name}`, "from another", list.with(index, filled)];
+      yield [`${index}/${name}`, "copied from another item", list.with(index, filled)];
     }
   }
 }
 
-/** Returns the fields that other items of the list have and this one has not. */
+/** Returns the fields that other items of the list have but this item lacks. */
 function getMissingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<string, unknown> {
   const missing = new Map<string, unknown>();
   if (typeof item !== "object" || item === null) return missing;

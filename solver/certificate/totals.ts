@@ -1,9 +1,9 @@
 import type { Admission, ModelDrift } from "@receipts/formats/solver/admission.ts";
 import { starvingAge } from "@receipts/formats/solver/batch.ts";
-import { type ClaimCheck, Expectation, valueIf, valueInRange } from "./claim.ts";
+import { type ClaimCheck, Expectation, expectedIf, expectedInRange } from "./claim.ts";
 import type { CheckGroup, IndexedResult } from "./indexed-result.ts";
 
-/** Checks the counts of rounds and replay, and the carried operations. */
+/** Checks the result's counts of write rounds and replay steps, and the operations carried over from earlier batches. */
 export const checkTotals: CheckGroup = (indexedResult, check) => {
   const { admission, admitted } = indexedResult;
   const size = admitted.length;
@@ -12,7 +12,10 @@ export const checkTotals: CheckGroup = (indexedResult, check) => {
   checkCarried(admission, check);
 };
 
-/** The number of full orders that have started when a drift is found in each kind of order. */
+/**
+ * The number of orders whose replay has started by the time a drift (a handler's deviation from the specification) is
+ * found, by the phase in which it is found.
+ */
 const ordersStartedAtDrift: Readonly<Record<ModelDrift["order"], number>> = {
   start: 0,
   refused: 0,
@@ -39,7 +42,8 @@ function checkReplay(indexedResult: IndexedResult, check: ClaimCheck): void {
   }
   if (drift === null) {
     check("/replay/status", status, indexedResult.isDecided ? "verified" : "not run");
-    // Either only the write order is replayed, or the two adversarial orders too.
+    // The replay runs either one order (the one in which the operations are applied), or that order and two
+    // adversarial ones.
     const expectedOrders = orders === 1 ? 1 : 3;
     check("/replay/orders", orders, size === 0 ? 0 : expectedOrders);
     check("/replay/steps", steps, orders * size);
@@ -54,14 +58,14 @@ function checkReplay(indexedResult: IndexedResult, check: ClaimCheck): void {
   check(
     "/replay/subsets/of",
     subsets.of,
-    valueInRange(subsets.of, Math.min(1, maxGroups), maxGroups),
+    expectedInRange(subsets.of, Math.min(1, maxGroups), maxGroups),
   );
-  check("/replay/subsets/groups", subsets.groups, valueInRange(subsets.groups, 0, subsets.of));
+  check("/replay/subsets/groups", subsets.groups, expectedInRange(subsets.groups, 0, subsets.of));
   const maxSteps = subsets.groups * groupStepsMax;
   check(
     "/replay/subsets/steps",
     subsets.steps,
-    valueInRange(subsets.steps, subsets.groups, maxSteps),
+    expectedInRange(subsets.steps, subsets.groups, maxSteps),
   );
 }
 
@@ -70,17 +74,17 @@ function checkDrift(
   drift: ModelDrift,
   check: ClaimCheck,
 ): void {
-  const { order, after, step, id, key, expected, got } = drift;
-  const preceding = admission.operations.filter((each) => after.includes(each.id));
+  const { order, after: predecessorIds, step, id, key, expected, got: actual } = drift;
+  const preceding = admission.operations.filter((each) => predecessorIds.includes(each.id));
   const driftedOperation = admission.operations.find((each) => each.id === id);
   const precedingIds = new Set(preceding.map((each) => each.id).filter((each) => each !== id));
   const isStart = order === "start";
   check(
     "/replay/drift/after",
-    after,
-    isStart ? [] : [...new Set(after.filter((each) => precedingIds.has(each)))],
+    predecessorIds,
+    isStart ? [] : [...new Set(predecessorIds.filter((each) => precedingIds.has(each)))],
   );
-  check("/replay/drift/step", step, isStart ? 0 : after.length + 1);
+  check("/replay/drift/step", step, isStart ? 0 : predecessorIds.length + 1);
   check(
     "/replay/drift/id",
     id,
@@ -97,7 +101,7 @@ function checkDrift(
   const isListed = isKey || admission.state === undefined;
   const declaredBalance = isKey ? String(balance) : null;
   check("/replay/drift/expected", expected, isListed ? declaredBalance : expected);
-  check("/replay/drift/got", got, valueIf(got, got !== expected, "another balance"));
+  check("/replay/drift/got", actual, expectedIf(actual, actual !== expected, "another balance"));
 }
 
 /**

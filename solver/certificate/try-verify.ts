@@ -3,7 +3,10 @@ import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { $ZodError } from "zod/v4/core";
 import { type CertificateResult, verifyCertificate } from "./certificate.ts";
 
-/** Checks a result, or fails with a message if the text is not one. */
+/**
+ * Verifies an admission result. Returns a failure with a message, instead of throwing, if the text is not an admission
+ * result.
+ */
 export function tryVerifyCertificate(text: string): Result<CertificateResult, string> {
   try {
     return success(verifyCertificate(text));

@@ -9,8 +9,8 @@ import { generateProgram } from "./generate-program.ts";
 import { findNameClash } from "./name-clash.ts";
 
 /**
- * Turns a JSON declaration into Bosatsu source, keeping its path and digest. Returns other files
- * unchanged, and a message on error.
+ * Converts a file of JSON rules to Bosatsu source, keeping the original file's path and digest. Other files are
+ * returned unchanged. Returns a failure with a message if the rules are invalid.
  */
 export async function convertRules(
   source: Source,
@@ -31,7 +31,10 @@ export async function convertRules(
   return success({ ...generated, sha256: await sha256OfText(text) });
 }
 
-/** Converts the JSON rules among the sources. Returns a message on error. */
+/**
+ * Converts each JSON rules file among the sources. `isDeclared` says whether there was one. Returns a failure with a
+ * message if any is invalid.
+ */
 export async function convertRuleSources(
   inputs: readonly Source[],
   layout: Pick<FileLayout, "scale"> = {},

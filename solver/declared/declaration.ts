@@ -3,29 +3,32 @@ import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
 import { parseJsonAmount } from "../admission/layout/amounts.ts";
 
-const name = z
+const nameSchema = z
   .string()
   .regex(
     /^[a-z][A-Za-z0-9_]*$/,
     "a name that starts with a lowercase letter and contains only letters, digits and _",
   );
-const limit = z.union(
+const limitSchema = z.union(
   [z.number(), z.string().regex(/^-?\d+(?:\.\d+)?$/, "a number"), z.bigint()],
   "a number",
 );
 
-const operation = z
+const operationSchema = z
   .strictObject({
     /** The input fields that name a key from which the amount is subtracted. */
-    takes: z.array(name).default([]),
-    /** Fields that name a key to which the amount is added. */
-    adds: z.array(name).default([]),
+    takes: z.array(nameSchema).default([]),
+    /** The input fields that name a key to which the amount is added. */
+    adds: z.array(nameSchema).default([]),
     /** The field that holds the amount, or a constant amount. */
     amount: z
-      .union([name, z.number().positive("a positive number")], "a field name or a positive number")
+      .union(
+        [nameSchema, z.number().positive("a positive number")],
+        "a field name or a positive number",
+      )
       .default(1),
     /** Other fields that an operation may have; they change nothing. */
-    notes: z.array(name).default([]),
+    notes: z.array(nameSchema).default([]),
   })
   .refine(
     ({ takes, adds }) => takes.length + adds.length > 0,
@@ -36,11 +39,14 @@ const operation = z
     "an amount field that is not also in takes, adds or notes",
   );
 
-const bound = z
+const boundSchema = z
   .strictObject({
-    atLeast: limit.optional(),
-    atMost: limit.optional(),
-    /** One key, or keys whose sum is bounded. By default the bound applies to every key. */
+    atLeast: limitSchema.optional(),
+    atMost: limitSchema.optional(),
+    /**
+     * `key` restricts the bound to one key, and `sumOf` applies it to the sum of several keys. By default the bound
+     * applies to every key.
+     */
     key: z.string().optional(),
     sumOf: z.array(z.string()).optional(),
   })
@@ -53,11 +59,11 @@ const bound = z
 /** Operations and limits declared as JSON, for domains that need no handlers. */
 const declarationSchema = z.strictObject({
   operations: z
-    .record(name, operation)
-    .refine((all) => Object.keys(all).length > 0, "at least one operation"),
-  limits: z.record(z.string().min(1), bound).default({}),
+    .record(nameSchema, operationSchema)
+    .refine((operations) => Object.keys(operations).length > 0, "at least one operation"),
+  limits: z.record(z.string().min(1), boundSchema).default({}),
   /** The initial balance of keys that the state lacks. Without it, such keys are reported as unknown. */
-  newKeys: limit.optional(),
+  newKeys: limitSchema.optional(),
 });
 
 type RawDeclaration = z.output<typeof declarationSchema>;

@@ -7,7 +7,7 @@ export type ProgramOptions = {
   readonly description: string;
   /** The initial balances, used when no state is given. */
   readonly initialBalances?: readonly (readonly [key: string, balance: string])[];
-  /** By operation: an expression to add or subtract instead of the amount itself. */
+  /** Maps an operation's name to an expression to add or subtract instead of the amount itself. */
   readonly effects?: Readonly<Record<string, string>>;
   /** Definitions that the `effects` expressions need. */
   readonly helpers?: string;
@@ -134,18 +134,18 @@ function generateSpec(
   { effects = {} }: ProgramOptions,
 ): string {
   const all = Object.entries(operations);
-  const declared = all.map(([name, operation]) => {
+  const operationSources = all.map(([name, operation]) => {
     const { takes, adds, amount } = operation;
     const pattern = (needed: string): string => generatePattern(name, operation, [needed]);
-    const size = `${pattern(String(amount))} -> ${effects[name] ?? amount}`;
-    const rows = [
+    const amountFunction = `${pattern(String(amount))} -> ${effects[name] ?? amount}`;
+    const effectLines = [
       ...(typeof amount === "string"
         ? [`Require("${amount} above 0", ${pattern(amount)} -> is_positive(${amount}))`]
         : []),
-      ...takes.map((key) => `Dec(${pattern(key)} -> ${key}, ${size})`),
-      ...adds.map((key) => `Inc(${pattern(key)} -> ${key}, ${size})`),
+      ...takes.map((key) => `Dec(${pattern(key)} -> ${key}, ${amountFunction})`),
+      ...adds.map((key) => `Inc(${pattern(key)} -> ${key}, ${amountFunction})`),
     ];
-    return `    Operation("${name}", [\n${rows.map((row) => `      ${row},\n`).join("")}    ]),\n`;
+    return `    Operation("${name}", [\n${effectLines.map((row) => `      ${row},\n`).join("")}    ]),\n`;
   });
   const bounds = Object.entries(limits).map(([name, { atLeast, atMost, key, sumOf }]) => {
     const keySelector = key === undefined ? "AllKeys" : `Key(${quoteString(key)})`;
@@ -160,7 +160,7 @@ spec: Spec[Dict[String, Int]] = Spec {
   initial: opening,
   view: Entries(all -> all, balance -> balance),
   operations: [
-${declared.join("")}  ],
+${operationSources.join("")}  ],
   bounds: [
 ${bounds.join("")}  ],
 }`;

@@ -13,7 +13,7 @@ import { getTemplateFiles, templateNames } from "./templates.ts";
 import { watchAndRun } from "./watch.ts";
 
 test.each(templateNames)(
-  "the %s template admits and defers operations, passes its tests and does not drift",
+  "the %s project template admits and defers operations, passes its own tests, and has handlers that match its specification",
   async (name) => {
     const files = getTemplateFiles(name);
     const file = (path: string) => ({ path, text: files.get(path) ?? "" });
@@ -32,8 +32,8 @@ test.each(templateNames)(
     const compilation = compile([program]);
     const options = { runs: 200, seed: 1, searchBound: 8 };
     const huntResult = huntForDrift(withUserPackages(compilation, [program]), options);
-    expect(huntResult).toMatchObject({ found: undefined, skipped: [] });
-    expect(huntResult.ran).toBeGreaterThan(20);
+    expect(huntResult).toMatchObject({ counterexample: undefined, skippedHandlers: [] });
+    expect(huntResult.batchesExecuted).toBeGreaterThan(20);
     const testRun = await runYichus(
       Object.fromEntries(files),
       "test",

@@ -5,8 +5,9 @@ import { generateProgram, type ProgramOptions } from "../declared/generate-progr
 type Template = {
   readonly declaration: RulesDeclaration;
   readonly programOptions: ProgramOptions;
-  /** The initial balances as CSV. `batch` is a CSV batch that cannot be admitted in full. */
+  /** The initial balances, as CSV. */
   readonly balances: string;
+  /** A CSV batch that cannot be admitted in full. */
   readonly batch: string;
   /** Suggested first edits, one per line. */
   readonly suggestedEdits: readonly [string, string, string];

@@ -3,13 +3,16 @@ import { dirname } from "node:path";
 import { CannotRunError, type CommandContext } from "@receipts/command-line/context.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 
-/** Milliseconds to wait, so that files saved together cause one run. */
+/** The delay before a rerun, in milliseconds, so that files saved together cause only one run. */
 const debounceMs = 100;
 
-/** Runs `task` now and after every change in these directories or next to these files. Never returns. */
+/**
+ * Runs `task` now and again after every change. A path that is a directory is watched itself; for a file, its parent
+ * directory is watched. Never returns.
+ */
 export async function watchAndRun(
   paths: readonly string[],
-  { files, error }: Pick<CommandContext, "files" | "error">,
+  { files, error: printError }: Pick<CommandContext, "files" | "error">,
   task: () => Promise<unknown>,
 ): Promise<never> {
   let wake: () => void = () => undefined;
@@ -33,7 +36,7 @@ export async function watchAndRun(
       await task();
     } catch (caught) {
       if (!(caught instanceof CannotRunError)) throw caught;
-      error(`${caught.message}\n`);
+      printError(`${caught.message}\n`);
     }
     await changed;
     await new Promise((resolve) => setTimeout(resolve, debounceMs));

@@ -8,20 +8,21 @@ import { wrapInPackage } from "./small-model.testing.ts";
 import { decideProperties, type PropertyVerdict } from "./verdicts.ts";
 
 /**
- * Compares the checker on random Bosatsu handlers with a reference interpreter that enumerates every interleaving,
- * without the checker's reductions (positions, groups and symmetry).
+ * Runs the checker on random Bosatsu handlers, and compares its results with a reference interpreter that enumerates
+ * every interleaving. The reference uses none of the checker's reductions: it does not merge equal continuations,
+ * explore independent operations separately, or exploit symmetry.
  */
 
 type Statement =
   | { readonly tag: "read"; readonly cell: number }
-  | { readonly tag: "write"; readonly cell: number; readonly adds: number }
+  | { readonly tag: "write"; readonly cell: number; readonly increment: number }
   | { readonly tag: "await"; readonly cell: number; readonly value: number }
-  | { readonly tag: "transaction"; readonly inner: readonly Statement[] };
+  | { readonly tag: "transaction"; readonly body: readonly Statement[] };
 
 const cell = fc.nat({ max: 2 });
 const value = fc.nat({ max: 2 });
 const read = fc.record({ tag: fc.constant("read" as const), cell });
-const write = fc.record({ tag: fc.constant("write" as const), cell, adds: value });
+const write = fc.record({ tag: fc.constant("write" as const), cell, increment: value });
 const awaitStatement = fc.record({ tag: fc.constant("await" as const), cell, value });
 const access = fc.oneof(
   { weight: 4, arbitrary: read },
@@ -30,7 +31,7 @@ const access = fc.oneof(
 );
 const transaction = fc.record({
   tag: fc.constant("transaction" as const),
-  inner: fc.array(access, { maxLength: 3 }),
+  body: fc.array(access, { maxLength: 3 }),
 });
 const statement: fc.Arbitrary<Statement> = fc.oneof(
   { weight: 4, arbitrary: access },
@@ -40,7 +41,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
 /** A property that holds unless every listed cell has its listed value. */
 const property = fc.record({
   kind: fc.constantFrom("Always", "AlwaysAtEnd", "Sometimes", "SometimesAtEnd"),
-  unless: fc.uniqueArray(fc.tuple(cell, value), {
+  forbiddenValues: fc.uniqueArray(fc.tuple(cell, value), {
     selector: ([cellIndex]) => cellIndex,
     minLength: 1,
     maxLength: 2,
@@ -52,7 +53,10 @@ const programArbitrary = fc
   .chain((handlers) =>
     fc.record({
       handlers: fc.constant(handlers),
-      runs: fc.array(fc.nat({ max: handlers.length - 1 }), { minLength: 1, maxLength: 3 }),
+      handlerIndexes: fc.array(fc.nat({ max: handlers.length - 1 }), {
+        minLength: 1,
+        maxLength: 3,
+      }),
       // Operations with different inputs can reach the same position (continuation).
       inputs: fc.tuple(value, value, value),
       properties: fc.array(property, { minLength: 1, maxLength: 2 }),
@@ -61,25 +65,26 @@ const programArbitrary = fc
 
 type RandomProgram = typeof programArbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
-const names = ["a", "b", "c"];
+const cellNames = ["a", "b", "c"];
 
 /** Renders the program. Each handler accumulates the values it reads in `s0`, `s1` and so on, modulo 3. */
 function renderProgram({ handlers, properties }: RandomProgram): string {
   const definitions = handlers.flatMap((statements, index) =>
     renderDefinitions(`h${index}`, statements),
   );
-  const predicates = properties.flatMap(({ unless }, index) => [
+  const predicates = properties.flatMap(({ forbiddenValues }, index) => [
     `def p${index}(_: Int) -> IO[Bool]:`,
-    ...unless.map(
-      ([cellIndex], conditionIndex) => `  v${conditionIndex} <- ${names[cellIndex]}.read().bind()`,
+    ...forbiddenValues.map(
+      ([cellIndex], conditionIndex) =>
+        `  v${conditionIndex} <- ${cellNames[cellIndex]}.read().bind()`,
     ),
-    `  pure(${unless
+    `  pure(${forbiddenValues
       .map(([, excluded], conditionIndex) => `eq_Int(v${conditionIndex}, ${excluded}).not()`)
       .reduce((left, right) => `or(${left}, ${right})`)})`,
   ]);
   const list = properties.map(({ kind }, index) => `${kind}("p${index}", p${index}(0))`);
   return [
-    ...names.map((name) => `${name} = cell("${name}", 0)`),
+    ...cellNames.map((name) => `${name} = cell("${name}", 0)`),
     ...definitions,
     ...predicates,
     `properties = [${list.join(", ")}]`,
@@ -89,21 +94,25 @@ function renderProgram({ handlers, properties }: RandomProgram): string {
 
 function renderDefinitions(name: string, statements: readonly Statement[]): readonly string[] {
   const nestedDefinitions: string[] = [];
-  const renderStatement = (each: Statement, index: number): readonly string[] => {
-    const cellName = each.tag === "transaction" ? "" : (names[each.cell] ?? "");
+  const renderStatement = (currentStatement: Statement, index: number): readonly string[] => {
+    const cellName =
+      currentStatement.tag === "transaction" ? "" : (cellNames[currentStatement.cell] ?? "");
     const sum = `  s${index + 1} = s${index}.add(v${index}).mod_Int(3)`;
-    switch (each.tag) {
+    switch (currentStatement.tag) {
       case "read":
         return [`  v${index} <- ${cellName}.read().bind()`, sum];
       case "await":
-        return [`  v${index} <- ${cellName}.await(x -> x.eq_Int(${each.value})).bind()`, sum];
+        return [
+          `  v${index} <- ${cellName}.await(x -> x.eq_Int(${currentStatement.value})).bind()`,
+          sum,
+        ];
       case "write":
         return [
-          `  _ <- ${cellName}.write(s${index}.add(${each.adds}).mod_Int(3)).bind()`,
+          `  _ <- ${cellName}.write(s${index}.add(${currentStatement.increment}).mod_Int(3)).bind()`,
           `  s${index + 1} = s${index}`,
         ];
       case "transaction":
-        nestedDefinitions.push(...renderDefinitions(`${name}_${index}`, each.inner));
+        nestedDefinitions.push(...renderDefinitions(`${name}_${index}`, currentStatement.body));
         return [`  s${index + 1} <- transaction(${name}_${index}(s${index})).bind()`];
     }
   };
@@ -120,10 +129,10 @@ type SearchNode = {
   readonly remaining: readonly (readonly Statement[])[];
   readonly sums: readonly number[];
   readonly cells: readonly number[];
-  readonly last: number | undefined;
+  readonly lastOperation: number | undefined;
   readonly preemptions: number;
   readonly steps: number;
-  /** By property: whether an `always` was violated or a `sometimes` was reached. */
+  /** For each property, whether this schedule has so far violated it (for `always`) or satisfied it (for `sometimes`). */
   readonly matched: readonly boolean[];
 };
 
@@ -131,12 +140,13 @@ type ReferenceResult = {
   total: bigint;
   deadlocked: bigint;
   matched: bigint[];
+  // For each property, the preemption count and the step count of the simplest matching schedule.
   simplest: (readonly number[] | undefined)[];
 };
 
 function enumerateInterleavings({
   handlers,
-  runs,
+  handlerIndexes,
   inputs,
   properties,
 }: RandomProgram): ReferenceResult {
@@ -148,29 +158,33 @@ function enumerateInterleavings({
   };
   const visit = (current: SearchNode): void => {
     const hasEnded = current.remaining.every((statements) => statements.length === 0);
-    const matchesNow = properties.map(({ kind, unless }) => {
-      const holds = unless.some(([cellIndex, excluded]) => current.cells[cellIndex] !== excluded);
+    const matchesNow = properties.map(({ kind, forbiddenValues }) => {
+      const holds = forbiddenValues.some(
+        ([cellIndex, excluded]) => current.cells[cellIndex] !== excluded,
+      );
       const applies = !kind.endsWith("AtEnd") || hasEnded;
       return applies && holds === kind.startsWith("Sometimes");
     });
     recordSimplest(reference, current, matchesNow);
-    const matched = current.matched.map((was, index) => was || matchesNow[index] === true);
+    const matched = current.matched.map(
+      (wasMatched, index) => wasMatched || matchesNow[index] === true,
+    );
     const next = current.remaining.flatMap((_, operation) => {
       const node = takeStep(current, operation);
       return node === undefined ? [] : [node];
     });
     if (next.length === 0) countInterleaving(reference, matched, hasEnded);
-    const couldContinue = next.some(({ last }) => last === current.last);
+    const couldContinue = next.some(({ lastOperation }) => lastOperation === current.lastOperation);
     for (const node of next) {
-      const preempts = couldContinue && node.last !== current.last ? 1 : 0;
+      const preempts = couldContinue && node.lastOperation !== current.lastOperation ? 1 : 0;
       visit({ ...node, matched, preemptions: current.preemptions + preempts });
     }
   };
   visit({
-    remaining: runs.map((run) => handlers[run] ?? []),
+    remaining: handlerIndexes.map((handlerIndex) => handlers[handlerIndex] ?? []),
     sums: inputs,
     cells: [0, 0, 0],
-    last: undefined,
+    lastOperation: undefined,
     preemptions: 0,
     steps: 0,
     matched: properties.map(() => false),
@@ -195,18 +209,18 @@ function recordSimplest(
   { preemptions, steps }: SearchNode,
   matchesNow: readonly boolean[],
 ): void {
-  reference.simplest = reference.simplest.map((fewest, index) => {
-    const [bestPreemptions = Number.POSITIVE_INFINITY, length = 0] = fewest ?? [];
+  reference.simplest = reference.simplest.map((best, index) => {
+    const [bestPreemptions = Number.POSITIVE_INFINITY, bestSteps = 0] = best ?? [];
     const isBetter =
-      preemptions < bestPreemptions || (preemptions === bestPreemptions && steps < length);
-    return matchesNow[index] === true && isBetter ? [preemptions, steps] : fewest;
+      preemptions < bestPreemptions || (preemptions === bestPreemptions && steps < bestSteps);
+    return matchesNow[index] === true && isBetter ? [preemptions, steps] : best;
   });
 }
 
 function takeStep(node: SearchNode, operation: number): SearchNode | undefined {
   const [first, ...rest] = node.remaining[operation] ?? [];
   if (first === undefined) return undefined;
-  const result = run(first.tag === "transaction" ? first.inner : [first], {
+  const result = runAtomically(first.tag === "transaction" ? first.body : [first], {
     sum: node.sums[operation] ?? 0,
     cells: node.cells,
   });
@@ -216,34 +230,38 @@ function takeStep(node: SearchNode, operation: number): SearchNode | undefined {
     remaining: node.remaining.with(operation, rest),
     sums: node.sums.with(operation, result.sum),
     cells: result.cells,
-    last: operation,
+    lastOperation: operation,
     steps: node.steps + 1,
   };
 }
 
-type State = { readonly sum: number; readonly cells: readonly number[] };
+type HandlerState = { readonly sum: number; readonly cells: readonly number[] };
 
-function run(statements: readonly Statement[], start: State): State | undefined {
+function runAtomically(
+  statements: readonly Statement[],
+  start: HandlerState,
+): HandlerState | undefined {
   let { sum, cells } = start;
-  for (const each of statements) {
-    if (each.tag === "transaction") throw new Error("transactions are not nested here");
-    const current = cells[each.cell] ?? 0;
-    if (each.tag === "await" && current !== each.value) return undefined;
-    if (each.tag === "write") cells = cells.with(each.cell, (sum + each.adds) % 3);
+  for (const currentStatement of statements) {
+    if (currentStatement.tag === "transaction") throw new Error("transactions are not nested here");
+    const current = cells[currentStatement.cell] ?? 0;
+    if (currentStatement.tag === "await" && current !== currentStatement.value) return undefined;
+    if (currentStatement.tag === "write")
+      cells = cells.with(currentStatement.cell, (sum + currentStatement.increment) % 3);
     else sum = (sum + current) % 3;
   }
   return { sum, cells };
 }
 
-test("property: counts, verdicts and the simplest schedule match a brute-force enumeration", () => {
+test("property: the checker's interleaving counts, verdicts and simplest schedules match a brute-force enumeration", () => {
   assertProperty(
     fc.property(programArbitrary, (program) => {
       const source = wrapInPackage(renderProgram(program));
       const compilation = compile([source], { lints: "warn" });
       expect(compilation.problems.filter(({ code }) => code === "ParseFailure")).toEqual([]);
-      const operations = program.runs.map((each, index) => ({
+      const operations = program.handlerIndexes.map((handlerIndex, index) => ({
         id: `o${index}`,
-        operation: `h${each}`,
+        operation: `h${handlerIndex}`,
         input: String(program.inputs[index]),
       }));
       const scenario = JSON.stringify({ schema: "yichus.scenario/1", operations });
@@ -278,5 +296,7 @@ function expectMatchesReference(
   const holds = checkedProperty.expect === "always" ? expectedCount === 0n : expectedCount > 0n;
   expect(verdict).toBe(holds ? "holds" : "violated");
   if (checkedProperty.moment === "end") return;
-  expect(matched && [matched.preemptions, matched.order.length]).toEqual(reference.simplest[index]);
+  expect(matched && [matched.preemptions, matched.operationIndexes.length]).toEqual(
+    reference.simplest[index],
+  );
 }

@@ -32,7 +32,8 @@ describe("exact interleaving counts", () => {
   // written (the other has not read, has read 0 or has read 1), and 2 where both have written (the counter is 1 or 2).
   // There are 7 steps between these states, plus 4 that first explore each operation alone.
   //
-  // Of aAbB abAB abBA baAB baBA bBaA (a and b read, A and B write), only the first and last keep both updates.
+  // The interleavings are aAbB, abAB, abBA, baAB, baBA and bBaA, where a lowercase letter is a read and an uppercase
+  // letter is a write. Only the first and the last keep both updates.
   test("two increments have 6 interleavings, of which 4 lose an update", async () => {
     const result = await checkOrThrow(lostUpdate, createScenario("a: increment 1, b: increment 1"));
     expect(result.explored).toMatchObject({ interleavings: "6", states: 8, steps: 11 });
@@ -85,7 +86,7 @@ export (raise, properties)
     expect(summarizeVerdicts(result)).toEqual(["one: holds, 6, aabb 0"]);
   });
 
-  test("operations whose long values differ only in the last element are not merged", async () => {
+  test("two operations are not treated as equal when their long lists differ only in the last element", async () => {
     const body = `${counter}
 def add_all(items: List[Int]) -> IO[Unit]: at_once(items.foldl_List(0, add))
 
@@ -99,8 +100,8 @@ export (long, properties)
     expect(summarizeVerdicts(result)).toEqual(["three: holds, 6, aabb 0"]);
   });
 
-  // b runs before a, after a, or in one of a's two gaps, where its update is lost.
-  test("a value that is needed later is retained across a step on another cell", async () => {
+  // b runs before a, after a, or at one of the two points between a's steps, where its update is lost.
+  test("a value that an operation has read and still needs is kept while the operation writes another cell", async () => {
     const body = `${counter}
 m = cell("m", 0)
 
@@ -121,7 +122,7 @@ export (late, at_once, properties)
   });
 
   // The transaction runs before a's read, between its read and write (where its update is lost), or after.
-  test("a plain and a transactional increment have 3 interleavings, of which 1 loses an update", async () => {
+  test("one non-transactional and one transactional increment have 3 interleavings, of which 1 loses an update", async () => {
     const result = await checkOrThrow(lostUpdate, createScenario("a: increment 1, b: at_once 1"));
     expect(result.explored).toMatchObject({ interleavings: "3", reduction: { symmetric: [] } });
     expect(summarizeVerdicts(result)).toEqual([
@@ -141,7 +142,7 @@ export (late, at_once, properties)
     expect(result.properties.map(({ interleavings }) => interleavings)).toEqual(["2496", "24"]);
   });
 
-  test("an intermediate violation fails Always at the earliest step, but not AlwaysAtEnd", async () => {
+  test("a violation in an intermediate state fails an Always property at the earliest step, but does not fail an AlwaysAtEnd property", async () => {
     const body = `${counter}
 def is_not(value: Int) -> IO[Bool]:
   now <- n.read().bind()
@@ -184,8 +185,8 @@ def both(at_n: Int, at_m: Int) -> IO[Bool]:
   pure(and(is_n, is_m))
 `;
 
-describe("independent groups", () => {
-  test("operations on different cells are explored separately, but counted together", async () => {
+describe("independent groups of operations", () => {
+  test("operations on different cells are explored separately, but their interleavings are counted together", async () => {
     const body = `${twoCounters}
 properties = [Sometimes("n", n_is(2)), SometimesAtEnd("m", m_is(2)), AlwaysAtEnd("n at the end", n_is(2))]
 export (increment, other, properties)
@@ -205,19 +206,19 @@ export (increment, other, properties)
     ]);
   });
 
-  test("a property that reads cells of two groups merges the groups", async () => {
+  test("two groups of operations are explored together if one property reads cells of both", async () => {
     const body = `${twoCounters}
 properties = [Sometimes("both", both(1, 1))]
 export (increment, other, properties)
 `;
     const result = await checkOrThrow(body, createScenario("a: increment 1, c: other 1"));
     expect(result.explored).toMatchObject({ interleavings: "10", reduction: { components: 1 } });
-    // n is 1 after the second a, and m is 1 until the third c. That step must come last, which leaves 4!/(2! 2!)
-    // orders.
+    // n is 1 after a's second step, and m is 1 until c's third step. That step must come last, which leaves 4!/(2! 2!)
+    // interleavings.
     expect(summarizeVerdicts(result)).toEqual(["both: holds, 6, aacc 0"]);
   });
 
-  test("a cell that is touched only in some interleavings still merges the groups", async () => {
+  test("two groups of operations are explored together even if they share a cell only in some interleavings", async () => {
     const body = `${twoCounters}
 def copies(_: Int) -> IO[Unit]:
   seen <- n.read().bind()
@@ -234,8 +235,8 @@ export (copies, increment, other, properties)
       createScenario("a: increment 2, b: copies, c: other 5"),
     );
     expect(result.explored?.reduction.components).toBe(1);
-    // b copies if it runs after aa: aabb interleaved with ccc gives 7!/(4! 3!) orders. Otherwise b only reads, at one
-    // of 2 positions before the second a, which with ccc gives 2 * 6!/(3! 3!).
+    // b copies n to m if it runs after both steps of a: aabb interleaved with ccc gives 7!/(4! 3!) interleavings.
+    // Otherwise b only reads, at one of 2 positions before a's second step, which with ccc gives 2 * 6!/(3! 3!).
     expect(summarizeVerdicts(result)).toEqual(["m: holds, 35, aabb 0", "n: holds, 75, aa 0"]);
   });
 });
@@ -276,7 +277,7 @@ export (guarded, twice, properties)
     expect(result.schedules[0]?.steps[1]?.waiting).toEqual(["b"]);
   });
 
-  test("a deadlock is reported, and does not count as an end state", async () => {
+  test("a deadlock is reported, and AlwaysAtEnd properties are not checked in the deadlocked state", async () => {
     const result = await checkOrThrow(body, createScenario("a: twice, b: guarded 1"));
     expect(summarizeVerdicts(result)).toEqual([
       "none is lost: holds, 0",
@@ -324,7 +325,7 @@ export (increment, other, properties)
     expect(first).toBe(reason);
   });
 
-  test("one defective property prevents exploring the others", async () => {
+  test("no property is explored if one of them is vacuous", async () => {
     expect(await getReasons('[Sometimes("x", n_is(0)), Sometimes("y", n_is(1))]')).toEqual([
       "inconclusive: vacuous: true at the start, before any operation has run",
       "inconclusive: not explored, because of another property",
@@ -352,7 +353,7 @@ describe("search bound", () => {
 describe("replay", () => {
   const scenario = createScenario("a: increment 1, b: increment 1");
 
-  test("follows one schedule and shows the state after each step", async () => {
+  test("follows the given schedule and reports the cell values after each step", async () => {
     const result = await checkOrThrow(lostUpdate, scenario, { replay: ["a", "b", "b", "a"] });
     expect(result.schedule.map(({ state }) => state[0]?.value)).toEqual(["0", "0", "1", "1"]);
     expect(result.schedule.map(({ preempts }) => preempts)).toEqual([null, "a", null, null]);
@@ -406,7 +407,7 @@ export (increment, properties)
     ],
     [`${lostUpdate}\nk = cell("n", 0)\nexport k\n`, "a: increment 1", 'Two cells are named "n".'],
   ])(
-    "exits with status 2 and explains the problem (case %#)",
+    "exits with status 2 and explains what is invalid in the program or scenario (case %#)",
     async (body, operations, problem) => {
       const { status, problems } = await runCheck(body, createScenario(operations));
       expect(status).toBe(2);

@@ -1,7 +1,7 @@
 import type { InterleavingResult } from "@receipts/formats/solver/interleaving.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type Compilation, type CompileOptions, compile } from "../bosatsu/compile.ts";
-import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
+import type { MeterOptions } from "../bosatsu/evaluate/step-meter.ts";
 import type { Problem } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { InputError, type InputErrorInfo } from "../program/input-error.ts";
@@ -28,7 +28,7 @@ export type InterleavingRequest = {
 
 type InterleavingOptions = CompileOptions &
   MeterOptions & {
-    /** Exploring stops after this many steps. */
+    /** The exploration stops after this many steps. */
     readonly bound: number;
     /** Called before each stage. */
     readonly onStage?: ((stage: InterleavingStage) => void) | undefined;
@@ -38,6 +38,7 @@ type InterleavingStage = "compile" | "unfold" | "explore" | "judge";
 
 export type InterleavingOutcome = {
   readonly problems: readonly Problem[];
+  /** The source texts by path. */
   readonly texts: ReadonlyMap<string, string>;
 } & (
   | { readonly ok: true; readonly interleaving: InterleavingResult }

@@ -9,14 +9,17 @@ import {
 import { createPointerError } from "../program/input-error.ts";
 import { memoizeAction } from "./program/memoize-action.ts";
 import type { InterleavingModel } from "./program/model.ts";
-import { endPosition } from "./program/unfold.ts";
+import { endPosition } from "./program/stepper.ts";
 
-/** Operations that share cells or properties only with each other, and their state graph. */
+/**
+ * A group of operations, with its state graph. No operation outside the group touches the same cells or affects the
+ * same properties.
+ */
 export type OperationGroup = {
-  /** Operation indexes in the scenario, ascending. Thread n of the graph is member n. */
+  /** The operations' indexes in the scenario, in ascending order. Thread n of the graph is member n. */
   readonly members: readonly number[];
   /** For each member, its symmetry class (shared by equal operations), which breaks ties between schedules. */
-  readonly ranks: readonly number[];
+  readonly symmetryClasses: readonly number[];
   readonly graph: StateGraph;
   /** For each cell, whether any member read or wrote it. */
   readonly touched: readonly boolean[];
@@ -39,15 +42,15 @@ export type Exploration = {
 };
 
 /**
- * Explores operations in separate groups as far as that is sound. It starts with each operation alone, and merges
+ * Explores operations in separate groups wherever that is sound. It starts with one group per operation, and merges
  * groups that touch the same cell or affect the same property, until none are left to merge. No group then touches
- * another group's cells, so each behaves in any interleaving as it did alone (by induction on the steps).
+ * another group's cells, so by induction on the steps, each group behaves in any interleaving as it did alone.
  */
 export function exploreGroups(model: InterleavingModel, stepsMax: number): Exploration {
   let steps = 0;
   const exploreGroup = (members: readonly number[]): OperationGroup => {
     const group = buildGroup(model, members, Math.max(0, stepsMax - steps));
-    steps += group.graph.target.length;
+    steps += group.graph.edgeTargets.length;
     return group;
   };
   let groups = model.operations.map((_, operation) => exploreGroup([operation]));
@@ -61,7 +64,7 @@ export function exploreGroups(model: InterleavingModel, stepsMax: number): Explo
         exploreGroup(members),
     );
   }
-  return { groups, complete: groups.every(({ graph }) => graph.complete), steps };
+  return { groups, complete: groups.every(({ graph }) => graph.isComplete), steps };
 }
 
 /** Explores one group. Throws if it has more than `threadsMax` members. */
@@ -82,27 +85,27 @@ function buildGroup(
   const threads: ThreadModel = {
     positions: operations.map(({ start }) => start),
     cells: [...model.initial],
-    step: model.unfolding.createMemoizedStep(touched),
+    step: model.stepper.createMemoizedStep(touched),
     hasEnded: (position) => position === endPosition,
   };
   const graph = exploreStates(threads, stepsMax);
-  const ranks = operations.map((operation) => operation.class);
-  return { members, ranks, graph, touched, properties: evaluateProperties(model, graph) };
+  const symmetryClasses = operations.map((operation) => operation.class);
+  return { members, symmetryClasses, graph, touched, properties: evaluateProperties(model, graph) };
 }
 
 function evaluateProperties(
-  { properties, cells, unfolding }: InterleavingModel,
+  { properties, cells, stepper }: InterleavingModel,
   graph: StateGraph,
 ): readonly PropertyValues[] {
   const state = new Int32Array(cells.length);
   return properties.map((property) => {
     const reads = cells.map(() => false);
     const evaluate = memoizeAction(
-      (_, cellValues, touch) => (unfolding.evaluateProperty(property, cellValues, touch) ? 1 : 0),
+      (_, cellValues, touch) => (stepper.evaluateProperty(property, cellValues, touch) ? 1 : 0),
       reads,
     );
-    const values = new Uint8Array(graph.nodes);
-    for (let node = 0; node < graph.nodes; node += 1) {
+    const values = new Uint8Array(graph.nodeCount);
+    for (let node = 0; node < graph.nodeCount; node += 1) {
       values[node] = evaluate(0, getCells(graph, node, state));
     }
     return { values, reads };

@@ -17,38 +17,44 @@ export function precheck(model: InterleavingModel): readonly PropertyDefect[] {
   const initialResults = model.properties.map((property) => evaluateInitially(model, property));
   return model.properties.flatMap((property, index): readonly PropertyDefect[] => {
     const { cells, holds } = initialResults[index] ?? { cells: [], holds: false };
-    const defect = (
+    const createDefect = (
       verdict: PropertyDefect["verdict"],
       reason: string,
     ): readonly PropertyDefect[] => [{ property, verdict, reason }];
-    if (cells.length === 0) return defect("inconclusive", "vacuous: it reads no cell");
-    if (!cells.some((cell) => model.operations.some(({ mentions }) => mentions(cell)))) {
-      return defect("inconclusive", "vacuous: no operation in the scenario uses its cells");
+    if (cells.length === 0) return createDefect("inconclusive", "vacuous: it reads no cell");
+    if (
+      !cells.some((cell) => model.operations.some(({ referencesCell }) => referencesCell(cell)))
+    ) {
+      return createDefect("inconclusive", "vacuous: no operation in the scenario uses its cells");
     }
     if (property.expect === "always" && property.moment === "every step" && !holds) {
-      return defect("violated", "false at the start, before any operation has run");
+      return createDefect("violated", "false at the start, before any operation has run");
     }
     if (property.expect === "sometimes" && property.moment === "every step" && holds) {
-      return defect("inconclusive", "vacuous: true at the start, before any operation has run");
+      return createDefect(
+        "inconclusive",
+        "vacuous: true at the start, before any operation has run",
+      );
     }
     const isPaired = model.properties.some(
-      ({ expect }, other) =>
-        expect === "sometimes" && initialResults[other]?.cells.some((cell) => cells.includes(cell)),
+      ({ expect }, otherIndex) =>
+        expect === "sometimes" &&
+        initialResults[otherIndex]?.cells.some((cell) => cells.includes(cell)),
     );
     if (property.expect === "always" && !isPaired) {
       const reason =
         "not paired: add a Sometimes property on the same cells to show that it is not vacuous";
-      return defect("inconclusive", reason);
+      return createDefect("inconclusive", reason);
     }
     return [];
   });
 }
 
 function evaluateInitially(
-  { unfolding, initial }: InterleavingModel,
+  { stepper, initial }: InterleavingModel,
   property: ModelProperty,
 ): { readonly cells: readonly number[]; readonly holds: boolean } {
   const cells = new Set<number>();
-  const holds = unfolding.evaluateProperty(property, initial, (cell) => cells.add(cell));
+  const holds = stepper.evaluateProperty(property, initial, (cell) => cells.add(cell));
   return { cells: [...cells], holds };
 }

@@ -17,18 +17,18 @@ export function readSchedule(model: InterleavingModel, { path, text }: Source): 
   const createError = (pointer: string, message: string): InputError =>
     createInputError(`${path}: at ${pointer}: ${message}.`);
   const { ids, getPointer } = extractIds(parsed.value, createError);
-  const order = ids.map((id, index) => {
+  const schedule = ids.map((id, index) => {
     const operationIndex = model.operations.findIndex((operation) => operation.id === id);
     if (operationIndex >= 0) return operationIndex;
     throw createError(getPointer(index), `the scenario has no operation ${JSON.stringify(id)}`);
   });
-  const { stopped } = simulate(model, order);
+  const { stopped } = simulate(model, schedule);
   if (stopped !== undefined) {
-    const { id } = model.operations[order[stopped.index] ?? 0] ?? {};
+    const { id } = model.operations[schedule[stopped.index] ?? 0] ?? {};
     const reason = stopped.reason === "ended" ? "has already finished" : "is blocked at this step";
     throw createError(getPointer(stopped.index), `${id} ${reason}`);
   }
-  return order;
+  return schedule;
 }
 
 function extractIds(

@@ -4,19 +4,22 @@ import {
 } from "@receipts/formats/solver/interleaving.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Diagnostic } from "../program/diagnostics.ts";
-import { createLimitFinding, renderFindings } from "../program/findings.ts";
+import { createLimitDiagnostics, renderDiagnostics } from "../program/rendered-diagnostics.ts";
 import { checkInterleavings, type InterleavingRequest } from "./check.ts";
 import { formatInterleavingReport } from "./result/text.ts";
 
 /** The outcome of a check as a command prints it, with its exit status. */
 export type InterleavingReport = {
-  /** 0: every property holds. 1: one is violated or inconclusive. 2: nothing could be run. */
+  /**
+   * The exit status: 0 if every property holds, 1 if a property is violated or inconclusive, and 2 if the check could
+   * not run.
+   */
   readonly status: 0 | 1 | 2;
-  /** The result; absent with status 2. */
+  /** The result as data. It is absent if the status is 2. */
   readonly interleaving?: InterleavingResult;
-  /** The result file's text; `undefined` with status 2. */
+  /** The contents of the result file, or `undefined` if the status is 2. */
   readonly result: string | undefined;
-  /** The human-readable result; empty with status 2. */
+  /** The human-readable result. It is empty if the status is 2. */
   readonly text: string;
   /** Errors and lints as data. */
   readonly diagnostics: readonly Diagnostic[];
@@ -24,25 +27,25 @@ export type InterleavingReport = {
   readonly problems: string;
 };
 
-/** Runs the check and renders its result, for the command and for the page. */
+/** Runs the check and renders its result. Both the command line and the browser use this function. */
 export async function runInterleavingCheck(
   request: InterleavingRequest,
 ): Promise<InterleavingReport> {
   try {
     const outcome = await checkInterleavings(request);
-    const findings = await renderFindings(outcome, request.scenario);
-    if (!outcome.ok) return { ...failedReport, ...findings };
+    const problemReport = await renderDiagnostics(outcome, request.scenario);
+    if (!outcome.ok) return { ...failedReport, ...problemReport };
     const { interleaving } = outcome;
     return {
       status: interleaving.properties.every(({ verdict }) => verdict === "holds") ? 0 : 1,
       interleaving,
       result: encodeInterleaving(interleaving),
       text: formatInterleavingReport(interleaving),
-      ...findings,
+      ...problemReport,
     };
   } catch (error) {
     if (!(error instanceof EvaluationLimit)) throw error;
-    return { ...failedReport, ...createLimitFinding(error) };
+    return { ...failedReport, ...createLimitDiagnostics(error) };
   }
 }
 

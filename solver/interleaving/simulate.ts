@@ -1,40 +1,42 @@
 import type { CellValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
-import { blocked } from "../orders/interleavings.ts";
+import { blockedPosition } from "../orders/interleavings.ts";
 import { formatCellValues, type InterleavingModel } from "./program/model.ts";
-import { endPosition } from "./program/unfold.ts";
+import { endPosition } from "./program/stepper.ts";
 
-/** One interleaving, step by step. */
+/** The record of one simulated interleaving. */
 export type Simulation = {
   readonly steps: readonly InterleavingStep[];
   readonly preemptions: number;
   /** For each property, whether its condition is true before each step and at the end. */
-  readonly holds: readonly (readonly boolean[])[];
+  readonly conditionValues: readonly (readonly boolean[])[];
   /** Whether all operations have finished. */
   readonly ended: boolean;
   /** The index in the schedule at which an operation could not take a step, and the reason. */
-  readonly stopped: { readonly index: number; readonly reason: "ended" | "waits" } | undefined;
+  readonly stopped: { readonly index: number; readonly reason: "ended" | "blocked" } | undefined;
 };
 
-/** Runs one schedule, given as the scenario index of the operation for each step. */
-export function simulate(model: InterleavingModel, order: readonly number[]): Simulation {
-  const { operations, properties, unfolding } = model;
+/** Runs one schedule, which lists for each step the index of the operation that takes it. */
+export function simulate(model: InterleavingModel, schedule: readonly number[]): Simulation {
+  const { operations, properties, stepper } = model;
   const positions = operations.map(({ start }) => start);
   let cells = model.initial;
   const stepCounts = operations.map(() => 0);
   const steps: InterleavingStep[] = [];
-  const holds: boolean[][] = properties.map(() => []);
+  const conditionValues: boolean[][] = properties.map(() => []);
   let preemptions = 0;
   evaluateProperties();
   let stopped: Simulation["stopped"];
-  for (const [index, operation] of order.entries()) {
+  for (const [index, operation] of schedule.entries()) {
     const next = tryStep(operation);
-    if (next === "ended" || next === "waits") {
+    if (next === "ended" || next === "blocked") {
       stopped = { index, reason: next };
       break;
     }
-    const preemptedId = findPreempted(operation, order[index - 1]);
+    const preemptedId = findPreempted(operation, schedule[index - 1]);
     if (preemptedId !== null) preemptions += 1;
-    const waiting = operations.flatMap(({ id }, other) => (tryStep(other) === "waits" ? [id] : []));
+    const waiting = operations.flatMap(({ id }, otherOperation) =>
+      tryStep(otherOperation) === "blocked" ? [id] : [],
+    );
     positions[operation] = next.position;
     cells = next.cells;
     stepCounts[operation] = (stepCounts[operation] ?? 0) + 1;
@@ -52,30 +54,32 @@ export function simulate(model: InterleavingModel, order: readonly number[]): Si
   return {
     steps,
     preemptions,
-    holds,
+    conditionValues,
     ended: positions.every((each) => each === endPosition),
     stopped,
   };
 
   function evaluateProperties(): string[] {
     return properties.flatMap((property, index) => {
-      const isTrue = unfolding.evaluateProperty(property, cells, () => {});
-      holds[index]?.push(isTrue);
+      const isTrue = stepper.evaluateProperty(property, cells, () => {});
+      conditionValues[index]?.push(isTrue);
       return isTrue ? [property.name] : [];
     });
   }
 
-  function findPreempted(operation: number, last: number | undefined): string | null {
-    if (last === undefined || last === operation) return null;
-    return typeof tryStep(last) === "string" ? null : (operations[last]?.id ?? null);
+  function findPreempted(operation: number, previousOperation: number | undefined): string | null {
+    if (previousOperation === undefined || previousOperation === operation) return null;
+    return typeof tryStep(previousOperation) === "string"
+      ? null
+      : (operations[previousOperation]?.id ?? null);
   }
 
-  function tryStep(operation: number): StepResult | "ended" | "waits" {
+  function tryStep(operation: number): StepResult | "ended" | "blocked" {
     const position = positions[operation] ?? endPosition;
     if (position === endPosition) return "ended";
-    const after = Int32Array.from(cells);
+    const nextCells = Int32Array.from(cells);
     const accesses = { read: [], write: [] } as Record<"read" | "write", InterleavingStep["reads"]>;
-    const next = unfolding.step(position, after, (cell, access, value) => {
+    const next = stepper.step(position, nextCells, (cell, access, value) => {
       const { name = "", toJson } = model.cells[cell] ?? {};
       const cellAccess = { cell: name, value: toJson?.(value) ?? null };
       // List a repeated access with the same value once.
@@ -87,13 +91,13 @@ export function simulate(model: InterleavingModel, order: readonly number[]): Si
         accesses[access].push(cellAccess);
       }
     });
-    if (next === blocked) return "waits";
-    return { position: next, cells: after, reads: accesses.read, writes: accesses.write };
+    if (next === blockedPosition) return "blocked";
+    return { position: next, cells: nextCells, reads: accesses.read, writes: accesses.write };
   }
 }
 
-function hasSameValue(one: CellValue, other: CellValue): boolean {
-  return JSON.stringify(one.value) === JSON.stringify(other.value);
+function hasSameValue(access: CellValue, other: CellValue): boolean {
+  return JSON.stringify(access.value) === JSON.stringify(other.value);
 }
 
 type StepResult = {

@@ -63,12 +63,12 @@ export function summarizeVerdicts({
 }: InterleavingResult): readonly string[] {
   return properties.map(({ name, verdict, interleavings, schedule, reason }) => {
     const example = schedule === null ? undefined : schedules[schedule];
-    const order = example?.steps.map(({ operation }) => operation).join("");
+    const operationIds = example?.steps.map(({ operation }) => operation).join("");
     return [
       `${name}: ${verdict}`,
       ...(reason === null ? [] : [reason]),
       ...(interleavings === null ? [] : [interleavings]),
-      ...(example === undefined ? [] : [`${order} ${example.preemptions}`]),
+      ...(example === undefined ? [] : [`${operationIds} ${example.preemptions}`]),
     ].join(", ");
   });
 }

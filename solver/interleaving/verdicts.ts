@@ -8,7 +8,7 @@ import {
   sumPathCounts,
 } from "../orders/count-paths.ts";
 import { findFewestPreemptions, type SchedulePath } from "../orders/fewest-preemptions.ts";
-import { allEnded, isTerminal } from "../orders/interleavings.ts";
+import { haveAllThreadsEnded, isTerminal } from "../orders/interleavings.ts";
 import { affectsProperty, type Exploration, type OperationGroup } from "./explore.ts";
 import type { InterleavingModel } from "./program/model.ts";
 import type { ModelProperty } from "./program/properties.ts";
@@ -27,26 +27,26 @@ export type PropertyVerdict = {
 };
 
 type ExampleSchedule = {
-  readonly order: readonly number[];
+  readonly operationIndexes: readonly number[];
   readonly preemptions: number;
   /** Whether the search was complete, so that this schedule is known to be minimal. */
-  readonly fewest: boolean;
+  readonly isMinimal: boolean;
 };
 
 export type ExplorationVerdicts = {
   readonly verdicts: readonly PropertyVerdict[];
-  /** The number of all interleavings; `undefined` when the bound stopped the exploration. */
+  /** The total number of interleavings, or `undefined` if the exploration stopped at the search bound. */
   readonly interleavings: bigint | undefined;
 };
 
-/** Freedom from deadlock, which is checked whenever an operation may wait. */
+/** The built-in property that no interleaving deadlocks. It is checked whenever an operation can block. */
 const deadlockFreedom = {
   name: "every operation comes to its end",
   expect: "always",
   moment: "end",
 } as const;
 
-/** Decides every property within the group that affects it. */
+/** Decides each property on the state graph of the group of operations that affects it. */
 export function decideProperties(
   model: InterleavingModel,
   exploration: Exploration,
@@ -61,8 +61,8 @@ export function decideProperties(
     if (group === undefined) return createUntouchedVerdict(property, cells, complete);
     return decideProperty(group, property, { index, cells, exploration, counter });
   });
-  if (model.mayWait) verdicts.push(checkDeadlocks(exploration, counter));
-  return { verdicts, interleavings: counter?.all };
+  if (model.canBlock) verdicts.push(checkDeadlocks(exploration, counter));
+  return { verdicts, interleavings: counter?.total };
 }
 
 function createUntouchedVerdict(
@@ -102,8 +102,10 @@ function decideProperty(
   // After an incomplete search, the group may still depend on others, so its end states are not final.
   const isDecidable = !isAtEnd || exploration.complete || exploration.groups.length === 1;
   const isTarget = (node: number): boolean =>
-    isDecidable && values?.[node] === targetValue && (!isAtEnd || allEnded(group.graph, node));
-  const path = findFewestPreemptions(group.graph, isTarget, group.ranks);
+    isDecidable &&
+    values?.[node] === targetValue &&
+    (!isAtEnd || haveAllThreadsEnded(group.graph, node));
+  const path = findFewestPreemptions(group.graph, isTarget, group.symmetryClasses);
   const example = path && toExampleSchedule(path, group, isAtEnd ? exploration : undefined);
   return {
     property,
@@ -132,26 +134,30 @@ function checkDeadlocks(
   counter: InterleavingCounter | undefined,
 ): PropertyVerdict {
   const { groups, complete } = exploration;
-  const isStuck = ({ graph }: OperationGroup, node: number): boolean =>
-    node < graph.expanded && isTerminal(graph, node) && !allEnded(graph, node);
+  const isDeadlocked = ({ graph }: OperationGroup, node: number): boolean =>
+    node < graph.expandedCount && isTerminal(graph, node) && !haveAllThreadsEnded(graph, node);
   const deadlocks = groups.flatMap((group) => {
-    const path = findFewestPreemptions(group.graph, (node) => isStuck(group, node), group.ranks);
+    const path = findFewestPreemptions(
+      group.graph,
+      (node) => isDeadlocked(group, node),
+      group.symmetryClasses,
+    );
     return path === undefined ? [] : [{ group, path }];
   });
-  const [first] = deadlocks;
+  const [firstDeadlock] = deadlocks;
   return {
     property: deadlockFreedom,
-    ...toVerdict("always", first !== undefined, complete),
+    ...toVerdict("always", firstDeadlock !== undefined, complete),
     cells: [],
     interleavings:
-      counter && counter.all - counter.countWithin((group, node) => !isStuck(group, node)),
-    example: first && toExampleSchedule(first.path, first.group, undefined),
+      counter && counter.total - counter.countWithin((group, node) => !isDeadlocked(group, node)),
+    example: firstDeadlock && toExampleSchedule(firstDeadlock.path, firstDeadlock.group, undefined),
   };
 }
 
 /**
- * Translates a path into an order of operations. If `explorationToFinish` is given, appends a complete run of each of
- * its other groups, and returns `undefined` if one of them cannot finish.
+ * Converts a path in a group's graph to a schedule of operations. If `explorationToFinish` is given, appends a
+ * complete run of each of its other groups, and returns `undefined` if one of them cannot finish.
  */
 function toExampleSchedule(
   path: SchedulePath,
@@ -160,26 +166,26 @@ function toExampleSchedule(
 ): ExampleSchedule | undefined {
   const toOperationIndexes = (members: readonly number[], { threads }: SchedulePath): number[] =>
     threads.flatMap((thread) => members[thread] ?? []);
-  const others: number[] = [];
+  const otherGroupSteps: number[] = [];
   for (const other of explorationToFinish?.groups ?? []) {
     if (other === group) continue;
-    const rest = findFewestPreemptions(
+    const completionPath = findFewestPreemptions(
       other.graph,
-      (node) => allEnded(other.graph, node),
-      other.ranks,
+      (node) => haveAllThreadsEnded(other.graph, node),
+      other.symmetryClasses,
     );
-    if (rest === undefined) return undefined;
-    others.push(...toOperationIndexes(other.members, rest));
+    if (completionPath === undefined) return undefined;
+    otherGroupSteps.push(...toOperationIndexes(other.members, completionPath));
   }
   return {
-    order: [...toOperationIndexes(group.members, path), ...others],
+    operationIndexes: [...toOperationIndexes(group.members, path), ...otherGroupSteps],
     preemptions: path.preemptions,
-    fewest: group.graph.complete,
+    isMinimal: group.graph.isComplete,
   };
 }
 
 type InterleavingCounter = {
-  readonly all: bigint;
+  readonly total: bigint;
   /** Counts the interleavings that pass through a target node of the group. */
   readonly countThrough: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
   /** Counts the interleavings in which all operations finish and the group ends in a target node. */
@@ -188,17 +194,17 @@ type InterleavingCounter = {
   readonly countWithin: (isAllowed: (group: OperationGroup, node: number) => boolean) => bigint;
 };
 
-/** All interleavings of a group. */
+/** The path counts of a group's state graph. Each path is one interleaving of the group. */
 type GroupPaths = {
   readonly order: TopologicalOrder;
-  readonly endings: readonly TerminalPaths[];
+  readonly pathsByTerminal: readonly TerminalPaths[];
   readonly counts: PathCounts;
 };
 
 function countGroupPaths({ graph }: OperationGroup): GroupPaths {
   const order = getTopologicalOrder(graph);
-  const endings = countPathsByTerminal(graph, order, () => true);
-  return { order, endings, counts: sumPathCounts(endings) };
+  const pathsByTerminal = countPathsByTerminal(graph, order, () => true);
+  return { order, pathsByTerminal, counts: sumPathCounts(pathsByTerminal) };
 }
 
 function createCounter(groups: readonly OperationGroup[]): InterleavingCounter {
@@ -212,21 +218,23 @@ function createCounter(groups: readonly OperationGroup[]): InterleavingCounter {
   const countCombined = (getCounts: (group: OperationGroup) => PathCounts): bigint =>
     countTotal(groups.map(getCounts).reduce(interleaveCounts, [1n]));
   const getCachedCounts = (group: OperationGroup): PathCounts => getPaths(group).counts;
-  const all = countCombined(getCachedCounts);
+  const total = countCombined(getCachedCounts);
   return {
-    all,
+    total,
     countThrough: (group, isTarget) => {
       const countsAvoidingTarget = countAllowedPaths(group, (node) => !isTarget(node));
       return (
-        all -
+        total -
         countCombined((other) => (other === group ? countsAvoidingTarget : getCachedCounts(other)))
       );
     },
     countEndingAt: (group, isTarget) =>
       countCombined((other) => {
         const isMatchingEnd =
-          other === group ? isTarget : (node: number) => allEnded(other.graph, node);
-        return sumPathCounts(getPaths(other).endings.filter(({ node }) => isMatchingEnd(node)));
+          other === group ? isTarget : (node: number) => haveAllThreadsEnded(other.graph, node);
+        return sumPathCounts(
+          getPaths(other).pathsByTerminal.filter(({ node }) => isMatchingEnd(node)),
+        );
       }),
     countWithin: (isAllowed) =>
       countCombined((group) => countAllowedPaths(group, (node) => isAllowed(group, node))),

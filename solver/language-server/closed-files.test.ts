@@ -34,12 +34,12 @@ async function renamePrice(editor: Editor): Promise<Record<string, string>> {
       lines[range.start.line] =
         line.slice(0, range.start.character) + newText + line.slice(range.end.character);
     }
-    return [editor.toName(uri), bom + lines.join("\n")];
+    return [editor.toRelativePath(uri), bom + lines.join("\n")];
   });
   return Object.fromEntries(texts);
 }
 
-test("references and rename see closed files that were changed, created or deleted without a notification", async () => {
+test("find references and rename notice closed files that were changed, created or deleted without the editor notifying the server", async () => {
   const editor = await startWithLibOpen({
     "use.bosatsu": importerSource,
     "old.bosatsu": importerSource.replace("Use", "Old"),
@@ -49,7 +49,7 @@ test("references and rename see closed files that were changed, created or delet
   rmSync(editor.toPath("old.bosatsu"));
   const context = { includeDeclaration: false };
   const references = await editor.request<Location[]>("references", priceCursor, { context });
-  expect(new Set(references.map(({ uri }) => editor.toName(uri)))).toEqual(
+  expect(new Set(references.map(({ uri }) => editor.toRelativePath(uri)))).toEqual(
     new Set(["lib.bosatsu", "sub/new.bosatsu", "use.bosatsu"]),
   );
   const changed = importerSource.replace("total\n\n", "total, other\n\nother = 1234567890\n");
@@ -59,10 +59,10 @@ test("references and rename see closed files that were changed, created or delet
     "sub/new.bosatsu": withNewName(created),
     "use.bosatsu": withNewName(changed),
   });
-  expect(editor.registered).toEqual([]);
+  expect(editor.registeredMethods).toEqual([]);
 });
 
-test("diagnostics follow an imported file that is changed, deleted and created without a notification", async () => {
+test("diagnostics are updated when an imported file is changed, deleted or created without the editor notifying the server", async () => {
   const editor = await startEditor({ "lib.bosatsu": libSource });
   const problems = () => editor.problems.get("use.bosatsu");
   await editor.open("use.bosatsu", importerSource);
@@ -119,7 +119,7 @@ test("the server registers a file watcher and versions its rename edits if the c
     { "use.bosatsu": importerSource },
     { capabilities: { workspace } },
   );
-  expect(editor.registered).toEqual(["workspace/didChangeWatchedFiles"]);
+  expect(editor.registeredMethods).toEqual(["workspace/didChangeWatchedFiles"]);
   await editor.change("lib.bosatsu", libSource.replace("price = 3", "price = 4"), 7);
   const edit = await editor.request<WorkspaceEdit>("rename", priceCursor, { newName: "cost" });
   expect(edit.documentChanges).toMatchObject([
@@ -128,7 +128,7 @@ test("the server registers a file watcher and versions its rename edits if the c
   ]);
 });
 
-test("without a workspace folder, the open file's directory is searched up to a limit", async () => {
+test("without a workspace folder, the server searches the open file's directory, and warns when it reaches the directory limit", async () => {
   const editor = await startWithLibOpen({ "use.bosatsu": importerSource }, { hasWorkspace: false });
   expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(importerSource));
   expect(editor.warnings).toEqual([]);

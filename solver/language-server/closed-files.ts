@@ -11,7 +11,10 @@ import { createDocument, type EditorProject, getOpenFiles } from "./project.ts";
 /** The server reads at most this many files of a workspace, and warns if there are more. */
 const projectFilesMax = 10_000;
 
-/** The number of directories searched for open files outside the workspace, such as one in `$HOME`. */
+/**
+ * The maximum number of directories to search below open files that are outside the workspace, such as a file in
+ * `$HOME`.
+ */
 export const fallbackDirectoriesMax = 1000;
 
 const libraryPackages = new Set(librarySources.map(scanPackageName));
@@ -52,8 +55,9 @@ export function readClosedFiles(
 }
 
 /**
- * Returns whether a program needs `readClosedFiles`: one of its closed files changed or is gone, or it
- * imports a package that a new file may declare. Cheap enough for each keystroke.
+ * Returns whether `readClosedFiles` must run before a program is used. That is the case if one of its closed files has
+ * changed or was deleted, or if it imports a missing package that a new file may declare. The check is cheap enough to
+ * run on each keystroke.
  */
 export function isOutdated(
   project: EditorProject,
@@ -70,7 +74,10 @@ export function isOutdated(
   });
 }
 
-/** Searches breadth first, so that a limit drops the most distant files. */
+/**
+ * Finds the project's Bosatsu files. The search is breadth first, so that the directory limit drops the most distant
+ * files.
+ */
 function findSources(project: EditorProject, folders: readonly string[], files: FileReader) {
   const sourcePaths: string[] = [];
   const visited = new Set<string>();
@@ -97,14 +104,14 @@ function listSourceEntries(directory: string, files: FileReader) {
   const entries = tryList(directory, files).filter(
     ({ name }) => !name.startsWith(".") && name !== "node_modules",
   );
-  const paths = (kind: DirectoryEntry["kind"]) =>
+  const getPathsOfKind = (kind: DirectoryEntry["kind"]) =>
     entries
       .filter((it) => it.kind === kind)
       .map((it) => path.posix.join(directory, it.name))
       .sort();
   return {
-    directories: paths("folder"),
-    sources: paths("file").filter((it) => it.endsWith(".bosatsu")),
+    directories: getPathsOfKind("folder"),
+    sources: getPathsOfKind("file").filter((it) => it.endsWith(".bosatsu")),
   };
 }
 

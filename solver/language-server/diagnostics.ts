@@ -14,12 +14,12 @@ const debounceMs = 30;
  */
 export function createDiagnosticsPublisher(
   connection: Connection,
-  { project, selectFresh }: EditorWorkspace,
+  { project, getFreshPrograms }: EditorWorkspace,
 ): () => void {
   let timer: NodeJS.Timeout | undefined;
   let publishedFiles = new Set<string>();
   const check = () => {
-    const problems = collectProblems(selectFresh(() => getOpenPrograms(project)));
+    const problems = collectProblems(getFreshPrograms(() => getOpenPrograms(project)));
     for (const file of publishedFiles) if (!problems.has(file)) send(file, []);
     for (const [file, fileProblems] of problems) send(file, [...fileProblems.values()]);
     publishedFiles = new Set(problems.keys());
@@ -50,7 +50,7 @@ function collectProblems(
   return problems;
 }
 
-/** Leaves out the programs that another one contains. */
+/** Drops each program whose files all belong to another program. */
 function dropContainedPrograms(
   programs: readonly (readonly Source[])[],
 ): readonly (readonly Source[])[] {

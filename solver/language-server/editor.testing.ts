@@ -28,11 +28,11 @@ export async function startEditor(
   { args = [], capabilities = {}, hasWorkspace = true }: EditorOptions = {},
 ) {
   const root = mkdtempSync(path.join(realpathSync(tmpdir()), "editor-"));
-  const temporary = path.join(root, "tmp");
-  mkdirSync(temporary);
+  const tempDirectory = path.join(root, "tmp");
+  mkdirSync(tempDirectory);
   const toPath = (name: string) => path.join(root, "my project", name);
   const toUri = (name: string) => pathToFileURL(toPath(name)).href;
-  const toName = (uri: string) => path.relative(toPath(""), fileURLToPath(uri));
+  const toRelativePath = (uri: string) => path.relative(toPath(""), fileURLToPath(uri));
   const write = (name: string, content: string | Uint8Array) => {
     mkdirSync(path.dirname(toPath(name)), { recursive: true });
     writeFileSync(toPath(name), content);
@@ -42,9 +42,11 @@ export async function startEditor(
   const main = path.join(import.meta.dirname, "../main.ts");
   const server = spawn(process.execPath, [main, "lsp", ...args], {
     stdio: ["pipe", "pipe", "inherit"],
-    env: { ...process.env, TMPDIR: temporary },
+    env: { ...process.env, TMPDIR: tempDirectory },
   });
-  const exited = new Promise((resolve) => server.once("exit", (code, it) => resolve(code ?? it)));
+  const exited = new Promise((resolve) =>
+    server.once("exit", (code, signal) => resolve(code ?? signal)),
+  );
   const connection = createProtocolConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),
@@ -57,14 +59,17 @@ export async function startEditor(
     rmSync(root, { recursive: true });
   });
   const problems = new Map<string, readonly unknown[]>();
-  const registered: string[] = [];
+  const registeredMethods: string[] = [];
   const warnings: string[] = [];
-  connection.onNotification("textDocument/publishDiagnostics", (it: PublishDiagnosticsParams) => {
-    const codes = it.diagnostics.map(({ code }) => code);
-    problems.set(toName(it.uri), codes);
-  });
+  connection.onNotification(
+    "textDocument/publishDiagnostics",
+    (params: PublishDiagnosticsParams) => {
+      const codes = params.diagnostics.map(({ code }) => code);
+      problems.set(toRelativePath(params.uri), codes);
+    },
+  );
   connection.onRequest("client/registerCapability", ({ registrations }: RegistrationParams) => {
-    registered.push(...registrations.map(({ method }) => method));
+    registeredMethods.push(...registrations.map(({ method }) => method));
   });
   connection.onRequest("window/showMessageRequest", ({ message }: { message: string }) => {
     warnings.push(message);
@@ -75,8 +80,8 @@ export async function startEditor(
   await connection.sendNotification("initialized", {});
 
   return {
-    ...{ server, exited, connection, temporary, problems, registered, warnings },
-    ...{ toPath, toUri, toName, write },
+    ...{ server, exited, connection, tempDirectory, problems, registeredMethods, warnings },
+    ...{ toPath, toUri, toRelativePath, write },
     open: (name: string, text: string) =>
       connection.sendNotification("textDocument/didOpen", {
         textDocument: { uri: toUri(name), languageId: "bosatsu", version: 1, text },

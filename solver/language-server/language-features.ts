@@ -32,6 +32,7 @@ export function getHover(
     definition && definitionText ? getCommentAbove(definitionText, definition.region) : "";
   const inspection = inspect(compilation, path, offset);
   if (inspection !== undefined && inspection.name !== "") {
+    // `inspection.here` is the type as instantiated at this use.
     const instantiatedType = inspection.here === null ? "" : `\n# here: ${inspection.here}`;
     return {
       code: `${inspection.name}: ${inspection.type}${instantiatedType}`,
@@ -61,9 +62,9 @@ export function findLibraryName({
   region,
 }: SourceLocation): { readonly package: string; readonly name: string } | undefined {
   const source = librarySources.find((it) => it.path === path);
-  const owner = source && scanPackageName(source);
-  if (source === undefined || owner === undefined) return undefined;
-  return { package: owner, name: source.text.slice(region.start, region.end) };
+  const packageName = source && scanPackageName(source);
+  if (source === undefined || packageName === undefined) return undefined;
+  return { package: packageName, name: source.text.slice(region.start, region.end) };
 }
 
 type CompletionWithImport = Completion & {
@@ -71,16 +72,16 @@ type CompletionWithImport = Completion & {
   readonly importEdit: ReturnType<typeof createImportEdit> | undefined;
 };
 
-/** Returns the completions for the text before an offset, nearest first. */
+/** Returns the completions for the text before an offset, with the nearest names first. */
 export function getCompletions(
   sources: readonly Source[],
   path: string,
   offset: number,
 ): { readonly replaces: Region; readonly items: readonly CompletionWithImport[] } {
   const text = sources.find((it) => it.path === path)?.text ?? "";
-  const { replaces, items } = findCompletions(compileCached(sources), { path, text, offset });
+  const { replacedRegion, items } = findCompletions(compileCached(sources), { path, text, offset });
   return {
-    replaces,
+    replaces: replacedRegion,
     items: items.map((item) => {
       const { name, from } = item;
       return {
@@ -117,8 +118,8 @@ export function renameSymbol(
       error: `\`${name}\` is not a valid name: use a letter, then letters, digits and \`_\`.`,
     };
   }
-  if (isUpper(oldName) !== isUpper(name)) {
-    const requiredCase = isUpper(oldName) ? "an uppercase" : "a lowercase";
+  if (startsWithUppercase(oldName) !== startsWithUppercase(name)) {
+    const requiredCase = startsWithUppercase(oldName) ? "an uppercase" : "a lowercase";
     return {
       ok: false,
       error: `\`${oldName}\` needs a name that starts with ${requiredCase} letter.`,
@@ -130,7 +131,7 @@ export function renameSymbol(
   return error === undefined ? { ok: true, value: edits } : { ok: false, error: error };
 }
 
-function isUpper(name: string): boolean {
+function startsWithUppercase(name: string): boolean {
   return /^[A-Z]/.test(name);
 }
 
@@ -139,17 +140,17 @@ function findNewError(
   sources: readonly Source[],
   edits: readonly (SourceLocation & { readonly text: string })[],
 ): string | undefined {
-  const after = getDiagnostics(
+  const diagnosticsAfter = getDiagnostics(
     compile(
       sources.map((source) => applyEdits(source, edits)),
       { lints: "warn" },
     ),
   );
-  const before = diagnose(sources).map(({ code }) => code);
-  for (const { code, file, line, message } of after) {
-    const matchIndex = before.indexOf(code);
+  const codesBefore = diagnose(sources).map(({ code }) => code);
+  for (const { code, file, line, message } of diagnosticsAfter) {
+    const matchIndex = codesBefore.indexOf(code);
     if (matchIndex === -1) return `Cannot rename: ${file.split("/").at(-1)}:${line}: ${message}`;
-    before.splice(matchIndex, 1);
+    codesBefore.splice(matchIndex, 1);
   }
   return undefined;
 }

@@ -11,41 +11,46 @@ const sources = { "a.bosatsu": "package A\nexport x\n\nx = add(1, 2)\n" };
 /** Goes to the definition of `add`, and returns the name of the directory that the server created. */
 async function jumpIntoLibrary(editor: Editor): Promise<string> {
   const { uri } = await editor.request<Location>("definition", ["a.bosatsu", 3, 5]);
-  const [directory = ""] = readdirSync(editor.temporary);
-  expect(fileURLToPath(uri)).toContain(path.join(editor.temporary, directory));
+  const [directory = ""] = readdirSync(editor.tempDirectory);
+  expect(fileURLToPath(uri)).toContain(path.join(editor.tempDirectory, directory));
   return directory;
 }
 
 test.for([
   ["--clientProcessId=PID", (pid: string) => [`--clientProcessId=${pid}`]],
   ["--clientProcessId PID", (pid: string) => ["--clientProcessId", pid]],
-] as const)("with %s, the server exits and cleans up when that process ends", async ([, flag]) => {
-  const client = spawn(process.execPath, ["-e", "process.stdin.resume()"]);
-  onTestFinished(() => void client.kill());
-  const editor = await startEditor(sources, { args: ["--stdio", ...flag(String(client.pid))] });
-  await jumpIntoLibrary(editor);
-  client.kill();
-  expect(await editor.exited).toBe(1);
-  expect(readdirSync(editor.temporary)).toEqual([]);
+] as const)(
+  "with %s, the language server exits and removes its temporary files when the client process ends",
+  async ([, buildArgs]) => {
+    const client = spawn(process.execPath, ["-e", "process.stdin.resume()"]);
+    onTestFinished(() => void client.kill());
+    const editor = await startEditor(sources, {
+      args: ["--stdio", ...buildArgs(String(client.pid))],
+    });
+    await jumpIntoLibrary(editor);
+    client.kill();
+    expect(await editor.exited).toBe(1);
+    expect(readdirSync(editor.tempDirectory)).toEqual([]);
+  },
+);
+
+test("each language server copies the Bosatsu library into its own private directory, and removes it on exit or SIGTERM", async () => {
+  const [first, second] = await Promise.all([startEditor(sources), startEditor(sources)]);
+  const directory = await jumpIntoLibrary(first);
+  expect(await jumpIntoLibrary(second)).not.toBe(directory);
+  expect(statSync(path.join(first.tempDirectory, directory)).mode & 0o777).toBe(0o700);
+  await first.connection.sendRequest("shutdown");
+  await first.connection.sendNotification("exit");
+  second.server.kill("SIGTERM");
+  expect(await Promise.all([first.exited, second.exited])).toEqual([0, "SIGTERM"]);
+  expect([first, second].flatMap(({ tempDirectory }) => readdirSync(tempDirectory))).toEqual([]);
 });
 
-test("each server copies the library into its own private directory, and removes it on exit or SIGTERM", async () => {
-  const [one, other] = await Promise.all([startEditor(sources), startEditor(sources)]);
-  const directory = await jumpIntoLibrary(one);
-  expect(await jumpIntoLibrary(other)).not.toBe(directory);
-  expect(statSync(path.join(one.temporary, directory)).mode & 0o777).toBe(0o700);
-  await one.connection.sendRequest("shutdown");
-  await one.connection.sendNotification("exit");
-  other.server.kill("SIGTERM");
-  expect(await Promise.all([one.exited, other.exited])).toEqual([0, "SIGTERM"]);
-  expect([one, other].flatMap(({ temporary }) => readdirSync(temporary))).toEqual([]);
-});
-
-test("a library name cannot be renamed while the library's copy is open", async () => {
+test("a name from the Bosatsu library cannot be renamed, even while a copy of the library source is open in the editor", async () => {
   const json = "package B\nfrom Bosatsu/Json import JNull\nexport x\n\nx = JNull\n";
   const editor = await startEditor({ "b.bosatsu": json });
   const { uri, range } = await editor.request<Location>("definition", ["b.bosatsu", 4, 5]);
-  const copy = editor.toName(uri);
+  const copy = editor.toRelativePath(uri);
   await editor.open(copy, readFileSync(new URL(uri), "utf8"));
   for (const cursor of [
     ["b.bosatsu", 4, 5],

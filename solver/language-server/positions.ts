@@ -17,10 +17,10 @@ export function pathToUri(path: string): string {
 /** Returns the offset of a position. A position past the end of a line is clamped to the line's end. */
 export function positionToOffset(text: string, { line, character }: Position): number {
   let start = 0;
-  for (let before = 0; before < line; before += 1) {
-    const next = text.indexOf("\n", start);
-    if (next === -1) return text.length;
-    start = next + 1;
+  for (let lineIndex = 0; lineIndex < line; lineIndex += 1) {
+    const newlineIndex = text.indexOf("\n", start);
+    if (newlineIndex === -1) return text.length;
+    start = newlineIndex + 1;
   }
   const end = text.indexOf("\n", start);
   return Math.min(start + character, end === -1 ? text.length : end);

@@ -3,7 +3,7 @@ import { normalizeSource, type Source } from "../bosatsu/tree/source.ts";
 
 /** A file's text, from the editor or from the disk. */
 export type SourceDocument = {
-  /** Normalized by `normalizeSource`. All offsets refer to this text. */
+  /** The text after `normalizeSource`. All offsets refer to this text. */
   readonly text: string;
   /** The text as it was received or read. */
   readonly raw: string;
@@ -32,8 +32,8 @@ export function createDocument(raw: string, version: number | null): SourceDocum
 }
 
 /**
- * Returns a file with its transitive imports. If several files declare a package, the one nearest to
- * the importer wins.
+ * Returns a file with its transitive imports. If several files declare the same package, the one that is nearest to
+ * the importing file is used.
  */
 export function resolveProgram(
   project: EditorProject,
@@ -65,8 +65,8 @@ export function findRelatedPrograms(
   const filesByPackage = groupFilesByPackage(project);
   const getPackageName = (source: Source) => scanPackageName(source) ?? source.path;
   const programs: Map<string, Source>[] = [];
-  for (const other of new Set([file, ...listProjectFiles(project)])) {
-    const sources = resolveProgram(project, other, filesByPackage);
+  for (const rootFile of new Set([file, ...listProjectFiles(project)])) {
+    const sources = resolveProgram(project, rootFile, filesByPackage);
     if (!sources.some((it) => it.path === file)) continue;
     const isCompatible = (program: ReadonlyMap<string, Source>) =>
       sources.every((it) => (program.get(getPackageName(it)) ?? it).path === it.path);
@@ -119,8 +119,8 @@ function groupFilesByPackage(project: EditorProject): ReadonlyMap<string, readon
 /** Returns the candidate that shares the most directories with `from`; the shorter path breaks ties. */
 function findNearest(from: string, candidates: readonly string[]): string | undefined {
   const countSharedSegments = (file: string): number => {
-    const [fromSegments, other] = [from.split("/"), file.split("/")];
-    const firstDifference = fromSegments.findIndex((part, index) => part !== other[index]);
+    const [fromSegments, fileSegments] = [from.split("/"), file.split("/")];
+    const firstDifference = fromSegments.findIndex((part, index) => part !== fileSegments[index]);
     return firstDifference === -1 ? fromSegments.length : firstDifference;
   };
   return candidates.toSorted(

@@ -3,7 +3,7 @@ import { findUses } from "../bosatsu/inspect/uses.ts";
 import type { Source, SourceLocation } from "../bosatsu/tree/source.ts";
 import { type EditorProject, findRelatedPrograms, getText } from "./project.ts";
 
-/** Returns the programs that may use a definition, which was reached from `file`. */
+/** Returns the programs that may use a definition. `file` is the file in which the user looked the definition up. */
 export function findProgramsUsing(
   project: EditorProject,
   definition: SourceLocation,

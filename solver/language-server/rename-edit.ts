@@ -11,7 +11,7 @@ import { dedupeLocations, findProgramsUsing } from "./references.ts";
 
 type Edit = SourceLocation & { readonly text: string };
 
-/** Returns the edits that rename a name in the whole project. Fails if a use could be missed or damaged. */
+/** Returns the edits that rename a symbol in the whole project. Fails if a use could be missed or edited incorrectly. */
 export function renameInProject(
   project: EditorProject,
   request: { readonly path: string; readonly offset: number; readonly name: string },
@@ -44,12 +44,12 @@ export function renameInProject(
     scanPackageName({ path: it, text: getText(project, it) ?? "" }),
   );
   const allEdits = dedupeLocations(edits);
-  const mayMissUse = ({ path: file, text: other }: RenameBlocker) => {
-    if (other === undefined) return true;
+  const mayMissUse = ({ path: file, text: blockerText }: RenameBlocker) => {
+    if (blockerText === undefined) return true;
     const fileEdits = allEdits.filter((it) => it.path === file);
     const canSeeName =
-      fileEdits.length > 0 || scanImports(other).some((it) => packages.includes(it));
-    const mentions = other.split(/\W+/).filter((word) => word === text.slice(start, end));
+      fileEdits.length > 0 || scanImports(blockerText).some((it) => packages.includes(it));
+    const mentions = blockerText.split(/\W+/).filter((word) => word === text.slice(start, end));
     return canSeeName && mentions.length > fileEdits.length;
   };
   const blocker = possibleBlockers.find(mayMissUse) ?? findAmbiguousFiles(project, editedPaths)[0];
@@ -57,7 +57,10 @@ export function renameInProject(
   return { ok: false, error: `Cannot rename: ${path.basename(blocker.path)}: ${blocker.reason}.` };
 }
 
-/** Converts edits to the protocol's form. With versions, the editor rejects edits to a newer text. */
+/**
+ * Converts edits to a protocol `WorkspaceEdit`. If `hasVersions` is true, it includes document versions, so that the
+ * editor rejects edits to a document that has changed since.
+ */
 export function toWorkspaceEdit(
   project: EditorProject,
   edits: readonly Edit[],
@@ -68,13 +71,13 @@ export function toWorkspaceEdit(
     // Editors strip a byte order mark when they load a file. An editor that does send the mark also counts it in
     // positions.
     const bomLength = project.open.has(file) && raw.startsWith("\uFEFF") ? 1 : 0;
-    const shiftForBom = (it: Position) =>
-      it.line > 0 ? it : { ...it, character: it.character + bomLength };
-    const textEdit = ({ region, text: newText }: Edit): TextEdit => {
+    const shiftForBom = (position: Position) =>
+      position.line > 0 ? position : { ...position, character: position.character + bomLength };
+    const toTextEdit = ({ region, text: newText }: Edit): TextEdit => {
       const { start, end } = regionToRange(text, region);
       return { range: { start: shiftForBom(start), end: shiftForBom(end) }, newText };
     };
-    const fileEdits = edits.filter((it) => it.path === file).map(textEdit);
+    const fileEdits = edits.filter((it) => it.path === file).map(toTextEdit);
     return { textDocument: { uri: pathToUri(file), version }, edits: fileEdits };
   });
   if (hasVersions) return { documentChanges };
@@ -82,7 +85,7 @@ export function toWorkspaceEdit(
   return { changes: Object.fromEntries(changes) };
 }
 
-/** A file that prevents a rename if it uses the name. `text` is its contents, as far as they could be read. */
+/** A file that prevents a rename if it uses the name. `text` holds as much of its contents as could be read. */
 type RenameBlocker = { readonly path: string; readonly reason: string; readonly text?: string };
 
 function findUnreadableFiles({ unreadable }: EditorProject, files: FileReader): RenameBlocker[] {
@@ -96,16 +99,19 @@ function findUnreadableFiles({ unreadable }: EditorProject, files: FileReader): 
   });
 }
 
-/** Returns the files whose uses may be incomplete because they do not compile. */
+/** Returns the files that do not compile, in which some uses of the name may not have been found. */
 function findUncompiledFiles(sources: readonly Source[]): readonly RenameBlocker[] {
-  const { typed } = compileCached(sources);
+  const { typedFiles } = compileCached(sources);
   const errors = diagnose(sources).filter((it) => it.severity !== "lint");
-  const isBroken = (file: string) => !typed.has(file) || errors.some((it) => it.file === file);
+  const isBroken = (file: string) => !typedFiles.has(file) || errors.some((it) => it.file === file);
   const reason = "may use this name but does not compile. Fix its errors first";
   return sources.filter((it) => isBroken(it.path)).map((it) => ({ ...it, reason }));
 }
 
-/** Returns the files whose line numbers depend on the editor: Neovim does not end a line at a lone CR. */
+/**
+ * Returns the files that contain a lone carriage return. Their line numbers depend on the editor, because Neovim does
+ * not end a line there.
+ */
 function findAmbiguousFiles(
   project: EditorProject,
   files: readonly string[],

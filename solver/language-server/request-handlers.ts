@@ -29,13 +29,13 @@ type CursorContext = {
 /** Registers the handlers for hover, definition, references, rename, completion and formatting. */
 export function registerRequestHandlers(
   connection: Connection,
-  { project, library, files, selectFresh, reread }: EditorWorkspace,
+  { project, library, files, getFreshPrograms, reloadClosedFiles }: EditorWorkspace,
   capabilities: ClientCapabilities,
 ): void {
   const load = (uri: string) => {
     const file = uriToPath(uri);
     if (file === undefined) return undefined;
-    const [program = []] = selectFresh(() => [resolveProgram(project, file)]);
+    const [program = []] = getFreshPrograms(() => [resolveProgram(project, file)]);
     const text = getText(project, file);
     return text === undefined ? undefined : { path: file, text, program };
   };
@@ -65,7 +65,7 @@ export function registerRequestHandlers(
   });
   // Any file may have gained a use, so references and rename reread all files, even with a file watcher.
   connection.onReferences((params) => {
-    reread();
+    reloadClosedFiles();
     const cursor = resolveCursor(params);
     const definition = cursor && findDefinition(cursor.program, cursor.path, cursor.offset);
     if (cursor === undefined || definition === undefined) return [];
@@ -76,7 +76,7 @@ export function registerRequestHandlers(
       .map(toLspLocation);
   });
   connection.onRenameRequest((params) => {
-    reread();
+    reloadClosedFiles();
     const cursor = resolveCursor(params);
     if (cursor === undefined) return null;
     const renamed = renameInProject(project, { ...cursor, name: params.newName }, files);
@@ -108,7 +108,8 @@ function buildCompletionItems(cursor: CursorContext) {
   const { replaces, items } = getCompletions(cursor.program, cursor.path, cursor.offset);
   const range = regionToRange(cursor.text, replaces);
   return items.map(({ name, kind, type, from, importEdit: edit }, rank) => {
-    const importRange = edit && regionToRange(cursor.text, { start: edit.at, end: edit.at });
+    const importRange =
+      edit && regionToRange(cursor.text, { start: edit.offset, end: edit.offset });
     return {
       label: name,
       kind: itemKinds[kind],

@@ -135,7 +135,7 @@ test("hover shows a name's type, and go to definition reaches another file or th
   expect(readFileSync(fileURLToPath(library.uri), "utf8")).toContain("package Bosatsu/Predef");
 });
 
-test("rename edits three files at once, and rejects a name that is taken or invalid", async () => {
+test("rename edits all three files that use a type, and rejects a new name that is already taken or invalid", async () => {
   const request = {
     textDocument: { uri: toUri("ledger.bosatsu") },
     position: getPositionAfter(getText("ledger.bosatsu"), "\nstruct "),
@@ -159,7 +159,7 @@ test("rename edits three files at once, and rejects a name that is taken or inva
   }
 });
 
-test("completion adds the missing import, and formatting normalizes the document", async () => {
+test("completion adds the missing import for a name, and formatting normalizes the document's whitespace", async () => {
   const uri = toUri("new.bosatsu");
   const text = "package New\nexport   x\nx = render_J";
   const open = { uri, languageId: "bosatsu", version: 1, text };

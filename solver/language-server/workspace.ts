@@ -12,12 +12,12 @@ export type EditorWorkspace = {
   readonly project: EditorProject;
   readonly library: LibraryCopies;
   readonly files: FileReader;
-  /** Records that any file may have changed, so that the next `selectFresh` rereads them all. */
+  /** Records that any file may have changed, so that the next `getFreshPrograms` rereads them all. */
   readonly invalidate: () => void;
-  /** Rereads all closed files now, and warns if some were left out. */
-  readonly reread: () => void;
+  /** Rereads all closed files now, and warns if a limit caused some to be skipped. */
+  readonly reloadClosedFiles: () => void;
   /** Returns the programs that `select` picks, with the current disk contents of their closed files. */
-  readonly selectFresh: (select: () => Programs) => Programs;
+  readonly getFreshPrograms: (select: () => Programs) => Programs;
 };
 
 type Programs = readonly (readonly Source[])[];
@@ -32,26 +32,26 @@ export function createWorkspace(
   const folders = uris.flatMap((uri) => uriToPath(uri) ?? []).map((it) => path.posix.join(it, "."));
   const library = createLibraryCopies();
   const project = createProject(library.contains);
-  let isInvalid = true;
+  let isStale = true;
   let warning: string | undefined;
-  const read = (repeatsWarning: boolean) => {
+  const reload = (shouldRepeatWarning: boolean) => {
     const previous = warning;
     warning = readClosedFiles(project, folders, files);
-    isInvalid = false;
-    if (warning !== undefined && (repeatsWarning || warning !== previous)) warn(warning);
+    isStale = false;
+    if (warning !== undefined && (shouldRepeatWarning || warning !== previous)) warn(warning);
   };
   return {
     project,
     library,
     files,
     invalidate: () => {
-      isInvalid = true;
+      isStale = true;
     },
-    reread: () => read(true),
-    selectFresh: (select) => {
-      const cached = isInvalid ? undefined : select();
+    reloadClosedFiles: () => reload(true),
+    getFreshPrograms: (select) => {
+      const cached = isStale ? undefined : select();
       if (cached?.every((program) => !isOutdated(project, program, files))) return cached;
-      read(false);
+      reload(false);
       return select();
     },
   };

@@ -12,24 +12,24 @@ export type TopologicalOrder = {
 };
 
 export function getTopologicalOrder(graph: StateGraph): TopologicalOrder {
-  const { levels, nodes } = graph;
-  if (levels === undefined) return { nodes: sortTopologically(graph), depths: undefined };
-  const depths = new Int32Array(nodes);
-  for (const [depth, start] of levels.entries()) depths.fill(depth, start);
-  const inOrder = new Int32Array(nodes);
-  for (let node = 0; node < nodes; node += 1) inOrder[node] = node;
+  const { levelStarts, nodeCount } = graph;
+  if (levelStarts === undefined) return { nodes: sortTopologically(graph), depths: undefined };
+  const depths = new Int32Array(nodeCount);
+  for (const [depth, start] of levelStarts.entries()) depths.fill(depth, start);
+  const inOrder = new Int32Array(nodeCount);
+  for (let node = 0; node < nodeCount; node += 1) inOrder[node] = node;
   return { nodes: inOrder, depths };
 }
 
-function sortTopologically({ nodes, first, target }: StateGraph): Int32Array {
-  const inDegrees = new Int32Array(nodes);
-  for (const node of target) inDegrees[node] = getInt(inDegrees, node) + 1;
-  const order = new Int32Array(nodes);
+function sortTopologically({ nodeCount, edgeOffsets, edgeTargets }: StateGraph): Int32Array {
+  const inDegrees = new Int32Array(nodeCount);
+  for (const node of edgeTargets) inDegrees[node] = getInt(inDegrees, node) + 1;
+  const order = new Int32Array(nodeCount);
   let size = 1;
   for (let index = 0; index < size; index += 1) {
     const node = getInt(order, index);
-    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
-      const next = getInt(target, edge);
+    for (let edge = getInt(edgeOffsets, node); edge < getInt(edgeOffsets, node + 1); edge += 1) {
+      const next = getInt(edgeTargets, edge);
       inDegrees[next] = getInt(inDegrees, next) - 1;
       if (inDegrees[next] === 0) {
         order[size] = next;
@@ -37,7 +37,8 @@ function sortTopologically({ nodes, first, target }: StateGraph): Int32Array {
       }
     }
   }
-  if (size !== nodes) throw new Error(`${nodes - size} states of ${nodes} lie on a cycle`);
+  if (size !== nodeCount)
+    throw new Error(`${nodeCount - size} states of ${nodeCount} lie on a cycle`);
   return order;
 }
 
@@ -71,19 +72,22 @@ export function countPaths(
 
 export function sumPathCounts(terminals: readonly TerminalPaths[]): PathCounts {
   const sum: bigint[] = [];
-  for (const { counts } of terminals) addTo(sum, counts, 0, 1n);
+  for (const { counts } of terminals) addShiftedCounts(sum, counts, 0, 1n);
   return sum;
 }
 
-/** Counts in doubles. Returns `undefined` when nodes have no single depth or a count exceeds the safe integers. */
+/**
+ * Counts with floating-point numbers, which is the fast path. Returns `undefined` when paths of different lengths lead
+ * to one node, or when a count exceeds the safe integers.
+ */
 function countWithDoubles(
   graph: StateGraph,
   { nodes, depths }: TopologicalOrder,
   isAllowed: (node: number) => boolean,
 ): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
-  const { first, target, edgeSteps } = graph;
-  const pathCounts = new Float64Array(graph.nodes);
+  const { edgeOffsets, edgeTargets, edgeSteps } = graph;
+  const pathCounts = new Float64Array(graph.nodeCount);
   pathCounts[0] = 1;
   const terminals: TerminalPaths[] = [];
   for (let index = 0; index < nodes.length; index += 1) {
@@ -92,11 +96,11 @@ function countWithDoubles(
     if (current === 0 || !isAllowed(node)) continue;
     // Any count that lost precision in an earlier sum also exceeds this limit, so one check is enough.
     if (current > Number.MAX_SAFE_INTEGER) return undefined;
-    const end = getInt(first, node + 1);
-    if (first[node] === end)
+    const end = getInt(edgeOffsets, node + 1);
+    if (edgeOffsets[node] === end)
       terminals.push(createTerminalPaths(node, getInt(depths, node), BigInt(current)));
-    for (let edge = getInt(first, node); edge < end; edge += 1) {
-      const next = getInt(target, edge);
+    for (let edge = getInt(edgeOffsets, node); edge < end; edge += 1) {
+      const next = getInt(edgeTargets, edge);
       pathCounts[next] =
         (pathCounts[next] ?? 0) + current * getMultiplicity(getInt(edgeSteps, edge));
     }
@@ -110,7 +114,7 @@ function countWithBigInts(
   isAllowed: (node: number) => boolean,
 ): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
-  const { first, target, edgeSteps } = graph;
+  const { edgeOffsets, edgeTargets, edgeSteps } = graph;
   const pathCounts: bigint[] = [1n];
   const terminals: TerminalPaths[] = [];
   for (const node of nodes) {
@@ -118,8 +122,8 @@ function countWithBigInts(
     if (current === undefined || !isAllowed(node)) continue;
     if (isTerminal(graph, node))
       terminals.push(createTerminalPaths(node, getInt(depths, node), current));
-    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
-      const next = getInt(target, edge);
+    for (let edge = getInt(edgeOffsets, node); edge < getInt(edgeOffsets, node + 1); edge += 1) {
+      const next = getInt(edgeTargets, edge);
       pathCounts[next] =
         (pathCounts[next] ?? 0n) + current * BigInt(getMultiplicity(getInt(edgeSteps, edge)));
     }
@@ -133,7 +137,10 @@ function createTerminalPaths(node: number, length: number, pathCount: bigint): T
   return { node, counts };
 }
 
-/** Counts by length in every node, for graphs in which paths of different lengths meet. */
+/**
+ * Keeps a separate count for each path length in every node. This handles graphs in which paths of different lengths
+ * lead to one node.
+ */
 function countByLength(
   graph: StateGraph,
   { nodes }: TopologicalOrder,
@@ -146,11 +153,20 @@ function countByLength(
     pathCounts[node] = undefined;
     if (current === undefined || !isAllowed(node)) continue;
     if (isTerminal(graph, node)) terminals.push({ node, counts: current });
-    for (let edge = getInt(graph.first, node); edge < getInt(graph.first, node + 1); edge += 1) {
-      const next = getInt(graph.target, edge);
+    for (
+      let edge = getInt(graph.edgeOffsets, node);
+      edge < getInt(graph.edgeOffsets, node + 1);
+      edge += 1
+    ) {
+      const next = getInt(graph.edgeTargets, edge);
       const nextCounts = pathCounts[next] ?? [];
       pathCounts[next] = nextCounts;
-      addTo(nextCounts, current, 1, BigInt(getMultiplicity(getInt(graph.edgeSteps, edge))));
+      addShiftedCounts(
+        nextCounts,
+        current,
+        1,
+        BigInt(getMultiplicity(getInt(graph.edgeSteps, edge))),
+      );
     }
   }
   return terminals;
@@ -160,7 +176,12 @@ function countByLength(
  * Adds `counts` to `sum`, shifted by `shift` and multiplied by `factor`. A length that no path has remains a hole in
  * the sparse array.
  */
-function addTo(sum: bigint[], counts: readonly bigint[], shift: number, factor: bigint): void {
+function addShiftedCounts(
+  sum: bigint[],
+  counts: readonly bigint[],
+  shift: number,
+  factor: bigint,
+): void {
   counts.forEach((count, length) => {
     const index = length + shift;
     sum[index] = (sum[index] ?? 0n) + (factor === 1n ? count : count * factor);

@@ -22,35 +22,35 @@ export function findFewestPreemptions(
 ): SchedulePath | undefined {
   if (!hasGoal(graph, isGoal)) return undefined;
   if (isGoal(0)) return { threads: [], preemptions: 0 };
-  const { first, target, edgeSteps, vectors } = graph;
+  const { edgeOffsets, edgeTargets, edgeSteps, vectors } = graph;
   const threadCount = ranks.length;
   const threadsByRank = [...ranks.keys()].sort(compareRanks);
   // The search visits a node once for each slot (an index into the node's sorted thread positions) that may have taken
   // the last step.
-  const visited = new Uint8Array(graph.nodes * threadCount);
+  const visited = new Uint8Array(graph.nodeCount * threadCount);
   // Nodes do not record which thread is at which position, so each visit records it. A visit is identified by the
   // offset of its record, which holds the previous visit, the thread that stepped, and every thread's position.
   const visits = createIntList();
   for (const value of [0, -1, ...graph.threads.positions]) appendInt(visits, value);
-  let level: Buckets = [];
-  enqueueMoves(0, 0, getBucket(level, 0), []);
-  for (let preemptions = 0; level.length > 0; preemptions += 1) {
-    const next: Buckets = [];
-    for (const [steps, bucket] of level.entries()) {
+  let currentBuckets: Buckets = [];
+  enqueueMoves(0, 0, getBucket(currentBuckets, 0), []);
+  for (let preemptions = 0; currentBuckets.length > 0; preemptions += 1) {
+    const nextBuckets: Buckets = [];
+    for (const [steps, bucket] of currentBuckets.entries()) {
       if (bucket.length === 0) continue;
       const goalVisit = searchBucket(
         bucket,
-        getBucket(level, steps + 1),
-        getBucket(next, steps + 1),
+        getBucket(currentBuckets, steps + 1),
+        getBucket(nextBuckets, steps + 1),
       );
       if (goalVisit !== undefined)
         return { threads: reconstructSchedule(visits.values, goalVisit), preemptions };
     }
-    level = next;
+    currentBuckets = nextBuckets;
   }
   return undefined;
 
-  /** Takes the moves of a bucket, and returns the first visit of a goal. */
+  /** Executes the moves of a bucket, and returns the first visit that reaches a goal. */
   function searchBucket(
     bucket: readonly Move[],
     nonPreempting: Move[],
@@ -59,7 +59,7 @@ export function findFewestPreemptions(
     for (const move of bucket) {
       if (visited[getVisitKey(move.edge)] === 1) continue;
       visited[getVisitKey(move.edge)] = 1;
-      const node = getInt(target, move.edge);
+      const node = getInt(edgeTargets, move.edge);
       const visit = recordVisit(move, node);
       if (isGoal(node)) return visit;
       enqueueMoves(visit, node, nonPreempting, preempting);
@@ -88,7 +88,7 @@ export function findFewestPreemptions(
     const lastThread = getInt(visits.values, from + 1);
     const moves: Move[] = [];
     let canContinue = false;
-    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
+    for (let edge = getInt(edgeOffsets, node); edge < getInt(edgeOffsets, node + 1); edge += 1) {
       const position = getComponent(vectors, node, getSourceSlot(getInt(edgeSteps, edge)));
       const thread = pickThread(from, position, lastThread);
       canContinue ||= thread === lastThread;
@@ -99,7 +99,10 @@ export function findFewestPreemptions(
     }
   }
 
-  /** Chooses among the threads at a position: the one that stepped last, else the first by rank. */
+  /**
+   * Chooses among the threads at a position. It prefers the thread that took the previous step, and otherwise takes
+   * the one with the lowest rank.
+   */
   function pickThread(visit: number, position: number, lastThread: number): number {
     if (lastThread >= 0 && getPosition(visit, lastThread) === position) return lastThread;
     for (const thread of threadsByRank) if (getPosition(visit, thread) === position) return thread;
@@ -111,7 +114,7 @@ export function findFewestPreemptions(
   }
 
   function getVisitKey(edge: number): number {
-    return getInt(target, edge) * threadCount + getTargetSlot(getInt(edgeSteps, edge));
+    return getInt(edgeTargets, edge) * threadCount + getTargetSlot(getInt(edgeSteps, edge));
   }
 
   function compareRanks(one: number, other: number): number {
@@ -120,8 +123,8 @@ export function findFewestPreemptions(
 }
 
 /** Returns whether any node is a goal. This scan costs far less than a search that finds nothing. */
-function hasGoal({ nodes }: StateGraph, isGoal: (node: number) => boolean): boolean {
-  for (let node = 0; node < nodes; node += 1) if (isGoal(node)) return true;
+function hasGoal({ nodeCount }: StateGraph, isGoal: (node: number) => boolean): boolean {
+  for (let node = 0; node < nodeCount; node += 1) if (isGoal(node)) return true;
   return false;
 }
 

@@ -1,4 +1,4 @@
-/** A growable list of 32-bit integers. A plain array with millions of entries costs several times as much. */
+/** A growable list of 32-bit integers. With millions of entries, a plain array would cost several times as much. */
 export type IntList = { values: Int32Array; size: number };
 
 export function createIntList(): IntList {

@@ -8,7 +8,13 @@ import {
   getTopologicalOrder,
 } from "./count-paths.ts";
 import { findFewestPreemptions } from "./fewest-preemptions.ts";
-import { allEnded, blocked, exploreStates, getCells, type ThreadModel } from "./interleavings.ts";
+import {
+  blockedPosition,
+  exploreStates,
+  getCells,
+  haveAllThreadsEnded,
+  type ThreadModel,
+} from "./interleavings.ts";
 
 /**
  * These tests generate small random programs and enumerate all their interleavings by brute force. A thread's step
@@ -17,18 +23,18 @@ import { allEnded, blocked, exploreStates, getCells, type ThreadModel } from "./
  */
 
 type Instruction = {
-  readonly waitsFor: readonly [cell: number, value: number] | undefined;
-  readonly reads: number;
-  /** The number added to the value read. The sum, modulo 3, is stored in the cell `writes`. */
-  readonly adds: number;
-  readonly writes: number | undefined;
+  readonly waitCondition: readonly [cell: number, value: number] | undefined;
+  readonly readCell: number;
+  /** The number added to the value read. The sum, modulo 3, is stored in the cell `writeCell`. */
+  readonly addend: number;
+  readonly writeCell: number | undefined;
 };
 
 const instruction: fc.Arbitrary<Instruction> = fc.record({
-  waitsFor: fc.oneof(fc.constant(undefined), fc.tuple(fc.nat({ max: 1 }), fc.nat({ max: 2 }))),
-  reads: fc.nat({ max: 1 }),
-  adds: fc.nat({ max: 2 }),
-  writes: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
+  waitCondition: fc.oneof(fc.constant(undefined), fc.tuple(fc.nat({ max: 1 }), fc.nat({ max: 2 }))),
+  readCell: fc.nat({ max: 1 }),
+  addend: fc.nat({ max: 2 }),
+  writeCell: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
 });
 
 /**
@@ -40,7 +46,7 @@ const model = fc
   .chain((programs) =>
     fc.record({
       programs: fc.constant(programs),
-      runs: fc.array(
+      threadStarts: fc.array(
         fc.tuple(
           fc.nat({ max: programs.length - 1 }),
           fc.constantFrom(0, 0, 1),
@@ -53,31 +59,38 @@ const model = fc
 
 type Model = {
   readonly programs: readonly (readonly Instruction[])[];
-  readonly runs: readonly (readonly [program: number, at: number, held: number])[];
+  readonly threadStarts: readonly (readonly [
+    program: number,
+    instructionIndex: number,
+    register: number,
+  ])[];
 };
 
 /** Encodes a position: the program, the instruction index, and a register that every step adds to. */
-const encode = (program: number, index: number, register: number): number =>
+const encodePosition = (program: number, index: number, register: number): number =>
   (program * 8 + index) * 3 + register;
 
-function createThreads({ programs, runs }: Model): ThreadModel {
-  const instructionAt = (position: number): Instruction | undefined => {
+function createThreads({ programs, threadStarts }: Model): ThreadModel {
+  const getInstruction = (position: number): Instruction | undefined => {
     const address = Math.floor(position / 3);
     return programs[Math.floor(address / 8)]?.[address % 8];
   };
   return {
-    positions: runs.map((run) => encode(...run)),
+    positions: threadStarts.map((run) => encodePosition(...run)),
     cells: [0, 0],
-    hasEnded: (position) => instructionAt(position) === undefined,
+    hasEnded: (position) => getInstruction(position) === undefined,
     step: (position, cells) => {
-      const current = instructionAt(position);
+      const current = getInstruction(position);
       if (current === undefined) throw new Error("stepped after the end");
-      if (current.waitsFor !== undefined && cells[current.waitsFor[0]] !== current.waitsFor[1])
-        return blocked;
-      const register = ((position % 3) + (cells[current.reads] ?? 0) + current.adds) % 3;
-      if (current.writes !== undefined) cells[current.writes] = register;
+      if (
+        current.waitCondition !== undefined &&
+        cells[current.waitCondition[0]] !== current.waitCondition[1]
+      )
+        return blockedPosition;
+      const register = ((position % 3) + (cells[current.readCell] ?? 0) + current.addend) % 3;
+      if (current.writeCell !== undefined) cells[current.writeCell] = register;
       const address = Math.floor(position / 3);
-      return encode(Math.floor(address / 8), (address % 8) + 1, register);
+      return encodePosition(Math.floor(address / 8), (address % 8) + 1, register);
     },
   };
 }
@@ -86,16 +99,16 @@ type WalkResult = {
   total: bigint;
   safe: bigint;
   states: Set<string>;
-  /** Whether threads that started at different positions ever shared a position with a step to take. */
+  /** Whether two threads that started at different positions were ever at the same position while able to take a step. */
   hasSharedPosition: boolean;
-  fewest: readonly [preemptions: number, steps: number] | undefined;
+  simplestViolation: readonly [preemptions: number, steps: number] | undefined;
 };
 
 /** A state that distinguishes the threads, with the successor state for each thread that can step. */
 type State = { readonly isBad: boolean; readonly next: ReadonlyMap<number, State> };
 
-type WalkPosition = {
-  readonly last: number;
+type WalkProgress = {
+  readonly lastThread: number;
   readonly preemptions: number;
   readonly steps: number;
   readonly safe: boolean;
@@ -108,7 +121,7 @@ function walkAll(threads: ThreadModel, isBad: (cells: Int32Array) => boolean): W
     safe: 0n,
     states: new Set(),
     hasSharedPosition: false,
-    fewest: undefined,
+    simplestViolation: undefined,
   };
   const stateCache = new Map<string, State>();
   const getState = (positions: readonly number[], cells: Int32Array<ArrayBuffer>): State => {
@@ -127,18 +140,19 @@ function walkAll(threads: ThreadModel, isBad: (cells: Int32Array) => boolean): W
     }
     return state;
   };
-  const visit = (state: State, progress: WalkPosition): void => {
+  const visit = (state: State, progress: WalkProgress): void => {
     if (state.isBad) recordViolation(walk, progress);
     const safe = progress.safe && !state.isBad;
     if (state.next.size === 0) countInterleaving(walk, safe);
     for (const [thread, after] of state.next) {
       const preemptions =
-        progress.preemptions + Number(thread !== progress.last && state.next.has(progress.last));
-      visit(after, { last: thread, preemptions, steps: progress.steps + 1, safe });
+        progress.preemptions +
+        Number(thread !== progress.lastThread && state.next.has(progress.lastThread));
+      visit(after, { lastThread: thread, preemptions, steps: progress.steps + 1, safe });
     }
   };
   const start = getState(threads.positions, Int32Array.from(threads.cells));
-  visit(start, { last: -1, preemptions: 0, steps: 0, safe: true });
+  visit(start, { lastThread: -1, preemptions: 0, steps: 0, safe: true });
   return walk;
 }
 
@@ -150,7 +164,7 @@ function stepFrom(
   if (threads.hasEnded(position)) return undefined;
   const after = Int32Array.from(cells);
   const nextPosition = threads.step(position, after);
-  return nextPosition === blocked ? undefined : { nextPosition, after };
+  return nextPosition === blockedPosition ? undefined : { nextPosition, after };
 }
 
 function countInterleaving(walk: WalkResult, safe: boolean): void {
@@ -158,10 +172,10 @@ function countInterleaving(walk: WalkResult, safe: boolean): void {
   if (safe) walk.safe += 1n;
 }
 
-function recordViolation(walk: WalkResult, { preemptions, steps }: WalkPosition): void {
-  const [bestPreemptions, length] = walk.fewest ?? [Number.POSITIVE_INFINITY, 0];
+function recordViolation(walk: WalkResult, { preemptions, steps }: WalkProgress): void {
+  const [bestPreemptions, length] = walk.simplestViolation ?? [Number.POSITIVE_INFINITY, 0];
   if (preemptions < bestPreemptions || (preemptions === bestPreemptions && steps < length)) {
-    walk.fewest = [preemptions, steps];
+    walk.simplestViolation = [preemptions, steps];
   }
 }
 
@@ -175,8 +189,8 @@ test("property: the state graph matches brute force in states, interleaving coun
       const graph = exploreStates(threads, Number.MAX_SAFE_INTEGER);
       const order = getTopologicalOrder(graph);
       const isBadNode = (node: number): boolean => isBad(getCells(graph, node));
-      expect(graph.complete).toBe(true);
-      expect(graph.nodes).toBe(walk.states.size);
+      expect(graph.isComplete).toBe(true);
+      expect(graph.nodeCount).toBe(walk.states.size);
       expect(countTotal(countPaths(graph, order, () => true))).toBe(walk.total);
       expect(countTotal(countPaths(graph, order, (node) => !isBadNode(node)))).toBe(walk.safe);
       const orderWithoutDepths = { ...order, depths: undefined };
@@ -185,12 +199,12 @@ test("property: the state graph matches brute force in states, interleaving coun
       );
       if (walk.hasSharedPosition) runsWithSharedPosition += 1;
       const path = findFewestPreemptions(graph, isBadNode, threads.positions);
-      expect(path && [path.preemptions, path.threads.length]).toEqual(walk.fewest);
+      expect(path && [path.preemptions, path.threads.length]).toEqual(walk.simplestViolation);
       const end = runSchedule(threads, path?.threads ?? []);
       if (path !== undefined)
         expect([isBad(end.cells), end.preemptions]).toEqual([true, path.preemptions]);
     }),
-    { numRuns: 900, reached: () => expect(runsWithSharedPosition).toBeGreaterThan(20) },
+    { numRuns: 900, assertCoverage: () => expect(runsWithSharedPosition).toBeGreaterThan(20) },
   );
 });
 
@@ -222,7 +236,7 @@ function runSchedule(threads: ThreadModel, schedule: readonly number[]) {
     const last = schedule[index - 1] ?? thread;
     if (last !== thread && stepFrom(threads, positions[last] ?? 0, cells)) preemptions += 1;
     const nextPosition = threads.step(positions[thread] ?? 0, cells);
-    if (nextPosition === blocked) throw new Error(`thread ${thread} is blocked`);
+    if (nextPosition === blockedPosition) throw new Error(`thread ${thread} is blocked`);
     positions[thread] = nextPosition;
   }
   return { cells, preemptions };
@@ -233,11 +247,11 @@ test("property: exploration either reaches the step limit or builds the complete
     fc.property(model, fc.nat({ max: 40 }), (generated, stepsMax) => {
       const full = exploreStates(createThreads(generated), Number.MAX_SAFE_INTEGER);
       const partial = exploreStates(createThreads(generated), stepsMax);
-      expect(partial.complete).toBe(
-        partial.nodes === full.nodes && partial.expanded === full.nodes,
+      expect(partial.isComplete).toBe(
+        partial.nodeCount === full.nodeCount && partial.expandedCount === full.nodeCount,
       );
-      if (partial.complete) expect(partial.target).toEqual(full.target);
-      else expect(partial.target.length).toBeGreaterThanOrEqual(stepsMax);
+      if (partial.isComplete) expect(partial.edgeTargets).toEqual(full.edgeTargets);
+      else expect(partial.edgeTargets.length).toBeGreaterThanOrEqual(stepsMax);
     }),
   );
 });
@@ -246,9 +260,9 @@ test("property: a node in which all threads have ended has no edge", () => {
   assertProperty(
     fc.property(model, (generated) => {
       const graph = exploreStates(createThreads(generated), Number.MAX_SAFE_INTEGER);
-      for (let node = 0; node < graph.nodes; node += 1) {
-        const isLast = graph.first[node] === graph.first[node + 1];
-        if (allEnded(graph, node)) expect(isLast).toBe(true);
+      for (let node = 0; node < graph.nodeCount; node += 1) {
+        const isLast = graph.edgeOffsets[node] === graph.edgeOffsets[node + 1];
+        if (haveAllThreadsEnded(graph, node)) expect(isLast).toBe(true);
       }
     }),
   );

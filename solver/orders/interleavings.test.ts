@@ -32,7 +32,7 @@ test("two concurrent increments have six interleavings, four of which lose an up
   const graph = exploreStates(createIncrementThreads(2), 100);
   const order = getTopologicalOrder(graph);
   const isLost = (node: number): boolean =>
-    graph.first[node] === graph.first[node + 1] && getCells(graph, node)[0] !== 2;
+    graph.edgeOffsets[node] === graph.edgeOffsets[node + 1] && getCells(graph, node)[0] !== 2;
   expect(countTotal(countPaths(graph, order, () => true))).toBe(6n);
   expect(countTotal(countPaths(graph, order, (node) => !isLost(node)))).toBe(2n);
   expect(findFewestPreemptions(graph, isLost, [0, 1])).toMatchObject({
@@ -50,10 +50,10 @@ test("three concurrent increments have 90 interleavings in 20 nodes, 84 of which
   const graph = exploreStates(createIncrementThreads(3), 1000);
   const order = getTopologicalOrder(graph);
   const losesNoUpdate = (node: number): boolean =>
-    graph.first[node] !== graph.first[node + 1] || getCells(graph, node)[0] === 3;
+    graph.edgeOffsets[node] !== graph.edgeOffsets[node + 1] || getCells(graph, node)[0] === 3;
   expect(countPaths(graph, order, () => true)[6]).toBe(90n);
   expect(countTotal(countPaths(graph, order, losesNoUpdate))).toBe(6n);
-  expect(graph.nodes).toBe(20);
+  expect(graph.nodeCount).toBe(20);
 });
 
 test("thread ranks break ties between schedules with equally few preemptions", () => {
@@ -74,10 +74,10 @@ test("interleaving counts beyond the safe integers are exact, with or without no
   }
 });
 
-test("counts of independent thread sets combine by a binomial coefficient", () => {
-  const two = [0n, 0n, 0n, 0n, 6n];
-  const three = [0n, 0n, 0n, 1n];
-  expect(countTotal(interleaveCounts(two, three))).toBe(6n * 35n);
+test("the interleaving counts of two independent sets of threads are multiplied together and by a binomial coefficient", () => {
+  const twoIncrementCounts = [0n, 0n, 0n, 0n, 6n];
+  const threeStepCounts = [0n, 0n, 0n, 1n];
+  expect(countTotal(interleaveCounts(twoIncrementCounts, threeStepCounts))).toBe(6n * 35n);
   expect([binomial(7, 3), binomial(5, 0), binomial(0, 0)]).toEqual([35n, 1n, 1n]);
 });
 
@@ -121,9 +121,9 @@ test("a state reached by paths of different lengths is a single node", () => {
     },
     100,
   );
-  const states = Array.from({ length: graph.nodes }, (_, node) =>
+  const states = Array.from({ length: graph.nodeCount }, (_, node) =>
     [0, 1, 2].map((component) => getComponent(graph.vectors, node, component)).join(" "),
   );
   expect(states.toSorted()).toEqual(["0 0 1", "0 1 1", "0 2 1", "0 3 0", "1 3 0"]);
-  expect(graph.levels).toBeUndefined();
+  expect(graph.levelStarts).toBeUndefined();
 });

@@ -8,8 +8,8 @@ import {
 } from "./vector-table.ts";
 
 /**
- * Threads that take atomic steps on shared cells. A thread's position and a cell's value are numbers, to which
- * only the caller gives meaning.
+ * Threads that take atomic steps on shared cells (variables). A thread's position (its program counter and local
+ * state) and a cell's value are integers, which only the caller interprets.
  */
 export type ThreadModel = {
   /** Where each thread starts. */
@@ -24,36 +24,42 @@ export type ThreadModel = {
   readonly hasEnded: (position: number) => boolean;
 };
 
-export const blocked = -1;
+/** The value that `step` returns when the thread has to wait. */
+export const blockedPosition = -1;
 
-/** A step is packed into one number, with one byte for each slot index. */
+/**
+ * The maximum number of threads. Each edge is packed into one integer, with one byte for each index into the thread
+ * positions.
+ */
 export const threadsMax = 255;
 
 /**
  * Every state that some interleaving reaches, as an acyclic graph. Node 0 is the start.
  *
- * A step depends only on the position, not on which thread is there. A node therefore lists the positions in ascending
- * order, and represents every assignment of them to threads, whether or not the operations are equal. An index into
- * that list is a slot. Threads at the same position share an edge, whose multiplicity keeps counts exact.
+ * A step depends only on a thread's position, not on which thread it is. A node therefore lists the positions in
+ * ascending order, and represents every assignment of those positions to threads, even threads that run different
+ * operations. An index into that list is called a slot. Threads at the same position share one edge, which records how
+ * many they are (its multiplicity) so that path counts stay exact.
  */
 export type StateGraph = {
   readonly threads: ThreadModel;
   /** One vector per node: the thread positions in ascending order, then the cell values. */
   readonly vectors: VectorTable;
-  readonly nodes: number;
-  /** The edges of node n are those from `first[n]` to before `first[n + 1]`. */
-  readonly first: Int32Array;
-  readonly target: Int32Array;
+  readonly nodeCount: number;
+  /** The edges of node n have the indices from `edgeOffsets[n]` up to, but not including, `edgeOffsets[n + 1]`. */
+  readonly edgeOffsets: Int32Array;
+  /** The node that each edge leads to. */
+  readonly edgeTargets: Int32Array;
   /**
    * One packed integer per edge: the slot that steps, its slot in the target node, and how many threads could take the
    * step.
    */
   readonly edgeSteps: Int32Array;
   /** The first node of each depth; `undefined` when paths of different lengths lead to one node. */
-  readonly levels: readonly number[] | undefined;
-  /** False if the step limit stopped the search. In that case, the nodes from index `expanded` on have no edges. */
-  readonly complete: boolean;
-  readonly expanded: number;
+  readonly levelStarts: readonly number[] | undefined;
+  /** False if the step limit stopped the search. In that case, the nodes from index `expandedCount` on have no edges. */
+  readonly isComplete: boolean;
+  readonly expandedCount: number;
 };
 
 export const getSourceSlot = (packedStep: number): number => packedStep & 0xff;
@@ -63,40 +69,41 @@ export const getMultiplicity = (packedStep: number): number => packedStep >> 16;
 /** Explores the states breadth first, and expands no further node once it has taken `stepsMax` steps. */
 export function exploreStates(threads: ThreadModel, stepsMax: number): StateGraph {
   const search = startSearch(threads);
-  const { vectors, target, edgeSteps } = search;
-  const first = createIntList();
-  const levels = [0];
+  const { vectors, edgeTargets, edgeSteps } = search;
+  const edgeOffsets = createIntList();
+  const levelStarts = [0];
   let node = 0;
-  for (; node < vectors.size && target.size < stepsMax; node += 1) {
+  for (; node < vectors.size && edgeTargets.size < stepsMax; node += 1) {
     if (node === search.levelEnd) {
-      levels.push(node);
+      levelStarts.push(node);
       search.levelEnd = vectors.size;
     }
-    appendInt(first, target.size);
+    appendInt(edgeOffsets, edgeTargets.size);
     expand(search, node);
   }
-  while (first.size <= vectors.size) appendInt(first, target.size);
+  while (edgeOffsets.size <= vectors.size) appendInt(edgeOffsets, edgeTargets.size);
   return {
     threads,
     vectors,
-    nodes: vectors.size,
-    first: toInt32Array(first),
-    target: toInt32Array(target),
+    nodeCount: vectors.size,
+    edgeOffsets: toInt32Array(edgeOffsets),
+    edgeTargets: toInt32Array(edgeTargets),
     edgeSteps: toInt32Array(edgeSteps),
-    levels: search.isLayered ? levels : undefined,
-    complete: node === vectors.size,
-    expanded: node,
+    levelStarts: search.isLayered ? levelStarts : undefined,
+    isComplete: node === vectors.size,
+    expandedCount: node,
   };
 }
 
 type Search = Pick<StateGraph, "threads" | "vectors"> & {
-  readonly target: IntList;
+  readonly edgeTargets: IntList;
   readonly edgeSteps: IntList;
   /** Scratch space for the state after a step, and a view of its cells. */
   readonly state: Int32Array;
   readonly cells: Int32Array;
   /** The first node that is deeper than the one being expanded. */
   levelEnd: number;
+  // Whether all paths to each node found so far have the same length.
   isLayered: boolean;
 };
 
@@ -111,7 +118,7 @@ function startSearch(threads: ThreadModel): Search {
   return {
     threads,
     vectors,
-    target: createIntList(),
+    edgeTargets: createIntList(),
     edgeSteps: createIntList(),
     state,
     cells: state.subarray(positions.length),
@@ -131,11 +138,11 @@ function expand(search: Search, node: number): void {
     if (threads.hasEnded(position)) continue;
     copyComponents(vectors, node, 0, state);
     const next = threads.step(position, search.cells);
-    if (next === blocked) continue;
+    if (next === blockedPosition) continue;
     const targetSlot = replaceSorted(state, slotCount, slot, next);
     const targetNode = internVector(vectors, state);
     if (targetNode < search.levelEnd) search.isLayered = false;
-    appendInt(search.target, targetNode);
+    appendInt(search.edgeTargets, targetNode);
     appendInt(search.edgeSteps, slot | (targetSlot << 8) | ((nextSlot - slot) << 16));
   }
 }
@@ -152,11 +159,11 @@ function replaceSorted(state: Int32Array, slotCount: number, slot: number, next:
 }
 
 /** Returns whether the node has no edge: every thread has ended or is blocked. */
-export function isTerminal({ first }: StateGraph, node: number): boolean {
-  return first[node] === first[node + 1];
+export function isTerminal({ edgeOffsets }: StateGraph, node: number): boolean {
+  return edgeOffsets[node] === edgeOffsets[node + 1];
 }
 
-export function allEnded(graph: StateGraph, node: number): boolean {
+export function haveAllThreadsEnded(graph: StateGraph, node: number): boolean {
   if (!isTerminal(graph, node)) return false;
   const { threads, vectors } = graph;
   return threads.positions.every((_, slot) => threads.hasEnded(getComponent(vectors, node, slot)));

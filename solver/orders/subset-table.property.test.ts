@@ -44,12 +44,12 @@ const table = fc.nat({ max: 5 }).chain((elementCount) =>
 test("property: a subset is reachable exactly when one of its orders is safe", () => {
   assertProperty(
     fc.property(table, ({ elementCount, allowed }) => {
-      const reached = tabulateReachable(elementCount, allowed);
+      const reachable = tabulateReachable(elementCount, allowed);
       for (let subset = 0; subset < 2 ** elementCount; subset += 1) {
         const hasSafeOrder = permutations(listElements(subset)).some((order) =>
           isSafe(order, allowed),
         );
-        expect(reached[subset]).toBe(hasSafeOrder ? 1 : 0);
+        expect(reachable[subset]).toBe(hasSafeOrder ? 1 : 0);
       }
     }),
   );
@@ -70,13 +70,13 @@ test("property: the first safe order and the number of safe orders match brute f
 test("property: findLargestSubset returns the lexicographically first of the largest marked subsets", () => {
   assertProperty(
     fc.property(table, fc.nat(), ({ elementCount, allowed }, seed) => {
-      const within = seed & (2 ** elementCount - 1);
+      const candidates = seed & (2 ** elementCount - 1);
       const subsets = Array.from({ length: 2 ** elementCount }, (_, subset) => subset).filter(
-        (subset) => (subset & ~within) === 0 && allowed[subset] === 1,
+        (subset) => (subset & ~candidates) === 0 && allowed[subset] === 1,
       );
       const keys = subsets.map((subset) => listElements(subset).join(""));
       const best = keys.toSorted((a, b) => b.length - a.length || (a < b ? -1 : 1))[0];
-      const actual = findLargestSubset(within, allowed);
+      const actual = findLargestSubset(candidates, allowed);
       expect(actual === undefined ? undefined : listElements(actual).join("")).toBe(best);
     }),
   );
@@ -85,19 +85,19 @@ test("property: findLargestSubset returns the lexicographically first of the lar
 test("property: findSmallestSubset returns the lexicographically first of the smallest matching subsets", () => {
   assertProperty(
     fc.property(table, fc.nat(), ({ elementCount, allowed }, seed) => {
-      const within = seed & (2 ** elementCount - 1);
+      const candidates = seed & (2 ** elementCount - 1);
       const marked = [...allowed.keys()].filter(
-        (subset) => (subset & ~within) === 0 && allowed[subset] === 1,
+        (subset) => (subset & ~candidates) === 0 && allowed[subset] === 1,
       );
       const keys = marked.map((subset) => listElements(subset).join(""));
       const best = keys.toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))[0];
-      const actual = findSmallestSubset(within, (subset) => allowed[subset] === 1);
+      const actual = findSmallestSubset(candidates, (subset) => allowed[subset] === 1);
       expect(actual === undefined ? undefined : listElements(actual).join("")).toBe(best);
     }),
   );
 });
 
-test("property: tabulate queries the tracker exactly once for each subset", () => {
+test("property: tabulate asks its tracker whether a subset is allowed exactly once for each subset", () => {
   assertProperty(
     fc.property(fc.nat({ max: 6 }), (elementCount) => {
       const members = new Set<number>();

@@ -5,7 +5,7 @@
  */
 export type SubsetTable = Uint8Array;
 
-/** The most elements that a table may have. A table of this size takes a megabyte. */
+/** The maximum number of elements in a table. A table of this size takes a megabyte. */
 export const searchedOperationsMax = 20;
 
 /** Maintains the state of the current subset while `tabulate` adds and removes elements. */
@@ -37,7 +37,7 @@ export function tabulate(elementCount: number, tracker: SubsetTracker): SubsetTa
   return table;
 }
 
-/** Returns the subsets that some order reaches with every prefix allowed, the empty one included. */
+/** Marks the subsets that have an order in which every prefix, including the empty one, is allowed. */
 export function tabulateReachable(elementCount: number, allowed: SubsetTable): SubsetTable {
   assertTableSize(elementCount);
   const table = new Uint8Array(2 ** elementCount);
@@ -55,13 +55,13 @@ export function tabulateReachable(elementCount: number, allowed: SubsetTable): S
 }
 
 /**
- * Returns the largest subset of `within` that is marked in the table, if any. Ties go to the lexicographically first:
- * {0, 3} before {1, 2}.
+ * Returns the largest subset of `candidates` that is marked in the table, if any. Ties go to the lexicographically
+ * first: {0, 3} before {1, 2}.
  */
-export function findLargestSubset(within: number, table: SubsetTable): number | undefined {
+export function findLargestSubset(candidates: number, table: SubsetTable): number | undefined {
   let best: number | undefined;
   let size = -1;
-  for (let subset = within; ; subset = (subset - 1) & within) {
+  for (let subset = candidates; ; subset = (subset - 1) & candidates) {
     if (table[subset] === 1) {
       const count = countElements(subset);
       if (count > size || (count === size && comesFirst(subset, best ?? 0))) {
@@ -73,14 +73,17 @@ export function findLargestSubset(within: number, table: SubsetTable): number | 
   }
 }
 
-/** Returns the smallest subset of `within` that satisfies `predicate`, if any. Ties go to the lexicographically first. */
+/**
+ * Returns the smallest subset of `candidates` that satisfies `predicate`, if any. Ties go to the lexicographically
+ * first.
+ */
 export function findSmallestSubset(
-  within: number,
+  candidates: number,
   predicate: (subset: number) => boolean,
 ): number | undefined {
   let best: number | undefined;
   let size = Number.POSITIVE_INFINITY;
-  for (let subset = within; ; subset = (subset - 1) & within) {
+  for (let subset = candidates; ; subset = (subset - 1) & candidates) {
     const count = countElements(subset);
     if (count < size || (count === size && comesFirst(subset, best ?? 0))) {
       if (predicate(subset)) {

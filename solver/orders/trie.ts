@@ -12,7 +12,7 @@ export type Trie = {
    * slot. At most half of the slots are in use.
    */
   slots: Int32Array;
-  used: number;
+  usedSlots: number;
 };
 
 export const trieRoot = 0;
@@ -21,7 +21,7 @@ export const trieRoot = 0;
 export const unsetEntry = -1;
 
 export function createTrie(): Trie {
-  const trie = { nodes: createIntList(), slots: new Int32Array(256), used: 0 };
+  const trie = { nodes: createIntList(), slots: new Int32Array(256), usedSlots: 0 };
   addNode(trie);
   return trie;
 }
@@ -60,8 +60,8 @@ function getOrAddHashedChild(trie: Trie, parent: number, label: number): number 
   slots[offset] = parent;
   slots[offset + 1] = label;
   slots[offset + 2] = trie.nodes.size;
-  trie.used += 1;
-  if (trie.used * 8 > slots.length) trie.slots = growSlots(slots);
+  trie.usedSlots += 1;
+  if (trie.usedSlots * 8 > slots.length) trie.slots = growSlots(slots);
   return addNode(trie);
 }
 

@@ -7,7 +7,10 @@ import { appendInt, createIntList, type IntList } from "./int-list.ts";
 export type VectorTable = {
   readonly width: number;
   readonly components: IntList;
-  /** A slot holds the vector's id plus one, or 0 if free, followed by its hash. At most half are in use. */
+  /**
+   * The hash table. Each slot has two integers: the vector's id plus one (0 if the slot is free), and its hash. At
+   * most half of the slots are in use.
+   */
   slots: Int32Array;
   size: number;
 };
@@ -16,7 +19,7 @@ export function createVectorTable(width: number): VectorTable {
   return { width, components: createIntList(), slots: new Int32Array(256), size: 0 };
 }
 
-/** Returns the vector's id. The table copies a vector that is new. */
+/** Returns the vector's id. If the vector is new, the table stores a copy of it. */
 export function internVector(table: VectorTable, vector: Int32Array): number {
   const { width, components, slots } = table;
   const mask = slots.length - 1;
@@ -75,7 +78,10 @@ function growSlots(slots: Int32Array): Int32Array {
   return larger;
 }
 
-/** Returns FNV-1a over whole components, mixed once more since the low bits choose the slot. */
+/**
+ * Hashes a vector with FNV-1a, applied to 32-bit components instead of bytes. The result is mixed once more, because
+ * its low bits choose the slot.
+ */
 function hashVector(vector: Int32Array, width: number): number {
   let hash = 0x811c9dc5 | 0;
   for (let index = 0; index < width; index += 1)

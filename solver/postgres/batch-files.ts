@@ -12,13 +12,14 @@ import { type BatchEntry, createBatchEntry, getStoredInput, type TableModel } fr
 export type BatchFiles = {
   /** The queued operations followed by those of the batch, each in the form in which it is written to the next queue. */
   readonly operations: ReadonlyMap<BatchEntry, BatchOperation | DeferredOperation>;
-  /** The number of this batch in the queue. */
+  /** The sequence number of this batch among those that have used the queue file. */
   readonly batchNumber: number;
 };
 
 /**
- * Reads the queue and the batch. Throws an error with the location of the first problem. An operation that is in both
- * counts once, because a retried run finds its own deferred operations in the queue.
+ * Reads the queue of deferred operations and the batch. Throws an error with the location of the first problem. An
+ * operation that is in both files is included once, because a retried run finds its own deferred operations in the
+ * queue.
  */
 export function readBatchFiles(
   model: TableModel,
@@ -40,24 +41,24 @@ export function readBatchFiles(
   const serializeContents = (entry: BatchEntry) =>
     `${entry.request.handler} ${getStoredInput(model, entry)}`;
   const readOperations = createBatchReader(program, batch, { ...layout, requiresIds: true });
-  const problem = readOperations(batch.text, (operation, errorAt) => {
-    const entry = createBatchEntry(model, reader.read(operation, errorAt));
+  const problem = readOperations(batch.text, (operation, createError) => {
+    const entry = createBatchEntry(model, reader.read(operation, createError));
     const queuedEntry = queued.get(operation.id);
     if (queuedEntry === undefined) operations.set(entry, operation);
     else if (serializeContents(queuedEntry) !== serializeContents(entry)) {
       const id = quoteInput(operation.id);
-      throw errorAt("/id", `the id ${id} belongs to another operation in ${queue?.path}`);
+      throw createError("/id", `the id ${id} belongs to another operation in ${queue?.path}`);
     }
   });
   if (problem === undefined) return { operations, batchNumber: queue?.batchNumber ?? 1 };
   const { position, pointer, message } = problem;
   if (position === undefined) throw createPointerError(pointer, message);
-  throw new InputError({ at: { tag: "question text", ...position }, message, hint: undefined });
+  throw new InputError({ origin: { tag: "input text", ...position }, message, hint: undefined });
 }
 
 /**
- * Rejects a queue that was used with state files, because the database has no record of the ids that were admitted
- * then.
+ * Throws if the queue was used with state files instead of a database, because the database has no record of the ids
+ * that those runs admitted.
  */
 function requireDatabaseQueue(queue: Source): Source {
   const decoded = decodeDeferred(queue.text);

@@ -21,7 +21,7 @@ export type Batcher = {
 
 type BatcherLimits = { readonly batchMax: number; readonly queueMax: number };
 
-/** Commits one batch at a time. The operations that arrive meanwhile form the next one. */
+/** Creates a queue that commits one batch at a time. The operations that arrive during a commit form the next batch. */
 export function createBatcher(
   target: CommitTarget,
   { batchMax, queueMax }: BatcherLimits,
@@ -38,10 +38,10 @@ export function createBatcher(
       if (queue.length === 0) break;
       const { batch, rest } = split(queue);
       [queue, inFlight] = [rest, batch.length];
-      const { responses, retried } = await commitOrBisect(target, batch);
+      const { settleCallbacks, retried } = await commitOrBisect(target, batch);
       // Free the queue slots first, so that a caller can submit again as soon as it has its verdict.
       [queue, inFlight] = [[...retried, ...queue], 0];
-      for (const respond of responses) respond();
+      for (const settle of settleCallbacks) settle();
     }
     draining = undefined;
   };
@@ -56,15 +56,16 @@ export function createBatcher(
       draining ??= drain();
     },
     close: () => {
-      closing ??= Promise.resolve(draining).then(target.connection.drop);
+      closing ??= Promise.resolve(draining).then(target.connection.disconnect);
       return closing;
     },
   };
 }
 
 /**
- * Returns a function that takes the next batch from the queue. A repeated id waits for the verdict of its first
- * submission. A batch has at most `searchBound` operations that touch the keys of a property.
+ * Returns a function that takes the next batch from the queue. An operation that repeats an id stays queued until the
+ * first submission of that id has its verdict. A batch has at most `searchBound` operations that touch the keys of a
+ * property.
  */
 function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
   const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
@@ -89,8 +90,8 @@ function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: num
   };
 }
 
-type BatchResponses = {
-  readonly responses: readonly (() => void)[];
+type BatchSettlement = {
+  readonly settleCallbacks: readonly (() => void)[];
   readonly retried: readonly PendingSubmission[];
 };
 
@@ -101,50 +102,53 @@ type BatchResponses = {
 async function commitOrBisect(
   target: CommitTarget,
   batch: readonly PendingSubmission[],
-): Promise<BatchResponses> {
+): Promise<BatchSettlement> {
   try {
     const entries = batch.map(({ entry }) => entry);
-    return buildResponses(batch, await commitBatch(target, entries), target.table.scale);
+    return buildSettlement(batch, await commitBatch(target, entries), target.table.scale);
   } catch (thrown) {
     const error = asAdmissionError(thrown, target.model, "operation");
     const isOperationError = error instanceof AdmissionError && error.code === "operation";
     if (!isOperationError || batch.length === 1) {
-      return { responses: batch.map((submission) => () => submission.reject(error)), retried: [] };
+      return {
+        settleCallbacks: batch.map((submission) => () => submission.reject(error)),
+        retried: [],
+      };
     }
     const first = await commitOrBisect(target, batch.slice(0, batch.length >> 1));
     const second = await commitOrBisect(target, batch.slice(batch.length >> 1));
     return {
-      responses: [...first.responses, ...second.responses],
+      settleCallbacks: [...first.settleCallbacks, ...second.settleCallbacks],
       retried: [...first.retried, ...second.retried],
     };
   }
 }
 
-function buildResponses(
+function buildSettlement(
   batch: readonly PendingSubmission[],
   outcome: CommitOutcome,
   scale: number,
-): BatchResponses {
-  const { alreadyApplied, reused, batchDecision, isCommitted } = outcome;
+): BatchSettlement {
+  const { alreadyApplied, idConflicts, batchDecision, isCommitted } = outcome;
   const getVerdict = createVerdictLookup(batchDecision, scale);
-  // Without a write, the next batch would see the same balances.
+  // Deferred operations are retried only after a commit, because otherwise the next batch would see the same balances.
   const retryIndexes = isCommitted ? findRetryable(batchDecision) : new Set<number>();
-  const responses: (() => void)[] = [];
+  const settleCallbacks: (() => void)[] = [];
   const retried: PendingSubmission[] = [];
   let index = 0;
   for (const submission of batch) {
     const { id } = submission.entry.request;
-    const reuseMessage = reused.get(submission.entry);
-    const respond = (verdict: Verdict) => responses.push(() => submission.resolve(verdict));
+    const conflictMessage = idConflicts.get(submission.entry);
+    const respond = (verdict: Verdict) => settleCallbacks.push(() => submission.resolve(verdict));
     if (alreadyApplied.has(submission.entry))
       respond({ id, verdict: "already applied", reasons: [] });
-    else if (reuseMessage !== undefined)
-      respond({ id, verdict: "refused", reasons: [reuseMessage] });
+    else if (conflictMessage !== undefined)
+      respond({ id, verdict: "refused", reasons: [conflictMessage] });
     else {
       if (retryIndexes.has(index)) retried.push(submission);
       else respond(getVerdict(index));
       index += 1;
     }
   }
-  return { responses, retried };
+  return { settleCallbacks, retried };
 }

@@ -18,9 +18,9 @@ export type CatalogColumn = {
   readonly modifier: number;
   /** False if the collation treats different strings as equal. */
   readonly isDeterministic: boolean;
-  /** Whether a valid, complete and immediate unique index covers exactly this column. */
+  /** Whether a valid, non-partial and non-deferred unique index covers exactly this column. */
   readonly isUnique: boolean;
-  /** The privileges of the current role. */
+  /** Whether the current role has each privilege on this column. The key is produced by `describeRelationSql`. */
   readonly may: { readonly [privilege in Privilege]: boolean };
 };
 

@@ -4,22 +4,22 @@ import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { verifyCertificate } from "../index.ts";
 import { getTemplateFiles } from "../init/templates.ts";
 import {
-  accounts,
+  accountsTableSql,
+  createRulesFile,
   openTestDatabase,
-  rules,
   startTestServer,
   transfer,
 } from "./database.testing.ts";
 
-const { server, admin, database } = await startTestServer();
+const { server, admin, createDatabase } = await startTestServer();
 
-const csv = (...rows: readonly string[]) => ({
+const createCsvBatch = (...rows: readonly string[]) => ({
   "batch.csv": ["id,source,target,amount", ...rows, ""].join("\n"),
 });
-const batch = csv("rent,ann,bo,150", "gift,ann,cy,80");
+const batch = createCsvBatch("rent,ann,bo,150", "gift,ann,cy,80");
 const initialBalances = { ann: "200", bo: "60", cy: "40" };
 const balancesAfterRent = { ann: "50", bo: "210", cy: "40" };
-const withNewKeys = { "rules.json": rules({ newKeys: 0 }).text };
+const withNewKeys = { "rules.json": createRulesFile({ newKeys: 0 }).text };
 const program = getTemplateFiles("transfer").get("transfer.bosatsu") ?? "";
 
 function getWrittenFile(
@@ -31,7 +31,7 @@ function getWrittenFile(
 
 describe("yichus admit --database", () => {
   test("commits the admitted operations, reports creating the ids table, and writes a verifiable result", async () => {
-    const db = await database();
+    const db = await createDatabase();
     const versionOfCy = "select xmin::text from accounts where account = 'cy'";
     const before = await db.sql(versionOfCy);
     const run = await db.admit(batch, { result: "result.json", explain: true });
@@ -41,7 +41,7 @@ describe("yichus admit --database", () => {
     });
     expect(run.stdout).toContain("gift is deferred by no overdraft");
     expect(run.stdout).toContain(`Committed 1 operation to "${db.role}"."accounts".`);
-    expect(await db.balances()).toEqual(balancesAfterRent);
+    expect(await db.readBalances()).toEqual(balancesAfterRent);
     expect(await db.sql("select distinct note from accounts")).toEqual([["kept"]]);
     expect(await db.sql(versionOfCy)).toEqual(before);
     const result = getWrittenFile(run, "result.json");
@@ -49,96 +49,108 @@ describe("yichus admit --database", () => {
     expect(await verifyCertificate(result)).toMatchObject({ ok: true });
   });
 
-  test("skips applied ids on a retry, also when the batch is now JSON", async () => {
-    const db = await database();
-    await db.admit(csv("rent,ann,bo,50"));
+  test("skips already applied ids when a CSV batch is submitted again as JSON", async () => {
+    const db = await createDatabase();
+    await db.admit(createCsvBatch("rent,ann,bo,50"));
     const json = { "b.json": JSON.stringify([transfer("rent", "ann", "bo", "50")]) };
-    const again = await db.admit(json, { batch: "b.json" });
-    expect(again).toMatchObject({ exitCode: 0, stderr: "" });
-    expect(again.stdout).toContain("Already applied: rent\nNothing was written.");
+    const retryRun = await db.admit(json, { batch: "b.json" });
+    expect(retryRun).toMatchObject({ exitCode: 0, stderr: "" });
+    expect(retryRun.stdout).toContain("Already applied: rent\nNothing was written.");
     const compact = await db.admit(json, { batch: "b.json", format: "json", compact: true });
     expect(JSON.parse(compact.stdout).database.alreadyApplied).toEqual(["rent"]);
-    expect(await db.balances()).toEqual({ ann: "150", bo: "110", cy: "40" });
+    expect(await db.readBalances()).toEqual({ ann: "150", bo: "110", cy: "40" });
   });
 
   test("rejects the whole batch if an id was already applied with different contents", async () => {
-    const db = await database();
+    const db = await createDatabase();
     await db.admit(batch);
-    expect(await db.admit(csv("tea,bo,cy,1", "rent,ann,bo,5"))).toMatchObject({
+    expect(await db.admit(createCsvBatch("tea,bo,cy,1", "rent,ann,bo,5"))).toMatchObject({
       exitCode: 2,
       stdout: "",
       stderr: expect.stringContaining('The id "rent" was already applied with other contents'),
     });
-    expect(await db.balances()).toEqual(balancesAfterRent);
+    expect(await db.readBalances()).toEqual(balancesAfterRent);
   });
 
   test("writes no row, table or queue with --dry-run, and does not wait for locks", async () => {
-    const db = await database();
+    const db = await createDatabase();
     await (await db.connect()).query("begin; select from accounts for update");
     const run = await db.admit(batch, { "dry-run": true, carry: "queue.json" });
     expect(run).toMatchObject({ exitCode: 0, stderr: "", files: [] });
     expect(run.stdout).toMatch(/1 admitted, 1 deferred.*Dry run: nothing was written/s);
-    expect(await db.balances()).toEqual(initialBalances);
+    expect(await db.readBalances()).toEqual(initialBalances);
     expect(await db.sql("select to_regclass('yichus_applied_accounts_balance')")).toEqual([[null]]);
   });
 
-  test("waits for a concurrent writer, decides on the balance that it commits, and keeps its deposit", async () => {
-    const db = await database();
+  test("waits for a concurrent writer, decides on the balances that the writer commits, and preserves the writer's deposit", async () => {
+    const db = await createDatabase();
     const other = await db.connect();
     await other.query("begin; update accounts set balance = balance + 1000");
     const running = db.admit(batch);
     await expect.poll(db.isBlocked).toBe(true);
     await other.query("commit");
     await running;
-    expect(await db.balances()).toEqual({ ann: "970", bo: "1210", cy: "1120" });
+    expect(await db.readBalances()).toEqual({ ann: "970", bo: "1210", cy: "1120" });
   });
 
-  test("keeps a deferred operation queued across a retry and a lost queue update, and admits it after a deposit", async () => {
-    const db = await database();
+  test("keeps a deferred operation queued when the command is retried or the queue file was not saved, and admits it after a deposit", async () => {
+    const db = await createDatabase();
     const carry = { carry: "queue.json" };
     await db.admit(batch, carry);
     const afterCrash = getWrittenFile(await db.admit(batch, carry), "queue.json");
     const retried = await db.admit({ ...batch, "queue.json": afterCrash }, carry);
     const queue = getWrittenFile(retried, "queue.json");
     expect(JSON.parse(queue).operations).toMatchObject([{ id: "gift", age: 2 }]);
-    const clash = await db.admit({ ...csv("gift,ann,cy,1"), "queue.json": queue }, carry);
-    expect(clash.stderr).toContain('the id "gift" belongs to another operation in queue.json');
+    const conflictingRun = await db.admit(
+      { ...createCsvBatch("gift,ann,cy,1"), "queue.json": queue },
+      carry,
+    );
+    expect(conflictingRun.stderr).toContain(
+      'the id "gift" belongs to another operation in queue.json',
+    );
     await db.sql("update accounts set balance = balance + 30 where account = 'ann'");
     for (const _ of ["applied", "already applied"]) {
-      const run = await db.admit({ ...csv(), "queue.json": queue }, carry);
+      const run = await db.admit({ ...createCsvBatch(), "queue.json": queue }, carry);
       expect(JSON.parse(getWrittenFile(run, "queue.json")).operations).toEqual([]);
-      expect(await db.balances()).toEqual({ ann: "0", bo: "210", cy: "120" });
+      expect(await db.readBalances()).toEqual({ ann: "0", bo: "210", cy: "120" });
     }
   });
 
   test("writes nothing if the handlers drift from the specification", async () => {
-    const db = await database();
+    const db = await createDatabase();
     const drifting = program.replace("with_change(target, amount)", "with_change(target, 1)");
     const run = await db.admit({ ...batch, "spec.bosatsu": drifting });
     expect(run).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Model drift") });
-    expect(await db.balances()).toEqual(initialBalances);
+    expect(await db.readBalances()).toEqual(initialBalances);
     expect(await db.sql("table yichus_applied_accounts_balance")).toEqual([]);
   });
 
-  test("replays a handler on a row that it reads outside its footprint", async () => {
-    const db = await database();
+  test("reads a row that a handler looks up outside the operation's declared keys, and uses it in the replay", async () => {
+    const db = await createDatabase();
     const guard = 'if is_positive(amount).and(now.get_key("frozen") matches None) else';
     const spec = { "spec.bosatsu": program.replace("if is_positive(amount) else", guard) };
-    expect((await db.admit({ ...csv("a,ann,bo,150"), ...spec })).exitCode).toBe(0);
+    expect((await db.admit({ ...createCsvBatch("a,ann,bo,150"), ...spec })).exitCode).toBe(0);
     await db.sql("insert into accounts values ('frozen', 1)");
-    expect((await db.admit({ ...csv("b,ann,bo,1"), ...spec })).stdout).toContain("Model drift");
-    expect(await db.balances()).toEqual({ ...balancesAfterRent, frozen: "1" });
+    expect((await db.admit({ ...createCsvBatch("b,ann,bo,1"), ...spec })).stdout).toContain(
+      "Model drift",
+    );
+    expect(await db.readBalances()).toEqual({ ...balancesAfterRent, frozen: "1" });
   });
 
-  test("quotes names, and keeps keys and ids byte for byte", async () => {
-    const db = await database(`create table "a"".b; --" ("K y" text primary key, "select" int)`);
+  test("quotes unusual table and column names, and stores keys and ids byte for byte", async () => {
+    const db = await createDatabase(
+      `create table "a"".b; --" ("K y" text primary key, "select" int)`,
+    );
     const keys = ["cy ", "cy", "Cy", 'q"\\', "NULL", "{a,b}", "line\nbreak", "é", "e\u0301", "😀"];
     const flags = { table: 'a".b; --', "key-column": "K y", "balance-column": "select" };
     const deposit = { operations: { deposit: { adds: ["to"] } }, newKeys: 0 };
     // Separate batches, because a control character changes how the whole array is encoded.
-    for (const part of [keys.slice(0, 6), keys, keys]) {
-      const operations = part.map((to) => ({ id: to, operation: "deposit", input: { to } }));
-      const files = { "rules.json": rules(deposit).text, "batch.csv": JSON.stringify(operations) };
+    for (const batchKeys of [keys.slice(0, 6), keys, keys]) {
+      const operations = batchKeys.map((to) => ({ id: to, operation: "deposit", input: { to } }));
+      const files = {
+        "rules.json": createRulesFile(deposit).text,
+        "batch.csv": JSON.stringify(operations),
+      };
       expect((await db.admit(files, flags)).exitCode).toBe(0);
     }
     const rows = await db.sql(`table "a"".b; --"`);
@@ -146,21 +158,25 @@ describe("yichus admit --database", () => {
   });
 
   test("adds decimal amounts to a numeric column exactly", async () => {
-    const db = await database(`create domain cash as numeric(30, 2);
+    const db = await createDatabase(`create domain cash as numeric(30, 2);
       create table accounts (account text primary key, balance cash);
       insert into accounts values ('ann', 90071992547409931.10), ('bo', 0.05)`);
     const run = await db.admit(
-      { ...csv("a,ann,new,12.50", "b,bo,ann,0.05", "c,bo,ann,0.01"), ...withNewKeys },
+      { ...createCsvBatch("a,ann,new,12.50", "b,bo,ann,0.05", "c,bo,ann,0.01"), ...withNewKeys },
       { scale: "2" },
     );
     expect(run.stdout).toContain("no overdraft on bo, 0.01 short");
-    expect(await db.balances()).toEqual({ ann: "90071992547409918.65", bo: "0.00", new: "12.50" });
+    expect(await db.readBalances()).toEqual({
+      ann: "90071992547409918.65",
+      bo: "0.00",
+      new: "12.50",
+    });
   });
 
   test("warns about a limit on a key that has no row", async () => {
-    const db = await database();
+    const db = await createDatabase();
     const limits = { cap: { atMost: 5, key: "dee" } };
-    const run = await db.admit({ ...batch, "rules.json": rules({ limits }).text });
+    const run = await db.admit({ ...batch, "rules.json": createRulesFile({ limits }).text });
     expect(run.stderr).toContain('has no key "dee", which the limit "cap" names.');
   });
 
@@ -170,18 +186,18 @@ describe("yichus admit --database", () => {
     try {
       await admin.query("create role shop login; create schema authorization shop");
       const db = openTestDatabase(server.url("shop"));
-      await db.sql(accounts);
+      await db.sql(accountsTableSql);
       const runs = await Promise.all(
         ["a", "b", "c", "a"].map((id) =>
           db.admit(
-            { ...csv(`${id},ann,dee,10`), ...withNewKeys },
+            { ...createCsvBatch(`${id},ann,dee,10`), ...withNewKeys },
             { database: pooler.url("shop") },
           ),
         ),
       );
       expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0]);
       expect(runs.filter(({ stderr }) => stderr.includes("Created the table"))).toHaveLength(1);
-      expect(await db.balances()).toEqual({ ...initialBalances, ann: "170", dee: "30" });
+      expect(await db.readBalances()).toEqual({ ...initialBalances, ann: "170", dee: "30" });
     } finally {
       await pooler.stop();
     }
@@ -196,28 +212,31 @@ test.for([
   ["smallint", "7", "-8", ["007", "+7", "7.0", " 7", "32768", "x"]],
   ["uuid", uuid, uuid.replace("a0", "b0"), [uuid.toUpperCase(), uuid.replaceAll("-", ""), "x"]],
 ] as const)(
-  "a %s key column matches and creates only keys that it stores unchanged",
-  async ([type, key, created, others]) => {
-    const db = await database(`create table accounts (account ${type} primary key, balance int);
+  "with a %s key column, only keys that the column stores unchanged are matched or created",
+  async ([type, key, newKey, unstorableKeys]) => {
+    const db =
+      await createDatabase(`create table accounts (account ${type} primary key, balance int);
       insert into accounts values ('${key}', 10)`);
-    const { submit } = await db.open({ sources: [rules({ newKeys: 10 })] });
+    const { submit } = await db.open({ sources: [createRulesFile({ newKeys: 10 })] });
     const verdicts = await Promise.all(
-      [key, ...others].map((source, index) => submit(transfer(`t${index}`, source, created, 10))),
+      [key, ...unstorableKeys].map((source, index) =>
+        submit(transfer(`t${index}`, source, newKey, 10)),
+      ),
     );
     expect(verdicts.map(({ verdict }) => verdict)).toEqual([
       "admitted",
-      ...others.map(() => "inconclusive"),
+      ...unstorableKeys.map(() => "inconclusive"),
     ]);
-    expect(await db.balances()).toEqual({ [key]: "0", [created]: "20" });
+    expect(await db.readBalances()).toEqual({ [key]: "0", [newKey]: "20" });
   },
 );
 
-test("a case-insensitive key column matches a row only by its stored spelling", async () => {
+test("with a case-insensitive key column, a key matches a row only if it has the stored spelling", async () => {
   await admin.query("create extension citext");
-  const db = await database(accounts.replace("text primary", "citext primary"));
-  const run = await db.admit(csv("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
+  const db = await createDatabase(accountsTableSql.replace("text primary", "citext primary"));
+  const run = await db.admit(createCsvBatch("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
   expect(run.stdout).toContain("b is inconclusive: there is no key Ann; the state has ann.");
-  expect(await db.balances()).toEqual(balancesAfterRent);
+  expect(await db.readBalances()).toEqual(balancesAfterRent);
   expect((await db.admit({ ...batch, ...withNewKeys })).stderr).toContain("cannot create rows");
 });
 
@@ -227,8 +246,8 @@ type FailureCase = {
   readonly files?: Record<string, string>;
 };
 
-const asNumeric = "alter table accounts alter balance type numeric";
-const trigger = (body: string) => `
+const alterToNumericSql = "alter table accounts alter balance type numeric";
+const createTriggerSql = (body: string) => `
   create function f() returns trigger language plpgsql as $$ begin ${body}; end $$;
   create trigger f before update on accounts for each row execute function f()`;
 const withEditedSpec = (from: string, to: string) => ({
@@ -244,24 +263,24 @@ const failures: readonly (readonly [problem: string, FailureCase, message: strin
   ["a partial unique index", { sql: "create unique index on accounts (note) where balance > 99", flags: { "key-column": "note" } }, "may contain duplicates"],
   ["a duplicate in a child table", { sql: "create table child () inherits (accounts); insert into child values ('bo', 1)" }, 'several rows with the key "bo"'],
   ["a floating-point balance", { sql: "alter table accounts alter balance type real" }, "has the type real"],
-  ["decimal places without --scale", { sql: `${asNumeric}(9, 2)` }, "declare them with --scale 2"],
+  ["decimal places without --scale", { sql: `${alterToNumericSql}(9, 2)` }, "declare them with --scale 2"],
   ["a scale that the column would round", { flags: { scale: "2" } }, "would round a scale of 2"],
-  ["a balance with a fraction", { sql: `${asNumeric}; update accounts set balance = 200.5` }, "is 200.5, which has more than 0 decimal places"],
-  ["a NaN balance", { sql: `${asNumeric}; update accounts set balance = 'NaN'` }, "is NaN; set it"],
+  ["a balance with a fraction", { sql: `${alterToNumericSql}; update accounts set balance = 200.5` }, "is 200.5, which has more than 0 decimal places"],
+  ["a NaN balance", { sql: `${alterToNumericSql}; update accounts set balance = 'NaN'` }, "is NaN; set it"],
   ["a NULL balance", { sql: "alter table accounts alter balance drop not null; update accounts set balance = null" }, "is NULL; set it"],
   ["an overflow", { sql: "update accounts set balance = 9223372036854775807" }, "out of range"],
   ["a missing UPDATE privilege", { sql: "revoke update on accounts from current_user" }, 'grant update ("balance") on'],
   ["a missing CREATE privilege", { flags: { "ids-table": "pg_catalog.ids" } }, "the owner can run: create table"],
   ["an unrelated ids table", { flags: { "ids-table": "accounts" } }, "is not a table of applied ids"],
-  ["a trigger that skips updates", { sql: trigger("return null") }, "skipped or altered an update"],
-  ["a trigger that alters balances", { sql: trigger("new.balance = 1; return new") }, "skipped or altered an update"],
+  ["a trigger that skips updates", { sql: createTriggerSql("return null") }, "skipped or altered an update"],
+  ["a trigger that alters balances", { sql: createTriggerSql("new.balance = 1; return new") }, "skipped or altered an update"],
   ["a batch without ids", { files: { "batch.csv": "source,target,amount\nann,bo,1\n" } }, "row 2: the operation has no id"],
-  ["an id with NUL", { files: csv("a\0,ann,bo,1") }, "cannot be stored"],
-  ["a limit on a misspelled key", { files: { "rules.json": rules({ limits: { cap: { atMost: 99, key: "Bo" } } }).text } }, 'did you mean "bo"?'],
-  ["a sum over a missing key", { files: { "rules.json": rules({ limits: { all: { atMost: 99, sumOf: ["dee"] } } }).text } }, "insert its row"],
+  ["an id with NUL", { files: createCsvBatch("a\0,ann,bo,1") }, "cannot be stored"],
+  ["a limit on a misspelled key", { files: { "rules.json": createRulesFile({ limits: { cap: { atMost: 99, key: "Bo" } } }).text } }, 'did you mean "bo"?'],
+  ["a sum over a missing key", { files: { "rules.json": createRulesFile({ limits: { all: { atMost: 99, sumOf: ["dee"] } } }).text } }, "insert its row"],
   ["a handler that lists all balances", { files: withEditedSpec("if is_positive(amount) else", "if is_positive(amount).and(now.items() matches [_, *_]) else") }, "A handler lists all balances"],
-  ["a view that transforms balances", { files: withEditedSpec("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
-  ["--state", { flags: { state: "batch.csv" } }, "leave out --state"],
+  ["a specification whose balance view transforms the stored balances", { files: withEditedSpec("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
+  ["a --state flag", { flags: { state: "batch.csv" } }, "leave out --state"],
   ["a database that is not a URL", { flags: { database: "password=secret" } }, "The database must be a URL such as"],
   ["a server that is not running", { flags: { database: `postgres:///x?host=${server.directory}/none` } }, "The database cannot be used: connect ENOENT"],
 ];
@@ -269,11 +288,11 @@ const failures: readonly (readonly [problem: string, FailureCase, message: strin
 test.for(failures)(
   "yichus admit --database exits with 2 and writes nothing for %s",
   async ([, { sql = "", flags, files }, message]) => {
-    const db = await database(`${accounts}; ${sql}`);
-    const before = await db.balances();
+    const db = await createDatabase(`${accountsTableSql}; ${sql}`);
+    const before = await db.readBalances();
     const run = await db.admit({ ...batch, ...files }, { ...flags, result: "result.json" });
     expect(run).toMatchObject({ exitCode: 2, stdout: "", files: [] });
     expect(run.stderr).toContain(message);
-    expect(await db.balances()).toEqual(before);
+    expect(await db.readBalances()).toEqual(before);
   },
 );

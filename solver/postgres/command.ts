@@ -12,7 +12,7 @@ import {
   readAdmitInputs,
   reportAdmission,
 } from "../tasks/admit.ts";
-import { reportErrors } from "../tasks/failure.ts";
+import { reportErrors } from "../tasks/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
 import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { compileModel } from "./compile-model.ts";
@@ -34,16 +34,16 @@ export async function admitToDatabase(
   context: CommandContext,
 ): Promise<number> {
   const tableOptions = requireTableOptions(flags);
-  const read = await readAdmitInputs(flags, context.files);
-  if (!read.ok) return reportErrors(context, read.error);
-  const inputs = read.value;
+  const inputsResult = await readAdmitInputs(flags, context.files);
+  if (!inputsResult.ok) return reportErrors(context, inputsResult.error);
+  const inputs = inputsResult.value;
   const onNotice = (message: string): void => context.error(`${message}\n`);
   let model: TableModel | undefined;
   let target: CommitTarget | undefined;
   try {
     model = compileModel(inputs, flags.warn ? "warn" : "error", onNotice);
     const files = readBatchFiles(model, inputs, flags);
-    const settings = { isDryRun: flags.dryRun, failsOnReuse: true, onNotice };
+    const settings = { isDryRun: flags.dryRun, failsOnIdConflict: true, onNotice };
     target = await openTarget(model, { ...flags, ...tableOptions, ...settings });
     const outcome = await commitBatch(target, [...files.operations.keys()]);
     await writeOutputs({ flags, inputs, files, target, outcome }, context);
@@ -53,7 +53,7 @@ export async function admitToDatabase(
     if (!(error instanceof AdmissionError)) throw error;
     return reportErrors(context, [error.message]);
   } finally {
-    await target?.connection.drop();
+    await target?.connection.disconnect();
   }
 }
 
@@ -84,7 +84,7 @@ type CompletedRun = {
 /** Writes the files and prints the report. The queue is written after the commit, so it is never ahead of the database. */
 async function writeOutputs(run: CompletedRun, context: CommandContext): Promise<void> {
   const { flags, files, target, outcome } = run;
-  const operations = outcome.fresh.flatMap((entry) => files.operations.get(entry) ?? []);
+  const operations = outcome.newEntries.flatMap((entry) => files.operations.get(entry) ?? []);
   const batchDecision = { ...outcome.batchDecision, operations };
   const admission = await buildResult(run, batchDecision);
   const history = { batches: files.batchNumber, scale: target.table.scale, admitted: [] };

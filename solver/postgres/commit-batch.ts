@@ -23,17 +23,17 @@ export type CommitTarget = DecisionSettings & {
   /** The table of applied ids. Undefined only in a dry run before the table has been created. */
   readonly ids: IdsTable | undefined;
   readonly isDryRun: boolean;
-  /** Whether an id that was applied with other contents fails the whole batch. */
-  readonly failsOnReuse: boolean;
+  /** Whether the whole batch fails if one of its ids was already applied to a different operation or input. */
+  readonly failsOnIdConflict: boolean;
 };
 
 export type CommitOutcome = {
   /** The operations that were applied earlier with the same contents. */
   readonly alreadyApplied: ReadonlySet<BatchEntry>;
   /** The operations whose ids were applied earlier with different contents, each with an error message. */
-  readonly reused: ReadonlyMap<BatchEntry, string>;
-  /** The remaining operations. Indexes in `batchDecision` refer to this list. */
-  readonly fresh: readonly BatchEntry[];
+  readonly idConflicts: ReadonlyMap<BatchEntry, string>;
+  /** The operations whose ids have not been applied yet. Indexes in `batchDecision` refer to this list. */
+  readonly newEntries: readonly BatchEntry[];
   readonly batchDecision: BatchDecision;
   readonly isCommitted: boolean;
 };
@@ -48,28 +48,25 @@ export function commitBatch(
 ): Promise<CommitOutcome> {
   const { model, table, ids, isDryRun } = target;
   const scope = computeScope(model.program, entries);
-  /** Grows when a handler turns out to read a key outside its footprint. */
+  /** The keys to read. The set grows when a handler reads a key outside its footprint (its declared keys). */
   const keys = new Set(scope.keys);
   return transact(target.connection, async (session, commit) => {
     const { rows, records } = await lockAndRead(session, target, entries, keys);
-    const partitioned = partitionByRecord(model, entries, records);
-    const { fresh, reused } = partitioned;
-    const [reuseMessage] = reused.values();
-    if (reuseMessage !== undefined && target.failsOnReuse)
-      throw new AdmissionError("operation", reuseMessage);
+    const partitioned = partitionByAppliedIds(model, entries, records);
+    const { newEntries, idConflicts } = partitioned;
+    const [conflictMessage] = idConflicts.values();
+    if (conflictMessage !== undefined && target.failsOnIdConflict)
+      throw new AdmissionError("operation", conflictMessage);
     const snapshot = {
-      scope: fresh.length === entries.length ? scope : computeScope(model.program, fresh),
-      rows: parseBalances(fresh.length === 0 ? [] : rows, table),
+      scope: newEntries.length === entries.length ? scope : computeScope(model.program, newEntries),
+      rows: parseBalances(newEntries.length === 0 ? [] : rows, table),
       canStore: table.canStore,
     };
-    const decidedRows = decideRows(model, fresh, snapshot, target);
-    const writes = isDryRun ? undefined : buildWriteSet(decidedRows, fresh, snapshot, target);
+    const decidedRows = decideRows(model, newEntries, snapshot, target);
+    const writes = isDryRun ? undefined : buildWriteSet(decidedRows, newEntries, snapshot, target);
     // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
     const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
-    const { batchDecision, missed: missedKeys } = await runAlongside(
-      pendingWrite,
-      decidedRows.replay,
-    );
+    const { batchDecision, missedKeys } = await runAlongside(pendingWrite, decidedRows.replay);
     restartIfKeysMissed(missedKeys, keys);
     if (pendingWrite === undefined || batchDecision.replay.drift !== undefined) {
       await session({ text: "rollback" });
@@ -82,8 +79,8 @@ export function commitBatch(
 }
 
 /**
- * Adds the keys that handlers looked up but did not find to the keys to read, and restarts the transaction if any of
- * them is new.
+ * Adds `missedKeys`, which handlers looked up but did not find, to the set of keys to read. Restarts the transaction
+ * if any of them is new to the set.
  */
 function restartIfKeysMissed(missedKeys: ReadonlySet<string>, keys: Set<string>): void {
   const before = keys.size;
@@ -135,31 +132,31 @@ async function lockAndRead(
   return { rows, records };
 }
 
-function partitionByRecord(
+function partitionByAppliedIds(
   model: TableModel,
   entries: readonly BatchEntry[],
   records: QueryRows,
-): Pick<CommitOutcome, "alreadyApplied" | "reused" | "fresh"> {
+): Pick<CommitOutcome, "alreadyApplied" | "idConflicts" | "newEntries"> {
   const alreadyApplied = new Set<BatchEntry>();
-  const reused = new Map<BatchEntry, string>();
-  if (records.length === 0) return { alreadyApplied, reused, fresh: entries };
+  const idConflicts = new Map<BatchEntry, string>();
+  if (records.length === 0) return { alreadyApplied, idConflicts, newEntries: entries };
   const recordsById = new Map(records.map((record) => [record[0], record]));
-  const fresh: BatchEntry[] = [];
+  const newEntries: BatchEntry[] = [];
   for (const entry of entries) {
     const { id, handler } = entry.request;
     const [, operation, input] = recordsById.get(id) ?? [];
-    if (input === undefined) fresh.push(entry);
+    if (input === undefined) newEntries.push(entry);
     else if (operation === handler && isSameInput(input ?? "null", getStoredInput(model, entry)))
       alreadyApplied.add(entry);
     else {
       const message = `The id ${quoteInput(id)} was already applied with other contents (${operation} ${input}); give this operation a new id.`;
-      reused.set(entry, message);
+      idConflicts.set(entry, message);
     }
   }
-  return { alreadyApplied, reused, fresh };
+  return { alreadyApplied, idConflicts, newEntries };
 }
 
-/** Ignores the order of fields, which changes when a struct is rearranged. */
+/** Compares two JSON inputs, ignoring the order of fields, which changes when a struct's fields are reordered. */
 function isSameInput(left: string, right: string): boolean {
   return left === right || isDeepStrictEqual(JSON.parse(left), JSON.parse(right));
 }
@@ -204,9 +201,9 @@ async function applyWriteSet(
     }
   }
   const [count] = await session(sql.write(table, ids, changes, applied)).catch((error: unknown) => {
-    const isRecorded =
-      error instanceof QueryFailure && error.state === "23505" && error.table === ids.name;
-    throw isRecorded
+    const isDuplicateId =
+      error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
+    throw isDuplicateId
       ? new TransactionConflict(`${ids.sql} has ids that this role cannot see`)
       : error;
   });

@@ -6,6 +6,7 @@ import { AdmissionError } from "./error.ts";
 import { loadTableModel, type TableModel } from "./model.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 
+/** `isDeclared` is true if the sources were generated from JSON rules. */
 type Sources = { readonly sources: readonly Source[]; readonly isDeclared?: boolean | undefined };
 
 /** Compiles Bosatsu sources, and passes lint warnings to `warn`. Throws an `AdmissionError` on errors. */

@@ -1,15 +1,15 @@
-import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
+import { type ClientClass, connectAsPsql, isDirectConnection } from "@receipts/postgres/connect.ts";
 import { ConnectionSettingsError } from "@receipts/postgres/parameters.ts";
 import type pg from "pg";
 import { AdmissionError } from "./error.ts";
 import { createSession, QueryFailure, type QuerySession } from "./session.ts";
 
-/** One connection at a time, opened on demand. */
+/** A database connection that is opened on demand, and reopened after it has been closed. */
 export type DatabaseConnection = {
   /** Returns the open session, or connects. Rejects with a `QueryFailure`. */
-  readonly session: () => Promise<QuerySession>;
-  /** Disconnects, which rolls back an open transaction. The next `session` connects again. */
-  readonly drop: () => Promise<void>;
+  readonly getSession: () => Promise<QuerySession>;
+  /** Disconnects, which rolls back any open transaction. The next call to `getSession` connects again. */
+  readonly disconnect: () => Promise<void>;
 };
 
 export function createLazyConnection(url: string): DatabaseConnection {
@@ -20,17 +20,17 @@ export function createLazyConnection(url: string): DatabaseConnection {
   }
   let current: OpenClient | undefined;
   return {
-    session: async () => {
+    getSession: async () => {
       current ??= await connectAsPsql(url, openClient).catch((error: unknown) => {
         if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
         throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
       });
       return current.session;
     },
-    drop: async () => {
-      const dropped = current;
+    disconnect: async () => {
+      const previous = current;
       current = undefined;
-      await dropped?.client.end();
+      await previous?.client.end();
     },
   };
 }
@@ -46,7 +46,7 @@ async function openClient(Client: ClientClass): Promise<OpenClient> {
   });
   try {
     await client.connect();
-    return { client, session: createSession(client, await isDirect(client)) };
+    return { client, session: createSession(client, await isDirectConnection(client)) };
   } catch (error) {
     // Not awaited, because a client that failed before it had a socket never finishes ending.
     client.end().catch(() => undefined);

@@ -6,7 +6,10 @@ import { shellProgram } from "../shell-commands.ts";
 import { type AdmitterOptions, openAdmitter } from "./index.ts";
 
 /** Returns JSON rules for transfers without overdrafts, with `overrides` merged in. */
-export function rules(overrides: object = {}): { readonly path: string; readonly text: string } {
+export function createRulesFile(overrides: object = {}): {
+  readonly path: string;
+  readonly text: string;
+} {
   const operations = { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } };
   const limits = { "no overdraft": { atLeast: 0 } };
   return { path: "rules.json", text: JSON.stringify({ operations, limits, ...overrides }) };
@@ -16,11 +19,11 @@ export function transfer(id: string, source: string, target: string, amount: num
   return { id, operation: "transfer", input: { source, target, amount } };
 }
 
-export const accounts = `
+export const accountsTableSql = `
 create table accounts (account text primary key, balance bigint not null, note text default 'kept');
 insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
 
-/** Starts a server for a test file. Each call of `database` makes a schema and a role that owns it. */
+/** Starts a server for a test file. Each call to `createDatabase` creates a schema and a role that owns it. */
 export async function startTestServer() {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("These tests need PostgreSQL.");
@@ -29,7 +32,7 @@ export async function startTestServer() {
   await admin.connect();
   afterAll(() => admin.end().then(server.stop));
   let count = 0;
-  const database = async (setup = accounts) => {
+  const createDatabase = async (setup = accountsTableSql) => {
     count += 1;
     const role = `shop${count}`;
     await admin.query(`create role ${role} login; create schema authorization ${role}`);
@@ -37,7 +40,7 @@ export async function startTestServer() {
     await db.sql(setup);
     return { ...db, role };
   };
-  return { server, installation, admin, database };
+  return { server, installation, admin, createDatabase };
 }
 
 /** Returns test helpers for a database. Connections close when the test ends. */
@@ -61,12 +64,12 @@ export function openTestDatabase(url: string) {
     url,
     sql,
     connect,
-    balances: async () =>
+    readBalances: async () =>
       Object.fromEntries(await sql("select account::text, balance::text from accounts")),
     /** Returns whether any session is waiting for a lock. */
     isBlocked: async () => (await sql("select from pg_locks where not granted")).length > 0,
     open: async (options: Partial<AdmitterOptions> = {}) => {
-      const defaults = { ...tableOptions, sources: [rules()], onNotice: () => undefined };
+      const defaults = { ...tableOptions, sources: [createRulesFile()], onNotice: () => undefined };
       const admitter = await openAdmitter({ ...defaults, ...options });
       onTestFinished(admitter.close);
       return admitter;
@@ -74,12 +77,17 @@ export function openTestDatabase(url: string) {
     /** Runs `yichus admit` on `batch.csv` and `rules.json`. `flags` override the defaults. */
     admit: (files: Readonly<Record<string, string>>, flags: Record<string, string | true> = {}) => {
       const defaults = { database: url, table: "accounts", batch: "batch.csv" };
-      const all = { ...defaults, "key-column": "account", "balance-column": "balance", ...flags };
-      const args = Object.entries<string | true>(all).flatMap(([name, value]) =>
+      const allFlags = {
+        ...defaults,
+        "key-column": "account",
+        "balance-column": "balance",
+        ...flags,
+      };
+      const args = Object.entries<string | true>(allFlags).flatMap(([name, value]) =>
         value === true ? [`--${name}`] : [`--${name}`, value],
       );
       const spec = "spec.bosatsu" in files ? "spec.bosatsu" : "rules.json";
-      const fileEntries = Object.entries({ "rules.json": rules().text, ...files });
+      const fileEntries = Object.entries({ "rules.json": createRulesFile().text, ...files });
       const inputFiles = fileEntries.map(([name, text]) => ({ name, text }));
       return runInMemory(shellProgram, { args: ["admit", spec, ...args], files: inputFiles }, {});
     },

@@ -2,7 +2,10 @@ import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { type AdmissionMode, decide } from "../admission/decide/decide.ts";
 import { type BatchDecision, indexKeys } from "../admission/decide-batch.ts";
 import type { BalanceView } from "../admission/program/balances.ts";
-import { createProblemBuilderFor, type StartState } from "../admission/program/build-problem.ts";
+import {
+  createProblemBuilderFromBalances,
+  type StartState,
+} from "../admission/program/build-problem.ts";
 import type { AdmissionProgram } from "../admission/program/program.ts";
 import { getDefaultBalance } from "../admission/program/sparse-problem.ts";
 import type { ReplayMode } from "../admission/replay/orders.ts";
@@ -31,14 +34,17 @@ export type RowSnapshot = {
 };
 
 export type DecidedRows = Pick<BatchDecision, "problem" | "decision"> & {
-  /** Replays the decision on a state that has only the rows that were read. */
+  /** Runs the admitted operations through their handlers, on a state that contains only the rows that were read. */
   readonly replay: () => ReplayedRows;
 };
 
 type ReplayedRows = {
   readonly batchDecision: BatchDecision;
-  /** The keys that a handler looked up and the state lacked. The replay is valid only if they have no row. */
-  readonly missed: ReadonlySet<string>;
+  /**
+   * The keys that a handler looked up but did not find in the state. The replay is valid only if the table has no rows
+   * for them.
+   */
+  readonly missedKeys: ReadonlySet<string>;
 };
 
 /** Decides a batch on the rows that were read. */
@@ -50,7 +56,7 @@ export function decideRows(
 ): DecidedRows {
   const { scope, rows } = snapshot;
   const requests = entries.map(({ request }) => request);
-  const problem = createProblemBuilderFor(
+  const problem = createProblemBuilderFromBalances(
     scope.program,
     resolveBalances(snapshot),
     true,
@@ -58,25 +64,30 @@ export function decideRows(
   const decision = decide(problem, mode);
   const replayRows = (): ReplayedRows => {
     const startState = buildInitialState(model, snapshot);
-    const { program, missed } = watchMissedKeys(scope.program, startState.state);
+    const { program, missedKeys } = watchMissedKeys(scope.program, startState.state);
     checkView(program, startState.state, rows);
     const replayInput = { program, problem, requests, keyIndices: indexKeys(problem), startState };
-    // For generated handlers, one order still checks the decision against the bounds.
+    // Handlers that were generated from JSON rules cannot drift, but replaying one order still checks the decision
+    // against the bounds.
     const replayed = replayDecision(
       replayInput,
       decision,
       model.isDeclared ? "witness" : replayMode,
     );
-    const read = { requests, inputToJson: model.reader.inputToJson, operations: undefined };
+    const requestFields = {
+      requests,
+      inputToJson: model.reader.inputToJson,
+      operations: undefined,
+    };
     const batchDecision = {
-      ...read,
+      ...requestFields,
       problem,
       decision,
       replay: replayed,
       texts: model.texts,
       startState,
     };
-    return { batchDecision, missed };
+    return { batchDecision, missedKeys };
   };
   return { problem, decision, replay: replayRows };
 }
@@ -93,12 +104,15 @@ function resolveBalances({ scope, rows, canStore }: RowSnapshot): ReadonlyMap<st
   return balances;
 }
 
-/** The maximum number of rows to search for a suggestion, since each unknown key needs a scan. */
+/**
+ * Similar keys are suggested only if at most this many rows were read, because each unknown key needs a scan of all
+ * rows.
+ */
 const suggestionRowsMax = 100;
 
 function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot): StartState {
   const { add, build: buildDict } = types.createDictBuilder();
-  // The batch's own strings go in first, so that the handlers' lookups match by identity.
+  // The batch's own key strings are inserted first, so that the handlers' lookups match them by identity.
   let added = 0;
   for (const key of scope.keys) {
     const balance = rows.get(key);
@@ -121,14 +135,14 @@ function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot):
 function watchMissedKeys(
   program: AdmissionProgram,
   state: Value,
-): { readonly program: AdmissionProgram; readonly missed: ReadonlySet<string> } {
-  const missed = new Set<string>();
+): { readonly program: AdmissionProgram; readonly missedKeys: ReadonlySet<string> } {
+  const missedKeys = new Set<string>();
   let isInView = false;
   watchDict(state, {
-    missed: (key) => {
-      if (!isInView) missed.add(String(key));
+    onMissingKey: (key) => {
+      if (!isInView) missedKeys.add(String(key));
     },
-    listed: () => {
+    onListEntries: () => {
       if (isInView) return;
       throw createSourceError(
         program.cell.exported.location,
@@ -144,11 +158,11 @@ function watchMissedKeys(
     return result;
   };
   const balances: BalanceView = {
-    listAll: (now) => runInView(() => program.balances.listAll(now)),
+    listAll: (currentState) => runInView(() => program.balances.listAll(currentState)),
     diff: (before, after) => runInView(() => program.balances.diff(before, after)),
   };
   const viewListsAll = program.specification.view.tag === "balances";
-  return { program: viewListsAll ? { ...program, balances } : program, missed };
+  return { program: viewListsAll ? { ...program, balances } : program, missedKeys };
 }
 
 /**

@@ -12,7 +12,7 @@ function readCodeBlock(page: string, language: string): string {
   return new RegExp(`\`\`\`${language}.*\n([^]*?)\`\`\``).exec(text)?.[1] ?? "";
 }
 
-test("the PostgreSQL quick start commits a batch in five lines, and the service example runs after it", async () => {
+test("the five-line PostgreSQL quick start in the docs commits a batch, and the docs' service example then runs on the same database", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "yichus-postgres-"));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
   writeFileSync(join(cwd, "package.json"), "{}\n");
@@ -30,5 +30,5 @@ test("the PostgreSQL quick start commits a batch in five lines, and the service 
   writeFileSync(join(cwd, "service.mts"), readCodeBlock("services", "ts"));
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
-  expect(await db.balances()).toEqual({ ann: "50", bo: "190", cy: "60" });
+  expect(await db.readBalances()).toEqual({ ann: "50", bo: "190", cy: "60" });
 });

@@ -1,7 +1,8 @@
 import { readFileSync, writeSync } from "node:fs";
 import { AdmissionError, type Operation, openAdmitter } from "./index.ts";
 
-// A service for faults.test.ts: submits the operations of a job file, and prints each verdict once it has it.
+// A worker process for faults.test.ts. It submits the operations in a job file, and prints each verdict as soon as it
+// arrives.
 
 const { options, operations } = JSON.parse(readFileSync(process.argv[2] ?? "", "utf8"));
 const admitter = await openAdmitter({ ...options, onNotice: () => undefined });

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { rules, startTestServer, transfer } from "./database.testing.ts";
+import { createRulesFile, startTestServer, transfer } from "./database.testing.ts";
 
-const { server, database } = await startTestServer();
+const { server, createDatabase } = await startTestServer();
 
 let seed = Number(process.env["TEST_SEED"] ?? 1) + 1000;
 
@@ -18,12 +18,12 @@ function randomBelow(limit: number): number {
   return seed % limit;
 }
 
-const [initialBalance, cap, existingKeys] = [100, 250, 8];
+const [initialBalance, cap, existingKeyCount] = [100, 250, 8];
 
 /** The table has no constraints, so only admission enforces the bounds. A trigger records any row that violates them. */
 const schema = `
 create table accounts (account text primary key, balance bigint not null);
-insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${existingKeys - 1}) as g;
+insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${existingKeyCount - 1}) as g;
 create table plain_transfers (source text, target text, amount int);
 create table violations (like accounts);
 create function record() returns trigger language plpgsql as $$
@@ -33,46 +33,49 @@ create trigger record after insert or update on accounts
 
 const limits = { floor: { atLeast: 0 }, cap: { atMost: cap } };
 
-/** Most transfers contend for the existing keys. The others keep creating keys. */
+/** Most transfers contend for the existing keys. The others create new keys throughout the run. */
 const operations = Array.from({ length: 360 }, (_, index) => {
-  const key = () =>
-    randomBelow(5) > 0 ? `k${randomBelow(existingKeys)}` : `new${Math.floor(index / 30)}`;
-  return transfer(`t${index}`, key(), key(), 1 + randomBelow(60));
+  const pickKey = () =>
+    randomBelow(5) > 0 ? `k${randomBelow(existingKeyCount)}` : `new${Math.floor(index / 30)}`;
+  return transfer(`t${index}`, pickKey(), pickKey(), 1 + randomBelow(60));
 });
 
-/** Forwards to the server, but cuts connections during batches: before a write, before COMMIT or after it. */
+/**
+ * Starts a proxy to the server that drops the connection in some batches: before the write, before COMMIT or after
+ * COMMIT.
+ */
 async function startFaultyProxy(directory: string) {
-  const cuts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
+  const disconnectCounts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
   let batches = 0;
   const proxy = createServer((client) => {
     const backend = connect(join(server.directory, ".s.PGSQL.5432"));
-    const cut = (): void => {
+    const disconnect = (): void => {
       client.destroy();
       backend.destroy();
     };
-    for (const socket of [client, backend]) socket.on("error", cut).on("close", cut);
-    let fault: number | undefined;
+    for (const socket of [client, backend]) socket.on("error", disconnect).on("close", disconnect);
+    let cyclePosition: number | undefined;
     let isCommitting = false;
     client.on("data", (bytes: Buffer) => {
-      if (bytes.includes("begin isolation")) fault = batches++ % 9;
+      if (bytes.includes("begin isolation")) cyclePosition = batches++ % 9;
       const isCommit = bytes.includes("commit\0");
-      if (fault === 2 && bytes.includes("write\0")) cuts.beforeWrite += 1;
-      else if (fault === 5 && isCommit) cuts.beforeCommit += 1;
+      if (cyclePosition === 2 && bytes.includes("write\0")) disconnectCounts.beforeWrite += 1;
+      else if (cyclePosition === 5 && isCommit) disconnectCounts.beforeCommit += 1;
       else {
-        isCommitting = fault === 8 && isCommit;
+        isCommitting = cyclePosition === 8 && isCommit;
         return void backend.write(bytes);
       }
-      return cut();
+      return disconnect();
     });
     backend.on("data", (bytes: Buffer) => {
       if (!isCommitting) return void client.write(bytes);
-      cuts.afterCommit += 1;
-      return cut();
+      disconnectCounts.afterCommit += 1;
+      return disconnect();
     });
   });
   await once(proxy.listen(join(directory, ".s.PGSQL.5432")), "listening");
   onTestFinished(() => void proxy.close());
-  return cuts;
+  return disconnectCounts;
 }
 
 /** Runs a worker, and kills it with SIGKILL after `killAfter` verdicts. Returns the verdicts that it printed. */
@@ -95,11 +98,14 @@ async function runPlainTransfers(client: pg.Client): Promise<void> {
   for (let count = 0; count < 3; count += 1) await runPlainTransfer(client);
 }
 
-/** Makes one guarded transfer in plain SQL. It locks its source first, so it can deadlock with a batch. */
+/**
+ * Makes one transfer in plain SQL, if it keeps both balances within their bounds. It locks its source row first, so it
+ * can deadlock with a batch.
+ */
 async function runPlainTransfer(client: pg.Client): Promise<void> {
   const [source, target, amount] = [
-    `k${randomBelow(existingKeys)}`,
-    `k${randomBelow(existingKeys)}`,
+    `k${randomBelow(existingKeyCount)}`,
+    `k${randomBelow(existingKeyCount)}`,
     1 + randomBelow(60),
   ];
   const change = `update accounts set balance = balance + $2 where account = $1 and balance + $2 between 0 and ${cap}`;
@@ -116,12 +122,12 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 }
 
 test("each id is applied exactly once despite killed workers, dropped connections and a concurrent SQL writer", async () => {
-  const db = await database(schema);
+  const db = await createDatabase(schema);
   const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  const cuts = await startFaultyProxy(directory);
+  const disconnectCounts = await startFaultyProxy(directory);
   const options = {
-    sources: [rules({ limits, newKeys: 0 })],
+    sources: [createRulesFile({ limits, newKeys: 0 })],
     database: `postgres://${db.role}@/postgres?host=${directory}`,
     table: "accounts",
     keyColumn: "account",
@@ -150,7 +156,7 @@ test("each id is applied exactly once despite killed workers, dropped connection
   await pendingTransfers;
 
   const getIdsWithVerdict = (verdict: string) =>
-    verdicts.flatMap(([id, it]) => (it === verdict ? [id] : []));
+    verdicts.flatMap(([id, actualVerdict]) => (actualVerdict === verdict ? [id] : []));
   const recorded = new Set((await db.sql("select id from yichus_applied_accounts_balance")).flat());
   const [admitted, alreadyApplied] = [
     getIdsWithVerdict("admitted"),
@@ -162,7 +168,7 @@ test("each id is applied exactly once despite killed workers, dropped connection
 
   const plainRows = (await sqlWriter.query("table plain_transfers")).rows;
   const expected = new Map(
-    Array.from({ length: existingKeys }, (_, index) => [`k${index}`, initialBalance]),
+    Array.from({ length: existingKeyCount }, (_, index) => [`k${index}`, initialBalance]),
   );
   const applied = operations.filter(({ id }) => recorded.has(id)).map(({ input }) => input);
   for (const { source, target, amount } of [...applied, ...plainRows]) {
@@ -172,12 +178,12 @@ test("each id is applied exactly once despite killed workers, dropped connection
   const rows = await db.sql("select account, balance::int from accounts");
   expect(Object.fromEntries(rows)).toEqual(Object.fromEntries(expected));
   expect(await db.sql("select sum(balance)::int from accounts")).toEqual([
-    [existingKeys * initialBalance],
+    [existingKeyCount * initialBalance],
   ]);
   expect(await db.sql("table violations")).toEqual([]);
 
   const eventCounts = {
-    ...cuts,
+    ...disconnectCounts,
     plain: plainRows.length,
     deferred: getIdsWithVerdict("deferred").length,
   };

@@ -20,7 +20,7 @@ export type IdsOptions = {
 
 const definition = `(id text collate "C" primary key, operation text not null, input text not null, applied_at timestamptz not null default now())`;
 
-/** Returns the ids table, and creates it on first use. A dry run gets undefined instead of creating it. */
+/** Returns the ids table, and creates it on first use. In a dry run, returns undefined if the table does not exist yet. */
 export async function openIdsTable(
   session: QuerySession,
   table: BalanceTable,
@@ -62,7 +62,7 @@ async function tryCreateTable(session: QuerySession, sql: string): Promise<strin
     await session({ text: `create table ${sql} ${definition}` });
     return undefined;
   } catch (error) {
-    if (error instanceof QueryFailure && error.state !== undefined) return error.message;
+    if (error instanceof QueryFailure && error.sqlState !== undefined) return error.message;
     throw error;
   }
 }

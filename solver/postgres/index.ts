@@ -50,7 +50,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     mode: "greedy",
     replay: "all",
     isDryRun: false,
-    failsOnReuse: false,
+    failsOnIdConflict: false,
   });
   const { enqueue, close } = createBatcher(target, { batchMax, queueMax });
   return {

@@ -17,7 +17,10 @@ export type TableModel = {
   readonly texts: CompiledSources["texts"];
   readonly types: ValueTypes;
   readonly reader: RequestReader;
-  /** True for JSON rules, whose generated handlers cannot drift. */
+  /**
+   * Whether the program was generated from JSON rules, in which case its handlers cannot differ from the
+   * specification.
+   */
   readonly isDeclared: boolean;
 };
 
@@ -58,7 +61,7 @@ export function loadTableModel(compiled: CompiledSources, isDeclared: boolean): 
   };
 }
 
-/** Throws an `AdmissionError` if the id cannot be stored unchanged. */
+/** Creates the entry for a request. Throws an `AdmissionError` if its id cannot be stored unchanged. */
 export function createBatchEntry({ program }: TableModel, request: OperationRequest): BatchEntry {
   const { id, handler, input } = request;
   if (id.includes("\0") || !id.isWellFormed() || Buffer.byteLength(id) > idBytesMax) {
@@ -67,7 +70,7 @@ export function createBatchEntry({ program }: TableModel, request: OperationRequ
       `The id ${quoteInput(id)} cannot be stored; use valid Unicode without NUL, of at most ${idBytesMax} bytes.`,
     );
   }
-  const rows = program.specification.operations.get(handler)?.rows ?? [];
+  const rows = program.specification.operations.get(handler)?.declaredEffects ?? [];
   return {
     request,
     footprint: rows.map(({ key }) => asKeyString(program.evaluation.call(key, input))),

@@ -7,8 +7,8 @@ import { readRows } from "./statements.ts";
 import type { BalanceTable } from "./table.ts";
 
 /**
- * Checks the keys that bounds and properties name, and returns a warning for each that has no row. Throws an
- * `AdmissionError` if the invariant could never apply or could not be evaluated.
+ * Checks the keys that the specification's bounds and properties refer to, and returns a warning for each key that has
+ * no row. Throws an `AdmissionError` if a bound or property could never apply or could not be evaluated.
  */
 export async function checkNamedKeys(
   session: QuerySession,
@@ -17,9 +17,11 @@ export async function checkNamedKeys(
 ): Promise<readonly string[]> {
   const { bounds, properties } = program.specification;
   const namedKeys = [
-    ...bounds.flatMap(({ name, key }) => (key === undefined ? [] : { name, key, isRead: false })),
+    ...bounds.flatMap(({ name, key }) =>
+      key === undefined ? [] : { name, key, needsBalance: false },
+    ),
     ...[...bounds.map(({ name, sum = [] }) => ({ name, keys: sum })), ...properties].flatMap(
-      ({ name, keys }) => keys.map((key) => ({ name, key, isRead: true })),
+      ({ name, keys }) => keys.map((key) => ({ name, key, needsBalance: true })),
     ),
   ];
   const findExistingKeys = async (keys: readonly string[]) => {
@@ -30,13 +32,15 @@ export async function checkNamedKeys(
     namedKeys.length === 0 ? [] : await findExistingKeys(namedKeys.map(({ key }) => key)),
   );
   const warnings: string[] = [];
-  for (const { name, key, isRead } of namedKeys.filter((each) => !existingKeys.has(each.key))) {
+  for (const { name, key, needsBalance } of namedKeys.filter(
+    (each) => !existingKeys.has(each.key),
+  )) {
     const problem = `${table.sql} has no key ${quoteInput(key)}, which the limit ${quoteInput(name)} names`;
     const [similarKey] = await findExistingKeys([key, key.trim(), key.trim().toLowerCase()]);
     if (similarKey !== undefined) {
       throw new AdmissionError("setup", `${problem}; did you mean ${quoteInput(similarKey)}?`);
     }
-    if (!table.canStore(key) || (isRead && getDefaultBalance(program, key) === undefined)) {
+    if (!table.canStore(key) || (needsBalance && getDefaultBalance(program, key) === undefined)) {
       throw new AdmissionError("setup", `${problem}; correct the key or insert its row.`);
     }
     warnings.push(`${problem}.`);

@@ -11,23 +11,34 @@ import { inspectTable, type TableOptions } from "./table.ts";
 type TargetOptions = TableOptions &
   IdsOptions &
   DecisionSettings &
-  Pick<CommitTarget, "failsOnReuse"> & { readonly database: string };
+  Pick<CommitTarget, "failsOnIdConflict"> & { readonly database: string };
 
-/** Connects and checks the tables. The caller must drop the target's connection. */
+/** Connects to the database and checks the tables. The caller must disconnect the returned target's connection. */
 export async function openTarget(model: TableModel, options: TargetOptions): Promise<CommitTarget> {
-  const { searchBound, mode, replay, isDryRun, failsOnReuse } = options;
+  const { searchBound, mode, replay, isDryRun, failsOnIdConflict } = options;
   const connection = createLazyConnection(options.database);
-  const writes = model.program.specification.newKey === undefined ? "update" : "create";
+  const writeAccess =
+    model.program.specification.defaultBalance === undefined ? "update" : "create";
   try {
-    const session = await connection.session();
-    const table = await inspectTable(session, options, isDryRun ? "read" : writes);
+    const session = await connection.getSession();
+    const table = await inspectTable(session, options, isDryRun ? "read" : writeAccess);
     for (const warning of await checkNamedKeys(session, table, model.program)) {
       options.onNotice(warning);
     }
     const ids = await openIdsTable(session, table, options);
-    return { connection, model, table, ids, searchBound, mode, replay, isDryRun, failsOnReuse };
+    return {
+      connection,
+      model,
+      table,
+      ids,
+      searchBound,
+      mode,
+      replay,
+      isDryRun,
+      failsOnIdConflict,
+    };
   } catch (error) {
-    await connection.drop();
+    await connection.disconnect();
     if (!(error instanceof QueryFailure)) throw error;
     const { message, cause } = error;
     throw new AdmissionError("database", `The database cannot be used: ${message}.`, { cause });

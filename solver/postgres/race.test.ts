@@ -4,7 +4,7 @@ import { convertRuleSources } from "../declared/convert-rules.ts";
 import { expectNoRace } from "../race/library/expect-no-race.ts";
 import { type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { compileModel } from "./compile-model.ts";
-import { accounts, rules, transfer } from "./database.testing.ts";
+import { accountsTableSql, createRulesFile, transfer } from "./database.testing.ts";
 import { openIdsTable } from "./ids-table.ts";
 import type { Operation } from "./index.ts";
 import { createOperationReader } from "./read-operation.ts";
@@ -13,20 +13,23 @@ import { inspectTable } from "./table.ts";
 
 type Batches = Readonly<Record<string, readonly Operation[]>>;
 
-/** Races the batches through `commitBatch`. Every interleaving must match the outcome of some serial order. */
+/**
+ * Runs the batches concurrently through `commitBatch`, in every interleaving. Each interleaving must have the same
+ * outcome as some serial order.
+ */
 async function raceBatches(
   batches: Batches,
   ruleOverrides: object = {},
-  edit = (sql: string): string => sql,
+  editSql = (sql: string): string => sql,
 ) {
-  const programSources = await convertRuleSources([rules(ruleOverrides)]);
+  const programSources = await convertRuleSources([createRulesFile(ruleOverrides)]);
   if (!programSources.ok) throw new Error(programSources.error);
   const model = compileModel(programSources.value, "error", () => undefined);
   const read = createOperationReader(model, {});
   let tables: Pick<CommitTarget, "table" | "ids"> | undefined;
   const schema = (pool: pg.Pool) =>
     withSession(pool, async (session) => {
-      await session({ text: accounts });
+      await session({ text: accountsTableSql });
       const names = { table: "accounts", keyColumn: "account", balanceColumn: "balance" };
       const table = await inspectTable(session, names, "create");
       const ids = await openIdsTable(session, table, {
@@ -37,21 +40,27 @@ async function raceBatches(
       await session({ text: `alter table ${ids?.sql} drop applied_at` });
       tables = { table, ids };
     });
-  const call = (batch: readonly Operation[]) => (pool: pg.Pool) =>
+  const createCall = (batch: readonly Operation[]) => (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       if (tables === undefined) throw new Error("the schema has not run");
       const editedSession: QuerySession = (...statements) =>
-        session(...statements.map((each) => ({ ...each, text: edit(each.text) })));
-      const connection = { session: async () => editedSession, drop: async () => undefined };
+        session(...statements.map((each) => ({ ...each, text: editSql(each.text) })));
+      const connection = {
+        getSession: async () => editedSession,
+        disconnect: async () => undefined,
+      };
       const settings = { searchBound: 8, mode: "greedy", replay: "all" } as const;
       const target = { ...tables, ...settings, connection, model };
       const { alreadyApplied, batchDecision } = await commitBatch(
-        { ...target, isDryRun: false, failsOnReuse: false },
+        { ...target, isDryRun: false, failsOnIdConflict: false },
         batch.map(read),
       );
-      return { known: alreadyApplied.size, admitted: batchDecision.decision.admitted };
+      return {
+        alreadyAppliedCount: alreadyApplied.size,
+        admitted: batchDecision.decision.admitted,
+      };
     });
-  const calls = Object.entries(batches).map(([name, batch]) => [name, call(batch)]);
+  const calls = Object.entries(batches).map(([name, batch]) => [name, createCall(batch)]);
   return expectNoRace({ schema, calls: Object.fromEntries(calls) });
 }
 
@@ -72,11 +81,11 @@ const contendingBatches = {
   ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
 };
 
-test("two batches that contend for a balance and an id have no race", async () => {
+test("two concurrent batches that share a balance and an operation id are serializable", async () => {
   expect(Number((await raceBatches(contendingBatches)).orders)).toBeGreaterThan(2);
 });
 
-test("two batches that bound a sum over different keys race once the row locks are removed", async () => {
+test("two concurrent batches that debit different keys of one bounded sum are serializable only with the row locks", async () => {
   const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
   const operations = { spend: { takes: ["source"], amount: "amount" } };
   const spend = (source: string) => [
@@ -84,15 +93,15 @@ test("two batches that bound a sum over different keys race once the row locks a
   ];
   const batches = { ana: spend("ann"), ben: spend("bo") };
   await raceBatches(batches, { limits, operations });
-  const unlocked = raceBatches(batches, { limits, operations }, (sql) =>
+  const raceWithoutLocks = raceBatches(batches, { limits, operations }, (sql) =>
     sql.replace(" for no key update", ""),
   );
-  await expect(unlocked).rejects.toThrow(/interleavings of ana and ben fail/);
+  await expect(raceWithoutLocks).rejects.toThrow(/interleavings of ana and ben fail/);
 });
 
 // The restart after a conflict multiplies the interleavings, so this race is run by the nightly workflow.
 if (process.env["TEST_ALL"] !== undefined) {
-  test("two batches that create keys of one sum have no race", async () => {
+  test("two concurrent batches that create different keys of one bounded sum are serializable", async () => {
     const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
     const batches = {
       ana: [transfer("a", "ann", "dee", 40)],

@@ -7,7 +7,10 @@ import { createInputError } from "../program/input-error.ts";
 import { AdmissionError } from "./error.ts";
 import { type BatchEntry, createBatchEntry, type TableModel } from "./model.ts";
 
-/** Returns a reader for the operations that callers submit. Both this function and the reader throw on invalid input. */
+/**
+ * Returns a function that parses a submitted operation. Throws if the layout is invalid, and the returned function
+ * throws if the operation is invalid.
+ */
 export function createOperationReader(
   model: TableModel,
   layout: FileLayout,
@@ -22,17 +25,20 @@ export function createOperationReader(
         "An operation needs a non-empty string `id`, the name of its `operation`, and an `input`.",
       );
     }
-    const errorAt = (pointer: string, message: string, hint?: string) =>
+    const createFieldError = (pointer: string, message: string, hint?: string) =>
       createInputError(`Operation ${quoteInput(id)}: at ${pointer}: ${message}.`, hint);
-    const json = toExactJson(input, 0, (message) => errorAt("/input", message));
+    const json = toExactJson(input, 0, (message) => createFieldError("/input", message));
     const amounts = scale === 0 ? undefined : amountFields.get(operation);
     const scaled =
       amounts === undefined
         ? json
         : toMinorUnits(json, { amounts, scale }, (pointer, reason) =>
-            errorAt(`/input${pointer}`, reason),
+            createFieldError(`/input${pointer}`, reason),
           );
-    return createBatchEntry(model, model.reader.read({ id, operation, input: scaled }, errorAt));
+    return createBatchEntry(
+      model,
+      model.reader.read({ id, operation, input: scaled }, createFieldError),
+    );
   };
 }
 

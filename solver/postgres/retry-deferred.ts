@@ -4,8 +4,9 @@ import type { BatchDecision } from "../admission/decide-batch.ts";
 import { add, type Int, subtract } from "../bosatsu/evaluate/int.ts";
 
 /**
- * Returns the indexes of the deferred operations that the next batch could admit: those that fit within the balances
- * after this write, either alone or after earlier retryable operations.
+ * Returns the indexes of the deferred operations that the next batch could admit. An operation qualifies if it stays
+ * within the bounds when applied to the balances after this write, either alone or after the retryable operations
+ * before it.
  */
 export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet<number> {
   const retryable = new Set<number>();

@@ -9,7 +9,7 @@ const conflictsMax = 100;
 /** The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. */
 const reconnectsMax = 10;
 
-/** Makes `transact` roll back and start again. */
+/** An error that makes `transact` roll back and run the transaction again. */
 export class TransactionConflict extends Error {}
 
 /**
@@ -27,11 +27,11 @@ export async function transact<Result>(
       throw error;
     });
   };
-  const failures = { conflicts: 0, losses: 0 };
+  const failures = { conflicts: 0, connectionLosses: 0 };
   for (;;) {
     let session: QuerySession | undefined;
     try {
-      session = await connection.session();
+      session = await connection.getSession();
       return await work(session, createCommit(session));
     } catch (error) {
       await rollBackOrDisconnect(connection, isUsableAfter(error) ? session : undefined);
@@ -45,27 +45,27 @@ async function rollBackOrDisconnect(
   connection: DatabaseConnection,
   session: QuerySession | undefined,
 ): Promise<void> {
-  if (session === undefined) return connection.drop();
-  await session({ text: "rollback" }).catch(connection.drop);
+  if (session === undefined) return connection.disconnect();
+  await session({ text: "rollback" }).catch(connection.disconnect);
 }
 
 /** Counts the failure, and returns whether to retry. Waits first if the connection was lost. */
 async function prepareRetry(
   error: unknown,
-  failures: { conflicts: number; losses: number },
+  failures: { conflicts: number; connectionLosses: number },
 ): Promise<boolean> {
   if (isConflict(error)) {
     failures.conflicts += 1;
     return failures.conflicts <= conflictsMax;
   }
-  if (!isConnectionLost(error) || failures.losses === reconnectsMax) return false;
-  await setTimeout(5 * 2 ** failures.losses);
-  failures.losses += 1;
+  if (!isConnectionLost(error) || failures.connectionLosses === reconnectsMax) return false;
+  await setTimeout(5 * 2 ** failures.connectionLosses);
+  failures.connectionLosses += 1;
   return true;
 }
 
 function hasSqlState(error: unknown, states: RegExp): boolean {
-  return error instanceof QueryFailure && states.test(error.state ?? "");
+  return error instanceof QueryFailure && states.test(error.sqlState ?? "");
 }
 
 /** Matches serialization failures and deadlocks. */
@@ -73,22 +73,25 @@ function isConflict(error: unknown): boolean {
   return error instanceof TransactionConflict || hasSqlState(error, /^(?:40001|40P01)$/);
 }
 
-/** Matches no reply at all, connection exceptions, shutdowns, idle timeouts and too many connections. */
+/**
+ * Matches a missing reply, a connection exception, a server shutdown, an idle timeout and the error for too many
+ * connections.
+ */
 function isConnectionLost(error: unknown): boolean {
   return hasSqlState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
 }
 
 /** Matches the SQLSTATE classes that concern the server or the schema. Triggers can raise any other class. */
-function isSystemic(error: unknown): boolean {
+function isServerOrSchemaError(error: unknown): boolean {
   return hasSqlState(error, /^(?:$|0[8A]|2[58]|3[DF]|4[02]|5[3578]|F0|XX)/);
 }
 
 /**
- * Returns whether the connection can be reused after an error. After a failover, for example, the old connection leads
- * to a read-only server.
+ * Returns whether the connection can be reused after an error. It cannot after a server error: after a failover, for
+ * example, the old connection leads to a read-only server.
  */
 function isUsableAfter(error: unknown): boolean {
-  return isConflict(error) || !isSystemic(error);
+  return isConflict(error) || !isServerOrSchemaError(error);
 }
 
 function toReportedError(error: unknown): unknown {
@@ -100,7 +103,7 @@ function toReportedError(error: unknown): unknown {
   }
   if (!(error instanceof QueryFailure)) return error;
   const { message, cause } = error;
-  return isSystemic(error)
+  return isServerOrSchemaError(error)
     ? new AdmissionError("database", `Nothing was written: ${message}.`, { cause })
     : new AdmissionError("operation", `PostgreSQL rejected the write: ${message}.`, { cause });
 }

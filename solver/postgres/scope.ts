@@ -3,9 +3,9 @@ import type { BatchEntry } from "./model.ts";
 
 /** The part of the table and of the specification that a batch depends on. */
 export type BatchScope = {
-  /** The footprints, and every key of each sum and property that they touch. */
+  /** The keys that the operations declare, plus every key of each sum and property that includes one of them. */
   readonly keys: ReadonlySet<string>;
-  /** The keys of each of those sums and properties. */
+  /** One list of keys for each of those sums and properties. */
   readonly groups: readonly (readonly string[])[];
   /** The program without the sums and properties that the batch cannot change. */
   readonly program: AdmissionProgram;

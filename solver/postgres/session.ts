@@ -17,17 +17,17 @@ export type QuerySession = (
   ...statements: readonly SqlStatement[]
 ) => Promise<readonly QueryRows[]>;
 
-/** An error from the server or the driver, as opposed to one of ours. */
+/** An error that comes from the server or the driver rather than from this package. */
 export class QueryFailure extends Error {
   /** The SQLSTATE, if the server answered. */
-  readonly state: string | undefined;
+  readonly sqlState: string | undefined;
   /** The table whose constraint was violated. */
   readonly table: string | undefined;
   constructor(cause: unknown) {
     const { message, code, severity, table } = cause as Partial<pg.DatabaseError>;
-    // A refused connection to several addresses has a code but no message.
+    // When a host has several addresses and all refuse the connection, the error has a code but no message.
     super(message || code, { cause });
-    this.state = severity === undefined ? undefined : code;
+    this.sqlState = severity === undefined ? undefined : code;
     this.table = table;
   }
 }
@@ -61,8 +61,8 @@ export function createSession(client: pg.ClientBase, isDirect: boolean): QuerySe
 }
 
 /**
- * Encodes an array several times faster than the driver does. JSON escapes quotes and backslashes as an array
- * literal does; a list with any other escape is left to the driver.
+ * Encodes an array as a PostgreSQL array literal, several times faster than the driver does. JSON escapes quotes and
+ * backslashes in the same way as an array literal. An array that needs any other escape is left to the driver.
  */
 function encodeParameter(value: Parameter): Parameter {
   if (typeof value === "string") return value;

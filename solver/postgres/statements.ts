@@ -6,17 +6,17 @@ import type { BalanceTable } from "./table.ts";
 // All the SQL of a batch. Names are quoted identifiers, and keys, ids and amounts are parameters.
 
 /**
- * How long a client may hold its locks without sending a statement, in milliseconds. One millisecond per operation is
- * added.
+ * The base time for which a client may hold its locks without sending a statement, in milliseconds. `begin` adds one
+ * millisecond per operation.
  */
 const idleMsMax = 60_000;
 
 /**
- * Begins the transaction. Read committed lets a statement that waited for a lock see what its holder wrote. The
- * settings are local because a pooler forgets session settings.
+ * Begins the transaction. Under read committed, a statement that waited for a lock sees what the lock's holder wrote.
+ * The timeout is set with `set local`, because a connection pooler does not preserve session settings.
  */
-export function begin(operations: number): SqlStatement {
-  const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operations}`;
+export function begin(operationCount: number): SqlStatement {
+  const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operationCount}`;
   return { text: `begin isolation level read committed; ${timeout}` };
 }
 
@@ -57,9 +57,9 @@ export type NewRows = { readonly keys: string[]; readonly balances: string[] };
 
 /** Inserts rows in key order, and selects how many now have the intended key and balance. */
 export function createRows(table: BalanceTable, { keys, balances }: NewRows): SqlStatement {
-  const { key, balance, amounts } = quoteColumns(table);
+  const { key, balance, amountArrayType } = quoteColumns(table);
   const text = `
-with wanted (key, balance) as (select * from unnest($1::${table.key.cast}[], $2::${amounts})),
+with wanted (key, balance) as (select * from unnest($1::${table.key.cast}[], $2::${amountArrayType})),
 created as (
   insert into ${table.sql} as a (${key}, ${balance}) select key, balance from wanted order by key
   on conflict (${key}) do nothing returning a.${key} as key, a.${balance} as balance)
@@ -84,13 +84,13 @@ export function write(
   changes: RowChanges,
   applied: AppliedOperations,
 ): SqlStatement {
-  const { key, balance, amounts } = quoteColumns(table);
+  const { key, balance, amountArrayType } = quoteColumns(table);
   const text = `
 with recorded as (
   insert into ${ids.sql} (id, operation, input) select * from unnest($1::text[], $2::text[], $3::text[])),
 changed as (
   update ${table.sql} as a set ${balance} = a.${balance} + c.delta
-  from unnest($4::${table.key.cast}[], $5::${amounts}, $6::${amounts}) as c (key, delta, balance)
+  from unnest($4::${table.key.cast}[], $5::${amountArrayType}, $6::${amountArrayType}) as c (key, delta, balance)
   where a.${key} = c.key returning a.${balance} = c.balance as is_intended)
 select count(*)::text from changed where is_intended`;
   const { keys, deltas, balances } = changes;
@@ -99,6 +99,10 @@ select count(*)::text from changed where is_intended`;
 }
 
 function quoteColumns({ key, balance }: BalanceTable) {
-  const amounts = balance.type === "numeric" ? "numeric[]" : "bigint[]";
-  return { key: quoteIdentifier(key.name), balance: quoteIdentifier(balance.name), amounts };
+  const amountArrayType = balance.type === "numeric" ? "numeric[]" : "bigint[]";
+  return {
+    key: quoteIdentifier(key.name),
+    balance: quoteIdentifier(balance.name),
+    amountArrayType,
+  };
 }

@@ -68,7 +68,7 @@ export function requirePrivilege(
   table: string,
 ): void {
   const denied = columns
-    .filter(({ may }) => !may[privilege])
+    .filter(({ may: hasPrivilege }) => !hasPrivilege[privilege])
     .map(({ name }) => quoteIdentifier(name));
   if (denied.length === 0) return;
   throw createSetupError(

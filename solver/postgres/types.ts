@@ -8,8 +8,9 @@ export type AdmitterOptions = {
   readonly database: string;
   /** The table of balances: `name` or `schema.name`, spelled exactly as in the catalog. */
   readonly table: string;
-  /** A column with a unique index. */
+  /** The column that holds the keys. It must have a unique index. */
   readonly keyColumn: string;
+  /** The column that holds the balances. */
   readonly balanceColumn: string;
   /** The number of decimal places of a `numeric` balance column. Amounts are then decimal, such as `"12.50"`. */
   readonly scale?: number | undefined;
@@ -21,7 +22,7 @@ export type AdmitterOptions = {
   readonly batchMax?: number | undefined;
   /** The maximum number of operations that may await a verdict. Default: 10,000. */
   readonly queueMax?: number | undefined;
-  /** The maximum number of operations to search together for a property. Default: 8. */
+  /** The size of the largest group of operations whose orders are searched to check a property. Default: 8. */
   readonly searchBound?: number | undefined;
   /** Whether lints are errors (the default) or warnings. */
   readonly lints?: "error" | "warn" | undefined;

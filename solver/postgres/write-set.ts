@@ -12,7 +12,7 @@ export type WriteSet = {
   readonly created: NewRows;
 };
 
-/** Returns what the admitted operations write, or undefined if there are none. */
+/** Returns the changes that the admitted operations make to the tables, or undefined if no operation was admitted. */
 export function buildWriteSet(
   { problem, decision }: DecidedRows,
   entries: readonly BatchEntry[],

@@ -1,7 +1,7 @@
 import type { SourceLocation } from "../bosatsu/tree/source.ts";
 import type { External, Externals, Fn, Opaque, Value } from "../bosatsu/tree/value.ts";
 
-/** The Bosatsu package whose externals this module implements. */
+/** The Bosatsu package whose externals (functions implemented in JavaScript) this module provides. */
 export const ioPackage = "Yichus/IO";
 
 /** A program's mutable cell. Cells are compared by identity, not by name. */
@@ -11,7 +11,10 @@ export type Cell = Opaque & {
   readonly initial: Value;
 };
 
-/** An `IO` value. It only describes accesses; the engine that runs it decides what happens between them. */
+/**
+ * A Bosatsu `IO` value. It only describes reads and writes of cells. The interpreter that runs it decides what happens
+ * between them.
+ */
 export type IoAction = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "pure"; readonly value: Value }
     | { readonly tag: "bind"; readonly first: IoAction; readonly next: Fn }
@@ -26,54 +29,60 @@ export type IoAction = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "await"; readonly cell: Cell; readonly ready: Fn }
   );
 
-/** The externals of Yichus/IO. A write records its source location, so that a drift can be traced to it. */
+/**
+ * The JavaScript implementations of the external functions of Yichus/IO. `write` is created separately for each source
+ * location that uses it, so that a wrong write can be traced to its line.
+ */
 export const ioExternals: Externals = new Map([
   [
     ioPackage,
     new Map<string, External>([
       [
         "pure",
-        plainExternal((value) =>
-          action({ opaque: "IO", tag: "pure", value: requireArgument(value) }),
+        createExternal((value) =>
+          createAction({ opaque: "IO", tag: "pure", value: requireArgument(value) }),
         ),
       ],
       [
         "bind",
-        plainExternal((first, next) =>
-          action({ opaque: "IO", tag: "bind", first: asAction(first), next: asFn(next) }),
+        createExternal((first, next) =>
+          createAction({ opaque: "IO", tag: "bind", first: asAction(first), next: asFn(next) }),
         ),
       ],
-      ["cell", plainExternal((name, initial) => createCell(name, initial))],
-      ["read", plainExternal((cell) => action({ opaque: "IO", tag: "read", cell: asCell(cell) }))],
-      ["write", { tag: "located", at: createWriteExternal }],
+      ["cell", createExternal((name, initial) => createCell(name, initial))],
+      [
+        "read",
+        createExternal((cell) => createAction({ opaque: "IO", tag: "read", cell: asCell(cell) })),
+      ],
+      ["write", { tag: "located", createValue: createWriteExternal }],
       [
         "transaction",
-        plainExternal((program) =>
-          action({ opaque: "IO", tag: "transaction", program: asAction(program) }),
+        createExternal((program) =>
+          createAction({ opaque: "IO", tag: "transaction", program: asAction(program) }),
         ),
       ],
       [
         "await",
-        plainExternal((cell, ready) =>
-          action({ opaque: "IO", tag: "await", cell: asCell(cell), ready: asFn(ready) }),
+        createExternal((cell, ready) =>
+          createAction({ opaque: "IO", tag: "await", cell: asCell(cell), ready: asFn(ready) }),
         ),
       ],
     ]),
   ],
 ]);
 
-function plainExternal(fn: Fn): External {
+function createExternal(fn: Fn): External {
   return { tag: "plain", value: fn };
 }
 
 /** Type-checks an object literal as an `IoAction`, where only a `Value` is expected. */
-function action(literal: IoAction): IoAction {
+function createAction(literal: IoAction): IoAction {
   return literal;
 }
 
 function createWriteExternal(location: SourceLocation): Value {
   return (cell, value) =>
-    action({
+    createAction({
       opaque: "IO",
       tag: "write",
       cell: asCell(cell),

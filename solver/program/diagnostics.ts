@@ -21,7 +21,10 @@ export type Diagnostic = {
   readonly severity: "error" | "lint";
   readonly message: string;
   readonly hint: string | undefined;
-  /** The source location, or `undefined` if the diagnostic concerns the sources as a whole. */
+  /**
+   * The source location, or `undefined` if the diagnostic concerns the sources as a whole. The name `place` is part of
+   * the public API.
+   */
   readonly place: TextLocation | undefined;
 };
 
@@ -39,22 +42,22 @@ type TextLocation = {
 export function getDiagnostics(report: ErrorReport, inputSource: Source): readonly Diagnostic[] {
   const problems = getCompilerDiagnostics(report);
   if (report.ok || report.error === undefined) return problems;
-  const { at, message, hint } = report.error;
+  const { origin, message, hint } = report.error;
   const input = { path: inputSource.path, text: stripByteOrderMark(inputSource.text) };
   const texts = new Map([...report.texts, [input.path, input.text]]);
-  const location = resolveLocation(at, input);
-  const code = errorCodes[at.tag];
+  const location = resolveLocation(origin, input);
+  const code = errorCodes[origin.tag];
   return [
     ...problems,
     { code, severity: "error", message, hint, place: location && toTextLocation(location, texts) },
   ];
 }
 
-const errorCodes: Readonly<Record<InputErrorInfo["at"]["tag"], string>> = {
+const errorCodes: Readonly<Record<InputErrorInfo["origin"]["tag"], string>> = {
   source: "UnfitProgram",
   sources: "UnfitProgram",
-  question: "UnfitQuestion",
-  "question text": "NoJson",
+  "input pointer": "UnfitQuestion",
+  "input text": "NoJson",
 };
 
 export function getCompilerDiagnostics({
@@ -90,15 +93,15 @@ export function formatProblems(report: ErrorReport, inputPath: string): string {
 }
 
 function resolveLocation(
-  origin: InputErrorInfo["at"],
+  origin: InputErrorInfo["origin"],
   { path, text }: Source,
 ): FileRegion | undefined {
   switch (origin.tag) {
     case "source":
-      return origin.place;
-    case "question":
+      return origin.location;
+    case "input pointer":
       return { path, region: locateJsonPointer(text, origin.pointer) };
-    case "question text": {
+    case "input text": {
       const lines = text.split("\n").slice(0, origin.line - 1);
       const start = lines.reduce((sum, line) => sum + line.length + 1, origin.column - 1);
       return { path, region: { start, end: Math.min(start + 1, text.length) } };

@@ -6,7 +6,7 @@ import { type Type, unapply } from "../bosatsu/tree/type.ts";
 export type ExportedValue = {
   readonly package: CheckedPackage;
   readonly name: string;
-  /** The evaluator's name for it, unique in its package. */
+  /** The name that the evaluator uses for the value, which is unique within its package. */
   readonly global: string;
   readonly type: Type;
   /** Where it is defined. */

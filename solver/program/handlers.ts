@@ -6,7 +6,7 @@ import { asFn, ioPackage } from "./actions.ts";
 import { type ExportedValue, getExportedValues, getTypeArguments, isClosed } from "./exported.ts";
 import { createSourceError } from "./input-error.ts";
 
-/** An exported function from an input to an IO, which implements an operation. */
+/** A Bosatsu function that implements an operation. It is exported, takes one input and returns an `IO` action. */
 export type Handler = {
   readonly exported: ExportedValue;
   readonly input: Type;
@@ -36,7 +36,10 @@ export function findHandlers(
   return handlers;
 }
 
-/** Returns the input type of `input -> IO[result]` if it is closed, as reading it from JSON requires. */
+/**
+ * Returns the input type of a function `input -> IO[result]`. Returns undefined for any other type, and if the input
+ * has type variables, because it could then not be read from JSON.
+ */
 function getHandlerInput(type: Type): Type | undefined {
   const signature = asFunction(type);
   const [input] = signature?.params ?? [];

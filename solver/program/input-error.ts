@@ -2,11 +2,14 @@ import type { SourceLocation } from "../bosatsu/tree/source.ts";
 
 /** An error that prevents any verdict. It is in the sources or in the input, which is a batch or a scenario. */
 export type InputErrorInfo = {
-  /** The error's location. "sources" means the sources as a whole, and "question" means the batch or scenario. */
-  readonly at:
-    | { readonly tag: "source"; readonly place: SourceLocation }
-    | { readonly tag: "question"; readonly pointer: string }
-    | { readonly tag: "question text"; readonly line: number; readonly column: number }
+  /**
+   * Where the error is: at a location in a source file, at a JSON pointer or a text position in the input, or in the
+   * sources as a whole.
+   */
+  readonly origin:
+    | { readonly tag: "source"; readonly location: SourceLocation }
+    | { readonly tag: "input pointer"; readonly pointer: string }
+    | { readonly tag: "input text"; readonly line: number; readonly column: number }
     | { readonly tag: "sources" };
   /** What is wrong and what was expected, as full sentences. */
   readonly message: string;
@@ -28,13 +31,13 @@ export function createSourceError(
   message: string,
   hint?: string,
 ): InputError {
-  return new InputError({ at: { tag: "source", place: location }, message, hint });
+  return new InputError({ origin: { tag: "source", location }, message, hint });
 }
 
 export function createInputError(message: string, hint?: string): InputError {
-  return new InputError({ at: { tag: "sources" }, message, hint });
+  return new InputError({ origin: { tag: "sources" }, message, hint });
 }
 
 export function createPointerError(pointer: string, message: string, hint?: string): InputError {
-  return new InputError({ at: { tag: "question", pointer }, message, hint });
+  return new InputError({ origin: { tag: "input pointer", pointer }, message, hint });
 }

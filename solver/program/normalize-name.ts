@@ -1,4 +1,7 @@
-/** Normalizes a name to match columns with fields: `Plan (name)`, `plan_name` and `planName` become equal. */
+/**
+ * Normalizes a name so that column headers can be matched with field names. For example, `Plan (name)`, `plan_name`
+ * and `planName` become equal.
+ */
 export function normalizeName(name: string): string {
   return name.toLowerCase().replaceAll(/[\s_()./-]/g, "");
 }

@@ -1,7 +1,7 @@
 import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/json/exact-json.ts";
 import { expect, test } from "vitest";
-import { valueToJson } from "../bosatsu/evaluate/value-json.ts";
-import { run } from "../bosatsu/run.testing.ts";
+import { valueToJson } from "../bosatsu/evaluate/value-to-json.ts";
+import { loadTestProgram } from "../bosatsu/run.testing.ts";
 import { toResultJson } from "./result-json.ts";
 
 const source = `
@@ -30,14 +30,14 @@ special = {"__proto__": True}
 by_int = empty_Dict(Order(cmp_Int)).add_key(10, "x").add_key(9, "y")
 `;
 
-const { types, value, type } = run(source);
+const { types, value, type } = loadTestProgram(source);
 
 /** A slow reference: takes the value's parsed JSON text and converts every number to a string. */
-function oracle(json: ExactJson): unknown {
+function toExpectedJson(json: ExactJson): unknown {
   if (json === null || typeof json === "string" || typeof json === "boolean") return json;
   if (typeof json === "number" || typeof json === "bigint") return String(json);
-  if (isJsonArray(json)) return json.map(oracle);
-  const entries = Array.from(json, ([key, item]) => [key, oracle(item)] as const);
+  if (isJsonArray(json)) return json.map(toExpectedJson);
+  const entries = Array.from(json, ([key, item]) => [key, toExpectedJson(item)] as const);
   if (entries.some(([key]) => /^\d+$/.test(key) || key === "__proto__")) return entries;
   return Object.fromEntries(entries);
 }
@@ -49,6 +49,6 @@ test.for(names)("toResultJson encodes %s as its regular JSON with numbers as str
   const parsed = readExactJson(text.ok ? text.value : "");
   if (!parsed.ok) throw new Error(parsed.error.message);
   const actual = toResultJson(value(name), type(name), types);
-  expect(actual).toEqual(oracle(parsed.value));
-  expect(JSON.stringify(actual)).toBe(JSON.stringify(oracle(parsed.value)));
+  expect(actual).toEqual(toExpectedJson(parsed.value));
+  expect(JSON.stringify(actual)).toBe(JSON.stringify(toExpectedJson(parsed.value)));
 });

@@ -6,8 +6,9 @@ import type { Value } from "../bosatsu/tree/value.ts";
 export type ResultJson = string | boolean | null | ResultJson[] | { [key: string]: ResultJson };
 
 /**
- * Converts a value to the JSON that results show: the forms of `valueToJson`, but with every number as a string,
- * since canonical JSON has only integers. Fields keep the order of their type.
+ * Converts a Bosatsu value to the JSON used in result files. It has the same structure as the output of `valueToJson`,
+ * but every number is a string, because canonical JSON allows only integers. Fields are in the order in which their
+ * type declares them.
  */
 export function toResultJson(value: Value, type: Type, types: ValueTypes): ResultJson {
   const shape = getTypeShape(type, types);
@@ -36,7 +37,10 @@ export function toResultJson(value: Value, type: Type, types: ValueTypes): Resul
   }
 }
 
-/** Returns null or the value; for an Option of an Option, an array of zero or one items. */
+/**
+ * Encodes `None` as null and `Some` as its value. An Option of an Option is encoded as an array of zero or one items
+ * instead.
+ */
 function encodeOption(value: Value, item: Type, types: ValueTypes): ResultJson {
   const data = asData(value);
   const isNested = getTypeShape(item, types).tag === "Option";

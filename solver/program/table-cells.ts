@@ -16,17 +16,17 @@ export type CellResult = Result<ExactJson | undefined, string>;
 
 /** How the numbers of a column are written. */
 export type NumberStyle = {
-  /** The decimal places of one unit. Undefined if the user declared none. */
+  /** The number of decimal places in an amount, such as 2 for cents. Undefined if the user declared none. */
   readonly scale: number | undefined;
-  /** Returns the decimal mark, if it was declared or the file's other numbers show it. */
+  /** Returns the decimal mark, if the user declared it or it can be inferred from the file's other numbers. */
   readonly mark: () => DecimalMark | undefined;
   /** The decimal mark that usually goes with the file's separator. */
-  readonly usualMark: DecimalMark;
+  readonly defaultMark: DecimalMark;
 };
 
 /**
- * Converts a table's cell to the JSON of a value of the type. An empty cell is an omitted field, unless the
- * type is String or Option. A compound value is written as JSON in its cell.
+ * Converts a table cell to the JSON encoding of a value of the given type. An empty cell counts as an omitted field,
+ * unless the type is String or Option. A cell of a compound type must contain JSON.
  */
 export function readCell(
   cell: string,
@@ -42,7 +42,7 @@ export function readCell(
   if (text === "") return success(undefined);
   switch (shape.tag) {
     case "Int":
-      return readUnits(text, style);
+      return readMinorUnits(text, style);
     case "Bool":
       return readBool(text);
     case "Char":
@@ -54,7 +54,10 @@ export function readCell(
   }
 }
 
-/** Returns the reason for rejecting a number that the scale cannot represent. `plain` is its normalized form. */
+/**
+ * Returns the error message for a number that has more decimal places than the scale allows. `normalized` is the
+ * number with `.` as its decimal mark.
+ */
 export function formatTooManyDecimals(
   text: string,
   normalized: string,
@@ -66,19 +69,20 @@ export function formatTooManyDecimals(
     : `${quoteTruncated(text)} ${scale === 0 ? "is not an integer" : `has more decimal places than --scale ${scale}`}`;
 }
 
-function readUnits(text: string, style: NumberStyle): CellResult {
+function readMinorUnits(text: string, style: NumberStyle): CellResult {
   const { scale = 0 } = style;
   if (/^-?\d+(?:e\d+)?$/.test(text)) {
     const digits = toIntegerDigits(text);
     if (digits !== undefined) return success(digits === "0" ? digits : digits + "0".repeat(scale));
   }
-  const readings = getAmbiguousReadings(text);
-  const decimalMark = readings && (style.mark() ?? guessDecimalMark(text, readings, style));
-  if (readings !== undefined && decimalMark === undefined) {
-    const fix = `pass --decimal-mark . or --decimal-mark , to name the file's decimal mark`;
+  const interpretations = getAmbiguousReadings(text);
+  const decimalMark =
+    interpretations && (style.mark() ?? guessDecimalMark(text, interpretations, style));
+  if (interpretations !== undefined && decimalMark === undefined) {
+    const hint = `pass --decimal-mark . or --decimal-mark , to name the file's decimal mark`;
     return {
       ok: false,
-      error: `${quoteTruncated(text)} is ambiguous (${readings.join(" or ")}); ${fix}`,
+      error: `${quoteTruncated(text)} is ambiguous (${interpretations.join(" or ")}); ${hint}`,
     };
   }
   const parsed = parseScaledNumber(text, { scale, point: decimalMark });
@@ -99,16 +103,16 @@ function readUnits(text: string, style: NumberStyle): CellResult {
 function guessDecimalMark(
   text: string,
   [decimal]: NumberReadings,
-  { scale, usualMark }: NumberStyle,
+  { scale, defaultMark }: NumberStyle,
 ): DecimalMark | undefined {
   const fitsAsDecimal = scale === undefined ? !decimal.includes(".") : scale >= 3;
-  const looksDecimal = text.normalize("NFKC").includes(usualMark);
+  const looksDecimal = text.normalize("NFKC").includes(defaultMark);
   const cluesAgree = fitsAsDecimal === looksDecimal && !(scale === undefined && fitsAsDecimal);
-  return cluesAgree ? usualMark : undefined;
+  return cluesAgree ? defaultMark : undefined;
 }
 
-function readNumber(text: string, { mark, usualMark }: NumberStyle): CellResult {
-  const number = normalizeNumber(text) ?? normalizeNumber(text, mark() ?? usualMark);
+function readNumber(text: string, { mark, defaultMark }: NumberStyle): CellResult {
+  const number = normalizeNumber(text) ?? normalizeNumber(text, mark() ?? defaultMark);
   return number === undefined
     ? { ok: false, error: `${quoteTruncated(text)} is not a number` }
     : success(Number(number));
@@ -126,7 +130,10 @@ function readBool(text: string): CellResult {
     : success(value);
 }
 
-/** Reads a bare constructor name in any letter case, or else JSON. */
+/**
+ * Reads a cell that contains a constructor name in any letter case, or else JSON. Any other text is returned as a
+ * string.
+ */
 function readJson(text: string, shape: TypeShape): CellResult {
   if (shape.tag === "data") {
     const names = shape.constructors.map(({ name }) => name);

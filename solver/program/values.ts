@@ -1,7 +1,10 @@
 import type { Int } from "../bosatsu/evaluate/int.ts";
 import type { Data, Fn, Value } from "../bosatsu/tree/value.ts";
 
-/** Accessors for values whose shape Bosatsu's type checker guarantees. A mismatch is an internal error. */
+/**
+ * Accessors for Bosatsu values whose shape the type checker guarantees, so a mismatch is an internal error. A struct
+ * or enum value (`Data`) is an array that holds the constructor tag, followed by the fields.
+ */
 
 export function expectData(value: Value | undefined): Data {
   if (value === undefined || !isData(value)) throw new TypeError("data was expected");

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { getPasses } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
-function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
+function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
   const parsed = parseRaceFile(readFileSync(new URL(`cases/${name}.sql`, import.meta.url), "utf8"));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: name, sha256: "0".repeat(64) };
@@ -27,7 +27,7 @@ function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise
   return raceFile(server.directory, parsed.value.file, { ...defaults, ...options });
 }
 
-const race = (options: RaceOptions) => raceCalls(server.directory, options);
+const runRace = (options: RaceOptions) => raceCalls(server.directory, options);
 
 /** Returns "<broken> of <total>" interleavings for each pass, or the reason why the pass is undecided. */
 const getCounts = ({ levels }: Race) =>
@@ -35,24 +35,24 @@ const getCounts = ({ levels }: Race) =>
 
 type ClientCallback = (db: pg.PoolClient) => Promise<unknown>;
 
-const onConnection = (work: ClientCallback) => async (pool: pg.Pool) => {
+const withConnection = (work: ClientCallback) => async (pool: pg.Pool) => {
   const db = await pool.connect();
   await work(db).finally(() => db.release());
 };
 
 const sendStatements = (...texts: readonly string[]) =>
-  onConnection(async (db) => {
+  withConnection(async (db) => {
     for (const text of texts) await db.query(text);
   });
 
 const inTransaction = (work: ClientCallback) =>
-  onConnection(async (db) => {
+  withConnection(async (db) => {
     await db.query("begin");
     await work(db);
     await db.query("commit");
   });
 
-const counter = "create table c (n int); insert into c values (0);";
+const counterSchema = "create table c (n int); insert into c values (0);";
 
 test.for([
   ["caught-exception", "read committed", "2 of 8"],
@@ -62,14 +62,17 @@ test.for([
   ["lock-before-snapshot", "repeatable read", "3 of 15"],
   ["materialized-view", "read committed", "9 of 11"],
   ["create-table-at-start", "read committed", "2 of 4"],
-] as const)("%s.sql at %s is broken in %s interleavings", async ([name, level, expected]) => {
-  const result = await raceCase(name, { levels: [level] });
-  expect(getCounts(result)).toEqual([expected]);
-  expect(result.levels[0]?.notes).toBeUndefined();
-});
+] as const)(
+  "the race in %s.sql at isolation level %s breaks a rule in %s interleavings",
+  async ([name, level, expected]) => {
+    const result = await raceCaseFile(name, { levels: [level] });
+    expect(getCounts(result)).toEqual([expected]);
+    expect(result.levels[0]?.notes).toBeUndefined();
+  },
+);
 
-test("overlapping autocommit writes fail a race in the second pass, and --expect rejects a stored result that lacks that pass", async () => {
-  const result = await raceCase("guard-in-one-statement");
+test("a race that fails only when autocommit writes overlap is reported as broken, and differs from a stored result that did not explore overlaps", async () => {
+  const result = await raceCaseFile("guard-in-one-statement");
   expect(getCounts(result)).toEqual(["0 of 2", "4 of 6"]);
   expect(isPassingRace(result)).toBe(false);
   expect(renderRaceText(result, 100)).toContain(
@@ -80,15 +83,15 @@ test("overlapping autocommit writes fail a race in the second pass, and --expect
   expect(compareRaces(stored, result).join()).toContain("expected none broken, found 4 of 6");
 });
 
-test("a lock wait with lock_timeout set leaves the race undecided, and the report states the preemption bound covered", async () => {
-  expect(renderRaceText(await raceCase("lock-timeout"), 100)).toContain(
+test("a lock wait with lock_timeout set leaves the race undecided, and the report states how many preemptions were explored", async () => {
+  expect(renderRaceText(await raceCaseFile("lock-timeout"), 100)).toContain(
     "NOT DECIDED: timeouts are not explored, and impatient waits for a lock with lock_timeout set: update counters set n = n + 1; no violation without preemptions",
   );
 });
 
 test("a commit inside a multi-statement query is not reordered with a reader, and the report notes the query", async () => {
-  const { race: result } = await race({
-    schema: `${counter} create table other (n int); create table seen (n int)`,
+  const { race: result } = await runRace({
+    schema: `${counterSchema} create table other (n int); create table seen (n int)`,
     calls: {
       ana: sendStatements("begin", "table other", "update c set n = 1; commit"),
       ben: sendStatements("begin", "insert into seen table c", "commit"),
@@ -101,7 +104,7 @@ test("a commit inside a multi-statement query is not reordered with a reader, an
   );
 });
 
-test("state shared in JavaScript disables partial-order reduction, and the report notes it", async () => {
+test("calls that share state in JavaScript turn off partial-order reduction, and the report says that no interleaving was skipped", async () => {
   let isSent = false;
   const notify = (table: string) =>
     inTransaction(async (db) => {
@@ -110,7 +113,7 @@ test("state shared in JavaScript disables partial-order reduction, and the repor
       await db.query(`insert into ${table} values (1)`);
       isSent = true;
     });
-  const { race: result } = await race({
+  const { race: result } = await runRace({
     schema: "create table mails (n int); create table texts (n int)",
     calls: { mail: notify("mails"), text: notify("texts") },
     before: () => {
@@ -124,18 +127,18 @@ test("state shared in JavaScript disables partial-order reduction, and the repor
   );
 });
 
-test("a value that depends on the interleaving through JavaScript is not masked as random", async () => {
-  let next = 0;
+test("a JavaScript counter whose value depends on the interleaving is not mistaken for a random value", async () => {
+  let nextValue = 0;
   const insertNext = (table: string) =>
     inTransaction(async (db) => {
       await db.query("select");
-      await db.query(`insert into ${table} values ($1)`, [next++]);
+      await db.query(`insert into ${table} values ($1)`, [nextValue++]);
     });
-  const { race: result } = await race({
+  const { race: result } = await runRace({
     schema: "create table a (n int); create table b (n int)",
     calls: { ana: insertNext("a"), ben: insertNext("b") },
     before: () => {
-      next = 0;
+      nextValue = 0;
     },
     rule: () => true,
   });
@@ -147,7 +150,7 @@ test.for([
   ["", "12 of 14"],
   ["for update", "0 of 6"],
 ])(
-  "a random value in a JSON column is masked without hiding the rest of the document: with the lock %j, %s interleavings are broken",
+  "only the random value in a JSON column is ignored: with the locking clause %j, %s interleavings fail",
   async ([lock, expected]) => {
     const add = (name: string) =>
       inTransaction(async (db) => {
@@ -155,7 +158,7 @@ test.for([
         const last = { [name]: crypto.randomUUID() };
         await db.query("update users set devices = $1", [{ ...rows[0].devices, ...last, last }]);
       });
-    const { race: result } = await race({
+    const { race: result } = await runRace({
       schema: "create table users (devices jsonb); insert into users values ('{}')",
       calls: { phone: add("phone"), laptop: add("laptop") },
     });
@@ -163,16 +166,16 @@ test.for([
   },
 );
 
-test("a random value in the text of a statement is masked like a parameter", async () => {
+test('a random literal in a statement\'s text is replaced with "(varies)", as a random parameter is', async () => {
   const add = (pool: pg.Pool) =>
     pool.query(`insert into notes values ('${crypto.randomUUID()}', 'x')`);
   const schema = "create table notes (id uuid, note text)";
-  const { race: result } = await race({ schema, calls: { ana: add, ben: add } });
+  const { race: result } = await runRace({ schema, calls: { ana: add, ben: add } });
   expect(getCounts(result)).toEqual(["0 of 2", "0 of 6"]);
   expect(result.statements[0]?.text).toBe("insert into notes values ((varies), 'x')");
 });
 
-test("client_min_messages and the PG* variables do not change a race", async () => {
+test("client_min_messages and the PG* environment variables do not affect the result of a race", async () => {
   const variables = {
     PGPORT: "5433",
     PGSSLMODE: "require",
@@ -186,16 +189,16 @@ test("client_min_messages and the PG* variables do not change a race", async () 
     "update c set n = n + 1",
     "commit",
   );
-  const { race: result } = await race({
-    schema: (pool) => pool.query(counter),
+  const { race: result } = await runRace({
+    schema: (pool) => pool.query(counterSchema),
     calls: { ana: add, ben: add },
   });
   expect(getCounts(result)).toEqual(["0 of 4"]);
 });
 
-test("each run starts without the roles, prepared statements and settings of the run or the race before", async () => {
-  const schema = `create role app; ${counter}`;
-  const polluteSession = onConnection(async (db) => {
+test("roles, prepared statements and settings do not leak from one interleaving or race into the next", async () => {
+  const schema = `create role app; ${counterSchema}`;
+  const polluteSession = withConnection(async (db) => {
     const { rows } = await db.query({
       name: "named",
       text: "select current_setting('app.id', true) as id",
@@ -203,11 +206,11 @@ test("each run starts without the roles, prepared statements and settings of the
     expect(rows).toEqual([{ id: null }]);
     await db.query("prepare q as table c; set app.id = 1; set search_path = ''");
   });
-  const first = await race({
+  const first = await runRace({
     schema,
     calls: { ana: polluteSession, ben: sendStatements("table c") },
   });
-  const second = await race({
+  const second = await runRace({
     schema,
     calls: { ana: sendStatements("create role own"), ben: sendStatements("table c") },
   });
@@ -216,31 +219,31 @@ test("each run starts without the roles, prepared statements and settings of the
   }
 });
 
-const tables = Array.from(
+const tableDefinitions = Array.from(
   { length: 10 },
   (_, index) =>
     `create table t${index} (id serial primary key, n int default 0); insert into t${index} default values;`,
 );
 
-/** Returns a race of two calls with ten statements each, which add 1 to a counter. */
-function createTenStatementRace(next: (read: number) => string): RaceOptions {
+/** Returns a race between two calls that each send ten statements and increment a counter. */
+function createTenStatementRace(getNewValueSql: (readValue: number) => string): RaceOptions {
   const call = inTransaction(async (db) => {
     const { rows } = await db.query("select n from t0");
     for (let index = 1; index <= 8; index += 1) {
       await db.query(index % 3 === 0 ? `insert into t${index} default values` : `table t${index}`);
     }
-    await db.query(`update t0 set n = ${next(rows[0].n)}`);
+    await db.query(`update t0 set n = ${getNewValueSql(rows[0].n)}`);
   });
   return {
-    schema: tables.join(""),
+    schema: tableDefinitions.join(""),
     calls: { ana: call, ben: call },
     rule: async (db) => (await db.query("select n from t0")).rows[0].n === 2,
   };
 }
 
-test("two calls of ten statements are decided in few runs, and in fewer with log tables", async () => {
-  const withoutLogs = await race(createTenStatementRace(() => "n + 1"));
-  const withLogs = await race({ ...createTenStatementRace(() => "n + 1"), logs: ["t3", "t6"] });
+test("a race of two ten-statement calls needs at most 40 runs, and fewer when some tables are declared as logs whose row order does not matter", async () => {
+  const withoutLogs = await runRace(createTenStatementRace(() => "n + 1"));
+  const withLogs = await runRace({ ...createTenStatementRace(() => "n + 1"), logs: ["t3", "t6"] });
   expect([getCounts(withoutLogs.race), getCounts(withLogs.race)]).toEqual([
     ["0 of 520676"],
     ["0 of 520676"],
@@ -250,16 +253,16 @@ test("two calls of ten statements are decided in few runs, and in fewer with log
   expect(withLogs.race.levels[0]?.notes).toBeUndefined();
 });
 
-test("the `first` option stops at a lost update within a few runs, and the `runs` limit reports the preemption bound covered", async () => {
-  const lostUpdate = await race({
-    ...createTenStatementRace((read) => `${read + 1}`),
+test("a lost update is found within five runs with the `first` option, and a search cut short by `runs` reports how many preemptions it covered", async () => {
+  const lostUpdate = await runRace({
+    ...createTenStatementRace((readValue) => `${readValue + 1}`),
     first: true,
   });
   expect(renderRaceText(lostUpdate.race, 100)).toContain(
     "BROKEN, not counted: stopped at the first violation",
   );
   expect(lostUpdate.runs).toBeLessThanOrEqual(5);
-  const bounded = await race({ ...createTenStatementRace(() => "n + 1"), runs: 14 });
+  const bounded = await runRace({ ...createTenStatementRace(() => "n + 1"), runs: 14 });
   expect(renderRaceText(bounded.race, 100)).toContain(
     "reached; no violation with up to 1 preemption\n",
   );
@@ -268,17 +271,21 @@ test("the `first` option stops at a lost update within a few runs, and the `runs
 test("onViolation is called once while a long race is still running", async () => {
   const earlyResults: Race[] = [];
   const onViolation = (result: Race) => void earlyResults.push(result);
-  const options = { ...createTenStatementRace((read) => `${read + 1}`), runs: 22, onViolation };
+  const options = {
+    ...createTenStatementRace((readValue) => `${readValue + 1}`),
+    runs: 22,
+    onViolation,
+  };
   await raceCalls(server.directory, options);
   expect(earlyResults.map((result) => renderRaceText(result, 100))).toEqual([
     expect.stringMatching(/BROKEN, not counted: still running.*The simplest interleaving/s),
   ]);
 });
 
-test("inserts into different tables that refer to the same row are independent", async () => {
+test("inserts into different tables that reference the same parent row are treated as independent, so few interleavings are run", async () => {
   const insert = (table: string) =>
     sendStatements("begin", ...Array(3).fill(`insert into ${table} values (1)`), "commit");
-  const { race: result, runs } = await race({
+  const { race: result, runs } = await runRace({
     schema: `create table users (id int primary key); insert into users values (1);
       create table a (id int references users); create table b (id int references users)`,
     calls: { ana: insert("a"), ben: insert("b") },
@@ -291,15 +298,18 @@ test("inserts into different tables that refer to the same row are independent",
 test.for([
   ["missing", 'The log table "missing" is not an ordinary table of the setup.'],
   ["keys", '"keys" cannot be a log table: two inserts can conflict on keys_pkey.'],
-])("the invalid log table %s is rejected", async ([name = "", message]) => {
-  const calls = { ana: sendStatements("select"), ben: sendStatements("select") };
-  const schema = "create table keys (key text primary key)";
-  await expect(race({ schema, calls, logs: [name] })).rejects.toThrow(message);
-});
+])(
+  "the `logs` option rejects the unsuitable table %s with an explanation",
+  async ([name = "", message]) => {
+    const calls = { ana: sendStatements("select"), ben: sendStatements("select") };
+    const schema = "create table keys (key text primary key)";
+    await expect(runRace({ schema, calls, logs: [name] })).rejects.toThrow(message);
+  },
+);
 
-test("an autocommit write that is followed at once by BEGIN still conflicts with other readers", async () => {
+test("an autocommit write that is immediately followed by BEGIN still conflicts with another transaction's read", async () => {
   const parsed = parseRaceFile(`-- setup
-${counter} create table other (n int); create table seen (n int);
+${counterSchema} create table other (n int); create table seen (n int);
 -- transaction ana
 update c set n = 1;
 begin; select from other; commit;

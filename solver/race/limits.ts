@@ -1,6 +1,6 @@
-// These limits have their own file so that the command table can show them without loading the engine.
+// These limits have their own file so that the command-line help can show them without loading the race engine.
 
-/** The default limit on the interleavings that are run at each level. */
+/** The default maximum number of interleavings to run at each isolation level. */
 export const runsMaxDefault = 2000;
 
 /** How long a call may run without sending a statement. */
@@ -9,16 +9,22 @@ export const idleMsMax = 10_000;
 /** How long a statement may take, not counting waits for locks. */
 export const statementMsMax = 60_000;
 
-/** The most retries that a transaction in a file may ask for. */
+/** The maximum number of retries that a transaction in a race file may request. */
 export const retriesMax = 100;
 
 /** How long a call must be idle, with no timer or I/O of its own, before it is assumed to be waiting for another call. */
 export const blockedMsMin = 1000;
 
-/** How many skipped interleavings are run, as a check of the reduction, before a pass is reported. */
+/**
+ * Partial-order reduction skips interleavings that it considers equivalent. Before a race is reported as passing, up
+ * to this many of them are run anyway, to check the reduction.
+ */
 export const sampleMax = 8;
 
-/** After this many runs, a violation is printed immediately. A shorter race is about to print its result anyway. */
+/**
+ * Once a race has run this many interleavings, a violation is printed immediately. A shorter race finishes soon enough
+ * that an early report is not needed.
+ */
 export const earlyReportRuns = 20;
 
 /** How long an application may compute without sending a statement, or take to start listening. */

@@ -5,11 +5,12 @@ import { RaceProblem } from "./problem.ts";
 import { connect, type DatabaseAddress, getLineNumber, isServerError } from "./run/session.ts";
 
 /**
- * Runs a setup script, which may be the output of pg_dump. Throws a `RaceProblem` with the line of the statement
- * that fails.
+ * Runs a setup script, which may be the output of pg_dump. Throws a `RaceProblem` with the line of the statement that
+ * fails.
  *
- * The statements share a transaction, so deferred constraints can span them. A statement that fails there, such
- * as CREATE INDEX CONCURRENTLY, is tried again on its own after a commit.
+ * The statements share one transaction, so that deferred constraints can span them. If a statement fails inside the
+ * transaction, as CREATE INDEX CONCURRENTLY does, the transaction is committed and the statement is retried on its
+ * own.
  */
 export async function loadSetup(
   address: DatabaseAddress,
@@ -32,7 +33,7 @@ export async function loadSetup(
 }
 
 async function runStatement(client: pg.Client, statement: ScriptStatement): Promise<void> {
-  const [first = "", second] = statement.words;
+  const [first = "", second] = statement.leadingWords;
   // pg_dump 17 sets this parameter, which older servers do not have.
   if (first === "set" && second === "transaction_timeout") return;
   if (getTransactionControl(statement) === "begin") {
@@ -42,14 +43,14 @@ async function runStatement(client: pg.Client, statement: ScriptStatement): Prom
     /^(savepoint|release|rollback)$/.test(first)
   ) {
     await client.query(`${statement.text}; begin`);
-  } else if (!(await trySending(client, statement))) {
+  } else if (!(await trySendInSavepoint(client, statement))) {
     await client.query("commit");
-    await sendCreatingRoles(client, statement);
+    await sendAndCreateMissingRoles(client, statement);
     await client.query("begin");
   }
 }
 
-async function trySending(client: pg.Client, statement: ScriptStatement): Promise<boolean> {
+async function trySendInSavepoint(client: pg.Client, statement: ScriptStatement): Promise<boolean> {
   await client.query("savepoint yichus_setup");
   try {
     await send(client, statement);
@@ -63,36 +64,39 @@ async function trySending(client: pg.Client, statement: ScriptStatement): Promis
 }
 
 /**
- * Sends a statement and creates the roles that it lacks. A dump names its owners and grantees, but does not create
- * them.
+ * Sends a statement, and creates any missing roles that it refers to. A dump names its owners and grantees, but does
+ * not create them.
  */
-async function sendCreatingRoles(client: pg.Client, statement: ScriptStatement): Promise<void> {
-  const mayNameRole = /^(alter|create|grant|revoke|set)$/.test(statement.words[0] ?? "");
-  const created = new Set<string>();
+async function sendAndCreateMissingRoles(
+  client: pg.Client,
+  statement: ScriptStatement,
+): Promise<void> {
+  const mayNameRole = /^(alter|create|grant|revoke|set)$/.test(statement.leadingWords[0] ?? "");
+  const createdRoles = new Set<string>();
   for (;;) {
     try {
       return await send(client, statement);
     } catch (error) {
       const role = isServerError(error) && /^role "(.*)" does not exist$/s.exec(error.message)?.[1];
-      if (!role || !mayNameRole || created.has(role)) throw error;
-      created.add(role);
+      if (!role || !mayNameRole || createdRoles.has(role)) throw error;
+      createdRoles.add(role);
       await client.query(`create role ${pg.escapeIdentifier(role)}`);
     }
   }
 }
 
-/** The driver's internal connection, as a query receives it when the server asks for COPY data. */
+/** The internal connection object that `pg` passes to a query when the server asks for COPY data. */
 type CopyConnection = {
   readonly sendCopyFromChunk: (chunk: Buffer) => void;
   readonly endCopyFrom: () => void;
 };
 
-function send(client: pg.Client, { text, data = "" }: ScriptStatement): Promise<void> {
+function send(client: pg.Client, { text, copyData = "" }: ScriptStatement): Promise<void> {
   return new Promise((resolve, reject) => {
     const query = Object.assign(new pg.Query(text), {
       callback: (error: unknown) => (error ? reject(error) : resolve()),
       handleCopyInResponse: (connection: CopyConnection) => {
-        connection.sendCopyFromChunk(Buffer.from(data));
+        connection.sendCopyFromChunk(Buffer.from(copyData));
         connection.endCopyFrom();
       },
     });
@@ -100,10 +104,10 @@ function send(client: pg.Client, { text, data = "" }: ScriptStatement): Promise<
   });
 }
 
-function throwSetupError(error: unknown, { text, line, data }: ScriptStatement): never {
+function throwSetupError(error: unknown, { text, line, copyData }: ScriptStatement): never {
   if (!isServerError(error)) throw error;
-  const where = data === undefined ? "" : String(Reflect.get(error, "where"));
-  const row = /^COPY .*?, line (\d+)/m.exec(where)?.[1];
+  const errorContext = copyData === undefined ? "" : String(Reflect.get(error, "where"));
+  const row = /^COPY .*?, line (\d+)/m.exec(errorContext)?.[1];
   const position = row === undefined ? (error.position ?? "1") : String(text.length + 1);
   throw new RaceProblem(error.message, line + getLineNumber(text, position) - 1 + Number(row ?? 0));
 }

@@ -3,7 +3,7 @@ import type { UndecidedReason } from "./undecided.ts";
 /** An error that prevents a race from running. Its message is written for the user. */
 export class RaceProblem extends Error {
   override readonly name = "RaceProblem";
-  /** The line in the race's file. */
+  /** The line number in the race file, if the error has one. */
   declare readonly line?: number;
 
   constructor(message: string, line?: number) {
@@ -13,7 +13,7 @@ export class RaceProblem extends Error {
   }
 }
 
-/** Stops an exploration without a verdict. */
+/** Thrown to stop exploring interleavings before it is known whether the race passes. */
 export class UndecidedError extends Error {
   override readonly name = "Undecided";
   readonly reason: UndecidedReason;
@@ -24,7 +24,10 @@ export class UndecidedError extends Error {
   }
 }
 
-/** The failure of an HTTP request or a command. Its message, such as `HTTP 500`, is compared exactly. */
+/**
+ * The failure of an HTTP request or a command. Two such failures count as the same only if their messages, such as
+ * `HTTP 500`, are identical.
+ */
 export class CallFailure extends Error {
   override readonly name = "CallFailure";
 }

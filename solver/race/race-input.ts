@@ -13,9 +13,9 @@ import { parseRaceFile } from "./file/parse-file.ts";
 import type { RaceFile } from "./file/race-file.ts";
 import { RaceProblem } from "./problem.ts";
 
-/** The files and the error stream that reading the input needs. */
+/** The file access and error output that `readInput` needs. */
 export type InputContext = {
-  /** Reads a file. `why` completes the message "cannot be read: ". */
+  /** Reads a file. On failure, the error is a reason that is printed after "cannot be read: ". */
   readonly read: (path: string) => Result<Uint8Array, string>;
   readonly error: (text: string) => void;
 };
@@ -25,7 +25,10 @@ export type InputFlags = ApplicationFlags & {
   readonly noSandbox: boolean;
 };
 
-/** The transactions of a SQL file, or an application with the directory of its commands. */
+/**
+ * The input of a race: either the transactions of a SQL file, or an application's settings and the directory in which
+ * its commands run.
+ */
 export type RaceInput = Pick<Race, "source"> &
   (
     | { readonly file: RaceFile }
@@ -71,8 +74,8 @@ export function readInput(
 const missingInputMessage =
   "yichus race: missing argument <file>: give a SQL file, a settings file or two --call options. Run `yichus race --help` for usage.";
 
-/** Reads the result that `--expect` names. */
-export function readEarlierRace(path: string, context: InputContext): Race {
+/** Reads the stored race result whose path is given with `--expect`. */
+export function readExpectedRace(path: string, context: InputContext): Race {
   const { text } = readText(path, context);
   try {
     return decodeRace(text);

@@ -1,6 +1,6 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { exploreClasses, MispredictionError } from "./explore/classes.ts";
+import { exploreClasses, MispredictionError } from "./explore/equivalence-classes.ts";
 import { exploreExhaustively } from "./explore/exhaustive.ts";
 import {
   type ExplorationResult,
@@ -37,26 +37,32 @@ export type LevelOptions = {
   readonly checkRules: RuleChecker;
   /** Collects the values that vary between runs. */
   readonly varying: VaryingValues;
-  /** Whether to run every interleaving with the exhaustive explorer, which tests use as the oracle for the reduction. */
-  readonly isEach?: boolean;
+  /**
+   * Whether to run every interleaving, without the partial-order reduction that skips equivalent ones. Tests use this
+   * as the oracle for the reduction.
+   */
+  readonly isExhaustive?: boolean;
   /** Whether the calls are known to depend on each other outside the database, so that no interleaving may be skipped. */
   readonly sharesMemory?: boolean;
   readonly runsMax: number;
-  /** Whether to stop at the first interleaving that is broken. */
+  /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
   /** How many connections all calls may have at a time. */
   readonly connectionsMax?: number;
   /** Called with the reasons when calls are blocked forever. */
   readonly onStuck?: (reasons: readonly string[]) => void;
-  /** Called when an interleaving contradicts the reduction, before the reduction is turned off. */
-  readonly onSurprise?: () => void;
+  /**
+   * Called when an interleaving behaves differently than the reduction predicted, just before the reduction is turned
+   * off.
+   */
+  readonly onMisprediction?: () => void;
   /** Returns the HTTP status or the exit code of a call, for the result. */
-  readonly statusOf?: (ended: CallOutcome) => string;
+  readonly formatStatus?: (outcome: CallOutcome) => string;
   /** Called before every interleaving. */
   readonly before?: (() => unknown) | undefined;
   /** Called after every interleaving. */
   readonly onRun?: (runs: number) => void;
-  /** Called once with the interleavings so far, when one breaks a rule while the exploration is still running. */
+  /** Called once with the partial result when an interleaving breaks a rule while the exploration is still running. */
   readonly onViolation?: ((partial: ExplorationResult) => void) | undefined;
 };
 
@@ -68,17 +74,20 @@ export type ExploredLevel = ExplorationResult & {
   readonly notes?: readonly string[] | undefined;
 };
 
-/** What the passes over one level have seen. */
+/** State that is shared by the passes over one isolation level. A pass is one exploration of the interleavings. */
 type LevelProgress = {
   runs: number;
   hasAutocommit: boolean;
-  hasSplit: boolean;
+  hasSplitAutocommit: boolean;
   isReduced: boolean;
-  isReported: boolean;
+  hasReportedViolation: boolean;
   readonly notes: Set<string>;
 };
 
-/** Decides every interleaving of some calls at one isolation level. `runs` counts the interleavings of all passes. */
+/**
+ * Explores and checks every interleaving of the calls at one isolation level. The returned `runs` is the number of
+ * interleavings that were run in all passes together.
+ */
 export async function raceLevel(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
@@ -87,40 +96,55 @@ export async function raceLevel(
   const progress: LevelProgress = {
     runs: 0,
     hasAutocommit: false,
-    hasSplit: false,
-    isReduced: options.isEach !== true && options.sharesMemory !== true,
-    isReported: false,
+    hasSplitAutocommit: false,
+    isReduced: options.isExhaustive !== true && options.sharesMemory !== true,
+    hasReportedViolation: false,
     notes: new Set(),
   };
-  maskLogNumbers(dbState, options.varying);
-  const first = await explorePass(dbState, calls, { ...options, splits: false }, progress);
+  maskLogTableSerialColumns(dbState, options.varying);
+  const firstPass = await explorePass(
+    dbState,
+    calls,
+    { ...options, splitsAutocommit: false },
+    progress,
+  );
   const needsSecondPass =
-    progress.hasAutocommit && !hasViolation(first.graph) && first.undecided === undefined;
-  const second = needsSecondPass
-    ? await explorePass(dbState, calls, { ...options, splits: true }, progress)
+    progress.hasAutocommit && !hasViolation(firstPass.graph) && firstPass.undecided === undefined;
+  const secondPass = needsSecondPass
+    ? await explorePass(dbState, calls, { ...options, splitsAutocommit: true }, progress)
     : undefined;
-  // Without footprints, only the second pass shows whether the autocommit statements write.
-  const overlap = progress.hasSplit || isInconclusive(second) ? second : undefined;
+  // If the tables that each step accessed were not recorded, only the second pass reveals whether the autocommit
+  // statements write anything.
+  const overlapPass =
+    progress.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
   const { runs, notes } = progress;
-  const isBroken = hasViolation((overlap ?? first).graph);
-  return { ...first, runs, overlap, notes: [...notes].sort(), isBroken };
+  const isBroken = hasViolation((overlapPass ?? firstPass).graph);
+  return { ...firstPass, runs, overlap: overlapPass, notes: [...notes].sort(), isBroken };
 }
 
-function isInconclusive(pass: ExplorationResult | undefined): boolean {
+function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
   return pass !== undefined && (pass.undecided !== undefined || hasViolation(pass.graph));
 }
 
-/** Masks the sequence numbers of log tables. They depend on the order of the rows, which does not matter. */
-function maskLogNumbers({ schema }: RaceDatabaseState, varying: VaryingValues): void {
-  for (const { oid, numbers } of schema.tables) {
-    const keys = schema.logs.has(oid) ? numbers.map((number) => toColumnKey(oid, number)) : [];
+/**
+ * Excludes the serial columns of log tables from comparisons. Their values depend on the order of the rows, and a log
+ * table is one whose row order the user has declared irrelevant.
+ */
+function maskLogTableSerialColumns({ schema }: RaceDatabaseState, varying: VaryingValues): void {
+  for (const { oid, numbers: columnNumbers } of schema.tables) {
+    const keys = schema.logs.has(oid)
+      ? columnNumbers.map((columnNumber) => toColumnKey(oid, columnNumber))
+      : [];
     for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
   }
 }
 
-type PassOptions = LevelOptions & { readonly splits: boolean };
+type PassOptions = LevelOptions & { readonly splitsAutocommit: boolean };
 
-/** Explores with the reduction, and again without it if it turns out not to apply. */
+/**
+ * Explores the interleavings with partial-order reduction. If the reduction turns out not to apply, starts again
+ * without it.
+ */
 async function explorePass(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
@@ -130,15 +154,15 @@ async function explorePass(
   const { runsMax, stopsAtFirst, onViolation } = options;
   const run = createRunner(dbState, calls, options, progress);
   const comparer = createComparer(dbState, calls, options.varying);
-  if (options.isEach === true) return exploreExhaustively(run, runsMax, comparer.learn);
+  if (options.isExhaustive === true) return exploreExhaustively(run, runsMax, comparer.learn);
   const onBroken = (graph: () => StepGraph) => {
     if (stopsAtFirst === true)
       throw new UndecidedError({
         code: "first_violation",
         message: "stopped at the first violation",
       });
-    if (progress.isReported || progress.runs < earlyReportRuns) return;
-    progress.isReported = true;
+    if (progress.hasReportedViolation || progress.runs < earlyReportRuns) return;
+    progress.hasReportedViolation = true;
     onViolation?.({
       graph: graph(),
       undecided: { code: "still_running", message: "still running" },
@@ -148,12 +172,16 @@ async function explorePass(
   const names = calls.map(({ name }) => name);
   const strictness = { areIdsRead: !progress.isReduced, areStartsRead: !progress.isReduced };
   try {
-    return await exploreClasses(run, { runsMax, comparer, names, onBroken }, strictness);
+    return await exploreClasses(
+      run,
+      { runsMax, comparer, names, onViolation: onBroken },
+      strictness,
+    );
   } catch (error) {
     if (!(error instanceof MispredictionError || error instanceof NotReducibleError)) throw error;
     if (!progress.isReduced) throw error;
     if (error instanceof MispredictionError) {
-      options.onSurprise?.();
+      options.onMisprediction?.();
       progress.notes.add(
         `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
       );
@@ -163,66 +191,88 @@ async function explorePass(
   }
 }
 
-/** Turns the reduction off where footprints cannot show how steps depend on each other. */
+/**
+ * Thrown to turn off the reduction when the steps' footprints (the tables that they access) cannot show how the steps
+ * depend on each other.
+ */
 class NotReducibleError extends Error {}
 
 function createRunner(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
-  { level, checkRules, splits, before, onStuck, onRun, statusOf, ...options }: PassOptions,
+  {
+    level,
+    checkRules,
+    splitsAutocommit,
+    before,
+    onStuck,
+    onRun,
+    formatStatus,
+    ...options
+  }: PassOptions,
   progress: LevelProgress,
 ): InterleavingRunner {
   const { connectionsMax = Number.POSITIVE_INFINITY } = options;
-  const hasFootprints = progress.isReduced;
+  const recordsFootprints = progress.isReduced;
   return async (choose, knownSteps) => {
     const interleavingOptions = {
       level,
       choose,
-      known: knownSteps,
+      observedSteps: knownSteps,
       connectionsMax,
-      hasFootprints,
-      splits,
+      recordsFootprints,
+      splitsAutocommit,
       before,
     };
     const executed = await runInterleaving(dbState, calls, interleavingOptions);
     progress.runs += 1;
     onRun?.(progress.runs);
-    // A full pool serves calls in the order of their requests, and new functions have unknown hazards.
-    if (hasFootprints && (executed.wasPoolFull || dbState.isCodeChanged()))
+    // The reduction is unsafe in two cases. An exhausted pool serves calls in the order of their requests, and a newly
+    // created SQL function may have effects that have not been analyzed.
+    if (recordsFootprints && (executed.wasPoolFull || dbState.isCodeChanged()))
       throw new NotReducibleError();
     const { enabled, steps } = executed;
-    progress.hasAutocommit ||= steps.some(({ observation }) => observation?.autocommits);
-    progress.hasSplit ||= steps.some(({ statement }) => statement.text === implicitCommitText);
+    progress.hasAutocommit ||= steps.some(({ observation }) => observation?.mayHaveAutocommitted);
+    progress.hasSplitAutocommit ||= steps.some(
+      ({ statement }) => statement.text === implicitCommitText,
+    );
     for (const step of steps)
       for (const note of getStepNotes(step, calls)) progress.notes.add(note);
-    if (executed.stuck.length > 0) onStuck?.(executed.stuck);
-    const broken =
-      executed.stuck.length > 0 ? [] : [...(await checkRules(withoutImplicitCommits(executed)))];
-    const statuses = statusOf && executed.ended.map((each) => (each ? statusOf(each) : "waits"));
-    const end = { broken, ends: executed.ended.map(formatOutcome), ...(statuses && { statuses }) };
+    if (executed.stuckMessages.length > 0) onStuck?.(executed.stuckMessages);
+    const brokenRules =
+      executed.stuckMessages.length > 0
+        ? []
+        : [...(await checkRules(withoutImplicitCommits(executed)))];
+    const statuses =
+      formatStatus && executed.ended.map((outcome) => (outcome ? formatStatus(outcome) : "waits"));
+    const end = {
+      broken: brokenRules,
+      ends: executed.ended.map(formatOutcome),
+      ...(statuses && { statuses }),
+    };
     return { enabled, steps, end, doesRuleReadIds: dbState.flags.areIdsObserved };
   };
 }
 
-/** Returns notes on the behavior in a step that is not explored. */
+/** Returns notes about any behavior in a step that the race does not explore. */
 function getStepNotes(
   { participantIndex, observation }: ExecutedStep,
   calls: readonly RaceCall[],
 ): readonly string[] {
-  const timeout =
+  const timeoutNote =
     "A statement or transaction timeout is set. Interleavings in which it expires were not explored.";
-  const compound = `${calls[participantIndex]?.name} sends a query text that runs several statements as one step. Other calls were not tried between them.`;
+  const multiStatementNote = `${calls[participantIndex]?.name} sends a query text that runs several statements as one step. Other calls were not tried between them.`;
   return [
-    ...(observation?.hazards.has("other timeout") ? [timeout] : []),
-    ...(observation?.isCompound ? [compound] : []),
+    ...(observation?.hazards.has("other timeout") ? [timeoutNote] : []),
+    ...(observation?.isCompound ? [multiStatementNote] : []),
   ];
 }
 
-/** Removes the responses that the calls did not receive. */
+/** Removes the responses to implicit commits, because the calls never received those responses. */
 function withoutImplicitCommits(executed: ExecutedInterleaving): ExecutedInterleaving {
   const steps = executed.steps.map((step) => ({
     ...step,
-    answers: step.answers.filter(([, answer]) => answer !== implicitCommitResponse),
+    responses: step.responses.filter(([, response]) => response !== implicitCommitResponse),
   }));
   return { ...executed, steps };
 }
@@ -233,24 +283,24 @@ function createComparer(
   varying: VaryingValues,
 ): StepComparer {
   return {
-    learn: (before, current) => {
-      const difference = compareSteps(before, current, varying, schema.tables);
+    learn: (previous, current) => {
+      const difference = compareSteps(previous, current, varying, schema.tables);
       if (difference === undefined) return undefined;
-      return createNondeterminismReason(calls[before.participantIndex]?.name, difference);
+      return createNondeterminismReason(calls[previous.participantIndex]?.name, difference);
     },
-    check: (before, current) => {
-      const observed: VaryingValues = { columns: new Set(), places: new Set() };
-      if (compareSteps(before, current, observed, schema.tables) !== undefined) return "more";
+    check: (previous, current) => {
+      const observed: VaryingValues = { columns: new Set(), positions: new Set() };
+      if (compareSteps(previous, current, observed, schema.tables) !== undefined) return "more";
       return hasUnmaskedValues(observed, varying) ? "values" : "nothing";
     },
     hasPartiallyVaryingValues: () => hasPartiallyVaryingValues(varying),
   };
 }
 
-function formatOutcome(ended: ExecutedInterleaving["ended"][number]): RaceEnd["ends"][number] {
-  if (ended === undefined) return "waits";
-  if (ended.ok) return "ok";
-  const thrown = ended.error;
+function formatOutcome(outcome: ExecutedInterleaving["ended"][number]): RaceEnd["ends"][number] {
+  if (outcome === undefined) return "waits";
+  if (outcome.ok) return "ok";
+  const thrown = outcome.error;
   const code = getSqlState(thrown);
   if (code !== undefined) return code;
   const message = getErrorMessage(thrown);

@@ -18,19 +18,23 @@ import { connect } from "./run/session.ts";
 
 /** These tests run the real program as a child process, in its own temporary directory. */
 
-const main = fileURLToPath(new URL("../main.ts", import.meta.url));
-const demos = fileURLToPath(new URL("../../content/demos/race/", import.meta.url));
+const mainPath = fileURLToPath(new URL("../main.ts", import.meta.url));
+const demosDirectory = fileURLToPath(new URL("../../content/demos/race/", import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), "race-"));
 afterAll(() => rmSync(directory, { recursive: true }));
-copyFileSync(join(demos, "last-ticket.sql"), join(directory, "last-ticket.sql"));
+copyFileSync(join(demosDirectory, "last-ticket.sql"), join(directory, "last-ticket.sql"));
 
 const options = { cwd: directory, encoding: "utf8" } as const;
 const runRaceCommand = (...args: readonly string[]) => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [main, "race", ...args], options);
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [mainPath, "race", ...args],
+    options,
+  );
   return { status, stdout, stderr };
 };
 
-test("a broken rule exits with 1 and prints the simplest failing interleaving, and exits with 0 if --expect has the same counts", () => {
+test("a broken rule makes the command print the simplest failing interleaving and exit with 1, or exit with 0 if --expect names a result with the same counts", () => {
   const broken = runRaceCommand("last-ticket.sql", "--result", "race.json");
   expect(broken).toMatchObject({ status: 1, stderr: "" });
   expect(broken.stdout).toContain("read committed   BROKEN in 22 of 24 interleavings");
@@ -60,7 +64,7 @@ test("an invalid race file exits with 2, reports the line, and writes no result"
   expect(existsSync(join(directory, "none.json"))).toBe(false);
 });
 
-const hasCluster = (temporaryDirectory: string) =>
+const hasDataDirectory = (temporaryDirectory: string) =>
   globSync("*/data", { cwd: temporaryDirectory }).length > 0;
 
 /** Returns whether a transaction of the race is in `pg_sleep`. Rejects while the server is starting. */
@@ -81,18 +85,18 @@ async function isSleeping(temporaryDirectory: string): Promise<boolean> {
   }
 }
 
-/** A signal, and the condition at which it is sent. */
+/** Each case has a signal, a description of when it is sent, and a function that detects that moment. */
 const signalCases = [
-  ["SIGINT", "while the cluster is created", hasCluster],
+  ["SIGINT", "while the PostgreSQL data directory is being created", hasDataDirectory],
   ["SIGTERM", "while the race runs", isSleeping],
   ["SIGKILL", "while the race runs", isSleeping],
 ] as const;
 
 test.concurrent.for(signalCases)(
-  "%s %s leaves no server behind",
+  "sending %s %s leaves no PostgreSQL server behind",
   async ([signal, , isReady], { expect }) => {
     const temporaryDirectory = mkdtempSync(join(tmpdir(), "race-"));
-    // Under root the server runs as another user, who needs the rights that /tmp gives.
+    // When the tests run as root, the server runs as another user, who needs the same permissions here as in /tmp.
     chmodSync(temporaryDirectory, 0o1777);
     // One transaction waits for a lock and is paused, while the other sleeps.
     writeFileSync(
@@ -104,17 +108,17 @@ test.concurrent.for(signalCases)(
     -- transaction b
     update t set n = 3;`,
     );
-    const child = spawn(process.execPath, [main, "race", `${signal}.sql`], {
+    const child = spawn(process.execPath, [mainPath, "race", `${signal}.sql`], {
       cwd: directory,
       env: { ...process.env, TMPDIR: temporaryDirectory },
       stdio: "ignore",
     });
-    const ended = once(child, "exit");
+    const exited = once(child, "exit");
     const hasTemporaryFiles = () => readdirSync(temporaryDirectory).length > 0;
     await expect.poll(() => isReady(temporaryDirectory)).toBe(true);
     expect(child.exitCode, "the race still runs").toBeNull();
     child.kill(signal);
-    await ended;
+    await exited;
     // The server kills its paused processes after a few seconds.
     await expect.poll(hasTemporaryFiles).toBe(false);
     rmSync(temporaryDirectory, { recursive: true });

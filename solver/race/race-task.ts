@@ -11,7 +11,7 @@ import {
   type InputContext,
   type InputFlags,
   type RaceInput,
-  readEarlierRace,
+  readExpectedRace,
   readInput,
 } from "./race-input.ts";
 import { raceFile } from "./race-transactions.ts";
@@ -26,19 +26,19 @@ export type RaceCommandOptions = InputFlags & {
   readonly levels: readonly IsolationLevel[];
   readonly runs: number;
   readonly first?: boolean | undefined;
-  /** The names of log tables, separated by commas. */
+  /** The comma-separated names of log tables, in which the order of inserted rows does not matter. */
   readonly logs?: string | undefined;
   readonly result?: string | undefined;
   readonly report?: string | undefined;
   readonly expect?: string | undefined;
-  /** Whether a database error fails the race although the rules hold. */
+  /** Whether a database error fails the race even if the rules hold. */
   readonly strict?: boolean;
   readonly format: "text" | "json";
 };
 
 /** The files and output streams that the command uses. */
 export type RaceCommandContext = InputContext & {
-  /** Writes all of the files that have a path, or none. */
+  /** Writes either all of the files or none of them. An entry whose `path` is undefined is skipped. */
   readonly write: (
     files: readonly { readonly path: string | undefined; readonly text: string }[],
   ) => void;
@@ -51,7 +51,10 @@ export type RaceCommandContext = InputContext & {
 const noSandboxWarning =
   "warning: --no-sandbox: if the application ignores DATABASE_URL, it migrates and changes its usual database.\n";
 
-/** Decides every interleaving of a file's transactions or an application's calls, and returns the exit status. */
+/**
+ * Runs `yichus race`: checks every interleaving of a SQL file's transactions or of an application's calls, and returns
+ * the exit status.
+ */
 export async function runRaceCommand(
   path: string | undefined,
   options: RaceCommandOptions,
@@ -60,7 +63,7 @@ export async function runRaceCommand(
   try {
     const input = readInput(path, options, context);
     const expectedRace =
-      options.expect === undefined ? undefined : readEarlierRace(options.expect, context);
+      options.expect === undefined ? undefined : readExpectedRace(options.expect, context);
     if ("settings" in input && !isSandboxed()) {
       if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");
@@ -76,7 +79,7 @@ export async function runRaceCommand(
     if (!(error instanceof RaceProblem)) throw error;
     const { line, message } = error;
     const location = line === undefined ? "" : `${path}:${line}: `;
-    // A message of several lines may end with a program's output.
+    // Add a final period only to a one-line message, because a multi-line message may end with a program's output.
     context.error(
       `${location}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`,
     );
@@ -106,7 +109,7 @@ function runRace(
     stopsAtFirst: options.first,
     onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };
-  // With --expect, a violation is not a failure.
+  // With --expect, a violation may be the expected result, so do not warn about it early.
   const warn = options.expect === undefined ? error : undefined;
   if ("file" in input) {
     const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width)}\n`));

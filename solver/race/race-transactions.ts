@@ -16,8 +16,9 @@ export type RaceFileOptions = {
   readonly source: Race["source"];
   readonly levels: readonly RaceLevel["level"][];
   readonly runsMax: number;
-  readonly isEach?: boolean;
-  /** Whether to stop at the first interleaving that is broken. */
+  /** Whether to run every interleaving instead of skipping equivalent ones. */
+  readonly isExhaustive?: boolean;
+  /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
@@ -27,9 +28,15 @@ export type RaceFileOptions = {
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
 };
 
-/** Races a file's transactions in a temporary database, and returns the result. */
-export function raceFile(host: string, file: RaceFile, options: RaceFileOptions): Promise<Race> {
-  return withTemporaryDatabase(host, (address) => raceInDatabase(address, file, options));
+/** Runs every interleaving of a race file's transactions in a temporary database, and returns the result. */
+export function raceFile(
+  socketDirectory: string,
+  file: RaceFile,
+  options: RaceFileOptions,
+): Promise<Race> {
+  return withTemporaryDatabase(socketDirectory, (address) =>
+    raceInDatabase(address, file, options),
+  );
 }
 
 async function raceInDatabase(
@@ -39,7 +46,7 @@ async function raceInDatabase(
     source,
     levels,
     runsMax,
-    isEach = false,
+    isExhaustive = false,
     onRun,
     stopsAtFirst,
     logs,
@@ -51,25 +58,29 @@ async function raceInDatabase(
     participantCount: file.transactions.length,
     logs,
   });
-  const varying: VaryingValues = { columns: new Set(), places: new Set() };
+  const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   try {
     const types = await readTypeNames(dbState.observer);
     const calls = file.transactions.map((transaction) => createTransactionCall(transaction, types));
     const rules = file.rules.map(({ name, text }) => ({ name, sql: text }));
-    const head = {
+    const resultHeader = {
       source,
       title: file.title,
       transactions: file.transactions.map(({ name }) => name),
       rules,
     };
     const buildResult = (exploredLevels: Parameters<typeof buildRaceResult>[2]) => {
-      const result = buildRaceResult(dbState, head, exploredLevels, varying);
+      const result = buildRaceResult(dbState, resultHeader, exploredLevels, varying);
       return rules.length > 0 ? result : withDefaultRules(result);
     };
     const levelResults = [];
-    let isReported = false;
+    let hasReportedViolation = false;
     for (const level of levels) {
-      const checker = createFileRuleChecker(dbState.observer, head.transactions, file.rules);
+      const checker = createFileRuleChecker(
+        dbState.observer,
+        resultHeader.transactions,
+        file.rules,
+      );
       const checkRules =
         rules.length > 0
           ? checker.checkRules
@@ -78,17 +89,17 @@ async function raceInDatabase(
         level,
         checkRules,
         varying,
-        isEach,
+        isExhaustive,
         runsMax,
         stopsAtFirst,
         onRun: (runs) => onRun?.(level, runs),
-        onViolation: (partial) => {
-          if (!isReported) onViolation?.(buildResult([{ level, ...partial }]));
-          isReported = true;
+        onViolation: (partialResult) => {
+          if (!hasReportedViolation) onViolation?.(buildResult([{ level, ...partialResult }]));
+          hasReportedViolation = true;
         },
       });
-      const isPass = !levelResult.isBroken && levelResult.undecided === undefined;
-      const notes = [...(levelResult.notes ?? []), ...(isPass ? checker.notes() : [])];
+      const isPassing = !levelResult.isBroken && levelResult.undecided === undefined;
+      const notes = [...(levelResult.notes ?? []), ...(isPassing ? checker.getNotes() : [])];
       levelResults.push({ level, ...levelResult, notes });
       if (levelResult.isBroken && stopsAtFirst === true) break;
     }

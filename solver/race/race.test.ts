@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
@@ -21,9 +21,9 @@ afterAll(() => server.stop());
 
 const allLevels = ["read committed", "repeatable read", "serializable"] as const;
 
-function race(
+function raceSql(
   text: string,
-  options: Partial<Pick<RaceFileOptions, "levels" | "isEach" | "runsMax">> = {},
+  options: Partial<Pick<RaceFileOptions, "levels" | "isExhaustive" | "runsMax">> = {},
   { directory }: Pick<RaceServer, "directory"> = server,
 ): Promise<Race> {
   const parsed = parseRaceFile(text);
@@ -39,9 +39,9 @@ function race(
 
 const demoResults = new Map<string, Promise<Race>>();
 
-/** Races a demo at all levels, once for all tests that compare with it. */
+/** Runs a demo race file at all isolation levels. The result is cached, because several tests compare against it. */
 function raceDemo(name: string): Promise<Race> {
-  const result = demoResults.get(name) ?? race(readDemo(name));
+  const result = demoResults.get(name) ?? raceSql(readDemo(name));
   demoResults.set(name, result);
   return result;
 }
@@ -55,7 +55,7 @@ function summarizeLevel({ outcomes, undecided }: RaceLevel): string {
 }
 
 /** The outcomes of all interleavings on PostgreSQL, at the three isolation levels. */
-const cases = {
+const expectedOutcomes = {
   doctors: [
     "18 broken: ok, ok; 2: ok, ok",
     "18 broken: ok, ok; 2: ok, ok",
@@ -84,17 +84,19 @@ const cases = {
   ],
 } as const;
 
-test.for(Object.entries(cases))(
-  "the %s demo has the expected outcomes, and the same result as an exhaustive search",
+test.for(Object.entries(expectedOutcomes))(
+  "the demo race file %s.sql has the expected outcomes, identical to those of an exhaustive search",
   async ([name, ends]) => {
     const result = await raceDemo(name);
     expect(result.levels.map(summarizeLevel)).toEqual(ends);
-    expect(encodeRace(result)).toBe(encodeRace(await race(readDemo(name), { isEach: true })));
+    expect(encodeRace(result)).toBe(
+      encodeRace(await raceSql(readDemo(name), { isExhaustive: true })),
+    );
   },
 );
 
-test("the outbox demo, whose reader polls by id, breaks its rule in about one interleaving in seventy", async () => {
-  const { levels } = await race(readDemo("outbox"), {
+test("a reader that polls an outbox table by id breaks the rule in about one of seventy interleavings", async () => {
+  const { levels } = await raceSql(readDemo("outbox"), {
     levels: ["read committed", "repeatable read"],
   });
   expect(levels.map(summarizeLevel)).toEqual([
@@ -190,12 +192,12 @@ select count(*) = 1 from a;`,
 };
 
 test.for(Object.entries(hiddenDependencies))(
-  "the reduction gives the same result as an exhaustive search when %s",
+  "partial-order reduction gives the same result as an exhaustive search when %s",
   async ([, text]) => {
-    const result = await race(text, { levels: ["read committed", "repeatable read"] });
-    const exhaustive = await race(text, {
+    const result = await raceSql(text, { levels: ["read committed", "repeatable read"] });
+    const exhaustive = await raceSql(text, {
       levels: ["read committed", "repeatable read"],
-      isEach: true,
+      isExhaustive: true,
     });
     expect(exhaustive.levels.map(({ undecided }) => undecided)).toEqual([null, null]);
     expect(encodeRace(result)).toBe(encodeRace(exhaustive));
@@ -237,7 +239,7 @@ const invalidFiles: readonly (readonly [string, number | undefined, string])[] =
 test.for(invalidFiles)(
   "the invalid race file %j is rejected with its line and message",
   async ([text, line, message]) => {
-    const problem = await race(text, readCommittedOnly).catch((error: unknown) => error);
+    const problem = await raceSql(text, readCommittedOnly).catch((error: unknown) => error);
     if (!(problem instanceof RaceProblem)) throw problem;
     expect([problem.line, problem.message]).toEqual([line, message]);
   },
@@ -259,16 +261,16 @@ ${insertTransactionId("a")}
 ${insertTransactionId("b")}
 -- rule: ana is first
 select coalesce((select a.id < b.id from a, b), true);`;
-  for (const isEach of [false, true]) {
-    const { levels } = await race(text, { levels: ["read committed"], isEach });
+  for (const isExhaustive of [false, true]) {
+    const { levels } = await raceSql(text, { levels: ["read committed"], isExhaustive });
     expect(levels.map(summarizeLevel)).toEqual(["10 broken: ok, ok; 10: ok, ok"]);
   }
 });
 
 test("a nondeterministic statement or the run limit leaves the race undecided, with a reason", async () => {
   const getUndecidedReasons = async (text: string, runsMax = 2000) =>
-    (await race(text, { ...readCommittedOnly, runsMax })).levels.map(
-      ({ orders, undecided: reason }) => [orders, reason],
+    (await raceSql(text, { ...readCommittedOnly, runsMax })).levels.map(
+      ({ orders: interleavingCount, undecided: reason }) => [interleavingCount, reason],
     );
   expect(
     await getUndecidedReasons(
@@ -285,8 +287,8 @@ test("a nondeterministic statement or the run limit leaves the race undecided, w
   ]);
 });
 
-test("timestamps are marked as varying, and other values are not", async () => {
-  const result = await race(
+test("timestamps are marked as varying between runs, and other values are not", async () => {
+  const result = await raceSql(
     `-- setup
     create table t (n int, at timestamptz default clock_timestamp());
     -- transaction a
@@ -305,21 +307,21 @@ test("timestamps are marked as varying, and other values are not", async () => {
 });
 
 test("without a rule, every interleaving must be serializable", async () => {
-  const { rules, levels } = await race(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
+  const { rules, levels } = await raceSql(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
   expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
-  expect(levels.map(summarizeLevel)).toEqual(cases.doctors);
+  expect(levels.map(summarizeLevel)).toEqual(expectedOutcomes.doctors);
 });
 
-const versions = findInstallations().slice(1);
+const otherInstallations = findInstallations().slice(1);
 
-test.skipIf(versions.length === 0)(
+test.skipIf(otherInstallations.length === 0)(
   "another installed PostgreSQL version gives byte-identical results",
   async () => {
-    for (const installation of versions.slice(0, 1)) {
+    for (const installation of otherInstallations.slice(0, 1)) {
       const older = await startServer(installation);
       try {
         for (const name of ["last-ticket", "transfer", "voucher-key"]) {
-          const olderResult = await race(readDemo(name), {}, older);
+          const olderResult = await raceSql(readDemo(name), {}, older);
           expect(encodeRace(olderResult)).toBe(encodeRace(await raceDemo(name)));
         }
       } finally {

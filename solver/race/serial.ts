@@ -3,16 +3,19 @@ import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/rac
 import { compareSteps, type VaryingValues } from "./explore/varying.ts";
 import { CallFailure } from "./problem.ts";
 import type { RuleChecker } from "./race-level.ts";
-import { type MaskingContext, toCommittedState, toRaceAnswer } from "./result/committed.ts";
+import { type MaskingContext, toCommittedState, toRaceResponse } from "./result/committed.ts";
 import type { RaceDatabaseState, TableSnapshot } from "./run/database-state.ts";
 import type { CallOutcome, RaceCall } from "./run/participant.ts";
 import { type ExecutedInterleaving, runInterleaving } from "./run/run-interleaving.ts";
 import { getSqlState } from "./sql-state.ts";
 
-/** The name of the default rule, serializability. */
+/**
+ * The stored name of the default rule, serializability. A serial order runs the calls one after another, without
+ * overlap.
+ */
 export const serialRule = "it ends as if one had gone after the other";
 
-/** The name of the rule that a result gains when a call fails only under concurrency. */
+/** The name of an extra rule that is added to a result when a call fails only under concurrency. */
 export const errorRule = "no error occurs that no serial order produces";
 
 /** A finished interleaving, with its final tables. */
@@ -24,15 +27,15 @@ export type SerialOptions = {
   readonly connectionsMax?: number;
   /** Called before every serial order. */
   readonly before?: (() => unknown) | undefined;
-  /** Whether to compare what the calls return, in place of the responses to their statements. */
+  /** Whether to compare the calls' return values instead of the responses to their statements. */
   readonly comparesResults?: boolean;
 };
 
 /**
  * Creates the default rule checker. Rule 0 is serializability: an interleaving's tables and responses must match those
- * of some serial order, either of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail
- * must fail in the same way in some serial order. A call with a serialization failure is ignored, since it should be
- * retried. Values from sequences are not compared, since sequences are not transactional.
+ * of some serial order, either of all calls or of the calls that succeeded. Rule 1 is `errorRule`: the calls that fail
+ * must fail in the same way in some serial order. A call that ends in a serialization failure is ignored, because it
+ * should be retried. Values from sequences are not compared, because sequences are not transactional.
  */
 export function createSerialChecker(
   dbState: RaceDatabaseState,
@@ -46,28 +49,35 @@ export function createSerialChecker(
     const failures = executed.ended.map(toFailureKey);
     const succeededCalls = [...calls.keys()].filter((index) => failures[index] === undefined);
     const includedCalls = [...calls.keys()].filter((index) => failures[index] !== "40001");
-    const matches = (serialRuns: readonly FinishedRun[]) => {
+    const matchesAnySerialRun = (serialRuns: readonly FinishedRun[]) => {
       const varying = withSerialColumns(options.varying, schema.serialColumns);
-      const toKey = options.comparesResults === true ? toResultsKey : toAnswersKey;
-      const getKey = (one: FinishedRun) =>
-        toKey(one, succeededCalls, { tables: schema.tables, varying });
+      const toKey = options.comparesResults === true ? toResultsKey : toResponsesKey;
+      const getKey = (run: FinishedRun) =>
+        toKey(run, succeededCalls, { tables: schema.tables, varying });
       const expectedKey = getKey(finished);
-      return serialRuns.some((one) => getKey(one) === expectedKey);
+      return serialRuns.some((run) => getKey(run) === expectedKey);
     };
     if (includedCalls.length === succeededCalls.length)
-      return matches(await runSerialOrders(includedCalls)) ? [] : [0];
+      return matchesAnySerialRun(await runSerialOrders(includedCalls)) ? [] : [0];
     const matchingRuns = (await runSerialOrders(includedCalls)).filter(({ executed: { ended } }) =>
       includedCalls.every(
-        (position) =>
-          failures[position] === undefined || failures[position] === toFailureKey(ended[position]),
+        (participantIndex) =>
+          failures[participantIndex] === undefined ||
+          failures[participantIndex] === toFailureKey(ended[participantIndex]),
       ),
     );
     if (matchingRuns.length === 0) return [1];
-    return matches(matchingRuns) || matches(await runSerialOrders(succeededCalls)) ? [] : [0];
+    return matchesAnySerialRun(matchingRuns) ||
+      matchesAnySerialRun(await runSerialOrders(succeededCalls))
+      ? []
+      : [0];
   };
 }
 
-/** Returns a check for exceptions that are not database errors and that no serial order throws. */
+/**
+ * Returns a function that checks whether an interleaving threw an exception, other than a database error, that no
+ * serial order throws.
+ */
 export function createExceptionCheck(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
@@ -80,15 +90,15 @@ export function createExceptionCheck(
     );
     if (thrown.length === 0) return false;
     const serialRuns = await runSerialOrders([...calls.keys()]);
-    return thrown.some(([position, outcome]) =>
+    return thrown.some(([participantIndex, outcome]) =>
       serialRuns.every(
-        (one) => toFailureKey(one.executed.ended[position]) !== toFailureKey(outcome),
+        (run) => toFailureKey(run.executed.ended[participantIndex]) !== toFailureKey(outcome),
       ),
     );
   };
 }
 
-/** Returns the rules of a race without explicit ones. `errorRule` is listed only if an interleaving breaks it. */
+/** Sets the rules of a race result that has no explicit rules. `errorRule` is listed only if an interleaving breaks it. */
 export function withDefaultRules(race: Race): Race {
   const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(1));
   const names = isUsed ? [serialRule, errorRule] : [serialRule];
@@ -102,16 +112,19 @@ export function withErrorRule(race: Race): Race {
   return isUsed ? { ...race, rules: [...race.rules, { name: errorRule, sql: null }] } : race;
 }
 
-/** Identifies a failure by its SQLSTATE, or by its message without the ids, times and amounts in it. */
-function toFailureKey(ended: CallOutcome | undefined): string | undefined {
-  if (ended?.ok !== false) return undefined;
-  const thrown = ended.error;
+/**
+ * Returns a key for comparing failures: the SQLSTATE, or else the error message with its ids, times and amounts
+ * masked.
+ */
+function toFailureKey(outcome: CallOutcome | undefined): string | undefined {
+  if (outcome?.ok !== false) return undefined;
+  const thrown = outcome.error;
   if (thrown instanceof CallFailure) return getSqlState(thrown) ?? thrown.message;
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : inspect(thrown);
   return getSqlState(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
 }
 
-/** Returns a function that runs some of the calls in each serial order, and remembers the results. */
+/** Returns a function that runs a subset of the calls in every serial order, and caches the results. */
 function createSerialRunner(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
@@ -121,8 +134,11 @@ function createSerialRunner(
   const { varying } = options;
   const cache = new Map<string, readonly FinishedRun[]>();
   const runSerially = async (participantIndexes: readonly number[]): Promise<FinishedRun> => {
-    const selectedCalls = calls.map(({ name, run }, position) => {
-      return { name, run: participantIndexes.includes(position) ? run : async () => undefined };
+    const selectedCalls = calls.map(({ name, run }, participantIndex) => {
+      return {
+        name,
+        run: participantIndexes.includes(participantIndex) ? run : async () => undefined,
+      };
     });
     const choose = (_: number, enabled: readonly number[]) =>
       participantIndexes.find((index) => enabled.includes(index)) ?? -1;
@@ -131,7 +147,7 @@ function createSerialRunner(
       level,
       connectionsMax,
       choose,
-      known: [],
+      observedSteps: [],
       before: options.before,
     };
     const executed = await runInterleaving(dbState, selectedCalls, interleavingOptions);
@@ -140,16 +156,17 @@ function createSerialRunner(
   const runAllPermutations = async (
     participantIndexes: readonly number[],
   ): Promise<readonly FinishedRun[]> => {
-    const all: FinishedRun[] = [];
-    for (const order of listPermutations(participantIndexes)) all.push(await runSerially(order));
-    const [first] = all;
+    const serialRuns: FinishedRun[] = [];
+    for (const order of listPermutations(participantIndexes))
+      serialRuns.push(await runSerially(order));
+    const [first] = serialRuns;
     // Repeat the first serial order to see which values vary.
     const rerun = first === undefined ? undefined : await runSerially(participantIndexes);
-    for (const [position, step] of (first?.executed.steps ?? []).entries()) {
-      const other = rerun?.executed.steps[position];
+    for (const [stepIndex, step] of (first?.executed.steps ?? []).entries()) {
+      const other = rerun?.executed.steps[stepIndex];
       if (other !== undefined) compareSteps(step, other, varying, schema.tables);
     }
-    return all;
+    return serialRuns;
   };
   return async (participantIndexes) => {
     const serialRuns =
@@ -166,33 +183,33 @@ function withSerialColumns(
   return { ...varying, columns: new Set([...varying.columns, ...serialColumns]) };
 }
 
-/** Returns the observable outcome of an interleaving: the tables, and the responses of each call's last transaction. */
-function toAnswersKey(
+/** Returns a key for comparing outcomes, made of the final tables and the responses in each call's last transaction. */
+function toResponsesKey(
   { executed, tables }: FinishedRun,
   participantIndexes: readonly number[],
   masking: MaskingContext,
 ): string {
-  const answersByCall = new Map<number, RaceResponse[]>();
-  const texts = new Map<number, string>();
-  for (const { participantIndex, statement, answers } of executed.steps) {
+  const responsesByCall = new Map<number, RaceResponse[]>();
+  const lastStatementByCall = new Map<number, string>();
+  for (const { participantIndex, statement, responses } of executed.steps) {
     // Discard the responses of an earlier attempt.
-    if (statement.begin !== undefined) answersByCall.set(participantIndex, []);
-    texts.set(participantIndex, statement.text);
-    for (const [responderIndex, answer] of answers) {
-      const list = answersByCall.get(responderIndex) ?? [];
-      answersByCall.set(responderIndex, [
+    if (statement.begin !== undefined) responsesByCall.set(participantIndex, []);
+    lastStatementByCall.set(participantIndex, statement.text);
+    for (const [responderIndex, response] of responses) {
+      const list = responsesByCall.get(responderIndex) ?? [];
+      responsesByCall.set(responderIndex, [
         ...list,
-        toRaceAnswer(texts.get(responderIndex) ?? "", answer, masking),
+        toRaceResponse(lastStatementByCall.get(responderIndex) ?? "", response, masking),
       ]);
     }
   }
   return JSON.stringify([
     toCommittedState(tables, masking),
-    participantIndexes.map((index) => answersByCall.get(index)),
+    participantIndexes.map((index) => responsesByCall.get(index)),
   ]);
 }
 
-/** Returns the tables that an interleaving left, and the values that its calls returned. */
+/** Returns a key for comparing outcomes, made of the final tables and the values that the calls returned. */
 function toResultsKey(
   { executed, tables }: FinishedRun,
   participantIndexes: readonly number[],

@@ -12,7 +12,7 @@ const wrapperKeys = [
 
 const depthMax = 6;
 
-/** Returns the SQLSTATE of a database error, also of one that a library or the application has wrapped. */
+/** Returns the SQLSTATE of a database error, even if a library or the application has wrapped the error. */
 export function getSqlState(error: unknown, depth = 0): string | undefined {
   if (typeof error !== "object" || error === null || depth > depthMax) return undefined;
   // Prisma's adapter copies the code and drops the error.

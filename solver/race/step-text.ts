@@ -1,4 +1,5 @@
-// An explicit step is scheduled as a statement that consists of a comment, so the server does nothing.
+// An explicit step is a scheduling point that a test creates by awaiting `step()`. It is scheduled as a statement that
+// contains only a comment, so the server does nothing for it.
 
 const prefix = "-- step: ";
 

@@ -1,8 +1,8 @@
 /** Why an exploration stopped before it covered every interleaving. */
 export type UndecidedCode =
-  /** The reduced search reached its limit of runs. */
+  /** The search with partial-order reduction reached its maximum number of runs. */
   | "run_limit"
-  /** The search that runs every interleaving reached its limit of runs. */
+  /** The exhaustive search reached its maximum number of runs. */
   | "exhaustive_run_limit"
   | "first_violation"
   /** The result is an early report, and the exploration continues. */
@@ -19,7 +19,10 @@ export type UndecidedCode =
   /** A client did something that the proxy cannot schedule. */
   | "unsupported_by_proxy";
 
-/** Logic reads `code`. Results store only `message`, which `--expect` compares, so its wording must not change. */
+/**
+ * The reason why a race has no verdict. Code should branch on `code`. Stored results contain only `message`, and
+ * `--expect` compares it, so its wording must not change.
+ */
 export type UndecidedReason = { readonly code: UndecidedCode; readonly message: string };
 
 /** Returns the reason for a participant that behaved differently in two runs of the same steps. */
@@ -34,8 +37,9 @@ export function createNondeterminismReason(
 }
 
 /**
- * Recovers the code from the `undecided` text of a result document, because `yichus.race/1` has no key for it. Only
- * the code that changes a verdict is recovered. The text may quote any SQL, so only its start is matched.
+ * Recovers the code from the `undecided` message of a stored result, because the format `yichus.race/1` does not store
+ * the code. Only `not_deterministic` is recovered, because no other code affects the verdict. The message may quote
+ * arbitrary SQL, so only its beginning is matched.
  */
 export function decodeUndecidedCode(
   storedText: string,

@@ -14,7 +14,7 @@ afterAll(() => server.stop());
 
 type RaceFileParts = { setup: string; ana: string; ben?: string; rule?: string };
 
-function race({ setup, ana, ben = ana, rule }: RaceFileParts): Promise<Race> {
+function runRace({ setup, ana, ben = ana, rule }: RaceFileParts): Promise<Race> {
   const rules = rule === undefined ? "" : `-- rule: it is right\n${rule}`;
   const text = `-- setup\n${setup}\n-- transaction ana\n${ana}\n-- transaction ben\n${ben}\n${rules}`;
   const parsed = parseRaceFile(text);
@@ -27,25 +27,25 @@ function race({ setup, ana, ben = ana, rule }: RaceFileParts): Promise<Race> {
   });
 }
 
-const renderRace = async (file: RaceFileParts) => renderRaceText(await race(file), 110);
+const renderRace = async (file: RaceFileParts) => renderRaceText(await runRace(file), 110);
 
 const setup = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);";
-const read = "select n from t where id = 1;";
-const lock = (id: number) => `update t set n = n + 1 where id = ${id};`;
-const deadlock = {
+const readSql = "select n from t where id = 1;";
+const incrementSql = (id: number) => `update t set n = n + 1 where id = ${id};`;
+const deadlockRace = {
   setup,
-  ana: `begin; ${lock(1)} ${lock(2)} commit;`,
-  ben: `begin; ${lock(2)} ${lock(1)} commit;`,
+  ana: `begin; ${incrementSql(1)} ${incrementSql(2)} commit;`,
+  ben: `begin; ${incrementSql(2)} ${incrementSql(1)} commit;`,
 };
 
 test("without a rule, a deadlock fails the race", async () => {
-  const text = await renderRace(deadlock);
+  const text = await renderRace(deadlockRace);
   expect(text).toContain("BROKEN in 8 of 12 interleavings");
   expect(text).toContain("4: ana failed: 40P01, deadlock; no serial order has this error");
 });
 
-test("with a rule, a deadlock is reported in the summary line, and fails the race only in strict mode", async () => {
-  const result = await race({ ...deadlock, rule: "select min(n) = max(n) from t" });
+test("with a rule that holds, a deadlock is mentioned in the summary line and fails the race only in strict mode", async () => {
+  const result = await runRace({ ...deadlockRace, rule: "select min(n) = max(n) from t" });
   expect(renderRaceText(result, 110)).toContain(
     "the rule holds in all 12 interleavings; 8 deadlock\n",
   );
@@ -54,7 +54,7 @@ test("with a rule, a deadlock is reported in the summary line, and fails the rac
 });
 
 test("without a rule, a serialization failure is reported as needing a retry", async () => {
-  const ana = `begin isolation level repeatable read; ${lock(1)} commit;`;
+  const ana = `begin isolation level repeatable read; ${incrementSql(1)} commit;`;
   expect(await renderRace({ setup, ana })).toContain("in all 4 interleavings; 2 need a retry");
 });
 
@@ -69,49 +69,50 @@ test.for([
   ["a later row", "select id = 1 from t order by id"],
   ["a later column", "select true, false"],
 ])("a rule is broken when its query returns false in %s", async ([, rule]) => {
-  expect(await renderRace({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
+  expect(await renderRace({ setup, ana: readSql, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
 });
 
-test("a rule that is null in every interleaving holds, with a note", async () => {
+test("a rule that returns null in every interleaving passes, with a note that it checks nothing", async () => {
   expect(
-    await renderRace({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" }),
+    await renderRace({ setup, ana: readSql, rule: "select max(n) > 0 from t where id = 3" }),
   ).toContain('Note: The rule "it is right" is null in every interleaving, so it checks nothing.');
 });
 
 test.for<readonly [string, Omit<RaceFileParts, "setup"> & { setup?: string }, number, string]>([
   [
     "an unknown column in a rule",
-    { ana: read, rule: "select /*ana.nn*/0 = 0" },
+    { ana: readSql, rule: "select /*ana.nn*/0 = 0" },
     8,
     "no statement of ana read a column nn (columns read: n)",
   ],
   [
     "a transaction left open",
-    { ana: `${read}\nbegin; ${lock(1)}`, ben: read },
+    { ana: `${readSql}\nbegin; ${incrementSql(1)}`, ben: readSql },
     5,
     "ana leaves this transaction open; end it with commit or rollback",
   ],
   [
     "no commit in any interleaving",
-    { ana: "insert into t values (1, 0);", ben: `begin; ${read} rollback;` },
+    { ana: "insert into t values (1, 0);", ben: `begin; ${readSql} rollback;` },
     3,
     "no transaction commits in any interleaving, so nothing was tested (ana failed: 23505, unique violation; ben rolled back)",
   ],
   [
     "a setup statement that fails",
-    { setup: `${setup}\ninsert into t values (1, 0);\nselect 1;`, ana: read },
+    { setup: `${setup}\ninsert into t values (1, 0);\nselect 1;`, ana: readSql },
     3,
     'duplicate key value violates unique constraint "t_pkey"',
   ],
 ])("a file with %s is rejected with the line number", async ([, file, line, message]) => {
-  await expect(race({ setup, ...file })).rejects.toMatchObject({ line, message });
+  await expect(runRace({ setup, ...file })).rejects.toMatchObject({ line, message });
 });
 
 test("values substituted for placeholders keep their text and their type", async () => {
   const values = `'007'::text as a, -5.50 as b, 5::numeric as c, 'ab '::char(3) as d, 0.1::float8 as e,
     date '2024-01-31' as f, '{1,2}'::int[] as g, 2000000000::bigint as h, true as i`;
   const checks = [..."abcdefghi"].map((name) => {
-    // A text stays an untyped constant, which takes the type of its context.
+    // A text value is substituted as an untyped literal, which takes its type from the context, so it needs a cast
+    // here.
     const placeholder = name === "a" ? "/*ANA.A*/0::text" : `/*ana.${name}*/0`;
     return `concat(${placeholder}) = concat(${name}) and pg_typeof(${placeholder}) = pg_typeof(${name})`;
   });
@@ -119,7 +120,7 @@ test("values substituted for placeholders keep their text and their type", async
   expect(await renderRace({ setup, ana: `select ${values};`, rule })).toContain("good in all 2");
 });
 
-test("a setup runs pg_dump output, deferred constraints and statements that need their own transaction", async () => {
+test("the setup section accepts pg_dump output, deferred constraints and statements that cannot run inside a transaction", async () => {
   const dump = String.raw`\restrict abc123
 SET transaction_timeout = 0;
 SELECT pg_catalog.set_config('search_path', '', false);
@@ -137,12 +138,12 @@ BEGIN; DELETE FROM public.notes; ROLLBACK;
   expect(await renderRace({ setup: dump, ana: "table notes;", rule })).toContain("good in all 2");
 });
 
-test("a long trace shows the conflicting statements and the changed tables, and folds the rest", async () => {
-  const others = [..."abcdefgh"];
-  const reads = others.map((name) => `table ${name};`).join(" ");
+test("the report of a long interleaving shows the conflicting statements and the changed tables, and collapses the rest", async () => {
+  const otherTables = [..."abcdefgh"];
+  const reads = otherTables.map((name) => `table ${name};`).join(" ");
   const text = await renderRace({
-    setup: `${setup} ${others.map((name) => `create table ${name} (m int);`).join(" ")}`,
-    ana: `begin; ${read} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
+    setup: `${setup} ${otherTables.map((name) => `create table ${name} (m int);`).join(" ")}`,
+    ana: `begin; ${readSql} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
     rule: "select n = 2 from t where id = 1",
   });
   expect(text.slice(text.indexOf("The simplest"))).toMatchInlineSnapshot(`
@@ -177,5 +178,7 @@ test("the report has notes for LISTEN, for a transaction that always fails, and 
     ben: "insert into t values (1, 0);",
   });
   expect(text).toContain("Note: ben fails in every interleaving.\nNote: LISTEN is not explored");
-  expect(await renderRace({ setup, ana: `${read} ${lock(1)}` })).toContain("write a rule");
+  expect(await renderRace({ setup, ana: `${readSql} ${incrementSql(1)}` })).toContain(
+    "write a rule",
+  );
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 
 const program = path.join(import.meta.dirname, "../main.ts");
 
-test("evaluates piped lines, and prints errors to standard error", () => {
+test("the REPL evaluates lines piped to it, and prints errors to standard error", () => {
   const input = "x = 2\nx.mul(21)\n:type x\nnope\n:quit\nx\n";
   const { stdout, stderr, status } = spawnSync(process.execPath, [program, "repl"], {
     input,

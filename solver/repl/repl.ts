@@ -29,7 +29,7 @@ export async function runRepl(
   return 0;
 }
 
-async function evaluateLines(start: ReplSession, context: CommandContext): Promise<void> {
+async function evaluateLines(initialSession: ReplSession, context: CommandContext): Promise<void> {
   const isTerminal = process.stdin.isTTY === true;
   const lines = isTerminal ? openTerminalInput() : createInterface({ input: process.stdin });
   const showPrompt = (prompt: string): void => {
@@ -38,11 +38,11 @@ async function evaluateLines(start: ReplSession, context: CommandContext): Promi
   };
   if (isTerminal) context.out(welcome);
   showPrompt("> ");
-  let session = start;
+  let session = initialSession;
   for await (const line of lines) {
     if (line.trim() === ":quit") break;
-    const response = handleReplLine(session, line, (traced) => context.error(`${traced}\n`));
-    session = response.session.sources.length === 0 ? start : response.session;
+    const response = handleReplLine(session, line, (traceLine) => context.error(`${traceLine}\n`));
+    session = response.session.sources.length === 0 ? initialSession : response.session;
     context.error(response.error ?? "");
     context.out(response.text ?? "");
     showPrompt(session.pendingInput === "" ? "> " : ". ");

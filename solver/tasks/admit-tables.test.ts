@@ -44,7 +44,7 @@ async function expectFailure(running: ReturnType<typeof yichus>, message: string
   expect({ exitCode, stdout, written }).toEqual({ exitCode: 2, stdout: "", written: {} });
 }
 
-const filesWithPoints = {
+const filesWithAmbiguousDots = {
   batch: "id;source;target;amount\nt1;ann;bo;2.000\n",
   state: "account;balance\nann;12.000\nbo;250\n",
 };
@@ -52,19 +52,19 @@ const filesWithPoints = {
 test.each<[string, Files, string, string]>([
   [
     "a comma as the declared decimal mark",
-    filesWithPoints,
+    filesWithAmbiguousDots,
     "--decimal-mark ,",
     "account;balance\nann;10000\nbo;2250\n",
   ],
   [
     "a point as the declared decimal mark",
-    filesWithPoints,
+    filesWithAmbiguousDots,
     "--decimal-mark .",
     "account;balance\nann;10\nbo;252\n",
   ],
   [
-    "a scale of 0 with semicolons",
-    filesWithPoints,
+    "a scale of 0 and semicolon-separated files",
+    filesWithAmbiguousDots,
     "--scale 0",
     "account;balance\nann;10000\nbo;2250\n",
   ],
@@ -135,13 +135,13 @@ test.each<[string, Files, string, string]>([
     "account,owner,balance\nann,Ann,150\nbo,,50\n",
   ],
   [
-    "an export with an unnamed index and many columns",
+    "a batch exported with an unnamed index column and extra columns",
     { batch: ",Date,Source,Target,(Amount),Fee %\n0,2026-10-01,ann,bo,50,1.5\n" },
     "--ignore-column *",
     "account,balance\nann,150\nbo,110\n",
   ],
   [
-    "an id and a key named total",
+    "an operation id and a key that are both named total",
     { batch: toBatchCsv("a,ann,total,5", "total,ann,bo,6") },
     "",
     "account,balance\nann,189\nbo,66\ntotal,5\n",
@@ -152,7 +152,7 @@ test.each<[string, Files, string, string]>([
 
 test.each<[Files, string, string]>([
   [
-    filesWithPoints,
+    filesWithAmbiguousDots,
     "",
     'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
   ],
@@ -220,7 +220,7 @@ test.each<[Files, string]>([
   expect(await admit(files)).toMatchObject({ exitCode: 0, stderr });
 });
 
-test("with --scale, limits are decimal amounts, and reports and explain print decimals", async () => {
+test("with --scale, admit reads limits as decimal amounts, and both admit and explain print decimal amounts", async () => {
   const files = {
     "rules.json": createRules({ cap: { atMost: 100, key: "bo" } }, { newKeys: "0.5" }),
     batch: toBatchCsv("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
@@ -236,7 +236,7 @@ test("with --scale, limits are decimal amounts, and reports and explain print de
   await expectFailure(yichus("verify-certificate r.json", compact), "without --compact");
 });
 
-test("with several numbers in an input, --scale applies only to the named fields", async () => {
+test("when an input has several numeric fields, --scale applies only to those that --amount-field names", async () => {
   const operations = { transfer: { ...transfer, notes: ["invoice"] } };
   const text = generateProgram(
     { operations, limits: {} },
@@ -276,7 +276,7 @@ describe("--carry", () => {
     );
   });
 
-  test("rows without ids collide neither with queued nor with admitted rows", async () => {
+  test("gives rows without ids generated ids that differ from those of queued and previously admitted rows", async () => {
     const batch = "source,target,amount\nann,bo,500\nann,bo,5\n";
     const second = await runAndCarry({ ...(await runAndCarry({ batch })), batch });
     expect(JSON.parse(second["queue"] ?? "")).toMatchObject({

@@ -7,7 +7,7 @@ import { verifyCertificate } from "../certificate/certificate.ts";
 import { admit } from "../index.ts";
 import { createDirectoryRunner } from "./yichus.testing.ts";
 
-/** Runs the real command in a directory with the demo's files. */
+/** These tests run the command in a temporary directory that contains the admission demo's files. */
 
 const demo = new URL("../../content/demos/admission/", import.meta.url);
 const names = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
@@ -31,7 +31,7 @@ function edit(name: string, from: string, to: string): void {
 
 const admitArgs = ["admit", ...names, "--batch", batchName, "--result", "admission.json"];
 
-test("a clean batch exits with 0, prints a table, and writes the same result as the library", async () => {
+test("admit on a valid batch exits with 0, prints a table, and writes the same result as the library function", async () => {
   const { status, stdout, stderr } = await yichus(...admitArgs);
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   expect(stdout).toContain("5 admitted, 3 deferred, 0 inconclusive.");
@@ -45,7 +45,7 @@ test("a clean batch exits with 0, prints a table, and writes the same result as 
   expect((await yichus(...admitArgs, "--format", "json")).stdout).toBe(document);
 });
 
-test("a handler that credits twice exits with 1 and reports where it drifts", async () => {
+test("admit exits with 1 and reports the source line when a handler credits twice the amount that the specification declares", async () => {
   edit("ledger_handlers.bosatsu", ".add(amount))", ".add(amount).add(amount))");
   const { status, stdout } = await yichus(...admitArgs);
   expect(status).toBe(1);
@@ -55,7 +55,7 @@ test("a handler that credits twice exits with 1 and reports where it drifts", as
   expect(existsSync(join(directory, "admission.json"))).toBe(true);
 });
 
-test("a syntax error exits with 2, reports its location and writes no result", async () => {
+test("admit exits with 2, reports the location and writes no result when a source has a syntax error", async () => {
   edit("ledger_handlers.bosatsu", "pure(True)", "pure(True");
   const { status, stdout, stderr } = await yichus(...admitArgs);
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
@@ -63,7 +63,7 @@ test("a syntax error exits with 2, reports its location and writes no result", a
   expect(existsSync(join(directory, "admission.json"))).toBe(false);
 });
 
-test("a malformed batch exits with 2, reports the location and writes no result", async () => {
+test("admit exits with 2, reports the location and writes no result when the batch is malformed", async () => {
   edit(batchName, '"amount": "100"', '"amount": 1.5');
   const { status, stderr } = await yichus(...admitArgs);
   expect(status).toBe(2);
@@ -94,7 +94,10 @@ for (const [args, expected] of usageErrors) {
   });
 }
 
-/** Each case is the group size, the arguments, and the bound that the report names (undefined if all are decided). */
+/**
+ * Each case lists the number of operations that must be searched together, the arguments, and the search bound that
+ * the report mentions (undefined if every operation is decided).
+ */
 const searchBoundCases: readonly (readonly [number, readonly string[], number | undefined])[] = [
   [8, [], undefined],
   [9, [], 8],
@@ -105,7 +108,7 @@ const searchBoundCases: readonly (readonly [number, readonly string[], number | 
 ];
 
 for (const [size, args, bound] of searchBoundCases) {
-  test(`${size} operations on a property's key are decided only within the search bound: ${args.join(" ") || "no bound given"}`, async () => {
+  test(`admit decides ${size} operations that change a property's key only if they fit in the search bound (${args.join(" ") || "default bound"})`, async () => {
     const specFile = "ledger_parity.spec.bosatsu";
     writeFileSync(join(directory, specFile), readOriginal(specFile));
     const transfer = (id: string, target: string) => ({
@@ -150,7 +153,7 @@ for (const [size, args, bound] of searchBoundCases) {
   });
 }
 
-test("help exits with 0 and shows an example", async () => {
+test("admit --help exits with 0 and shows an example", async () => {
   const { status, stdout } = await yichus("admit", "--help");
   expect(status).toBe(0);
   expect(stdout).toContain("--batch batch-sample.json --result admission.json");
@@ -190,7 +193,7 @@ test("--carry creates and rewrites the queue, and reports repeatedly deferred op
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({ status: 0 });
 });
 
-test("a queue that is malformed or shares an id with the batch is rejected with the location", async () => {
+test("admit rejects a --carry queue that is malformed or shares an id with the batch, and reports the location", async () => {
   const runWithInvalidQueue = async (text: string): Promise<string> => {
     writeFileSync(join(directory, "deferred.json"), text);
     const { status, stderr } = await yichus(...admitArgs, "--carry", "deferred.json");
@@ -224,7 +227,7 @@ test("--mode maximum admits two operations where greedy mode admits one", async 
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({ status: 0 });
 });
 
-test("verify-certificate refutes a result with an altered sum, and exits with 2 for other files", async () => {
+test("verify-certificate exits with 1 for a result with an altered interval, and with 2 for a file that is not a result", async () => {
   await yichus(...admitArgs);
   const result = readFileSync(join(directory, "admission.json"), "utf8");
   expect((await yichus("verify-certificate", "admission.json")).stdout).toContain("claims hold.");

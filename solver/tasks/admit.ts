@@ -11,8 +11,8 @@ import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
 import type { ReplayMode } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { type ReadTextResult, readSources, readText } from "./sources.ts";
+import { createFailure, reportErrors, type TaskResult } from "./task-result.ts";
 
 export type AdmitFlags = FileLayout & {
   readonly paths: readonly string[];
@@ -23,6 +23,7 @@ export type AdmitFlags = FileLayout & {
   readonly nextState?: string | undefined;
   readonly acceptState?: boolean;
   readonly compact?: boolean;
+  /** Loads the code for CSV files, state files and JSON rules. It is absent in the browser. */
   readonly tables?: AdmissionSubmission["tables"];
   readonly searchBound: number;
   readonly mode: AdmissionMode;
@@ -80,20 +81,21 @@ export async function reportAdmission(
   for (const block of joinIntoBlocks(outputChunks)) context.out(block);
 }
 
-/** Returns the human-readable report. A terminal gets only a summary of a large batch. */
+/** Returns the human-readable report. On an interactive terminal, a large batch is only summarized. */
 async function formatReport(
   admission: LazyAdmission,
   { explain, result }: AdmitFlags,
-  { watched }: CommandContext,
+  { interactiveClock }: CommandContext,
 ): Promise<Iterable<string>> {
   const { formatAdmissionLines, formatSummaryLines } = await import(
     "../admission/result/format-report.ts"
   );
-  return watched
+  return interactiveClock
     ? formatSummaryLines(admission, explain, result)
     : formatAdmissionLines(admission, explain);
 }
 
+/** Output is written in blocks of at least this many characters. */
 const blockLength = 16_384;
 
 /** Joins short pieces of text, because each write costs a system call. */
@@ -125,7 +127,8 @@ export async function readAdmitInputs(
   if (!programSources.ok) return createFailure(programSources.error);
   const batch = await readWithFallbackEncoding(files, options.batch, tables);
   if (!batch.ok) return createFailure(batch.error);
-  const carried = options.carry === undefined ? undefined : await readCarried(files, options.carry);
+  const carried =
+    options.carry === undefined ? undefined : await readQueueFile(files, options.carry);
   if (carried?.ok === false) return createFailure(carried.error);
   const state =
     options.state === undefined
@@ -166,12 +169,13 @@ async function compileJsonRules(
   sources: readonly Source[],
   { tables: loadTables, scale }: AdmitFlags,
 ): Promise<Result<ProgramSources, string>> {
-  const isDeclared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
-  if (loadTables === undefined || !isDeclared) return success({ sources });
+  const hasJsonRules = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
+  if (loadTables === undefined || !hasJsonRules) return success({ sources });
   return (await loadTables()).tables.convertRuleSources(sources, { scale });
 }
 
-async function readCarried(files: FileReader, path: string): Promise<ReadTextResult> {
+/** Reads the `--carry` queue. A missing file is treated as an empty queue. */
+async function readQueueFile(files: FileReader, path: string): Promise<ReadTextResult> {
   if (files.kind(path) !== undefined) return readText(files, path);
   const { encodeDeferred } = await import("@receipts/formats/solver/deferred.ts");
   return { ok: true, value: { path: path.replaceAll("\\", "/"), text: encodeDeferred([]) } };

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { readSources } from "./sources.ts";
 import { runYichus } from "./yichus.testing.ts";
 
+/** Runs `yichus check` on in-memory files in a directory named `@`. */
 async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
   const fileEntries = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
   const { written: _, ...output } = await runYichus(
@@ -15,7 +16,7 @@ async function run(files: Readonly<Record<string, string>>, ...args: readonly st
 
 const validSource = "package A\nexport x\nx = 1\n";
 
-test("a directory without problems exits with 0 and prints one summary line", async () => {
+test("check exits with 0 and prints one summary line for a directory without problems", async () => {
   const sources = { "a.bosatsu": validSource, "deep/b.bosatsu": "package B\nx = 1\n" };
   expect(await run(sources, "@")).toEqual({
     out: "2 of 2 packages without errors, 0 errors, 0 lints\n",
@@ -24,7 +25,7 @@ test("a directory without problems exits with 0 and prints one summary line", as
   });
 });
 
-test("an error exits with 2 and prints its location to standard error", async () => {
+test("check exits with 2 and prints the location to standard error when a source has an error", async () => {
   const sources = { "a.bosatsu": "package A\nexport x\nx = nope\n" };
   const { out, error, status } = await run(sources, "@/a.bosatsu");
   expect({ out, status }).toEqual({ out: "", status: 2 });
@@ -38,7 +39,7 @@ Cannot find name \`nope\`.
 `);
 });
 
-test("each importer of a package with errors gets a one-line diagnostic", async () => {
+test("check prints a one-line diagnostic for each package that imports a package with errors", async () => {
   const sources = {
     "a.bosatsu": "package A\nexport x\nx = nope\n",
     "b.bosatsu": "package B\nfrom A import x\nexport y\ny = x\n",
@@ -61,7 +62,7 @@ test("importers of a file that does not parse get ImportHasErrors, not an unknow
   expect(codes).toEqual(["ParseFailure", "ImportHasErrors"]);
 });
 
-test("--format json prints one object to standard output", async () => {
+test("check --format json prints the diagnostics as one object to standard output", async () => {
   const sources = { "a.bosatsu": "package A\nexport y\ny = nope\n" };
   const { out, error, status } = await run(sources, "@/a.bosatsu", "--format=json");
   expect({ error, status }).toEqual({ error: "", status: 2 });
@@ -102,7 +103,7 @@ test("a lint fails the check unless --warn is passed", async () => {
   expect(warned.error).toContain("a.bosatsu:3:1: ExposesMismatch (lint)");
 });
 
-test("reports each unreadable path and exits with 2", async () => {
+test("check reports each unreadable path and exits with 2", async () => {
   expect(await run({ "empty/x.txt": "" }, "@/none", "@/empty")).toEqual({
     out: "",
     error: [

@@ -6,8 +6,8 @@ import { renderProblem } from "../bosatsu/report/render.ts";
 import { formatCount } from "../bosatsu/report/suggest.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { reportErrors } from "./failure.ts";
 import { readSources } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 
 type CheckOptions = {
   readonly paths: readonly string[];

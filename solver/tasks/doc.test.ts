@@ -4,20 +4,20 @@ import { runYichus } from "./yichus.testing.ts";
 
 const files = { "a.bosatsu": "package A\nexport x\n\n# One.\nx = 1\n" };
 
-test("documents a library package given by name", async () => {
+test("doc prints the reference of a library package that is given by name", async () => {
   const { out, status } = await runYichus({}, "doc", "Yichus/Spec");
   expect(status).toBe(0);
   expect(out).toContain("# Yichus/Spec\n");
   expect(out).toContain("SumOf(keys: List[String])");
 });
 
-test("documents source files from their comments", async () => {
+test("doc generates a reference from the comments in source files", async () => {
   const result = await runYichus(files, "doc", "a.bosatsu", "--result", "a.md");
   expect(result).toMatchObject({ out: "", status: 0 });
   expect(result.written["a.md"]).toBe("# A\n\n## Values\n\n```bosatsu\nx: Int\n```\n\nOne.\n");
 });
 
-test("documents library and source packages together, as Markdown or JSON", async () => {
+test("doc combines library and source packages in one Markdown or JSON reference", async () => {
   const operands = ["a.bosatsu", "Yichus/Spec", "Yichus/IO"];
   const { out } = await runYichus(files, "doc", ...operands);
   expect(out.match(/^# [A-Z]\S*$/gm)).toEqual(["# Yichus/Spec", "# Yichus/IO", "# A"]);
@@ -30,7 +30,7 @@ test("documents library and source packages together, as Markdown or JSON", asyn
 test.each([
   ["Yichus/Spce", "The library has no package Yichus/Spce. Did you mean `Yichus/Spec`?"],
   ["none.bosatsu", "none.bosatsu: no such file or directory."],
-])("rejects %s with exit code 2", async (operand, message) => {
+])("doc exits with 2 for the unknown package or file %s", async (operand, message) => {
   expect(await runYichus(files, "doc", operand)).toMatchObject({
     status: 2,
     error: `${message}\n`,

@@ -1,19 +1,19 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { encodeReference } from "@receipts/formats/solver/reference.ts";
 import { compile } from "../bosatsu/compile.ts";
-import { libraryNames, librarySource } from "../bosatsu/library-selection.ts";
+import { getLibraryPackageNames, getLibrarySource } from "../bosatsu/library-selection.ts";
 import {
   buildReference,
   formatReference,
   type PackageReference,
 } from "../bosatsu/reference/reference.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
-import { didYouMean } from "../bosatsu/report/suggest.ts";
+import { formatSuggestions } from "../bosatsu/report/suggest.ts";
 import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import { loadLibraryPackage } from "../bosatsu/shipped-library.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
-import { reportErrors, type TaskResult } from "./failure.ts";
 import { readSources } from "./sources.ts";
+import { reportErrors, type TaskResult } from "./task-result.ts";
 
 type DocOptions = {
   /** Library package names and source paths. */
@@ -22,15 +22,18 @@ type DocOptions = {
   readonly format: "text" | "json";
 };
 
-/** Writes a reference from the comments of packages, library first, and returns the exit status. */
+/**
+ * Generates reference documentation from the packages' comments, with library packages first, and returns the exit
+ * status.
+ */
 export function documentPackages(
-  { what, result, format }: DocOptions,
+  { what: targets, result, format }: DocOptions,
   context: CommandContext,
 ): 0 | 2 {
-  const isName = (it: string) =>
+  const isPackageName = (it: string) =>
     /^[A-Z]\w*(\/\w+)*$/.test(it) && context.files.kind(it) === undefined;
-  const names = [...new Set(what.filter(isName))];
-  const paths = what.filter((it) => !isName(it));
+  const names = [...new Set(targets.filter(isPackageName))];
+  const paths = targets.filter((it) => !isPackageName(it));
   const results = [
     ...names.map(documentLibraryPackage),
     ...(paths.length > 0 ? [documentSources(paths, context)] : []),
@@ -58,13 +61,13 @@ function formatJson(packages: readonly PackageReference[]): string {
 type ReferenceResult = TaskResult<readonly PackageReference[]>;
 
 function documentLibraryPackage(name: string): ReferenceResult {
-  if (libraryNames().includes(name)) {
+  if (getLibraryPackageNames().includes(name)) {
     return {
       ok: true,
-      value: [buildReference(loadLibraryPackage(name), librarySource(name).text)],
+      value: [buildReference(loadLibraryPackage(name), getLibrarySource(name).text)],
     };
   }
-  const suggestion = didYouMean(findSimilarNames(name, libraryNames())) ?? "";
+  const suggestion = formatSuggestions(findSimilarNames(name, getLibraryPackageNames())) ?? "";
   return { ok: false, error: [`The library has no package ${name}. ${suggestion}`.trimEnd()] };
 }
 

@@ -25,6 +25,7 @@ last = 1
 last = (last, "one")
 `;
 
+/** Runs `yichus eval` on one in-memory source file in a directory named `@`. */
 async function run(text: string, ...args: readonly string[]) {
   const { written: _, ...output } = await runYichus({ "@/a.bosatsu": text }, "eval", ...args, "@");
   return output;
@@ -41,12 +42,12 @@ test.for([
   expect(await run(shop, name)).toEqual({ out, error: "", status: 0 });
 });
 
-test("--format json prints the value as JSON", async () => {
+test("eval --format json prints the value as JSON", async () => {
   const out = '{\n  "name": "tea",\n  "cents": "300"\n}\n';
   expect(await run(shop, "Shop::total", "--format", "json")).toEqual({ out, error: "", status: 0 });
 });
 
-test("a trace goes to standard error", async () => {
+test("eval prints trace messages to standard error", async () => {
   expect(await run(shop, "Shop::traced")).toEqual({ out: "8\n", error: "twice: 8\n", status: 0 });
 });
 
@@ -82,7 +83,7 @@ test("--steps limits evaluation, and reports when the limit is exceeded", async 
   });
 });
 
-test("a package that does not compile prints its problems and no value", async () => {
+test("eval prints the problems and no value when the package does not compile", async () => {
   const { out, error, status } = await run("package A\n\nmain = nope\n", "A");
   expect({ out, status }).toEqual({ out: "", status: 2 });
   expect(error).toContain("@/a.bosatsu:3:8: VarNotInScope");
@@ -96,7 +97,7 @@ test("a lint fails the command unless --warn is passed", async () => {
   expect(error).toContain("UnusedLets");
 });
 
-test("reports an external that has no host implementation", async () => {
+test("eval fails when a package declares an external function that the runtime does not implement", async () => {
   const source = "package A\nexternal def ask(n: Int) -> Int\nx = ask(1)\n";
   expect(await run(source, "A::x")).toEqual({
     out: "",
@@ -105,14 +106,14 @@ test("reports an external that has no host implementation", async () => {
   });
 });
 
-test("suggests the full package name when given only its last segment", async () => {
+test("eval suggests the full package name when given only its last segment", async () => {
   const deep = "package Deep/Down/Below\nx = 1\n";
   expect((await run(deep, "Below")).error).toBe(
     "Package Below was not found. Did you mean `Deep/Down/Below`?\n",
   );
 });
 
-test("the error for an unknown value omits the list of names when there are many", async () => {
+test("eval does not list a package's values in the error for an unknown value when there are many", async () => {
   const names = Array.from({ length: 20 }, (_, index) => `value${index}`);
   const text = `package A\nexport ${names.join(", ")}\n${names.map((it) => `${it} = 1\n`).join("")}`;
   expect((await run(text, "A::other")).error).toBe("A has no value other.\n");
@@ -127,7 +128,7 @@ test.each([
   expect(await runYichus(files, "eval", expression, ...paths)).toMatchObject({ out, status: 0 });
 });
 
-test("the requested value and its dependencies are not reported as unused, but other values are", async () => {
+test("eval does not report the requested value or its dependencies as unused, but reports other unused values", async () => {
   const files = { "a.bosatsu": "package D\na = 1\nb = a\nc = 2\nd = 3\n" };
   const { status, error } = await runYichus(files, "eval", "D::b", "a.bosatsu");
   expect(status).toBe(2);

@@ -1,16 +1,16 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { success } from "@receipts/formats/result.ts";
 import { evaluate, findMissingExternals } from "../bosatsu/evaluate/evaluate.ts";
-import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
+import { createLibraryExternals } from "../bosatsu/evaluate/externals.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import { collectTransitiveImports } from "../bosatsu/evaluate/transitive-imports.ts";
-import { valueToJson } from "../bosatsu/evaluate/value-json.ts";
 import { formatValueLiteral } from "../bosatsu/evaluate/value-text.ts";
+import { valueToJson } from "../bosatsu/evaluate/value-to-json.ts";
 import { createValueTypes } from "../bosatsu/evaluate/value-types.ts";
 import { ioExternals } from "../program/actions.ts";
-import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { findValue, type ResolvedValue } from "./find-value.ts";
 import { readSources } from "./sources.ts";
+import { createFailure, reportErrors, type TaskResult } from "./task-result.ts";
 
 type EvalOptions = {
   readonly value: string;
@@ -72,9 +72,9 @@ export function createValuePrinters(
   { name, steps }: { readonly name: string; readonly steps: number | undefined },
   trace: (line: string) => void,
 ): ValuePrinters {
-  const { package: owner, packages, type } = target;
-  const requiredPackages = collectTransitiveImports(packages, owner.resolved.name);
-  const externals = new Map([...libraryExternals(trace), ...ioExternals]);
+  const { package: owningPackage, packages, type } = target;
+  const requiredPackages = collectTransitiveImports(packages, owningPackage.resolved.name);
+  const externals = new Map([...createLibraryExternals(trace), ...ioExternals]);
   const missing = findMissingExternals(requiredPackages, externals);
   const createFailingPrinters = (failure: TaskResult<never>): ValuePrinters => ({
     text: () => failure,
@@ -100,7 +100,7 @@ export function createValuePrinters(
       externals,
       steps === undefined ? {} : { stepsMax: steps },
     );
-    const value = evaluation.value(owner.resolved.name, target.name);
+    const value = evaluation.value(owningPackage.resolved.name, target.name);
     return success({ value, types: createValueTypes(packages, evaluation) });
   });
   if (!evaluated.ok) return createFailingPrinters(evaluated);

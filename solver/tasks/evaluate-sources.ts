@@ -3,7 +3,7 @@ import { compileExpression } from "../bosatsu/expression/compile-expression.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { type Diagnostic, getCompilerDiagnostics } from "../program/diagnostics.ts";
-import { createErrorFinding } from "../program/findings.ts";
+import { createErrorDiagnostics } from "../program/rendered-diagnostics.ts";
 import { createValuePrinters, isValueName } from "./eval.ts";
 import { findCompiledValue } from "./find-value.ts";
 
@@ -50,6 +50,6 @@ export function evaluateSources(
 }
 
 function toFailure(code: string, messages: readonly string[]): SourcesEvaluation {
-  const { diagnostics, problems } = createErrorFinding(code, messages.join("\n"));
+  const { diagnostics, problems } = createErrorDiagnostics(code, messages.join("\n"));
   return { ok: false, problems: diagnostics, printed: problems };
 }

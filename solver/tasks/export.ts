@@ -3,8 +3,8 @@ import { decideBatch } from "../admission/decide-batch.ts";
 import { exportTigerBeetle } from "../admission/export/tigerbeetle.ts";
 import { exportTlaModule } from "../admission/export/tla.ts";
 import { searchBoundDefault } from "../limits.ts";
-import { reportErrors } from "./failure.ts";
 import { readSources, readText } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 import { withCompiled } from "./with-compiled.ts";
 
 type ExportOptions = {

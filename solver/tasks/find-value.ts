@@ -2,17 +2,17 @@ import type { FileReader } from "@receipts/command-line/context.ts";
 import { success } from "@receipts/formats/result.ts";
 import { findNeededValues } from "../bosatsu/check/lints/unused-top-level.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
-import { findMismatchedExternals } from "../bosatsu/host-types.ts";
+import { findMismatchedExternals } from "../bosatsu/external-types.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
-import { didYouMean, formatNameList } from "../bosatsu/report/suggest.ts";
+import { formatNameList, formatSuggestions } from "../bosatsu/report/suggest.ts";
 import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
-import { createFailure, type TaskResult } from "./failure.ts";
 import { readSources } from "./sources.ts";
+import { createFailure, type TaskResult } from "./task-result.ts";
 
-/** A top-level value of compiled packages. `name` is unique in its package. */
+/** A top-level value in one of the compiled packages. `name` is its internal name, which is unique within the package. */
 export type ResolvedValue = {
   readonly package: CheckedPackage;
   readonly name: string;
@@ -21,8 +21,8 @@ export type ResolvedValue = {
 };
 
 /**
- * Compiles the files and finds `PACKAGE::name`, or the last value of `PACKAGE`. Lints go to `warn` if it
- * is given, and are errors otherwise.
+ * Compiles the files and finds `PACKAGE::name`, or the last value of `PACKAGE`. Lints are passed to `warn` if it is
+ * given, and are treated as errors otherwise.
  */
 export function findValue(
   files: FileReader,
@@ -35,7 +35,7 @@ export function findValue(
   const compilation = compile(loaded.value, { lints: "warn" });
   const { packages } = compilation;
   const hasErrors = compilation.problems.some((problem) => !isLint(problem));
-  const match = hasErrors ? undefined : lookUp(name, packages);
+  const match = hasErrors ? undefined : lookUpValue(name, packages);
   const problems = renderProblems(compilation, match?.ok === true ? match.value : undefined);
   if (hasErrors || (warn === undefined && problems.length > 0)) return createFailure(...problems);
   for (const problem of problems) warn?.(problem);
@@ -50,14 +50,14 @@ export function findCompiledValue(
   const mismatched = findMismatchedExternals(packages);
   return mismatched.length > 0
     ? createFailure(formatExternalMismatch(mismatched))
-    : lookUp(name, packages);
+    : lookUpValue(name, packages);
 }
 
 export function formatExternalMismatch(mismatched: readonly string[]): string {
   return `The host implementation has a different type for ${mismatched.join(", ")}.`;
 }
 
-/** Renders every problem, except "unused" lints for the requested value and those it needs. */
+/** Renders every problem, except the "unused" lints for the requested value and its dependencies. */
 function renderProblems(
   { problems, texts }: Compilation,
   requested: ResolvedValue | undefined,
@@ -71,32 +71,35 @@ function renderProblems(
     .map((problem) => renderProblem(problem, texts.get(problem.path) ?? ""));
 }
 
-/** Finds the last value with the name, which shadows earlier ones. */
-function lookUp(name: string, packages: readonly CheckedPackage[]): TaskResult<ResolvedValue> {
+/**
+ * Looks up `PACKAGE::name` or `PACKAGE`. If several values have the name, returns the last, which shadows the earlier
+ * ones.
+ */
+function lookUpValue(name: string, packages: readonly CheckedPackage[]): TaskResult<ResolvedValue> {
   const [packageName = "", requestedName] = name.split("::");
-  const owner = packages.find(({ resolved }) => resolved.name === packageName);
-  if (owner === undefined) {
+  const owningPackage = packages.find(({ resolved }) => resolved.name === packageName);
+  if (owningPackage === undefined) {
     const knownNames = packages.map(({ resolved }) => resolved.name);
     const hint = suggestNames("The packages", packageName, knownNames);
     return createFailure(`Package ${packageName} was not found. ${hint}`.trimEnd());
   }
-  const values = owner.resolved.values.flatMap((value) =>
+  const values = owningPackage.resolved.values.flatMap((value) =>
     value.tag === "value" && value.written !== undefined
-      ? [{ unique: value.name, written: value.written }]
+      ? [{ uniqueName: value.name, sourceName: value.written }]
       : [],
   );
   const value = values.findLast(
-    ({ written }) => requestedName === undefined || written === requestedName,
+    ({ sourceName }) => requestedName === undefined || sourceName === requestedName,
   );
   if (value === undefined) {
     if (requestedName === undefined) return createFailure(`${packageName} has no values.`);
-    const knownNames = [...new Set(values.map(({ written }) => written))];
+    const knownNames = [...new Set(values.map(({ sourceName }) => sourceName))];
     const hint = suggestNames("Its values", requestedName, knownNames);
     return createFailure(`${packageName} has no value ${requestedName}. ${hint}`.trimEnd());
   }
-  const type = owner.valueTypes.get(value.unique);
+  const type = owningPackage.valueTypes.get(value.uniqueName);
   if (type === undefined) throw new Error(`${name} was checked without a type`);
-  return success({ package: owner, name: value.unique, type, packages });
+  return success({ package: owningPackage, name: value.uniqueName, type, packages });
 }
 
 /** The maximum number of names in a hint. */
@@ -105,7 +108,7 @@ const listedNamesMax = 12;
 /** Suggests names with the same last segment, or similar names. Otherwise lists all names if there are few. */
 function suggestNames(label: string, requestedName: string, knownNames: readonly string[]): string {
   const suffixMatches = knownNames.filter((name) => name.endsWith(`/${requestedName}`));
-  const suggestion = didYouMean(
+  const suggestion = formatSuggestions(
     suffixMatches.length > 0 ? suffixMatches : findSimilarNames(requestedName, knownNames),
   );
   if (suggestion !== undefined) return suggestion;

@@ -6,7 +6,7 @@ const files = {
   "b.bosatsu": "package B\nexport y\ny = 1\n",
 };
 
-test("formats files in place and lists those that changed", async () => {
+test("fmt formats files in place and lists those that changed", async () => {
   const result = await runYichus(files, "fmt", "a.bosatsu", "b.bosatsu");
   expect(result).toEqual({
     out: "a.bosatsu\n1 of 2 files formatted\n",
@@ -23,7 +23,7 @@ test("fmt --check exits with 1 for an unformatted file and writes nothing", asyn
   expect(await runYichus(files, "fmt", "--check", "b.bosatsu")).toMatchObject({ status: 0 });
 });
 
-test("writes no file if any file fails to parse", async () => {
+test("fmt writes no file if any file fails to parse", async () => {
   const broken = { ...files, "c.bosatsu": "package C\nx = (\n" };
   const result = await runYichus(broken, "fmt", ...Object.keys(broken));
   expect(result).toMatchObject({ status: 2, out: "", written: {} });

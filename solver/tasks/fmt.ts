@@ -3,14 +3,14 @@ import { format } from "../bosatsu/format/format.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import { formatCount } from "../bosatsu/report/suggest.ts";
 import { normalizeSource } from "../bosatsu/tree/source.ts";
-import { reportErrors } from "./failure.ts";
 import { readSources } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 
 type FormatOptions = { readonly paths: readonly string[]; readonly check: boolean };
 
 /**
- * Formats sources, or with `check` lists those that need it, and returns the exit status. Writes nothing
- * if any file fails to parse.
+ * Formats the source files and returns the exit status. With `check`, it only lists the files that need formatting.
+ * Writes nothing if any file fails to parse.
  */
 export function formatSources({ paths, check }: FormatOptions, context: CommandContext): 0 | 1 | 2 {
   const { files, out, write } = context;

@@ -2,8 +2,8 @@ import type { CommandContext } from "@receipts/command-line/context.ts";
 import { formatDrift } from "@receipts/formats/solver/admission-messages.ts";
 import { type HuntResult, huntForDrift } from "../admission/hunt/hunt.ts";
 import { searchBoundDefault } from "../limits.ts";
-import { reportErrors } from "./failure.ts";
 import { readSources } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 import { withCompiled } from "./with-compiled.ts";
 
 type HuntOptions = {
@@ -13,7 +13,10 @@ type HuntOptions = {
   readonly batch: string | undefined;
 };
 
-/** Searches for a batch on which handlers drift from the specification, and returns the exit status. */
+/**
+ * Searches for a batch on which the handlers behave differently from the specification (drift), and returns the exit
+ * status.
+ */
 export function huntDrift(
   { paths, runs, seed, batch }: HuntOptions,
   context: CommandContext,
@@ -23,20 +26,26 @@ export function huntDrift(
   return withCompiled({ sources: loaded.value }, context, (compiled) => {
     const outcome = huntForDrift(compiled, { runs, seed, searchBound: searchBoundDefault });
     for (const line of formatHuntReport(outcome, seed)) context.out(`${line}\n`);
-    if (outcome.found === undefined) return 0;
-    context.write([{ path: batch, text: outcome.found.batch }]);
-    if (batch === undefined) context.out(outcome.found.batch);
+    if (outcome.counterexample === undefined) return 0;
+    context.write([{ path: batch, text: outcome.counterexample.batch }]);
+    if (batch === undefined) context.out(outcome.counterexample.batch);
     return 1;
   });
 }
 
 function formatHuntReport(
-  { tried, ran, skipped, found }: HuntResult,
+  {
+    batchesTried: triedCount,
+    batchesExecuted: ranHandlerCount,
+    skippedHandlers,
+    counterexample,
+  }: HuntResult,
   seed: number,
 ): readonly string[] {
-  const skippedLines = skipped.length === 0 ? [] : [`Skipped: ${skipped.join(", ")}.`];
-  const summary = `${tried} batches tried with seed ${seed}, ${ran} of which ran a handler`;
-  if (found === undefined)
+  const skippedLines =
+    skippedHandlers.length === 0 ? [] : [`Skipped: ${skippedHandlers.join(", ")}.`];
+  const summary = `${triedCount} batches tried with seed ${seed}, ${ranHandlerCount} of which ran a handler`;
+  if (counterexample === undefined)
     return [...skippedLines, `No drift found in ${summary}. This does not prove there is none.`];
-  return [...skippedLines, `${summary}.`, formatDrift(found.drift)];
+  return [...skippedLines, `${summary}.`, formatDrift(counterexample.drift)];
 }

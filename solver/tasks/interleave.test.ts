@@ -11,10 +11,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { interleave as ask } from "../index.ts";
+import { interleave as interleaveWithLibrary } from "../index.ts";
 import { createDirectoryRunner } from "./yichus.testing.ts";
 
-/** Runs the real command in a directory with a demo's files. */
+/** These tests run the command in a temporary directory that contains the files of the lost-update demo. */
 
 const demo = fileURLToPath(
   new URL("../../content/demos/interleaving/lost-update/", import.meta.url),
@@ -34,12 +34,12 @@ const interleave = (scenario: string, ...args: readonly string[]) =>
 
 const read = (name: string): string => readFileSync(join(directory, name), "utf8");
 
-test("a violation exits with 1, is listed step by step, and gives the same result as the library", async () => {
+test("interleave exits with 1 for a violated property, lists the steps, and writes the same result as the library function", async () => {
   const { status, stdout, stderr } = await interleave("apart.json", "--result", "r.json");
   expect({ status, stderr }).toEqual({ status: 1, stderr: "" });
   expect(stdout).toContain("VIOLATED  always at the end: no withdrawal is lost (broken by 4 of 6)");
   expect(stdout).toContain("2. ben, preempting ana, reads balance: 100.");
-  const libraryResult = await ask({
+  const libraryResult = await interleaveWithLibrary({
     sources: names.map((path) => ({ path, text: read(path) })),
     scenario: { path: "apart.json", text: read("apart.json") },
   });
@@ -58,7 +58,7 @@ test.each([
   const [file, from, to, expectedText, severity] = row;
   const text = (path: string): string =>
     path === file ? read(path).replace(from, to) : read(path);
-  const { problems } = await ask({
+  const { problems } = await interleaveWithLibrary({
     sources: names.map((path) => ({ path, text: text(path) })),
     scenario: { path: "apart.json", text: text("apart.json") },
   });
@@ -67,7 +67,7 @@ test.each([
   expect(text(file).slice(first?.place?.start, first?.place?.end)).toBe(expectedText);
 });
 
-test("exits with 0 and reports the exploration when all properties hold", async () => {
+test("interleave exits with 0 and reports the number of interleavings when all properties hold", async () => {
   const { status, stdout } = await interleave("at-once.json");
   expect(status).toBe(0);
   expect(stdout).toContain("They cover all 2 interleavings.");
@@ -84,7 +84,7 @@ test("--replay accepts an earlier result or a list of ids", async () => {
   expect(serial.stdout).toContain("no withdrawal is lost (on this schedule alone)");
 });
 
-test("reaching --bound exits with 1 and reports undecided properties as unknown", async () => {
+test("interleave exits with 1 and reports undecided properties as unknown when it reaches --bound", async () => {
   const { status, stdout } = await interleave("apart.json", "--bound", "3");
   expect(status).toBe(1);
   expect(stdout).toContain(

@@ -1,7 +1,7 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { runInterleavingCheck } from "../interleaving/run-check.ts";
-import { reportErrors } from "./failure.ts";
 import { readSources, readText } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 
 type InterleaveOptions = {
   readonly paths: readonly string[];

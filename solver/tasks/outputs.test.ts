@@ -71,7 +71,7 @@ describe("a conflicting or unwritable output is rejected, and no file changes", 
   });
 });
 
-test("the result can be written repeatedly into the source directory, but not over a source", () => {
+test("interleave can write its result into the source directory repeatedly, but not over a source file", () => {
   mkdirSync(join(directory, "all"));
   for (const name of account.split(" "))
     renameSync(join(directory, name), join(directory, "all", name));

@@ -87,7 +87,7 @@ test("a program writes to standard output and exits with its status", async () =
   expect(await run("hello")).toMatchObject({ stdout: "héllo\n", stderr: "", status: 0 });
 });
 
-test("a program receives its own name followed by --args", async () => {
+test("a program receives its own name followed by the values of --args as its arguments", async () => {
   expect(await run("words", "", "--args", "a", "b c")).toMatchObject({
     stdout: "[Programs::words][a][b c]",
     status: 3,
@@ -103,13 +103,13 @@ test.each([
   expect(await run("numbered", input)).toMatchObject({ stdout, status });
 });
 
-test("reading never splits a multi-byte character", async () => {
+test("a program that reads standard input in chunks never receives part of a multi-byte character", async () => {
   expect(await run("two_by_two", "a€😀bc")).toMatchObject({ stdout: "<a€><😀><bc>" });
   const long = "€😀".repeat(5_000);
   expect((await run("echo", long)).stdout).toBe(long);
 });
 
-test("input that is not UTF-8 is an error", async () => {
+test("a program gets an error when it reads standard input that is not UTF-8", async () => {
   expect(await run("echo", Uint8Array.of(0x61, 0xff))).toMatchObject({
     stdout: "",
     stderr: "invalid utf-8: read_utf8\n",
@@ -117,12 +117,12 @@ test("input that is not UTF-8 is an error", async () => {
   });
 });
 
-test("copy_bytes copies at most its limit", async () => {
+test("copy_bytes copies no more bytes than its limit argument", async () => {
   expect(await run("copied", "0123456789")).toMatchObject({ stdout: "0123456", status: 7 });
   expect(await run("copied", "012")).toMatchObject({ stdout: "012", status: 3 });
 });
 
-test("an unsupported host function raises an error that the program can catch", async () => {
+test("calling a built-in function that the runtime does not support raises an error that the program can catch", async () => {
   expect(await run("fails")).toMatchObject({
     stderr: "first\nunsupported: now_wall\n",
     status: 70,
@@ -133,7 +133,7 @@ test("the exit status is truncated to its low eight bits", async () => {
   expect((await run("minus")).status).toBe(255);
 });
 
-test("rejects a value that is missing or is not a Main", async () => {
+test("run rejects a value that does not exist or does not have the type Main", async () => {
   const error = "Programs::number is not a program: its type must be Main from Bosatsu/Prog.\n";
   expect(await run("number")).toEqual({ stdout: "", stderr: "", error, status: 2 });
   expect((await run("hallo")).error).toBe("Programs has no value hallo. Did you mean `hello`?\n");

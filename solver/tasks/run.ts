@@ -2,12 +2,12 @@ import type { CommandContext } from "@receipts/command-line/context.ts";
 import { asFn } from "../bosatsu/evaluate/code.ts";
 import { asData, getField, toList } from "../bosatsu/evaluate/data.ts";
 import { evaluate, findMissingExternals } from "../bosatsu/evaluate/evaluate.ts";
-import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
+import { createLibraryExternals } from "../bosatsu/evaluate/externals.ts";
 import { runProg } from "../bosatsu/evaluate/hosts/prog.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import { collectTransitiveImports } from "../bosatsu/evaluate/transitive-imports.ts";
-import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { findValue, type ResolvedValue } from "./find-value.ts";
+import { createFailure, reportErrors, type TaskResult } from "./task-result.ts";
 
 type RunOptions = {
   readonly value: string;
@@ -55,7 +55,7 @@ function runMain(
     return createFailure(`${label} is not a program: its type must be Main from Bosatsu/Prog.`);
   }
   const requiredPackages = collectTransitiveImports(packages, resolved.name);
-  const externals = libraryExternals((line) => error(`${line}\n`));
+  const externals = createLibraryExternals((line) => error(`${line}\n`));
   const missing = findMissingExternals(requiredPackages, externals);
   if (missing.length > 0)
     return createFailure(`No host implementation is available for ${missing.join(", ")}.`);
@@ -67,7 +67,7 @@ function runMain(
   return { ok: true, value: toExitStatus(outcome.value) };
 }
 
-/** Keeps the low eight bits, which are all that a shell sees. */
+/** Converts a program's result to an exit status by keeping the low eight bits, which are all that a shell sees. */
 function toExitStatus(value: unknown): number {
   if (typeof value !== "number" && typeof value !== "bigint") throw new Error("no exit status");
   return Number(BigInt.asUintN(8, BigInt(value)));

@@ -2,7 +2,7 @@ import type { FileReader } from "@receipts/command-line/context.ts";
 import { listFilesUnder, normalizePath } from "@receipts/command-line/files.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import type { TaskResult } from "./failure.ts";
+import type { TaskResult } from "./task-result.ts";
 
 /** The sources passed to a command, or one error message for each that cannot be read. */
 export type ReadSourcesResult = TaskResult<readonly Source[]>;
@@ -11,8 +11,8 @@ export type ReadSourcesResult = TaskResult<readonly Source[]>;
 const extension = ".bosatsu";
 
 /**
- * Reads files, and the `.bosatsu` files in directories at any depth. Paths stay as typed, with `/` as the separator,
- * and a file that is named twice is read once. Files must be UTF-8.
+ * Reads the given files, and the `.bosatsu` files at any depth in the given directories. Paths are kept as the user
+ * wrote them, but with `/` as the separator. A file that is named twice is read once. Files must be UTF-8.
  */
 export function readSources(files: FileReader, paths: readonly string[]): ReadSourcesResult {
   const expansions = paths.map((rawPath) => expandPath(files, rawPath.replaceAll("\\", "/")));
@@ -40,7 +40,7 @@ function expandPath(files: FileReader, path: string): PathExpansion {
 
 export type ReadTextResult = Result<Source, string>;
 
-/** Reads a UTF-8 file. Its path stays as typed, with `/` as the separator. */
+/** Reads a UTF-8 file. Its path is kept as the user wrote it, but with `/` as the separator. */
 export function readText(files: FileReader, path: string): ReadTextResult {
   const read = files.read(path);
   if (read.ok) return { ok: true, value: { path: path.replaceAll("\\", "/"), text: read.value } };

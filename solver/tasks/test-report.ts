@@ -1,6 +1,6 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import type { AssertionLocation } from "../bosatsu/evaluate/assertion-locations.ts";
-import type { TestedPackage } from "../bosatsu/evaluate/package-tests.ts";
+import type { PackageTestOutcome } from "../bosatsu/evaluate/package-tests.ts";
 import { collectFailures, countPassed, type TestLine } from "../bosatsu/evaluate/test-lines.ts";
 import { formatCount } from "../bosatsu/report/suggest.ts";
 import { getLineAndColumn, type SourceLocation } from "../bosatsu/tree/source.ts";
@@ -12,7 +12,9 @@ export type PackageTestCounts = {
   readonly failed: number;
 };
 
-export function countTestResults(outcomes: readonly TestedPackage[]): readonly PackageTestCounts[] {
+export function countTestResults(
+  outcomes: readonly PackageTestOutcome[],
+): readonly PackageTestCounts[] {
   return outcomes.flatMap((each): PackageTestCounts[] => {
     if (each.tag !== "tested") return [];
     const { package: name, lines } = each;
@@ -24,11 +26,11 @@ export function countTestResults(outcomes: readonly TestedPackage[]): readonly P
 /** A package whose tests have not been run yet. */
 export type PendingTestRun = {
   readonly name: string;
-  readonly run: () => TestedPackage;
+  readonly run: () => PackageTestOutcome;
 };
 
-/** Formats a tree of the suites with their counts, and of the failed assertions. */
-export function formatTestReport(outcomes: readonly TestedPackage[]): string {
+/** Formats the results as a tree that shows each suite with its counts and its failed assertions. */
+export function formatTestReport(outcomes: readonly PackageTestOutcome[]): string {
   const tested = countTestResults(outcomes);
   const lines = tested.flatMap(({ package: name, lines: testLines, passed, failed }) => [
     `${name}: ${formatCounts(passed, failed)}`,
@@ -37,7 +39,7 @@ export function formatTestReport(outcomes: readonly TestedPackage[]): string {
   return `${[...lines, formatTotals(outcomes)].join("\n")}\n`;
 }
 
-function formatTotals(outcomes: readonly TestedPackage[]): string {
+function formatTotals(outcomes: readonly PackageTestOutcome[]): string {
   const tested = countTestResults(outcomes);
   const untested = outcomes.filter(({ tag }) => tag === "untested").length;
   const passed = tested.reduce((sum, each) => sum + each.passed, 0);
@@ -86,7 +88,7 @@ type Terminal = {
 export function runWithProgress(
   pending: readonly PendingTestRun[],
   { texts, out, progress, now }: Terminal,
-): readonly TestedPackage[] {
+): readonly PackageTestOutcome[] {
   const runStartTime = now();
   const outcomes = pending.map(({ name, run }) => {
     progress(`test ${name}`);

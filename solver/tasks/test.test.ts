@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { yichus } from "../command-line.ts";
 import { runYichus } from "./yichus.testing.ts";
 
+/** Runs `yichus test` on in-memory files in a directory named `@`. */
 async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
   const fileEntries = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
   return runYichus(Object.fromEntries(fileEntries), "test", "@", ...args);
@@ -126,7 +127,7 @@ test("--result writes every suite with its counts, and the packages without test
   });
 });
 
-test("writes no result when there are no tests", async () => {
+test("the test command writes no result file when there are no tests", async () => {
   const { status, written } = await run({ "plain.bosatsu": withoutTests }, "--result", "r.json");
   expect({ status, written }).toEqual({ status: 2, written: {} });
 });
@@ -181,12 +182,15 @@ test = ProgTest(_ -> ignore_err((
 });
 
 test("exits with 2 when a package's tests cannot finish, but still runs the other packages", async () => {
-  const hostless = `package Hostless
+  const packageWithMissingExternal = `package Hostless
 external def ask(n: Int) -> Bool
 test = Assertion(ask(1), "asked")
 `;
   expect(
-    await runForOutput({ "good.bosatsu": passingPackage, "hostless.bosatsu": hostless }),
+    await runForOutput({
+      "good.bosatsu": passingPackage,
+      "hostless.bosatsu": packageWithMissingExternal,
+    }),
   ).toEqual({
     out: `Good: 3 passed
   outer: 3 passed
@@ -198,7 +202,7 @@ test = Assertion(ask(1), "asked")
   });
 });
 
-test("rejects a replacement library package whose external differs in type from the host implementation", async () => {
+test("rejects a package that replaces a library package and declares a built-in function with a different type", async () => {
   const int64 = `package Bosatsu/Num/Int64
 external struct Int64
 external def int64_to_Int(value: Int64) -> String
@@ -245,7 +249,7 @@ test("--format json also reports compile errors as JSON", async () => {
   ]);
 });
 
-test("a terminal shows each package as it finishes, with durations and the line of each failure", async () => {
+test("on a terminal, the test command prints each package as it finishes, with its duration and the source line of each failure", async () => {
   const manyFailuresPackage = `package Often
 # Says "once" too.
 def same(a: Int, b: Int) -> Test:
@@ -269,12 +273,12 @@ test = TestSuite("all", [
     { name: "often.bosatsu", text: manyFailuresPackage },
   ];
   let clock = 0;
-  const watched = () => {
+  const interactiveClock = () => {
     clock += 600;
     return clock;
   };
   const args = ["test", "good.bosatsu", "often.bosatsu"];
-  const { stdout, exitCode } = await runInMemory(yichus, { args, files }, { watched });
+  const { stdout, exitCode } = await runInMemory(yichus, { args, files }, { interactiveClock });
   expect({ stdout, exitCode }).toEqual({
     stdout: `Good: 3 passed, 600 ms
   outer: 3 passed

@@ -1,26 +1,26 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { toCanonicalJson } from "@receipts/formats/json/canonical-json.ts";
-import { encodeTests } from "@receipts/formats/solver/tests.ts";
+import { encodeTests } from "@receipts/formats/solver/tests-report.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
 import {
   type AssertionTracker,
   createAssertionTracker,
 } from "../bosatsu/evaluate/assertion-locations.ts";
-import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
+import { createLibraryExternals } from "../bosatsu/evaluate/externals.ts";
 import {
-  type TestedPackage,
+  type PackageTestOutcome,
   type TestHost,
   testPackage,
 } from "../bosatsu/evaluate/package-tests.ts";
 import { collectFailures } from "../bosatsu/evaluate/test-lines.ts";
-import { findMismatchedExternals } from "../bosatsu/host-types.ts";
+import { findMismatchedExternals } from "../bosatsu/external-types.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { ioExternals } from "../program/actions.ts";
 import { formatDiagnosticsJson } from "./check.ts";
-import { reportErrors } from "./failure.ts";
 import { formatExternalMismatch } from "./find-value.ts";
 import { readSources } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 import {
   countTestResults,
   formatTestReport,
@@ -42,7 +42,7 @@ export function runTests(
   { paths, warn, format, result, filter = "" }: TestOptions,
   context: CommandContext,
 ): number {
-  const { files, out, error, write, progress, watched } = context;
+  const { files, out, error, write, progress, interactiveClock } = context;
   const loaded = readSources(files, paths);
   if (!loaded.ok) return reportErrors(context, loaded.error);
   progress("compile");
@@ -57,17 +57,21 @@ export function runTests(
   const mismatched = findMismatchedExternals(compilation.packages);
   if (mismatched.length > 0) return reportErrors(context, [formatExternalMismatch(mismatched)]);
   progress("test");
-  const isInteractive = watched !== undefined && format === "text";
-  const locations = isInteractive ? createAssertionTracker() : undefined;
-  const pending = prepareTestRuns(compilation, { sources: loaded.value, filter, locations }, error);
-  const finish = (outcomes: readonly TestedPackage[]): 0 | 1 | 2 => {
+  const isInteractive = interactiveClock !== undefined && format === "text";
+  const assertionTracker = isInteractive ? createAssertionTracker() : undefined;
+  const pending = prepareTestRuns(
+    compilation,
+    { sources: loaded.value, filter, assertionTracker },
+    error,
+  );
+  const finish = (outcomes: readonly PackageTestOutcome[]): 0 | 1 | 2 => {
     const status = reportExitStatus(outcomes, error);
     if (status !== 2) write([{ path: result, text: encodeResultFile(outcomes) }]);
     return status;
   };
   if (isInteractive) {
     const { texts } = compilation;
-    return finish(runWithProgress(pending, { texts, out, progress, now: watched }));
+    return finish(runWithProgress(pending, { texts, out, progress, now: interactiveClock }));
   }
   const outcomes = pending.map(({ run }) => run());
   const status = finish(outcomes);
@@ -81,20 +85,21 @@ function prepareTestRuns(
   {
     sources,
     filter,
-    locations,
+    assertionTracker,
   }: {
     readonly sources: readonly Source[];
     readonly filter: string;
-    readonly locations: AssertionTracker | undefined;
+    readonly assertionTracker: AssertionTracker | undefined;
   },
   error: CommandContext["error"],
 ): readonly PendingTestRun[] {
   const sourcePaths = new Set(sources.map(({ path }) => path));
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
   const host: TestHost = {
-    assertionTracker: locations,
-    // A tested package may contain handlers, although tests cannot run their IO.
-    externals: new Map([...libraryExternals((line) => error(`${line}\n`)), ...ioExternals]),
+    assertionTracker,
+    // A package under test may define Yichus/IO handlers, so their externals must exist, although tests cannot run
+    // them.
+    externals: new Map([...createLibraryExternals((line) => error(`${line}\n`)), ...ioExternals]),
     prog: {
       write: (stream, bytes) => error(decoders[stream].decode(bytes, { stream: true })),
       read: () => new Uint8Array(0),
@@ -110,19 +115,19 @@ function prepareTestRuns(
 }
 
 function reportExitStatus(
-  outcomes: readonly TestedPackage[],
+  outcomes: readonly PackageTestOutcome[],
   error: CommandContext["error"],
 ): 0 | 1 | 2 {
-  const failures = outcomes.flatMap((each) => (each.tag === "fault" ? [each] : []));
-  for (const failure of failures) error(`${failure.package}: ${failure.message}.\n`);
+  const abortedPackages = outcomes.flatMap((each) => (each.tag === "error" ? [each] : []));
+  for (const aborted of abortedPackages) error(`${aborted.package}: ${aborted.message}.\n`);
   const tested = countTestResults(outcomes);
-  if (failures.length > 0) return 2;
+  if (abortedPackages.length > 0) return 2;
   if (tested.length > 0) return tested.some(({ failed }) => failed > 0) ? 1 : 0;
   error("No tests found: no package has a value of type Test or ProgTest.\n");
   return 2;
 }
 
-function encodeResultFile(outcomes: readonly TestedPackage[]): string {
+function encodeResultFile(outcomes: readonly PackageTestOutcome[]): string {
   const tested = countTestResults(outcomes);
   return encodeTests({
     schema: "yichus.tests/1",
@@ -146,7 +151,7 @@ function encodeResultFile(outcomes: readonly TestedPackage[]): string {
   });
 }
 
-function formatJson(outcomes: readonly TestedPackage[]): string {
+function formatJson(outcomes: readonly PackageTestOutcome[]): string {
   return toCanonicalJson({
     packages: countTestResults(outcomes).map(({ package: name, lines, passed, failed }) => {
       return { package: name, passed, failed, failures: collectFailures(lines) };

@@ -1,8 +1,8 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { formatCertificateResult } from "../certificate/format-result.ts";
 import { tryVerifyCertificate } from "../certificate/try-verify.ts";
-import { reportErrors } from "./failure.ts";
 import { readText } from "./sources.ts";
+import { reportErrors } from "./task-result.ts";
 
 /** Verifies a result without trusting the solver that produced it, and returns the exit status. */
 export function runVerifyCommand(

@@ -5,7 +5,7 @@ import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { formatInputError } from "../program/format-input-error.ts";
 import { InputError } from "../program/input-error.ts";
-import { reportErrors } from "./failure.ts";
+import { reportErrors } from "./task-result.ts";
 
 /**
  * Compiles the sources, ignoring lints, and returns the exit status of `work`. Reports compile errors, and any error

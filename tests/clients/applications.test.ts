@@ -1,21 +1,22 @@
 import { django, psql } from "../../scripts/test-programs.ts";
-import { serveModule, testLastTicket } from "./last-ticket.ts";
+import { getServeCommand, testLastTicket } from "./last-ticket.ts";
 
 const djangoCommand = "/usr/bin/python3 -B -m django";
 
+// Each application sells the last ticket to two concurrent buyers, through a different PostgreSQL client.
 testLastTicket([
   {
     client: "psql",
     directory: "psql",
-    needs: psql,
-    call: (buyer, lock) => `$ psql -X -v buyer=${buyer} -v lock=${lock} -f buy.sql`,
+    requiredProgram: psql,
+    formatCall: (buyer, lock) => `$ psql -X -v buyer=${buyer} -v lock=${lock} -f buy.sql`,
   },
-  { client: "postgres.js", directory: "postgres-js", serve: serveModule("shop.mjs") },
+  { client: "postgres.js", directory: "postgres-js", serveCommand: getServeCommand("shop.mjs") },
   {
     client: "Django",
     directory: "django",
-    needs: django,
-    setup: `export DJANGO_SETTINGS_MODULE=shop.settings; ${djangoCommand} migrate --run-syncdb && ${djangoCommand} loaddata one-ticket.json`,
-    serve: "/usr/bin/python3 -B -m gunicorn shop.wsgi -b 127.0.0.1:$PORT",
+    requiredProgram: django,
+    setupCommand: `export DJANGO_SETTINGS_MODULE=shop.settings; ${djangoCommand} migrate --run-syncdb && ${djangoCommand} loaddata one-ticket.json`,
+    serveCommand: "/usr/bin/python3 -B -m gunicorn shop.wsgi -b 127.0.0.1:$PORT",
   },
 ]);

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { expectNoRace, raceDatabase } from "yichus/race";
 
-/** A module in `applications/` with a module-level client on `DATABASE_URL`. */
+/** A module in `applications/` that sells tickets. It creates its database client at import time, from `DATABASE_URL`. */
 type Shop = {
   readonly buy: (buyer: string, lock: boolean) => Promise<boolean>;
   readonly close: () => Promise<void>;
@@ -12,7 +12,7 @@ type Shop = {
 
 type RaceDatabase = Awaited<ReturnType<typeof raceDatabase>>;
 
-const applications = path.join(import.meta.dirname, "applications");
+const applicationsDirectory = path.join(import.meta.dirname, "applications");
 
 let instanceCount = 0;
 
@@ -25,11 +25,11 @@ export function testExpectNoRace(client: string, file: string): void {
       expect(await raceBothVersions(database, shop, shop)).toBeGreaterThanOrEqual(24);
     });
 
-    test("with a separate client for each call, the race gives the same counts from fewer runs", async () => {
+    test("with a separate client for each call, the race gives the same interleaving counts in fewer runs", async () => {
       const database = await raceDatabase();
-      const ana = await loadShop(file, await database.urlFor("ana"));
-      const ben = await loadShop(file, await database.urlFor("ben"));
-      expect(await raceBothVersions(database, ana, ben)).toBeLessThan(24);
+      const anaShop = await loadShop(file, await database.urlFor("ana"));
+      const benShop = await loadShop(file, await database.urlFor("ben"));
+      expect(await raceBothVersions(database, anaShop, benShop)).toBeLessThan(24);
     });
   });
 }
@@ -40,7 +40,7 @@ async function loadShop(file: string, url: string): Promise<Shop> {
   vi.stubEnv("DATABASE_URL", url);
   try {
     const shop: Shop = await import(
-      `${pathToFileURL(path.join(applications, file))}?${instanceCount}`
+      `${pathToFileURL(path.join(applicationsDirectory, file))}?${instanceCount}`
     );
     onTestFinished(shop.close);
     return shop;
@@ -49,14 +49,21 @@ async function loadShop(file: string, url: string): Promise<Shop> {
   }
 }
 
-/** Checks the counts without and with the row lock. Returns the number of runs that the first race checked. */
-async function raceBothVersions(database: RaceDatabase, ana: Shop, ben: Shop): Promise<number> {
+/**
+ * Races two buyers, first without and then with the row lock, and checks the interleaving counts of both races.
+ * Returns how many times the race without the lock evaluated its rule.
+ */
+async function raceBothVersions(
+  database: RaceDatabase,
+  anaShop: Shop,
+  benShop: Shop,
+): Promise<number> {
   let runCount = 0;
   const race = (lock: boolean) =>
     expectNoRace({
       database,
-      schema: readFileSync(path.join(applications, "schema.sql"), "utf8"),
-      calls: { ana: () => ana.buy("ana", lock), ben: () => ben.buy("ben", lock) },
+      schema: readFileSync(path.join(applicationsDirectory, "schema.sql"), "utf8"),
+      calls: { ana: () => anaShop.buy("ana", lock), ben: () => benShop.buy("ben", lock) },
       rule: async (db, results) => {
         if (!lock) runCount += 1;
         const { rowCount } = await db.query("select from orders");
@@ -64,6 +71,7 @@ async function raceBothVersions(database: RaceDatabase, ana: Shop, ben: Shop): P
       },
     });
   await expect(race(false)).rejects.toThrow("22 of 24 interleavings of ana and ben fail");
+  // `orders` is the number of interleavings.
   expect(await race(true)).toMatchObject({ orders: "8" });
   return runCount;
 }

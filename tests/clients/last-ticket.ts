@@ -13,28 +13,29 @@ import { canSandbox } from "../support/can-sandbox.ts";
 type Application = {
   readonly client: string;
   readonly directory: string;
-  readonly needs?: TestProgram;
-  /** Default: load `schema.sql`. */
-  readonly setup?: string;
-  readonly serve?: string;
-  /** Default: `POST /buy` with both values in the query string. */
-  readonly call?: (buyer: string, lock: boolean) => string;
+  readonly requiredProgram?: TestProgram;
+  /** The shell command that prepares the database. The default loads `schema.sql`. */
+  readonly setupCommand?: string;
+  /** The shell command that starts the application's HTTP server, if it has one. */
+  readonly serveCommand?: string;
+  /** Returns the call that buys a ticket. The default is `POST /buy` with both values in the query string. */
+  readonly formatCall?: (buyer: string, lock: boolean) => string;
 };
 
 /** Returns the command that serves a module's function `buy`. */
-export function serveModule(file: string): string {
+export function getServeCommand(file: string): string {
   return `'${process.execPath}' ../serve.mjs ${file}`;
 }
 
 /** Defines the tests that race two buyers of the last ticket in each application. */
 export function testLastTicket(applications: readonly Application[]): void {
   for (const application of applications) {
-    const isMissing = application.needs?.isInstalled() === false;
+    const isMissing = application.requiredProgram?.isInstalled() === false;
     describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
-      test("without a row lock, 22 of 24 interleavings are broken, with and without partial-order reduction", async ({
+      test("without a row lock, 22 of 24 interleavings fail, with and without partial-order reduction", async ({
         expect,
       }) => {
-        const { status, stdout, stderr } = await raceByCommand(application);
+        const { status, stdout, stderr } = await raceWithCli(application);
         expect(status, `${stderr}${stdout}`).toBe(1);
         const reduced = extractCounts(decodeRace(stdout));
         expect(reduced).toMatchObject([{ broken: "22", orders: "24", undecided: null }]);
@@ -43,7 +44,7 @@ export function testLastTicket(applications: readonly Application[]): void {
         expect(exhaustive.counts).toEqual(reduced);
       });
 
-      test("with a row lock, 0 of 8 interleavings are broken, with and without partial-order reduction", async ({
+      test("with a row lock, none of the 8 interleavings fails, with and without partial-order reduction", async ({
         expect,
       }) => {
         const { counts } = await raceInProcess(application, true, false);
@@ -54,7 +55,7 @@ export function testLastTicket(applications: readonly Application[]): void {
   }
 }
 
-function raceByCommand(application: Application) {
+function raceWithCli(application: Application) {
   const flags = Object.entries(createFlags(application, false)).flatMap(([name, values = []]) =>
     [values].flat().flatMap((value) => [`--${name}`, value]),
   );
@@ -80,7 +81,7 @@ async function raceInProcess(application: Application, lock: boolean, isExhausti
       directory: getApplicationDirectory(application),
       levels: ["read committed"],
       runsMax: 100,
-      isEach: isExhaustive,
+      isExhaustive,
       onRun: (_, count) => {
         runs = count;
       },
@@ -89,12 +90,13 @@ async function raceInProcess(application: Application, lock: boolean, isExhausti
   return { counts: extractCounts(race), runs };
 }
 
-function createFlags({ setup, serve, call }: Application, lock: boolean) {
+function createFlags({ setupCommand, serveCommand, formatCall }: Application, lock: boolean) {
   return {
-    setup: setup ?? "psql -X -v ON_ERROR_STOP=1 -f ../schema.sql",
-    serve,
+    setup: setupCommand ?? "psql -X -v ON_ERROR_STOP=1 -f ../schema.sql",
+    serve: serveCommand,
     call: ["ana", "ben"].map(
-      (buyer) => `${buyer}: ${call?.(buyer, lock) ?? `POST /buy?buyer=${buyer}&lock=${lock}`}`,
+      (buyer) =>
+        `${buyer}: ${formatCall?.(buyer, lock) ?? `POST /buy?buyer=${buyer}&lock=${lock}`}`,
     ),
     header: [],
     rule: ["select count(*) <= 1 from orders"],
@@ -105,7 +107,10 @@ function getApplicationDirectory({ directory }: Application): string {
   return path.join(import.meta.dirname, "applications", directory);
 }
 
-/** Returns the counts of each level without the node indexes, which depend on the search. */
+/**
+ * Returns the results for each isolation level, without the node indexes, which depend on the search. `orders` is the
+ * number of interleavings, and `broken` is the number that fail.
+ */
 function extractCounts({ levels }: Race) {
   return levels.map(({ orders, broken, undecided, outcomes, notes }) => ({
     orders,

@@ -5,19 +5,19 @@ testLastTicket([
   {
     client: "SQLAlchemy",
     directory: "sqlalchemy",
-    needs: sqlAlchemy,
-    serve: "/usr/bin/python3 -B -m gunicorn shop:app -b 127.0.0.1:$PORT",
+    requiredProgram: sqlAlchemy,
+    serveCommand: "/usr/bin/python3 -B -m gunicorn shop:app -b 127.0.0.1:$PORT",
   },
   {
     client: "Active Record",
     directory: "active-record",
-    needs: rails,
-    serve: "/usr/bin/puma -b tcp://127.0.0.1:$PORT",
+    requiredProgram: rails,
+    serveCommand: "/usr/bin/puma -b tcp://127.0.0.1:$PORT",
   },
   {
     client: "JDBC",
     directory: "jdbc",
-    needs: jdbc,
-    serve: "java -cp /usr/share/java/postgresql.jar Shop.java",
+    requiredProgram: jdbc,
+    serveCommand: "java -cp /usr/share/java/postgresql.jar Shop.java",
   },
 ]);

@@ -3,7 +3,7 @@ import path from "node:path";
 import { beforeAll } from "vitest";
 import { installOnDemand } from "../../scripts/dependencies/install-on-demand.ts";
 import { testExpectNoRace } from "./in-process.ts";
-import { serveModule, testLastTicket } from "./last-ticket.ts";
+import { getServeCommand, testLastTicket } from "./last-ticket.ts";
 
 beforeAll(() => {
   const packages = installOnDemand("tests/clients/applications/orms", "the ORMs");
@@ -18,7 +18,9 @@ beforeAll(() => {
   );
 });
 
-testLastTicket([{ client: "Prisma", directory: "orms", serve: serveModule("prisma.mjs") }]);
+testLastTicket([
+  { client: "Prisma", directory: "orms", serveCommand: getServeCommand("prisma.mjs") },
+]);
 
 testExpectNoRace("Prisma", "orms/prisma.mjs");
 testExpectNoRace("TypeORM", "orms/typeorm.mjs");

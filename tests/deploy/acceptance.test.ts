@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 
-// The twelve checks that a deploy must pass, and the tests that implement each. This file only verifies that those
-// tests still exist.
+// Lists the twelve checks that a deploy must pass, each with the files and title fragments of the tests that implement
+// it. This file only verifies that those tests still exist.
 
 const checks: readonly (readonly [string, Readonly<Record<string, readonly string[]>>])[] = [
   [
-    "D1: a changed input, program, lock file or accepted file is rerun, and the difference is located",
+    "D1: a change to an input, program, lock file or accepted output causes a rerun that reports where the result differs",
     {
       "tests/deploy/rerun.test.ts": [
         "fails the build, which reports the run, the JSON pointer and both values, and renders nothing",
@@ -25,7 +25,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     },
   ],
   [
-    "D3: another directory, time zone, locale and directory order give the same bytes",
+    "D3: a build with a different directory, time zone, locale and directory listing order gives the same bytes",
     {
       "tests/deploy/author.test.ts": ["leaves every other artifact identical"],
       "engine/audit/audit.test.ts": ["clocks in one file alone"],
@@ -39,7 +39,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     },
   ],
   [
-    "D5: a rerun in the browser is good, bad, edited or unknown, each for the right reason",
+    "D5: a rerun in the browser reports the correct verdict (good, bad, edited or unknown) and its reason",
     {
       "tests/site/rerun.test.ts": [
         "reports bad and blames the host when it serves a changed artifact",
@@ -60,10 +60,10 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     },
   ],
   [
-    "D7: after a deploy every file is fetched past all caches, and older pages still find their scripts",
+    "D7: after a deploy, the audit bypasses all caches to fetch every file, and older pages still find their scripts",
     {
       "engine/audit/live.test.ts": ["each audit asks for every file anew"],
-      "scripts/pages/retained-assets.test.ts": ["are retained, unlike pages and icons"],
+      "scripts/pages/retained-assets.test.ts": ["are kept, unlike pages and icons"],
       "tests/site/pages.test.ts": ["shows its results and no buttons without JavaScript"],
     },
   ],

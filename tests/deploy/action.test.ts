@@ -19,12 +19,13 @@ import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
 
-// Runs the committed steps of the action in a separate project's repository, against a local mock of the GitHub API.
+// Runs the steps of this repository's GitHub Action in a separate sample project, against a local mock of the GitHub
+// API.
 
 const root = path.resolve(import.meta.dirname, "../..");
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-action-"));
 const project = path.join(scratch, "project");
-const github = spawn(
+const mockGitHubServer = spawn(
   process.execPath,
   [path.join(root, "engine/workflow/mock-github.testing.ts")],
   {
@@ -35,16 +36,17 @@ let apiUrl = "";
 
 beforeAll(async () => {
   apiUrl = await new Promise((resolve) => {
-    github.stdout.once("data", (line) => resolve(String(line).trim()));
+    mockGitHubServer.stdout.once("data", (line) => resolve(String(line).trim()));
   });
   createProject();
 });
 beforeEach(async () => {
+  // `asked` records the requests that the mock receives.
   const state: State = { comments: [], failures: [], asked: [] };
   await fetch(`${apiUrl}/mock/state`, { method: "PUT", body: JSON.stringify(state) });
 });
 afterAll(() => {
-  github.kill();
+  mockGitHubServer.kill();
   rmSync(scratch, { recursive: true, force: true });
 });
 
@@ -70,6 +72,7 @@ const salesRun: Run = {
   directory: "data",
   command: ["sh", "sum.sh"],
   exitCode: 0,
+  // `materials` are the run's inputs, `products` its outputs, and `byproducts` its captured streams.
   materials: [{ name: "data/sum.sh" }, { name: "data/sales.csv" }],
   products: [{ name: "sum.json", mediaType: "application/json" }],
   byproducts: [{ name: "stdout" }, { name: "stderr" }],
@@ -118,8 +121,8 @@ function createProject(): void {
     const manifest = decodeManifest(
       readFileSync(path.join(project, "deploy-manifest.json"), "utf8"),
     );
-    const runs = manifest.runs.map((each) => ({
-      ...each,
+    const runs = manifest.runs.map((run) => ({
+      ...run,
       tools: [{ name: "no-such-tool", version: "1.0" }],
     }));
     write("deploy-manifest.json", encodeManifest({ ...manifest, runs }));
@@ -176,8 +179,8 @@ function runOnPullRequest(
       directory: project,
       scratch: files,
       artifacts: files,
-      live: "",
-      context: { lookUp: (each) => each, call: () => false },
+      liveSite: "",
+      context: { lookUp: (name) => name, call: () => false },
       environment: {
         PATH: process.env["PATH"] ?? "",
         HOME: files,

@@ -12,8 +12,8 @@ import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { copyRepository, getInheritedEnv, readFileTree, root } from "../support/repository-copy.ts";
 
-// Follows an author who adds a demo and a post and builds the site, in a checkout with a different directory, time
-// zone and locale.
+// Simulates an author who adds a demo and a post and then builds the site, in a checkout with a different directory,
+// time zone and locale.
 
 const { RECEIPTS_REPOSITORY } = process.env;
 const copy = copyRepository("an author 著者", {
@@ -30,12 +30,12 @@ afterAll(() => {
   copy.remove();
 });
 
-const inCopy = (name: string) => path.join(copy.directory, name);
+const resolveInCopy = (name: string) => path.join(copy.directory, name);
 
-function edit(name: string, from: string, to: string): void {
-  const text = readFileSync(inCopy(name), "utf8");
+function replaceInFile(name: string, from: string, to: string): void {
+  const text = readFileSync(resolveInCopy(name), "utf8");
   if (!text.includes(from)) throw new Error(`${name} has no ${from}`);
-  writeFileSync(inCopy(name), text.replace(from, to));
+  writeFileSync(resolveInCopy(name), text.replace(from, to));
 }
 
 /** Waits until the new demo's page matches all these patterns, and returns it. */
@@ -55,8 +55,8 @@ async function waitForPage(...patterns: readonly (string | RegExp)[]): Promise<s
 }
 
 function writeInCopy(name: string, text: string): void {
-  mkdirSync(path.dirname(inCopy(name)), { recursive: true });
-  writeFileSync(inCopy(name), text);
+  mkdirSync(path.dirname(resolveInCopy(name)), { recursive: true });
+  writeFileSync(resolveInCopy(name), text);
 }
 
 const verdictPattern = (verdict: string) => new RegExp(`class="mark ${verdict}"`);
@@ -67,12 +67,12 @@ test("npm run new creates a demo and a post, and rejects existing names and inva
   expect(copy.run("new.ts", "demo", "fruit-shelf").status).toBe(0);
   expect(copy.run("new.ts", "post", "a-note", "--run", "fruit-shelf/sample").status).toBe(0);
   for (const language of ["en", "ja"]) {
-    expect(existsSync(inCopy(`content/notes/${language}/fruit-shelf.mdx`))).toBe(true);
-    expect(readFileSync(inCopy(`content/posts/${language}/a-note.mdx`), "utf8")).toContain(
+    expect(existsSync(resolveInCopy(`content/notes/${language}/fruit-shelf.mdx`))).toBe(true);
+    expect(readFileSync(resolveInCopy(`content/posts/${language}/a-note.mdx`), "utf8")).toContain(
       '<Receipt run="fruit-shelf/sample" />',
     );
   }
-  const manifest = readFileSync(inCopy("deploy-manifest.json"), "utf8");
+  const manifest = readFileSync(resolveInCopy("deploy-manifest.json"), "utf8");
   for (const [args, message] of [
     [["demo", "fruit-shelf"], "already has runs under fruit-shelf"],
     [["post", "a-note"], "already exists"],
@@ -83,11 +83,11 @@ test("npm run new creates a demo and a post, and rejects existing names and inva
     const { status, output } = copy.run("new.ts", ...args);
     expect([status, output]).toEqual([2, expect.stringContaining(message)]);
   }
-  expect(readFileSync(inCopy("deploy-manifest.json"), "utf8")).toBe(manifest);
+  expect(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8")).toBe(manifest);
 });
 
-test("the dev server shows each new result of an edited demo, and keeps the last good one after an error", async () => {
-  cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
+test("the dev server shows each new result of an edited demo, and keeps the last successful result after an error", async () => {
+  cpSync(path.join(root, "artifacts"), resolveInCopy("artifacts"), { recursive: true });
   port = await findFreePort();
   server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
     cwd: copy.directory,
@@ -103,24 +103,24 @@ test("the dev server shows each new result of an edited demo, and keeps the last
   await waitForPage(verdictPattern("good"), admittedPattern(2));
 
   const batch = "content/demos/fruit-shelf/batch.json";
-  edit(batch, '"count": "5"', '"count": "4"');
+  replaceInFile(batch, '"count": "5"', '"count": "4"');
   await waitForPage(verdictPattern("edited"), admittedPattern(3));
 
   const model = "content/demos/fruit-shelf/model.bosatsu";
-  edit(model, "room = 12", "room = twelve");
+  replaceInFile(model, "room = 12", "room = twelve");
   await waitForPage(verdictPattern("fail"), admittedPattern(3));
   await expect.poll(() => serverOutput.join("")).toMatch(/model\.bosatsu:\d+:\d+/);
 
-  edit(model, "room = twelve", "room = 12");
+  replaceInFile(model, "room = twelve", "room = 12");
   await waitForPage(verdictPattern("edited"), admittedPattern(3));
-  edit(batch, '"count": "4"', '"count": "5"');
+  replaceInFile(batch, '"count": "4"', '"count": "5"');
   await waitForPage(verdictPattern("good"), admittedPattern(2));
   server.kill();
 });
 
 /** Returns the digests of the bundled programs, ignoring package paths and the chunk names that change with them. */
 function hashBundles(directory: string): readonly string[] {
-  return [...readFileTree(inCopy(directory))]
+  return [...readFileTree(resolveInCopy(directory))]
     .filter(([name]) => /^(?:evenly|yichus)\b.*\.[cm]js$/.test(name))
     .map(([, text]) =>
       text
@@ -132,7 +132,7 @@ function hashBundles(directory: string): readonly string[] {
 }
 
 describe("a newly accepted demo in another checkout", () => {
-  test("is rerun by programs identical to this checkout's", async () => {
+  test("is rerun by bundled programs that are identical to those of the original checkout", async () => {
     // Rerun only one run of each program. The other runs were already executed in a varied directory, time zone and
     // locale when the site under test was built, so their results are passed in as a shard from another machine.
     const rerunIds = ["fruit-shelf/sample", "ledger/verify-clean"];
@@ -148,11 +148,11 @@ describe("a newly accepted demo in another checkout", () => {
       expect(status).toBe(0);
     }
     for (const program of ["yichus", "evenly"] as const) {
-      await writeBundle(program, inCopy("build/programs-of-there"));
+      await writeBundle(program, resolveInCopy("build/programs-of-there"));
     }
     expect(hashBundles("build/programs")).toEqual(hashBundles("build/programs-of-there"));
 
-    const before = decodeManifest(readFileSync(inCopy("deploy-manifest.json"), "utf8"));
+    const before = decodeManifest(readFileSync(resolveInCopy("deploy-manifest.json"), "utf8"));
     const executions = new Map<string, Execution>();
     const sandboxes = decodeSandboxes(
       readFileSync(path.join(root, "artifacts", sandboxesFileName), "utf8"),
@@ -163,7 +163,7 @@ describe("a newly accepted demo in another checkout", () => {
         sandbox: sandboxes.get(run.id),
       });
     }
-    await saveShard(inCopy("build/shards/others"), { executions, before });
+    await saveShard(resolveInCopy("build/shards/others"), { executions, before });
   });
 
   test("builds with pages in both languages, and ignores stale artifacts and caches", () => {
@@ -176,23 +176,23 @@ describe("a newly accepted demo in another checkout", () => {
     expect(status).toBe(0);
     for (const page of ["demos/fruit-shelf", "blog/a-note", "runs/fruit-shelf/sample"]) {
       for (const language of ["en", "ja"]) {
-        expect(existsSync(inCopy(`dist/${language}/${page}/index.html`))).toBe(true);
+        expect(existsSync(resolveInCopy(`dist/${language}/${page}/index.html`))).toBe(true);
       }
     }
   });
 
-  test("leaves every other artifact identical to this checkout's", () => {
+  test("leaves every other artifact identical to that of the original checkout", () => {
     const isShared = ([name]: readonly [string, string]) =>
       !name.startsWith("fruit-shelf/") &&
       !/^(?:(?:rerun|reuse|sandboxes)\.json|\.owned-\w+)$/.test(name);
     const ownArtifacts = [...readFileTree(path.join(root, "artifacts"))];
     for (const directory of ["artifacts", "dist/artifacts"]) {
-      const files = [...readFileTree(inCopy(directory))].filter(isShared);
+      const files = [...readFileTree(resolveInCopy(directory))].filter(isShared);
       expect(new Map(files), directory).toEqual(new Map(ownArtifacts.filter(isShared)));
     }
   });
 
-  test("leaves every page that does not list it unchanged, except for the run count", () => {
+  test("leaves every page that does not list the demo unchanged, except for the run count", () => {
     const listingPages =
       /^(?:(?:en|ja)\/(?:blog\/.*|demos\/|audit\/|runs\/|search\/)?)?index\.html$/;
     const stripRunCount = (page: Buffer) => page.toString().replace(/<a class="tally .*?<\/a>/, "");
@@ -201,17 +201,19 @@ describe("a newly accepted demo in another checkout", () => {
     );
     expect(pages).toContain("ja/demos/races/index.html");
     const differs = (name: string) =>
-      stripRunCount(readSiteFile(name)) !== stripRunCount(readFileSync(inCopy(`dist/${name}`)));
+      stripRunCount(readSiteFile(name)) !==
+      stripRunCount(readFileSync(resolveInCopy(`dist/${name}`)));
     expect(pages.filter(differs)).toEqual([]);
   });
 
-  test("changes only the manifest's line and its own lines in SHA256SUMS", () => {
+  test("changes only the lines for the manifest and the new demo's files in SHA256SUMS", () => {
     const ownLines = readSiteFile("SHA256SUMS").toString().trimEnd().split("\n");
-    const copyLines = readFileSync(inCopy("dist/SHA256SUMS"), "utf8").trimEnd().split("\n");
+    const copyLines = readFileSync(resolveInCopy("dist/SHA256SUMS"), "utf8").trimEnd().split("\n");
     const findMissing = (lines: readonly string[], others: readonly string[]) => {
       const otherLines = new Set(others);
       const names = lines.filter((line) => !otherLines.has(line)).map((line) => line.slice(66));
-      // These bundles name their dependencies by relative path, and the copy's node_modules has only links.
+      // These bundles name their dependencies by relative path. Those paths differ in the copy, whose node_modules
+      // contains only symlinks.
       return names.filter((name) => !name.startsWith("programs/receipts-"));
     };
     expect(findMissing(ownLines, copyLines)).toEqual(["deploy-manifest.json"]);

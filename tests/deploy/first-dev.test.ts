@@ -6,11 +6,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { findFreePort } from "../../scripts/free-port.ts";
 import { copyRepository, getInheritedEnv } from "../support/repository-copy.ts";
 
-test("a first npm run dev serves accepted results as not run, and executes an edited run before the rest", async () => {
+test('the first npm run dev serves the accepted results marked as "not run", and executes an edited run before the others', async () => {
   const copy = copyRepository("first-dev");
-  const inCopy = (name: string) => path.join(copy.directory, name);
+  const resolveInCopy = (name: string) => path.join(copy.directory, name);
   // These are links to the caches of this checkout.
-  for (const name of [".astro", ".vite"]) rmSync(inCopy(`node_modules/${name}`), { force: true });
+  for (const name of [".astro", ".vite"])
+    rmSync(resolveInCopy(`node_modules/${name}`), { force: true });
   const port = await findFreePort();
   const server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
     cwd: copy.directory,
@@ -31,12 +32,12 @@ test("a first npm run dev serves accepted results as not run, and executes an ed
   const fetchPage = async (page: string) =>
     (await fetch(`http://127.0.0.1:${port}/en/${page}`)).text();
   const readVerdicts = (): ReadonlyMap<string, string> => {
-    const { runs } = JSON.parse(readFileSync(inCopy("artifacts/rerun.json"), "utf8"));
+    const { runs } = JSON.parse(readFileSync(resolveInCopy("artifacts/rerun.json"), "utf8"));
     return new Map(runs.map(({ id, verdict }: Record<string, string>) => [id, verdict]));
   };
   /** Lists the runs that the cache records as executed. */
   const listExecuted = () => {
-    const cache = inCopy("artifacts/reuse.json");
+    const cache = resolveInCopy("artifacts/reuse.json");
     return existsSync(cache) ? Object.keys(JSON.parse(readFileSync(cache, "utf8")).runs) : [];
   };
 
@@ -47,7 +48,7 @@ test("a first npm run dev serves accepted results as not run, and executes an ed
 
   // Each result is saved when its run ends, and the runs that are still waiting stay "not run".
   await expect.poll(() => [...readVerdicts().values()]).toContain("good");
-  const batch = inCopy("content/demos/admission/batch-sample.json");
+  const batch = resolveInCopy("content/demos/admission/batch-sample.json");
   writeFileSync(batch, `${readFileSync(batch, "utf8")}\n`);
   await expect.poll(() => readVerdicts().get("admission/escrow")).toBe("edited");
   const waiting = [...readVerdicts()].filter(([, verdict]) => verdict === "unavailable");
@@ -56,7 +57,8 @@ test("a first npm run dev serves accepted results as not run, and executes an ed
   expect(await fetchPage(`runs/${lastId}/`)).toContain("This run was not executed");
 
   // The background runs continue after the edit.
-  const countGood = () => [...readVerdicts().values()].filter((it) => it === "good").length;
+  const countGood = () =>
+    [...readVerdicts().values()].filter((verdict) => verdict === "good").length;
   const before = countGood();
   await expect.poll(countGood).toBeGreaterThan(before);
 });

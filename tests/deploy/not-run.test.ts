@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { findFreePort } from "../../scripts/free-port.ts";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 
-// The pages of a build in which the runs behind the home page and a post's opening figure were not executed.
+// Tests the pages of a build that did not execute the runs shown on the home page and in a post's opening figure.
 
 const notRunIds = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
 const copy = copyRepository("not-run");

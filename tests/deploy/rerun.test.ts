@@ -26,6 +26,7 @@ function keepOnlyRuns(directory: string, ...ids: readonly string[]): void {
   writeFileSync(file, encodeManifest({ ...rest, runs: keptRuns }));
 }
 
+// A run's verdict is `good` if its outputs match the accepted (recorded) outputs, and `bad` if they differ.
 describe("rerunning after a change to something other than the inputs", () => {
   const copy = copyRepository("edited");
   afterAll(() => copy.remove());
@@ -172,7 +173,7 @@ describe("a changed amount in the sample batch", () => {
     );
   });
 
-  test("is good on the next rerun, which ignores a stale program and stale artifacts", () => {
+  test("once accepted, reproduces on the next rerun, which ignores a stale program and stale artifacts", () => {
     // Leftovers from an earlier build or a poisoned cache: a program and results. The file of the unknown run is not
     // removed, because the engine has no record of writing it.
     const staleFiles = {
@@ -214,7 +215,7 @@ describe("a machine without PostgreSQL", () => {
     expect(new Map(nonEmpty)).toEqual(checkedIn);
   });
 
-  test("reports such a run as bad when its inputs have changed", () => {
+  test("reports a run that needs PostgreSQL as bad (differing) when its inputs have changed", () => {
     const scenario = path.join(copy.directory, "content/demos/interleaving/outbox/by-id.json");
     writeFileSync(scenario, `${readFileSync(scenario, "utf8")} `);
     const { status, output } = copy.run("rerun.ts", ...only);

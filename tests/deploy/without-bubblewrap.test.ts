@@ -8,27 +8,29 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { rerunOne } from "../../engine/runs/rerun-all.ts";
 import { programsOf } from "../../engine/runs/starting/provided.ts";
-import { provided } from "../../scripts/programs/provided.ts";
+import { runtimeProvider } from "../../scripts/programs/provider.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
-import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
+import { createPathWithBlockedBubblewrap, namespaceError } from "../support/blocked-bubblewrap.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-const { manifest, text } = await readManifest();
+const { manifest, text: manifestText } = await readManifest();
 const shopRun =
   manifest.runs.find(({ id }) => id === "race/shop/last-ticket") ?? expect.fail("no such run");
-const programs = await programsOf([shopRun], provided);
+/** `provided` supplies this repository's programs and the services that runs require, such as PostgreSQL. */
+const programs = await programsOf([shopRun], runtimeProvider);
 
 async function rerunWithoutBubblewrap(run: typeof shopRun) {
-  vi.stubEnv("PATH", pathWithBlockedBubblewrap());
+  vi.stubEnv("PATH", createPathWithBlockedBubblewrap());
   vi.stubEnv("RECEIPTS_DEPLOY", "1");
-  const requirements = provided.requirements();
+  const requirements = runtimeProvider.requirements();
   onTestFinished(requirements.close);
-  return rerunOne(run, { programs, requirements, text, twice: false });
+  return rerunOne(run, { programs, requirements, text: manifestText, twice: false });
 }
 
-test("where bubblewrap cannot create namespaces, the sample application's race gives the accepted bytes", async () => {
+test("when bubblewrap cannot create namespaces, the sample application's race runs unsandboxed and reproduces its accepted outputs", async () => {
   const { judged: comparison, execution } = await rerunWithoutBubblewrap(shopRun);
+  // The verdict `good` means that the outputs match, and `findings` lists any differences or errors.
   expect([comparison.verdict, comparison.findings, execution?.sandbox]).toEqual([
     "good",
     [],
@@ -36,7 +38,7 @@ test("where bubblewrap cannot create namespaces, the sample application's race g
   ]);
 });
 
-test("where bubblewrap cannot create namespaces, the same race under another ID is not executed", async () => {
+test("when bubblewrap cannot create namespaces, the sample application's race is not executed under an untrusted run ID", async () => {
   const { judged: comparison, execution } = await rerunWithoutBubblewrap({
     ...shopRun,
     id: "race/other",
@@ -45,7 +47,7 @@ test("where bubblewrap cannot create namespaces, the same race under another ID 
   expect(comparison.findings[0]?.message).toContain(namespaceError);
 });
 
-test("an audit does not drop the sandbox for a published run that has a trusted ID", async () => {
+test("an audit requires the sandbox for a published run, even if its ID is one that the build may run unsandboxed", async () => {
   const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-foreign-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const marker = path.join(directory, "executed");
@@ -54,9 +56,9 @@ test("an audit does not drop the sandbox for a published run that has a trusted 
   await publishCopy(site, [
     [{ ...shopRun, command: [...command] }, await loadAcceptedExecution(shopRun)],
   ]);
-  vi.stubEnv("PATH", pathWithBlockedBubblewrap());
+  vi.stubEnv("PATH", createPathWithBlockedBubblewrap());
   const report = await auditFurther(await folderPlace(site), {
-    provided,
+    provided: runtimeProvider,
     checks: [],
     rerun: true,
     digests: {},

@@ -4,17 +4,17 @@ import os from "node:os";
 import path from "node:path";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { findCloneProblem, findWithheldInputsProblem } from "../../scripts/require-git.ts";
+import { findCloneProblem, findWithheldInputsProblem } from "../../scripts/git-checks.ts";
 import { copyRepository, root } from "../support/repository-copy.ts";
 
-// A copy of the repository has no .git, like a ZIP download.
+// Tests the scripts in a copy of the repository that has no .git directory, like a ZIP download.
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-without-git-"));
 const globalConfig = path.join(scratch, "config");
 writeFileSync(path.join(scratch, "ignore"), "*.sql\n");
 writeFileSync(globalConfig, `[core]\nexcludesFile = ${path.join(scratch, "ignore")}\n`);
 
-/** The variables of the scripts that the copy runs. */
+/** The environment variables for the scripts that run in the copy. */
 const environment: Record<string, string> = { GIT_CONFIG_GLOBAL: globalConfig };
 const copy = copyRepository("download", environment);
 afterEach(() => {
@@ -41,7 +41,7 @@ test("outside a clone, npm test stops before the build and asks for a clone", ()
   expect(findCloneProblem(root)).toBeUndefined();
 });
 
-test("if a global rule ignores inputs, the build stops before its first run and prints a fix that works", async () => {
+test("if a global gitignore rule matches input files, the build stops before its first run and prints a fix that works", async () => {
   const fix = "git init && git config core.excludesFile /dev/null";
   expectScriptFailure(
     "build.ts",

@@ -16,7 +16,7 @@ import { sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { markOf } from "../../engine/workflow/comment.ts";
 import { actionlintPackage, findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
-import { dryRun } from "../../scripts/workflow/dry-run.ts";
+import { dryRunWorkflow } from "../../scripts/workflow/dry-run.ts";
 import { runShellScript, runStep, shouldRun } from "../../scripts/workflow/steps.ts";
 import {
   listWorkflows,
@@ -80,19 +80,21 @@ describe.for(files)("the workflow %s", (file) => {
   });
 
   test("pins every action to a commit, with its version beside it", () => {
-    const uses = [...text.matchAll(/ uses: (.*)$/gm)].map(([, use]) => use ?? "");
+    const uses = [...text.matchAll(/ uses: (.*)$/gm)].map(
+      ([, actionReference]) => actionReference ?? "",
+    );
     const reusableJobs = jobs.filter(([, job]) => job.uses !== undefined);
     expect(uses.length).toBe(
       steps.filter((step) => step.uses !== undefined).length + reusableJobs.length,
     );
-    for (const use of uses.filter((each) => !each.startsWith("./"))) {
-      expect(use).toMatch(/^actions\/[\w-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
+    for (const actionReference of uses.filter((reference) => !reference.startsWith("./"))) {
+      expect(actionReference).toMatch(/^actions\/[\w-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
     }
     for (const [, job] of reusableJobs) expect(files).toContain(path.basename(job.uses ?? ""));
   });
 
   test("gives every job a timeout and a pinned runner image", () => {
-    for (const [name, job] of jobs.filter(([, each]) => each.uses === undefined)) {
+    for (const [name, job] of jobs.filter(([, job]) => job.uses === undefined)) {
       expect(job["timeout-minutes"], name).toBeGreaterThan(0);
       expect(job["runs-on"], name).toMatch(/^(ubuntu-\d\d\.\d\d|macos-\d\d)$/);
     }
@@ -124,7 +126,7 @@ describe.for(files)("the workflow %s", (file) => {
   });
 
   test("runs no repository code in a job with write permissions", () => {
-    for (const [name, job] of jobs.filter(([, each]) => needsGitHub(each))) {
+    for (const [name, job] of jobs.filter(([, job]) => needsGitHub(job))) {
       const stepTexts = job.steps.map((step) => `${step.uses ?? ""} ${step.run ?? ""}`).join("\n");
       expect(stepTexts, name).not.toMatch(/actions\/checkout|\bnpm\b|\bnode\b|\bnpx\b/);
     }
@@ -206,7 +208,9 @@ describe("the deploy workflow", () => {
     const { steps } = getJob("deploy.yml", "attest");
     const uses = steps.map((step) => step.uses ?? "");
     // actions/upload-pages-artifact cannot overwrite the artifact of an earlier attempt.
-    expect(uses.filter((use) => use.startsWith("actions/upload-pages-artifact"))).toEqual([]);
+    expect(
+      uses.filter((actionReference) => actionReference.startsWith("actions/upload-pages-artifact")),
+    ).toEqual([]);
     const uploads = steps.filter((step) => step.with?.["name"] === "github-pages");
     expect(uploads).toMatchObject([{ with: { path: "artifact.tar", overwrite: true } }]);
   });
@@ -219,18 +223,16 @@ describe("the deploy workflow", () => {
     );
   });
 
-  test("runs second_opinion.py between the build and the upload, and fails if it does", () => {
+  test("runs the independent checker second_opinion.py between the build and the upload, and fails if the checker fails", () => {
     const { steps } = getJob("deploy.yml", "build");
     const findStepIndex = (predicate: (step: WorkflowStep) => boolean) =>
       steps.findIndex(predicate);
-    const secondOpinionIndex = findStepIndex(
-      ({ run }) => run?.includes("second_opinion.py") === true,
-    );
-    expect(secondOpinionIndex).toBeGreaterThan(findStepIndex(({ id }) => id === "build"));
-    expect(secondOpinionIndex).toBeLessThan(
+    const checkerIndex = findStepIndex(({ run }) => run?.includes("second_opinion.py") === true);
+    expect(checkerIndex).toBeGreaterThan(findStepIndex(({ id }) => id === "build"));
+    expect(checkerIndex).toBeLessThan(
       findStepIndex(({ uses }) => uses?.startsWith("actions/upload") === true),
     );
-    expect(steps[secondOpinionIndex]).toEqual({ run: "python3 dist/second_opinion.py dist" });
+    expect(steps[checkerIndex]).toEqual({ run: "python3 dist/second_opinion.py dist" });
   });
 
   test("signs with the predicate types that the audit requires", () => {
@@ -245,7 +247,7 @@ describe("the deploy workflow", () => {
   });
 });
 
-/** Stubs that record their arguments, in place of the programs that need GitHub or take minutes. */
+/** The log of calls to the stubs. The stubs replace the programs that need GitHub or take minutes. */
 const callLog = path.join(scratch, "calls.txt");
 const bin = path.join(scratch, "bin");
 mkdirSync(bin);
@@ -280,9 +282,12 @@ function findStep(file: string, job: string, text: string): WorkflowStep | undef
 }
 
 describe("the committed scripts of workflow steps", () => {
-  const live = { LIVE: "https://nobody.github.io/receipts/", GITHUB_REPOSITORY: "nobody/receipts" };
+  const liveSiteEnv = {
+    LIVE: "https://nobody.github.io/receipts/",
+    GITHUB_REPOSITORY: "nobody/receipts",
+  };
   const trustedRoot = path.join(scratch, "files", "trusted-root.jsonl");
-  const signedBy = `--repository nobody/receipts --trusted-root ${trustedRoot}`;
+  const signatureFlags = `--repository nobody/receipts --trusted-root ${trustedRoot}`;
 
   test("every Ubuntu job that executes all runs installs bubblewrap first", () => {
     const executesAll = /npm (test|run build|run rerun(?!.*--only))|--rerun|^\.\/$/;
@@ -337,37 +342,40 @@ describe("the committed scripts of workflow steps", () => {
     const { calls } = runAndRecord(steps[auditIndex - 1], root, { ANSWER: job });
     expect(calls).toEqual(["gh attestation trusted-root"]);
     expect(readFileSync(trustedRoot, "utf8")).toBe(job);
-    expect(runAndRecord(steps[auditIndex], root, live).calls).toEqual([
-      expect.stringContaining(signedBy),
+    expect(runAndRecord(steps[auditIndex], root, liveSiteEnv).calls).toEqual([
+      expect.stringContaining(signatureFlags),
     ]);
   });
 
   test("the build job executes every run, or joins the shards if there are any", () => {
     const directory = mkdtempSync(path.join(scratch, "build-"));
     const step = findStep("deploy.yml", "build", "npm run build");
-    const first = runAndRecord(step, directory, live).calls;
+    const first = runAndRecord(step, directory, liveSiteEnv).calls;
     expect(first).toEqual([
-      `npm run build -- --previous ${live.LIVE} --builder build/second/builder.json --evidence --twice`,
+      `npm run build -- --previous ${liveSiteEnv.LIVE} --builder build/second/builder.json --evidence --twice`,
     ]);
     mkdirSync(path.join(directory, "build/shards"), { recursive: true });
-    const second = runAndRecord(step, directory, live).calls;
+    const second = runAndRecord(step, directory, liveSiteEnv).calls;
     expect(second).toEqual([first[0]?.replace("--twice", "--joined build/shards")]);
   });
 
-  test.skipIf(!hasPython)("the build job fails when second_opinion.py rejects a result", () => {
-    const directory = mkdtempSync(path.join(scratch, "opinion-"));
-    cpSync(path.join(root, "accepted"), path.join(directory, "dist/artifacts"), {
-      recursive: true,
-    });
-    const program = "second_opinion.py";
-    cpSync(path.join(root, "scripts/audit", program), path.join(directory, "dist", program));
-    const step = findStep("deploy.yml", "build", program);
-    expect(runAndRecord(step, directory).ok).toBe(true);
-    const result = path.join(directory, "dist/artifacts/admission/escrow/admission.json");
-    const text = readFileSync(result, "utf8");
-    writeFileSync(result, text.replace('"low": "70"', '"low": "71"'));
-    expect(runAndRecord(step, directory).ok).toBe(false);
-  });
+  test.skipIf(!hasPython)(
+    "the build job fails when the independent checker second_opinion.py rejects a result",
+    () => {
+      const directory = mkdtempSync(path.join(scratch, "opinion-"));
+      cpSync(path.join(root, "accepted"), path.join(directory, "dist/artifacts"), {
+        recursive: true,
+      });
+      const program = "second_opinion.py";
+      cpSync(path.join(root, "scripts/audit", program), path.join(directory, "dist", program));
+      const step = findStep("deploy.yml", "build", program);
+      expect(runAndRecord(step, directory).ok).toBe(true);
+      const result = path.join(directory, "dist/artifacts/admission/escrow/admission.json");
+      const text = readFileSync(result, "utf8");
+      writeFileSync(result, text.replace('"low": "70"', '"low": "71"'));
+      expect(runAndRecord(step, directory).ok).toBe(false);
+    },
+  );
 
   test("the attest job fails on a file that differs from the build, and copies the signature bundles into the site", () => {
     const directory = mkdtempSync(path.join(scratch, "attest-"));
@@ -413,21 +421,21 @@ describe("the committed scripts of workflow steps", () => {
   test("the verify job audits the live site for this commit's manifest and this repository's signature", () => {
     const digest = sha256(readFileSync(path.join(root, "deploy-manifest.json")));
     const step = findStep("deploy.yml", "verify", "npm run audit");
-    expect(runAndRecord(step, root, live).calls).toEqual([
-      `npm run audit -- ${live.LIVE} --wait 20 --manifest ${digest} ${signedBy}`,
+    expect(runAndRecord(step, root, liveSiteEnv).calls).toEqual([
+      `npm run audit -- ${liveSiteEnv.LIVE} --wait 20 --manifest ${digest} ${signatureFlags}`,
     ]);
   });
 
-  test("the verify job checks the attestation of each list that the audit manual names", () => {
+  test("the verify job checks the attestation of each checksum file that the audit documentation lists", () => {
     const readme = readFileSync(path.join(root, "docs/receipts/audit.md"), "utf8");
     expect(readme).toContain("gh attestation verify … --repo OWNER/NAME");
     const listedFiles = [...readme.matchAll(/^\| `DIR\/([\w.]+)`/gm)].map(([, name]) => name ?? "");
     expect(listedFiles).toEqual(["SHA256SUMS", "execution.json"]);
     const step = findStep("deploy.yml", "verify", "gh attestation verify");
-    const { calls } = runAndRecord(step, scratch, { ...live, GITHUB_RUN_ID: "7" });
+    const { calls } = runAndRecord(step, scratch, { ...liveSiteEnv, GITHUB_RUN_ID: "7" });
     expect(calls).toEqual(
       listedFiles.flatMap((name) => [
-        `curl --fail --silent --show-error --output ${name} ${live.LIVE}${name}?live=7`,
+        `curl --fail --silent --show-error --output ${name} ${liveSiteEnv.LIVE}${name}?live=7`,
         `gh attestation verify ${name} --repo nobody/receipts`,
       ]),
     );
@@ -435,8 +443,8 @@ describe("the committed scripts of workflow steps", () => {
 
   test("the nightly workflow audits the live site, and opens an issue when a job fails", () => {
     const audit = findStep("nightly.yml", "live", "npm run audit");
-    expect(runAndRecord(audit, root, live).calls).toEqual([
-      `npm run audit -- ${live.LIVE} --rerun ${signedBy}`,
+    expect(runAndRecord(audit, root, liveSiteEnv).calls).toEqual([
+      `npm run audit -- ${liveSiteEnv.LIVE} --rerun ${signatureFlags}`,
     ]);
     // In a dry run, the live site is an unsigned directory.
     expect(runAndRecord(audit, root, { LIVE: "dist", UNSIGNED: "1" }).calls).toEqual([
@@ -520,7 +528,8 @@ describe("the committed scripts of workflow steps", () => {
           .filter((step) => step.run?.includes("npm run") === true)
           .flatMap(
             (step) =>
-              runAndRecord(step, root, { ...live, SHARD: "1/2", GITHUB_RUN_NUMBER: "7" }).calls,
+              runAndRecord(step, root, { ...liveSiteEnv, SHARD: "1/2", GITHUB_RUN_NUMBER: "7" })
+                .calls,
           ),
       ),
     );
@@ -546,7 +555,7 @@ test("the dry run checks out a single commit, as GitHub's action does", () => {
   if (checkout === undefined) throw new Error("the job has no steps");
   const directory = path.join(scratch, "checkout");
   const context = { lookUp: () => "", call: () => false };
-  const directories = { directory, scratch, artifacts: scratch, live: scratch };
+  const directories = { directory, scratch, artifacts: scratch, liveSite: scratch };
   runStep(checkout, { ...directories, environment: {}, context, log: () => undefined });
   const count = spawnSync("git", ["rev-list", "--count", "HEAD"], {
     cwd: directory,
@@ -557,11 +566,11 @@ test("the dry run checks out a single commit, as GitHub's action does", () => {
 
 test("a dry run skips the jobs that need GitHub and those that depend on them", () => {
   const logLines: string[] = [];
-  const results = dryRun("deploy.yml", {
+  const results = dryRunWorkflow("deploy.yml", {
     scratch,
-    live: scratch,
+    liveSite: scratch,
     variables: {},
-    only: ["none"],
+    selectedJobs: ["none"],
     log: (line) => logLines.push(line),
   });
   expect(Object.fromEntries(results)).toEqual({

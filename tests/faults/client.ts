@@ -6,29 +6,33 @@ import { inSchema } from "../../ledger/testing/fresh-ledger.ts";
 import { generateHistory } from "../../ledger/testing/random-history.ts";
 import { runSimulatedClients } from "../../ledger/testing/simulated-clients.ts";
 
-// Runs the clients of one generated group in a separate process, which kills itself at a random point:
+// Runs the simulated clients of one randomly generated expense group in a separate process. In the mode `dies`, the
+// process kills itself at a random point:
 //
 //   node client.ts URL SCHEMA SEED ROUND dies|lives
 //
-// If it survives, it writes its report to stdout as JSON.
+// If the process survives, it writes its report to stdout as JSON.
 
 const [url = "", schema = "", seed = "", round = "", mode = ""] = process.argv.slice(2);
-const engine = withRetries(await openPostgres(url));
+const database = withRetries(await openPostgres(url));
 const killSelf = async () => {
   process.kill(process.pid, "SIGKILL");
 };
-const { facts } = generateHistory(seededBits(seed));
-const report = await runSimulatedClients(inSchema(engine, schema), {
-  facts,
+const { groupEvents } = generateHistory(seededBits(seed));
+const report = await runSimulatedClients(inSchema(database, schema), {
+  groupEvents,
   random: seededBits(`${seed}, client ${round}`),
-  clock: { at: Date.parse("2026-10-03T10:00:00.000Z") },
+  clock: { nowMs: Date.parse("2026-10-03T10:00:00.000Z") },
   fault: {
     inject: (ledger, random) =>
       mode === "dies"
-        ? withInjectedFailures(ledger, random, { within: killSelf, after: killSelf })
+        ? withInjectedFailures(ledger, random, {
+            duringTransaction: killSelf,
+            afterCommit: killSelf,
+          })
         : ledger,
     lift: async () => undefined,
   },
 });
-await engine.close();
+await database.close();
 process.stdout.write(JSON.stringify(report));

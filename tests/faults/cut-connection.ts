@@ -14,14 +14,14 @@ import type { FaultEnvironment } from "./fault-environment.ts";
 const SOCKET = ".s.PGSQL.5432";
 
 /**
- * Cuts connections to a server, before a statement arrives or after it, so that the client cannot know its
- * outcome. COMMIT is cut like any other statement.
+ * Starts a server behind a proxy that cuts connections, either before a statement reaches the server or before its
+ * response returns, so that the client cannot know the outcome. This applies to COMMIT as to any other statement.
  */
 export async function openConnectionFault(installation: Installation): Promise<FaultEnvironment> {
   const server = await startServer(installation);
   const socketDirectory = createTemporaryDirectory(join(tmpdir(), "evenly-line-"));
   let random: RandomBits | undefined;
-  let injected = 0;
+  let injectedCount = 0;
   const proxy = createServer((client) => {
     const upstream = connect(join(server.directory, SOCKET));
     const cut = () => {
@@ -32,7 +32,7 @@ export async function openConnectionFault(installation: Installation): Promise<F
     client.on("data", (request) => {
       // On average, one request in 32 is dropped, and another one in 32 loses its response.
       const roll = random === undefined ? -1 : Number(random(5));
-      if (roll <= 1 && roll >= 0) injected += 1;
+      if (roll <= 1 && roll >= 0) injectedCount += 1;
       if (roll === 0) return cut();
       dropsResponse = roll === 1;
       upstream.write(request);
@@ -47,26 +47,26 @@ export async function openConnectionFault(installation: Installation): Promise<F
     }
   });
   await new Promise<void>((resolve) => proxy.listen(join(socketDirectory, SOCKET), resolve));
-  const engine = withRetries(
+  const database = withRetries(
     await openPostgres(`postgresql://postgres@/postgres?host=${socketDirectory}`),
   );
   return {
-    engine,
+    database,
     createFault: () => {
-      injected = 0;
+      injectedCount = 0;
       return {
         inject: (ledger, bits) => {
           random = bits;
           return ledger;
         },
-        injectedCount: () => injected,
+        injectedCount: () => injectedCount,
         lift: async () => {
           random = undefined;
         },
       };
     },
     close: async () => {
-      await engine.close();
+      await database.close();
       proxy.close();
       rmSync(socketDirectory, { recursive: true });
       await server.stop();

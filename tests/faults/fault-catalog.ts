@@ -12,24 +12,24 @@ import { openKilledClientFault } from "./killed-client.ts";
 import { openKilledServerFault } from "./killed-server.ts";
 
 /** Creates an ordinary server for faults that do not affect the server itself, such as clock jumps and redelivery. */
-const withPlainServer =
+const withOrdinaryServer =
   (createFault: () => Fault) =>
   async (installation: Installation): Promise<FaultEnvironment> => {
     const server = await startServer(installation);
-    const engine = withRetries(await openPostgres(server.url()));
+    const database = withRetries(await openPostgres(server.url()));
     return {
-      engine,
+      database,
       createFault,
       close: async () => {
-        await engine.close();
+        await database.close();
         await server.stop();
       },
     };
   };
 
 const openInMemory = async (): Promise<FaultEnvironment> => {
-  const engine = await openPglite();
-  return { engine, createFault: crashFault, close: () => engine.close() };
+  const database = await openPglite();
+  return { database, createFault: crashFault, close: () => database.close() };
 };
 
 const MINUTE = 60_000;
@@ -37,14 +37,14 @@ const CLOCK_JUMPS = [-400 * 24 * 60 * MINUTE, -3 * MINUTE, -1, 2 * MINUTE, 400 *
 
 /** Makes every client's clock jump forward or back, by anything from a millisecond to a year. */
 function createClockFault(): Fault {
-  let injected = 0;
+  let injectedCount = 0;
   return {
     inject: (ledger) => ledger,
     clockStepMs: (random) => {
-      injected += 1;
+      injectedCount += 1;
       return CLOCK_JUMPS[Number(random(16)) % CLOCK_JUMPS.length] ?? 0;
     },
-    injectedCount: () => injected,
+    injectedCount: () => injectedCount,
     lift: async () => undefined,
   };
 }
@@ -56,25 +56,25 @@ const createRedeliveryFault = (): Fault => ({
   lift: async () => undefined,
 });
 
-/** Every fault by its command-line name, with a short description. */
+/** Maps each fault's command-line name to a short description and a function that sets up its environment. */
 export const FAULTS = {
   stop: {
     description: "the client stops between two statements",
-    open: withPlainServer(crashFault),
+    open: withOrdinaryServer(crashFault),
   },
   memory: { description: "the same on PGlite, where a seed is the whole run", open: openInMemory },
   disconnect: {
     description: "the server ends a connection",
-    open: withPlainServer(disconnectFault),
+    open: withOrdinaryServer(disconnectFault),
   },
   line: { description: "the line breaks, the answer is lost", open: openConnectionFault },
   client: { description: "kill -9 of the client", open: openKilledClientFault },
   server: { description: "kill -9 of the server", open: openKilledServerFault },
   disk: { description: "the disk is full", open: openFullDiskFault },
-  clock: { description: "the clock jumps", open: withPlainServer(createClockFault) },
+  clock: { description: "the clock jumps", open: withOrdinaryServer(createClockFault) },
   post: {
     description: "events come twice and in any order",
-    open: withPlainServer(createRedeliveryFault),
+    open: withOrdinaryServer(createRedeliveryFault),
   },
 } as const satisfies Readonly<
   Record<

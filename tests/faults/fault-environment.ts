@@ -4,10 +4,13 @@ import type { runSimulatedClients } from "../../ledger/testing/simulated-clients
 
 /** A database server on which a fault can be injected, and a connection to it. */
 export type FaultEnvironment = {
-  readonly engine: Database;
-  /** Creates the fault, initially inactive, for one generated group. */
+  readonly database: Database;
+  /** Creates the fault, initially inactive, for one simulated expense group. */
   readonly createFault: () => Fault;
-  /** Returns the workload for a group's seed, if the simulated clients do not run in this process. */
+  /**
+   * Returns the function that runs the simulated clients for a seed. Only needed if the clients run in another
+   * process.
+   */
   readonly createWorkload?: (seed: string) => typeof runSimulatedClients;
   readonly close: () => Promise<void>;
 };

@@ -6,7 +6,7 @@ import { runFault } from "./run.ts";
 
 const [installation] = await listInstallations();
 
-/** To run this with more groups: `npm run simulate -- --faults all --seeds 100`. */
+/** To run this with more simulated expense groups: `npm run simulate -- --faults all --seeds 100`. */
 test.for<[FaultName, number]>([
   ["line", 3],
   ["client", 1],
@@ -15,7 +15,7 @@ test.for<[FaultName, number]>([
   ["clock", 3],
   ["post", 3],
 ])(
-  "%s: no event is lost or counted twice in %i generated groups",
+  "%s: with this fault injected, no event is lost or counted twice in %i simulated expense groups",
   async ([name, groups], { skip }) => {
     if (installation === undefined) return skip("no PostgreSQL here");
     const seeds = Array.from({ length: groups }, (_, index) => `seed ${index + 1}`);

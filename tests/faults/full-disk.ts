@@ -7,7 +7,7 @@ import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { withRetries } from "../../ledger/store/retry.ts";
 import { withInjectedFailures } from "../../ledger/testing/fault.ts";
-import type { Server } from "../../scripts/servers/postgres.ts";
+import type { PostgresServer } from "../../scripts/servers/postgres.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import type { FaultEnvironment } from "./fault-environment.ts";
 import { UnsupportedFaultError } from "./fault-environment.ts";
@@ -37,30 +37,30 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
     parent: disk,
     settings: { fsync: "on", full_page_writes: "on", min_wal_size: "2MB", max_wal_size: "8MB" },
   });
-  const engine = withRetries(await openPostgres(server.url()));
+  const database = withRetries(await openPostgres(server.url()));
   const fillerFile = join(disk, "ballast");
   return {
-    engine,
+    database,
     createFault: () => {
-      let injected = 0;
-      let remaining = 0;
+      let injectedCount = 0;
+      let transactionsUntilFreed = 0;
       let spaceFreed = Promise.resolve();
       const fillDisk = async () => {
-        if (remaining > 0) return;
-        injected += 1;
-        remaining = FULL_DISK_TRANSACTIONS;
-        fill(fillerFile);
+        if (transactionsUntilFreed > 0) return;
+        injectedCount += 1;
+        transactionsUntilFreed = FULL_DISK_TRANSACTIONS;
+        writeUntilFull(fillerFile);
       };
       const freeSpace = async () => {
-        remaining = 0;
+        transactionsUntilFreed = 0;
         rmSync(fillerFile, { force: true });
         await waitForServer(server);
       };
       return {
         inject: (ledger, random) => {
           const faultyLedger = withInjectedFailures(ledger, random, {
-            within: fillDisk,
-            after: fillDisk,
+            duringTransaction: fillDisk,
+            afterCommit: fillDisk,
           });
           return {
             ...faultyLedger,
@@ -69,15 +69,15 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
               try {
                 return await faultyLedger.transaction(mode, work);
               } finally {
-                if (remaining > 0) {
-                  remaining -= 1;
-                  if (remaining === 0) spaceFreed = freeSpace();
+                if (transactionsUntilFreed > 0) {
+                  transactionsUntilFreed -= 1;
+                  if (transactionsUntilFreed === 0) spaceFreed = freeSpace();
                 }
               }
             },
           };
         },
-        injectedCount: () => injected,
+        injectedCount: () => injectedCount,
         lift: async () => {
           await spaceFreed;
           await freeSpace();
@@ -85,7 +85,7 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
       };
     },
     close: async () => {
-      await engine.close();
+      await database.close();
       await server.stop();
       runAsRoot("umount", disk);
       rmSync(disk, { recursive: true });
@@ -101,7 +101,7 @@ function runAsRoot(...command: readonly string[]): boolean {
 }
 
 /** Writes until the disk is full, in successively smaller chunks. */
-function fill(file: string): void {
+function writeUntilFull(file: string): void {
   const descriptor = openSync(file, "w");
   for (let size = MEBIBYTE; size >= 1; size = Math.floor(size / 16)) {
     const chunk = Buffer.alloc(size);
@@ -121,7 +121,7 @@ function tryWrite(descriptor: number, chunk: Buffer): boolean {
 const ATTEMPTS_MAX = 600;
 
 /** Waits until the server has recovered, and restarts it if it has exited. */
-async function waitForServer(server: Server): Promise<void> {
+async function waitForServer(server: PostgresServer): Promise<void> {
   for (let attempts = 1; ; attempts += 1) {
     await server.restart();
     try {

@@ -7,7 +7,10 @@ import type { ClientFailureCounts } from "../../ledger/testing/simulated-clients
 import { startServer } from "../../scripts/servers/postgres.ts";
 import type { FaultEnvironment } from "./fault-environment.ts";
 
-/** After this many kills the next client survives. Each killed client makes a little progress. */
+/**
+ * The maximum number of clients that are killed. The next client is allowed to finish. Each killed client makes a
+ * little progress.
+ */
 const KILLS_MAX = 5;
 
 /**
@@ -16,15 +19,15 @@ const KILLS_MAX = 5;
  */
 export async function openKilledClientFault(installation: Installation): Promise<FaultEnvironment> {
   const server = await startServer(installation);
-  const engine = withRetries(await openPostgres(server.url()));
-  let injected = 0;
+  const database = withRetries(await openPostgres(server.url()));
+  let injectedCount = 0;
   return {
-    engine,
+    database,
     createFault: () => {
-      injected = 0;
+      injectedCount = 0;
       return {
         inject: (ledger) => ledger,
-        injectedCount: () => injected,
+        injectedCount: () => injectedCount,
         lift: async () => undefined,
       };
     },
@@ -36,12 +39,12 @@ export async function openKilledClientFault(installation: Installation): Promise
       for (let round = 0; ; round += 1) {
         const mode = round === KILLS_MAX ? "lives" : "dies";
         const report = await runClient(server.url(), schema, seed, `${round}`, mode);
-        if (report !== undefined) return { ...report, failed: report.failed + injected };
-        injected += 1;
+        if (report !== undefined) return { ...report, failed: report.failed + injectedCount };
+        injectedCount += 1;
       }
     },
     close: async () => {
-      await engine.close();
+      await database.close();
       await server.stop();
     },
   };

@@ -5,7 +5,7 @@ import { withInjectedFailures } from "../../ledger/testing/fault.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import type { FaultEnvironment } from "./fault-environment.ts";
 
-/** The maximum number of kills per group. The server must recover after each one. */
+/** The maximum number of kills for each simulated expense group. The server must recover after each one. */
 const KILLS_MAX = 3;
 
 /**
@@ -16,15 +16,15 @@ export async function openKilledServerFault(installation: Installation): Promise
   const server = await startServer(installation, {
     settings: { fsync: "on", full_page_writes: "on" },
   });
-  const engine = withRetries(await openPostgres(server.url()));
+  const database = withRetries(await openPostgres(server.url()));
   return {
-    engine,
+    database,
     createFault: () => {
-      let injected = 0;
+      let injectedCount = 0;
       let restarted = Promise.resolve();
       const killAndRestart = async () => {
-        if (injected === KILLS_MAX) return;
-        injected += 1;
+        if (injectedCount === KILLS_MAX) return;
+        injectedCount += 1;
         // Restart serially, because two servers that start at once on one cluster conflict.
         restarted = restarted.then(server.kill).then(server.restart);
         await restarted;
@@ -32,8 +32,8 @@ export async function openKilledServerFault(installation: Installation): Promise
       return {
         inject: (ledger, random) => {
           const faultyLedger = withInjectedFailures(ledger, random, {
-            within: killAndRestart,
-            after: killAndRestart,
+            duringTransaction: killAndRestart,
+            afterCommit: killAndRestart,
           });
           return {
             ...faultyLedger,
@@ -43,12 +43,12 @@ export async function openKilledServerFault(installation: Installation): Promise
             },
           };
         },
-        injectedCount: () => injected,
+        injectedCount: () => injectedCount,
         lift: () => restarted,
       };
     },
     close: async () => {
-      await engine.close();
+      await database.close();
       await server.stop();
     },
   };

@@ -8,17 +8,21 @@ import type { FaultName } from "./fault-catalog.ts";
 import { FAULTS } from "./fault-catalog.ts";
 
 /**
- * The totals for the groups that were simulated with one fault. `struck` counts the injected faults, `failed` the
- * calls that failed without a response, `unheard` the retries whose first attempt had committed, and `untimely` the
- * events that were delivered too early or more than once.
+ * The totals for the expense groups that were simulated with one fault. The counters are named as in the published
+ * results file.
  */
 export type FaultOutcome = {
   readonly fault: FaultName;
+  /** The number of seeds that ran. Each seed generates one group. */
   readonly seeds: number;
   readonly events: number;
+  /** The number of injected faults. */
   readonly struck: number;
+  /** The number of calls that failed without a response. */
   readonly failed: number;
+  /** The number of retries whose first attempt had in fact committed. */
   readonly unheard: number;
+  /** The number of events that were delivered too early or more than once. */
   readonly untimely: number;
   readonly violations: readonly (SimulationViolation & { readonly seed: string })[];
 };
@@ -27,8 +31,9 @@ export type FaultOutcome = {
 const GROUPS_PER_LEDGER = 15;
 
 /**
- * Simulates one group for each seed on a server with the fault. Throws `UnsupportedFaultError` if this machine cannot
- * inject the fault. After a failed seed the next gets a fresh ledger, and an aborted seed ends the run.
+ * Simulates one expense group for each seed, on a server with the fault. Throws `UnsupportedFaultError` if this
+ * machine cannot inject the fault. After a seed fails, the next seed gets a fresh ledger. If a simulation is aborted,
+ * the remaining seeds are skipped.
  */
 export async function runFault(
   installation: Installation,
@@ -36,7 +41,7 @@ export async function runFault(
   seeds: readonly string[],
 ): Promise<FaultOutcome> {
   const environment = await FAULTS[name].open(installation);
-  const ledgers = createTestLedgers(() => environment.engine, "simulated");
+  const ledgers = createTestLedgers(() => environment.database, "simulated");
   const totals = { events: 0, struck: 0, failed: 0, unheard: 0, untimely: 0 };
   const violations: FaultOutcome["violations"][number][] = [];
   let seedsRun = 0;
@@ -53,7 +58,7 @@ export async function runFault(
       totals.failed += result.failed;
       totals.unheard += result.unheard;
       totals.untimely += result.untimely;
-      violations.push(...result.violations.map((each) => ({ ...each, seed })));
+      violations.push(...result.violations.map((violation) => ({ ...violation, seed })));
       seedsRun += 1;
       // Some clients of an aborted group are still running, so later results would be meaningless.
       if (result.violations.some(({ kind }) => kind === "broken off")) break;
@@ -65,7 +70,10 @@ export async function runFault(
   return { fault: name, seeds: seedsRun, ...totals, violations };
 }
 
-/** Reports a group whose clients could not finish, which counts as a failure. */
+/**
+ * Returns the result for a group whose clients could not finish. It counts as a failure, of the kind `broken off`
+ * (aborted).
+ */
 function toAbortedResult(error: unknown): SimulationResult {
   const detail = getErrorMessage(error);
   return {

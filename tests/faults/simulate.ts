@@ -46,11 +46,11 @@ async function simulateAll(options: SimulationOptions): Promise<number> {
   const [installation] = await listInstallations();
   if (installation === undefined)
     return fail("PostgreSQL was not found. Install it and try again.");
-  const requested = options.faults === "all" ? Object.keys(FAULTS) : options.faults.split(",");
-  const faultNames = requested.filter(isFault);
-  const unknown = requested.find((name) => !isFault(name));
-  if (unknown !== undefined)
-    return fail(`unknown fault "${unknown}". Available faults: ${availableFaults}.`);
+  const requestedNames = options.faults === "all" ? Object.keys(FAULTS) : options.faults.split(",");
+  const faultNames = requestedNames.filter(isFault);
+  const unknownName = requestedNames.find((name) => !isFault(name));
+  if (unknownName !== undefined)
+    return fail(`unknown fault "${unknownName}". Available faults: ${availableFaults}.`);
   const seeds =
     options.seed === undefined
       ? Array.from({ length: Number(options.seeds) }, (_, index) => `seed ${index + 1}`)
@@ -73,7 +73,7 @@ async function simulateAll(options: SimulationOptions): Promise<number> {
 function reportOutcomes(
   server: string,
   outcomes: readonly FaultOutcome[],
-  out: string | undefined,
+  outputPath: string | undefined,
 ): number {
   for (const { fault, violations } of outcomes) {
     for (const { seed, kind, detail } of violations) {
@@ -83,10 +83,10 @@ function reportOutcomes(
     }
   }
   printLine(`${server}\n\n${formatOutcomeTable(outcomes)}`);
-  if (out !== undefined) {
+  if (outputPath !== undefined) {
     const counts = { server, faults: outcomes.map(countFailures) };
-    const writeError = writeFileAtomic(out, [encodeFaults(counts)]);
-    if (writeError !== undefined) return fail(`${out} cannot be written: ${writeError}`);
+    const writeError = writeFileAtomic(outputPath, [encodeFaults(counts)]);
+    if (writeError !== undefined) return fail(`${outputPath} cannot be written: ${writeError}`);
   }
   return outcomes.every(({ violations }) => violations.length === 0) ? 0 : 1;
 }

@@ -3,6 +3,11 @@ import type { SimulationViolation } from "../../ledger/testing/final-checks.ts";
 import { FAULTS } from "./fault-catalog.ts";
 import type { FaultOutcome } from "./run.ts";
 
+/**
+ * The column titles. `struck` counts injected faults, `no answer` the calls that failed without a response, `done
+ * unheard` the retries whose first attempt had committed, `untimely` the events that were delivered too early or more
+ * than once, and `doubled` the events that were counted twice.
+ */
 const HEADER = [
   "fault",
   "",

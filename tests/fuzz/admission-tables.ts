@@ -20,7 +20,10 @@ const validFiles: Files = {
   "state.csv": 'account,owner,balance\nann,"Lee, Ann",1200.50\nbo,,60\n"cy ",Cy,0\n',
 };
 
-/** Runs the command. A result must certify, and its next state must be read back unchanged. */
+/**
+ * Runs `yichus admit` on the files. If it produces a result, the result's certificate must be valid, and the next
+ * state that it writes must be readable by a second run without change.
+ */
 async function checkAdmission(files: Files): Promise<FuzzVerdict> {
   const first = await admit(files);
   if (first.exitCode === 2) {
@@ -33,7 +36,7 @@ async function checkAdmission(files: Files): Promise<FuzzVerdict> {
       !/^rules\.json:\d+:\d+(?:\n|: [A-Z])/.test(first.stderr),
       `generated: ${first.stderr}`,
     );
-    return "refused";
+    return "rejected";
   }
   assertThat(
     first.exitCode <= 1 && verifyCertificate(first.stdout).ok,
@@ -42,9 +45,9 @@ async function checkAdmission(files: Files): Promise<FuzzVerdict> {
   const next = first.files[0]?.text ?? "";
   const second = await admit({ ...files, "batch.csv": "[]", "state.csv": next });
   // A limit may name a key that appeared only in the first batch, in which case the second run is rejected.
-  if (second.stderr.includes("which the limit")) return "taken";
+  if (second.stderr.includes("which the limit")) return "accepted";
   assertThat(second.files[0]?.text === next, `not read back: ${next}${second.stderr}`);
-  return "taken";
+  return "accepted";
 }
 
 function admit(files: Files) {
@@ -59,7 +62,7 @@ function createSubject(name: string, file: keyof Files, ...others: readonly stri
   return {
     name,
     inputs,
-    quickRuns: 40,
+    testRunCount: 40,
     check: (text) => checkAdmission({ ...validFiles, [file]: text }),
   };
 }

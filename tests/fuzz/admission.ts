@@ -19,49 +19,49 @@ const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosat
   }),
 );
 
-const batch: FuzzSubject = {
+const batchDecoderSubject: FuzzSubject = {
   name: "batch decoder",
   inputs: mutatedTexts(batches),
-  quickRuns: 2000,
+  testRunCount: 2000,
   check: (text) => {
     const decoded = decodeBatch(text);
-    if (decoded.ok) return "taken";
+    if (decoded.ok) return "accepted";
     const { code, pointer, position, message } = decoded.error;
     assertThat(message !== "", "a problem without a message");
     assertThat(
       code === "json" ? position !== undefined : /^(\/|$)/.test(pointer),
       "a problem without a location",
     );
-    return "refused";
+    return "rejected";
   },
 };
 
 /**
- * An admitted batch must have a valid certificate. A rejected one must give one error that names the batch, and no
- * result.
+ * If the batch is accepted, its result must have a valid certificate. If it is rejected, there must be no result, and
+ * one error that names the batch file.
  */
-const admission: FuzzSubject = {
+const admissionSubject: FuzzSubject = {
   name: "admission of a batch",
   inputs: mutatedTexts(batches),
-  quickRuns: 60,
+  testRunCount: 60,
   check: async (text) => {
     const result = await admit({ sources, batch: { path: "b.json", text } });
     if (!result.ok) {
       assertThat(/^b\.json(:\d+:\d+: |: at \/|: )/.test(result.printed), result.printed);
-      return "refused";
+      return "rejected";
     }
-    const certified = verifyCertificate(result.document);
-    assertThat(certified.ok, `invalid certificate: ${JSON.stringify(certified)}`);
-    return "taken";
+    const verification = verifyCertificate(result.document);
+    assertThat(verification.ok, `invalid certificate: ${JSON.stringify(verification)}`);
+    return "accepted";
   },
 };
 
 const results = readRepositoryFiles("accepted/admission", "admission.json");
 
-const certificate: FuzzSubject = {
+const certificateSubject: FuzzSubject = {
   name: "certificate checker",
   inputs: mutatedTexts(results),
-  quickRuns: 150,
+  testRunCount: 150,
   check: (text) => {
     const output = { out: "", error: "" };
     const status = runVerifyCommand(
@@ -76,33 +76,38 @@ const certificate: FuzzSubject = {
         },
       },
     );
-    if (status === 0) return "taken";
+    if (status === 0) return "accepted";
     assertThat(
       status === 1
         ? output.out !== ""
         : /^r\.json: (invalid JSON|(this is )?not an? )/.test(output.error),
       output.error,
     );
-    return "refused";
+    return "rejected";
   },
 };
 
-const deferred: FuzzSubject = {
+const deferredOperationsSubject: FuzzSubject = {
   name: "deferred operations",
   inputs: mutatedTexts([
     JSON.stringify({
       schema: "yichus.deferred/1",
-      operations: JSON.parse(batches[0] ?? "[]").map((each: object, age: number) => {
-        return { ...each, age: age + 1 };
+      operations: JSON.parse(batches[0] ?? "[]").map((operation: object, age: number) => {
+        return { ...operation, age: age + 1 };
       }),
     }),
   ]),
-  quickRuns: 1500,
+  testRunCount: 1500,
   check: (text) => {
     const decoded = decodeDeferred(text);
     assertThat(decoded.ok || decoded.error.message !== "", "a problem without words");
-    return decoded.ok ? "taken" : "refused";
+    return decoded.ok ? "accepted" : "rejected";
   },
 };
 
-export const admissionSubjects: readonly FuzzSubject[] = [batch, admission, certificate, deferred];
+export const admissionSubjects: readonly FuzzSubject[] = [
+  batchDecoderSubject,
+  admissionSubject,
+  certificateSubject,
+  deferredOperationsSubject,
+];

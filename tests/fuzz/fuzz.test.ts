@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fuzz } from "./subject.ts";
 import { subjects } from "./subjects.ts";
 
-// The same inputs on every machine; the nightly workflow tries new ones with `npm run fuzz`.
+// Fixed seeds give the same inputs on every machine. The nightly workflow tries new ones with `npm run fuzz`.
 const seeds = [1986, 715_070_056];
 
 test.each(subjects)(
@@ -13,7 +13,7 @@ test.each(subjects)(
         taken: acceptedCount,
         refused: rejectedCount,
         failure,
-      } = await fuzz(subject, { runs: subject.quickRuns, seed });
+      } = await fuzz(subject, { runs: subject.testRunCount, seed });
       expect(failure, `seed ${seed}`).toBeNull();
       expect(acceptedCount, "no generated input was accepted").toBeGreaterThan(0);
       expect(rejectedCount).toBeGreaterThan(0);

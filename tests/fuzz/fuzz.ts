@@ -31,38 +31,42 @@ type FuzzOptions = {
   readonly out: string | undefined;
 };
 
-async function fuzzMatching(only: string, options: FuzzOptions): Promise<number> {
+async function fuzzMatching(nameFilter: string, options: FuzzOptions): Promise<number> {
   const { runs, seed } = options;
   if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed))
     throw new CannotRunError("--runs and --seed must be integers.");
   // Import the subjects last, since this loads every parser.
   const { subjects } = await import("./subjects.ts");
-  const selected = subjects.filter(({ name }) => name.includes(only));
+  const selected = subjects.filter(({ name }) => name.includes(nameFilter));
   if (selected.length > 0) return fuzzAll(selected, options);
   const names = subjects.map(({ name }) => name).join(", ");
-  throw new CannotRunError(`no subject matches ${only}. Available subjects: ${names}.`);
+  throw new CannotRunError(`no subject matches ${nameFilter}. Available subjects: ${names}.`);
 }
 
 async function fuzzAll(
   selected: readonly FuzzSubject[],
-  { runs, seed, out }: FuzzOptions,
+  { runs, seed, out: outputPath }: FuzzOptions,
 ): Promise<number> {
   const results: FuzzResult[] = [];
   process.stdout.write(`${formatRow("reader", "inputs", "taken", "refused", "slowest ms")}\n`);
   for (const subject of selected) {
     const result = await fuzz(subject, { runs, seed });
-    const { name, taken, refused, slowestMs, failure } = result;
+    const { name, taken: acceptedCount, refused: rejectedCount, slowestMs, failure } = result;
     results.push(result);
-    process.stdout.write(`${formatRow(name, taken + refused, taken, refused, slowestMs)}\n`);
+    process.stdout.write(
+      `${formatRow(name, acceptedCount + rejectedCount, acceptedCount, rejectedCount, slowestMs)}\n`,
+    );
     if (failure !== null) process.stdout.write(`  FAILS on ${failure}\n`);
   }
   const failed = results.filter(({ failure }) => failure !== null).length;
-  const inputs = results.reduce((sum, each) => sum + each.taken + each.refused, 0);
+  const inputs = results.reduce((sum, result) => sum + result.taken + result.refused, 0);
   process.stdout.write(`${inputs} inputs with seed ${seed}, ${failed} parsers failed\n`);
   const writeError =
-    out === undefined ? undefined : writeFileAtomic(out, [encodeFuzz({ seed, readers: results })]);
+    outputPath === undefined
+      ? undefined
+      : writeFileAtomic(outputPath, [encodeFuzz({ seed, readers: results })]);
   if (writeError === undefined) return failed === 0 ? 0 : 1;
-  throw new CannotRunError(`${out} cannot be written: ${writeError}.`);
+  throw new CannotRunError(`${outputPath} cannot be written: ${writeError}.`);
 }
 
 function formatRow(name: string, ...cells: readonly (string | number)[]): string {

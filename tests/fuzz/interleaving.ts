@@ -18,10 +18,10 @@ async function checkInterleave(request: Parameters<typeof interleave>[0]): Promi
   const response = await interleave({ ...request, ...limits });
   if (response.ok) {
     assertThat(response.document !== "", "no result");
-    return "taken";
+    return "accepted";
   }
   assertThat(/\S/.test(response.printed), "no error message");
-  return "refused";
+  return "rejected";
 }
 
 const result = readRepositoryFile("accepted/interleaving/lost-update/interleaving.json");
@@ -31,13 +31,13 @@ export const interleavingSubjects: readonly FuzzSubject[] = [
   {
     name: "interleaving scenario",
     inputs: mutatedTexts([scenario.text, readRepositoryFile(`${directory}/at-once.json`)]),
-    quickRuns: 60,
+    testRunCount: 60,
     check: (text) => checkInterleave({ sources, scenario: { path: "s.json", text } }),
   },
   {
     name: "schedule",
     inputs: mutatedTexts([result, JSON.stringify(ids)]),
-    quickRuns: 60,
+    testRunCount: 60,
     check: (text) => checkInterleave({ sources, scenario, replay: { path: "r.json", text } }),
   },
 ];

@@ -25,27 +25,27 @@ function assertClearDiagnostic(problem: Problem, text: string): void {
   );
 }
 
-const parser: FuzzSubject = {
+const parserSubject: FuzzSubject = {
   name: "parser",
   inputs: mutatedTexts(programs),
-  quickRuns: 500,
+  testRunCount: 500,
   check: (text) => {
     const { ok, problems } = parse({ path: "a.bosatsu", text });
     for (const problem of problems) assertClearDiagnostic(problem, text);
     assertThat(ok || problems.length > 0, "rejected without a diagnostic");
-    return ok ? "taken" : "refused";
+    return ok ? "accepted" : "rejected";
   },
 };
 
-const checker: FuzzSubject = {
+const typeCheckerSubject: FuzzSubject = {
   name: "type checker",
   inputs: mutatedTexts(programs),
-  quickRuns: 120,
+  testRunCount: 120,
   check: (text) => {
     const { failed, problems, texts } = compile([{ path: "a.bosatsu", text }], { lints: "warn" });
     for (const problem of problems) assertClearDiagnostic(problem, texts.get(problem.path) ?? "");
     assertThat(!failed || problems.length > 0, "failed without a problem");
-    return failed ? "refused" : "taken";
+    return failed ? "rejected" : "accepted";
   },
 };
 
@@ -55,19 +55,23 @@ const [ledger, spec] = ["ledger.bosatsu", "ledger.spec.bosatsu"].map((name) => (
   text: readRepositoryFile(`${directory}/${name}`),
 }));
 
-/** Fuzzes one package of several. Its errors must not be attributed to the others. */
-const severalPackages: FuzzSubject = {
+/** Fuzzes one package of a program that has several. Errors in that package must not be attributed to the others. */
+const multiPackageSubject: FuzzSubject = {
   name: "type checker, several packages",
   inputs: mutatedTexts([ledger?.text ?? ""]),
-  quickRuns: 60,
+  testRunCount: 60,
   check: (text) => {
     assertThat(spec !== undefined, "no specification");
     const sources = [{ path: "ledger.bosatsu", text }, spec];
     const { failed, problems, texts } = compile(sources, { lints: "warn" });
     for (const problem of problems) assertClearDiagnostic(problem, texts.get(problem.path) ?? "");
     assertThat(!failed || problems.length > 0, "failed without a problem");
-    return failed ? "refused" : "taken";
+    return failed ? "rejected" : "accepted";
   },
 };
 
-export const languageSubjects: readonly FuzzSubject[] = [parser, checker, severalPackages];
+export const languageSubjects: readonly FuzzSubject[] = [
+  parserSubject,
+  typeCheckerSubject,
+  multiPackageSubject,
+];

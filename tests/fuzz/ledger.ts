@@ -10,26 +10,26 @@ import { readRepositoryFile } from "./corpus.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject } from "./subject.ts";
 
-const events: FuzzSubject = {
+const eventsSubject: FuzzSubject = {
   name: "events decoder",
   inputs: mutatedTexts([readRepositoryFile("content/demos/ledger/kyoto/events.json")]),
-  quickRuns: 400,
+  testRunCount: 400,
   check: (text) => {
     const decoded = decodeEvents(text);
     if (decoded.ok) {
       assertThat(decodeEvents(encodeEvents(decoded.value)).ok, "accepted events do not round-trip");
-      return "taken";
+      return "accepted";
     }
     const problem = decoded.error;
     assertThat(
       problem.code === "json" ? problem.line > 0 : problem.path.startsWith("$"),
       "a problem without a location",
     );
-    return "refused";
+    return "rejected";
   },
 };
 
-const table = `Date,Description,Category,Cost,Currency,Ann,Bea,Cal
+const splitwiseCsv = `Date,Description,Category,Cost,Currency,Ann,Bea,Cal
 2026-10-03,Supper,Dining out,1680.00,EUR,-560.00,-560.00,1120.00
 2026-10-04,"Ann ""paid"" Cal",Payment,560.00,EUR,560.00,-560.00,0.00
 2026-10-05,Train,Transport,500.00,JPY,-100,300.00,-200.0
@@ -37,10 +37,10 @@ const table = `Date,Description,Category,Cost,Currency,Ann,Bea,Cal
 2026-10-31,Total balance, , ,EUR,0.00,-1120.00,1120.00
 `;
 
-const splitwise: FuzzSubject = {
+const splitwiseSubject: FuzzSubject = {
   name: "Splitwise import",
-  inputs: mutatedTexts([table, table.replaceAll("\n", "\r\n")]),
-  quickRuns: 1000,
+  inputs: mutatedTexts([splitwiseCsv, splitwiseCsv.replaceAll("\n", "\r\n")]),
+  testRunCount: 1000,
   check: async (text) => {
     const imported = await importSplitwise(text, "Flat");
     if (imported.ok) {
@@ -48,23 +48,23 @@ const splitwise: FuzzSubject = {
         decodeEvents(encodeEvents(imported.value)).ok,
         "the imported events cannot be decoded",
       );
-      return "taken";
+      return "accepted";
     }
     assertThat(
       /a\.csv(:\d+)?( is |: )/.test(formatImportProblem("a.csv", imported.error)),
       "a problem without a location",
     );
-    return "refused";
+    return "rejected";
   },
 };
 
-const amount: FuzzSubject = {
+const amountSubject: FuzzSubject = {
   name: "typed amount",
   inputs: mutatedTexts(["1.234,56 EUR", "-€12.50", "¥４，８００", "1,00,000.5 KWD", "12"]),
-  quickRuns: 500,
+  testRunCount: 500,
   check: (text) => {
     const parsed = parseAmountInput(text, { currencies: ["EUR"] });
-    if (!parsed.ok) return "refused";
+    if (!parsed.ok) return "rejected";
     const { minor, currency } = parsed.value;
     const reparsed = parseAmountInput(`${formatAmount(minor, currency)} ${currency}`, {
       currencies: [],
@@ -73,19 +73,24 @@ const amount: FuzzSubject = {
       reparsed.ok && reparsed.value.minor === minor,
       "the printed amount is read differently",
     );
-    return "taken";
+    return "accepted";
   },
 };
 
-const day: FuzzSubject = {
+const dateSubject: FuzzSubject = {
   name: "typed date",
   inputs: mutatedTexts(["2026/12/24", "24.12.26", "24 Dec 2026", "10月2日", "yesterday"]),
-  quickRuns: 500,
+  testRunCount: 500,
   check: (text) => {
     const parsed = parseDateInput(text, { today: "2026-10-03" });
     assertThat(!parsed.ok || isCalendarDate(parsed.value), "not a calendar date");
-    return parsed.ok ? "taken" : "refused";
+    return parsed.ok ? "accepted" : "rejected";
   },
 };
 
-export const ledgerSubjects: readonly FuzzSubject[] = [events, splitwise, amount, day];
+export const ledgerSubjects: readonly FuzzSubject[] = [
+  eventsSubject,
+  splitwiseSubject,
+  amountSubject,
+  dateSubject,
+];

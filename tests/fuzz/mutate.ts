@@ -24,15 +24,15 @@ const fragments: readonly string[] = [
 
 type Edit =
   | { readonly tag: "swap"; readonly from: number; readonly to: number }
-  | { readonly tag: "drop" | "double"; readonly position: number; readonly count: number }
+  | { readonly tag: "drop" | "duplicate"; readonly position: number; readonly count: number }
   | { readonly tag: "flip"; readonly position: number; readonly bit: number }
   | { readonly tag: "insert" | "replace"; readonly position: number; readonly fragment: string }
-  | { readonly tag: "cut"; readonly position: number };
+  | { readonly tag: "truncate"; readonly position: number };
 
-const edit: fc.Arbitrary<Edit> = fc.oneof(
+const editArbitrary: fc.Arbitrary<Edit> = fc.oneof(
   fc.record({ tag: fc.constant("swap" as const), from: fc.nat(), to: fc.nat() }),
   fc.record({
-    tag: fc.constantFrom("drop" as const, "double" as const),
+    tag: fc.constantFrom("drop" as const, "duplicate" as const),
     position: fc.nat(),
     count: fc.integer({ min: 1, max: 6 }),
   }),
@@ -42,12 +42,12 @@ const edit: fc.Arbitrary<Edit> = fc.oneof(
     position: fc.nat(),
     fragment: fc.constantFrom(...fragments),
   }),
-  fc.record({ tag: fc.constant("cut" as const), position: fc.nat() }),
+  fc.record({ tag: fc.constant("truncate" as const), position: fc.nat() }),
 );
 
 /** Generates variations of the given texts: with a few edits, unchanged, or random noise. */
 export function mutatedTexts(texts: readonly string[]): fc.Arbitrary<string> {
-  const edits = fc.array(edit, { minLength: 0, maxLength: 4 });
+  const edits = fc.array(editArbitrary, { minLength: 0, maxLength: 4 });
   const mutated = fc
     .tuple(fc.constantFrom(...texts), edits)
     .map(([text, textEdits]) => textEdits.reduce(applyEdit, text));
@@ -62,30 +62,30 @@ function tokenize(text: string): readonly string[] {
   return text.match(/\w+|\s+|[^\w\s]/g) ?? [];
 }
 
-function applyEdit(text: string, change: Edit): string {
-  if (change.tag === "flip") return flipBit(text, change.position, change.bit);
+function applyEdit(text: string, edit: Edit): string {
+  if (edit.tag === "flip") return flipBit(text, edit.position, edit.bit);
   const tokens = [...tokenize(text)];
   const toIndex = (position: number): number =>
     tokens.length === 0 ? 0 : position % tokens.length;
-  switch (change.tag) {
+  switch (edit.tag) {
     case "swap": {
-      const [from, to] = [toIndex(change.from), toIndex(change.to)];
+      const [from, to] = [toIndex(edit.from), toIndex(edit.to)];
       [tokens[from], tokens[to]] = [tokens[to] ?? "", tokens[from] ?? ""];
       break;
     }
     case "drop":
-      tokens.splice(toIndex(change.position), change.count);
+      tokens.splice(toIndex(edit.position), edit.count);
       break;
-    case "double": {
-      const position = toIndex(change.position);
-      tokens.splice(position, 0, ...tokens.slice(position, position + change.count));
+    case "duplicate": {
+      const position = toIndex(edit.position);
+      tokens.splice(position, 0, ...tokens.slice(position, position + edit.count));
       break;
     }
-    case "cut":
-      tokens.length = toIndex(change.position);
+    case "truncate":
+      tokens.length = toIndex(edit.position);
       break;
     default:
-      tokens.splice(toIndex(change.position), change.tag === "insert" ? 0 : 1, change.fragment);
+      tokens.splice(toIndex(edit.position), edit.tag === "insert" ? 0 : 1, edit.fragment);
   }
   return tokens.join("");
 }

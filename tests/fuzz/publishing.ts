@@ -19,17 +19,17 @@ function readFirstRuns(): readonly unknown[] {
   return JSON.parse(readRepositoryFile("deploy-manifest.json")).runs.slice(0, 3);
 }
 
-const manifest: FuzzSubject = {
+const manifestSubject: FuzzSubject = {
   name: "manifest decoder",
   inputs: mutatedTexts([manifestText]),
-  quickRuns: 600,
+  testRunCount: 600,
   check: (text) => {
     try {
       const { runs } = decodeManifest(text);
-      const names = runs.flatMap(({ id, directory, materials, products }) => [
+      const names = runs.flatMap(({ id, directory, materials: inputs, products: outputs }) => [
         id,
         directory,
-        ...[...materials, ...products].map(({ name }) => name),
+        ...[...inputs, ...outputs].map(({ name }) => name),
       ]);
       for (const name of names) {
         assertThat(
@@ -37,23 +37,23 @@ const manifest: FuzzSubject = {
           `${name} escapes its directory`,
         );
       }
-      return "taken";
+      return "accepted";
     } catch (error) {
-      const isKnown =
+      const isExpectedError =
         error instanceof SchemaMismatch ||
         (error instanceof SyntaxError && /^\d+:\d+: /.test(error.message)) ||
         (error instanceof Error && error.message.startsWith("duplicate run ID "));
-      assertThat(isKnown, String(error));
-      return "refused";
+      assertThat(isExpectedError, String(error));
+      return "rejected";
     }
   },
 };
 
 /** A published copy of two files, one of which was corrupted in transit. */
-const damagedCopy: FuzzSubject = {
+const damagedCopySubject: FuzzSubject = {
   name: "audit of a damaged copy",
   inputs: mutatedTexts([manifestText]),
-  quickRuns: 300,
+  testRunCount: 300,
   check: async (text) => {
     const sums = `${await sha256Of(toBytes(manifestText))}  deploy-manifest.json\n`;
     const files = new Map([
@@ -76,7 +76,7 @@ const damagedCopy: FuzzSubject = {
       ({ name, kind }) => name === "deploy-manifest.json" && kind === "changed",
     );
     assertThat(isReported === (text !== manifestText), `the change was reported: ${isReported}`);
-    return isReported ? "refused" : "taken";
+    return isReported ? "rejected" : "accepted";
   },
 };
 
@@ -84,38 +84,38 @@ function toBytes(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
 
-const fragment: FuzzSubject = {
+const workbenchFragmentSubject: FuzzSubject = {
   name: "fragment of the workbench",
   inputs: mutatedTexts([
     "w1:n=24&hot=100&seed=7&parity=1&bound=8&edit=credit-twice",
     "w1:spec=SyxNSczLLMlMLVYw1DcEAA&batch=izbQUYgFAA",
     "w1:",
   ]),
-  quickRuns: 400,
+  testRunCount: 400,
   check: async (text) => {
     const decoded = await decodeFragment(text);
-    return decoded.tag === "shared" ? "taken" : "refused";
+    return decoded.tag === "shared" ? "accepted" : "rejected";
   },
 };
 
-const scheduleFragment: FuzzSubject = {
+const scheduleFragmentSubject: FuzzSubject = {
   name: "fragment of a schedule",
   inputs: mutatedTexts(["#lost-update:3", "#a:0"]),
-  quickRuns: 1000,
+  testRunCount: 1000,
   check: (text) => {
     const position = parseStepFragment(text);
-    if (position === undefined) return "refused";
+    if (position === undefined) return "rejected";
     assertThat(
       /^[a-z0-9-]+$/.test(position.schedule) && Number.isSafeInteger(position.step),
       "invalid schedule or step",
     );
-    return "taken";
+    return "accepted";
   },
 };
 
 export const publishingSubjects: readonly FuzzSubject[] = [
-  manifest,
-  damagedCopy,
-  fragment,
-  scheduleFragment,
+  manifestSubject,
+  damagedCopySubject,
+  workbenchFragmentSubject,
+  scheduleFragmentSubject,
 ];

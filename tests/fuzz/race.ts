@@ -12,7 +12,7 @@ const demos = ["last-ticket", "relay-below-watermark", "anomalies/otv"].map((nam
   readRepositoryFile(`content/demos/race/${name}.sql`),
 );
 
-const withDump = String.raw`/* A header /* with a nested comment */ */
+const raceFileWithDump = String.raw`/* A header /* with a nested comment */ */
 -- setup
 \restrict key
 -- Transaction history
@@ -34,13 +34,13 @@ function checkRaceFile(text: string): FuzzVerdict {
   }
   if (!parsed.ok) {
     assertThat(parsed.error.length > 0, "refused without a problem");
-    return "refused";
+    return "rejected";
   }
   const { transactions, rules } = parsed.value.file;
   assertThat(transactions.length >= 2, "fewer than two transactions");
   for (const statement of [...transactions.flatMap(({ statements }) => statements), ...rules]) {
     const { items, problems } = readScript(statement.text);
-    const reparsed = items.filter(isStatement).map((each) => each.text);
+    const reparsed = items.filter(isStatement).map((item) => item.text);
     assertThat(
       problems.length === 0 && reparsed.length === 1,
       `not one statement: ${statement.text}`,
@@ -50,7 +50,7 @@ function checkRaceFile(text: string): FuzzVerdict {
       "filling no placeholders changed the text",
     );
   }
-  return "taken";
+  return "accepted";
 }
 
 const settings = `{"title": "t", "setup": "./migrate", "serve": "./serve", "headers": {"Cookie": "a=1"},
@@ -64,20 +64,25 @@ function checkSettings(text: string): FuzzVerdict {
       assertThat(/^\/[!-~]*$/.test(call.path), `a path that cannot be sent: ${call.path}`);
       for (const [name, value] of call.headers) validateHeaderValue(name, value);
     }
-    return "taken";
+    return "accepted";
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
     assertThat(error.message.startsWith("shop.json:"), `no location: ${error.message}`);
-    return "refused";
+    return "rejected";
   }
 }
 
 export const raceSubjects: readonly FuzzSubject[] = [
   {
     name: "race file",
-    inputs: mutatedTexts([...demos, withDump]),
-    quickRuns: 200,
+    inputs: mutatedTexts([...demos, raceFileWithDump]),
+    testRunCount: 200,
     check: checkRaceFile,
   },
-  { name: "race settings", inputs: mutatedTexts([settings]), quickRuns: 200, check: checkSettings },
+  {
+    name: "race settings",
+    inputs: mutatedTexts([settings]),
+    testRunCount: 200,
+    check: checkSettings,
+  },
 ];

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 
 /**
- * Whether an input was accepted (`taken`) or rejected (`refused`). Anything else, such as an unexpected exception, is
- * a failure of the subject.
+ * Whether an input was accepted or rejected. Anything else, such as an unexpected exception, is a failure of the
+ * subject.
  */
-export type FuzzVerdict = "taken" | "refused";
+export type FuzzVerdict = "accepted" | "rejected";
 
 /** A parser or other consumer of untrusted input. */
 export type FuzzSubject = {
@@ -13,19 +13,21 @@ export type FuzzSubject = {
   /** Throws unless the input gives a complete result or one clear error. */
   readonly check: (text: string) => FuzzVerdict | Promise<FuzzVerdict>;
   /** How many inputs the regular test run tries, chosen so that all subjects together take seconds. */
-  readonly quickRuns: number;
+  readonly testRunCount: number;
 };
 
 export type FuzzResult = {
   readonly name: string;
+  /** The number of accepted inputs. This key and `refused` are named as in the published results file. */
   readonly taken: number;
+  /** The number of rejected inputs. */
   readonly refused: number;
   readonly slowestMs: number;
   /** The smallest failing input, as JSON, and its error. */
   readonly failure: string | null;
 };
 
-/** Tries `runs` inputs. The same seed gives the same inputs. */
+/** Checks the subject with `runs` generated inputs. The same seed gives the same inputs. */
 export async function fuzz(
   { name, inputs, check }: FuzzSubject,
   { runs, seed }: { readonly runs: number; readonly seed: number },
@@ -34,7 +36,7 @@ export async function fuzz(
   let slowestMs = 0;
   const property = fc.asyncProperty(inputs, async (text) => {
     const started = performance.now();
-    counts[await check(text)] += 1;
+    counts[(await check(text)) === "accepted" ? "taken" : "refused"] += 1;
     slowestMs = Math.max(slowestMs, Math.round(performance.now() - started));
   });
   const { failed, counterexample, errorInstance } = await fc.check(property, {

@@ -3,7 +3,7 @@ import { traceParser } from "../../engine/runs/tracing/parse-trace.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject } from "./subject.ts";
 
-const log = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
+const straceLog = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
 7 chdir("d") = 0
 7 openat(AT_FDCWD</w/d>, "../\303\251 \"b", O_RDONLY) = 3</w/\303\251 \"b>
 7 getdents64(3</w/d>, 0x561d /* 3 entries */, 32768) = 72
@@ -16,8 +16,8 @@ const log = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
 /** The traced program controls the file names in a trace, so a path that contains `..` could escape the project. */
 export const traceSubject: FuzzSubject = {
   name: "strace output",
-  inputs: mutatedTexts([log]),
-  quickRuns: 500,
+  inputs: mutatedTexts([straceLog]),
+  testRunCount: 500,
   check: (text) => {
     const parser = traceParser("/w");
     for (const line of text.split("\n")) parser.add(line);
@@ -29,6 +29,6 @@ export const traceSubject: FuzzSubject = {
       );
       assertThat(uses.size > 0, `${file} has no use`);
     }
-    return paths.has('/w/é "b') ? "taken" : "refused";
+    return paths.has('/w/é "b') ? "accepted" : "rejected";
   },
 };

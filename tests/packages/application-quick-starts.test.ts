@@ -7,7 +7,7 @@ test.for([
   ["docs/race/django.md", django],
   ["docs/race/rails.md", rails],
 ] as const)(
-  "%s works from the packed package and shows the real output",
+  "the commands in %s work with the packed package, and the page shows their actual output",
   async ([page, program], { skip }) => {
     skip(!program.isInstalled(), `${program.name} is not installed`);
     checkQuickStart(await getProgramPackage("yichus"), page);

@@ -72,7 +72,7 @@ function build(cwd = directory, ...args: readonly string[]) {
   return { status, output: `${stdout}${stderr}` };
 }
 
-function receipts(...args: readonly string[]): void {
+function runReceipts(...args: readonly string[]): void {
   const { PATH, HOME } = process.env;
   const bin = installedPath("receipts/bin/receipts.mjs");
   execFileSync(process.execPath, [bin, ...args], { cwd: directory, env: { PATH, HOME } });
@@ -80,8 +80,8 @@ function receipts(...args: readonly string[]): void {
 
 const readBuiltFile = (name: string) => readFileSync(path.join(directory, "dist", name));
 
-// Like @astrojs/vercel, this adapter copies the site in an integration that it appends.
-const variedConfig = `import { cpSync } from "node:fs";
+// Like @astrojs/vercel, the adapter in this configuration adds an integration that copies the built site.
+const adapterConfig = `import { cpSync } from "node:fs";
 import example from "./astro.config.mjs";
 const copy = { "astro:build:done": ({ dir }) => cpSync(dir, new URL("./deployed", import.meta.url), { recursive: true }) };
 const hooks = {
@@ -91,7 +91,7 @@ const hooks = {
 };
 export default { ...example, base: "/docs", build: { format: "preserve" }, adapter: { name: "adapter", hooks } };`;
 
-const captions = `---
+const captionsPage = `---
 layout: ../layouts/page.astro
 ---
 import { Picture, Table } from "@receipts/astro/components";
@@ -104,12 +104,12 @@ import { Picture, Table } from "@receipts/astro/components";
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
   const deployedPath = (name: string) => path.join(directory, "deployed", name);
   beforeAll(() => {
-    writeFileSync(path.join(directory, "varied.config.mjs"), variedConfig);
+    writeFileSync(path.join(directory, "varied.config.mjs"), adapterConfig);
     const page = path.join(directory, "src/pages/captions.mdx");
-    writeFileSync(page, captions);
-    receipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
-    receipts("add", "steps/second", "--", "cat", "x.txt");
-    receipts("accept", "steps/first", "steps/second");
+    writeFileSync(page, captionsPage);
+    runReceipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
+    runReceipts("add", "steps/second", "--", "cat", "x.txt");
+    runReceipts("accept", "steps/first", "steps/second");
     const { status, output } = build(
       tmpdir(),
       "--root",
@@ -118,7 +118,7 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       "varied.config.mjs",
     );
     rmSync(page);
-    receipts("remove", "steps/first", "steps/second");
+    runReceipts("remove", "steps/first", "steps/second");
     expect(status, output).toBe(0);
   });
 
@@ -144,7 +144,7 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     expect(readRunPage("second")).not.toContain("byte for byte");
   });
 
-  test("names the sandbox on the run's page, and in no reproducible file", () => {
+  test("names the sandbox on the run's page, but not in the checksum list, which must be reproducible", () => {
     const page = readFileSync(deployedPath("receipts/runs/pendulum/gravity.html"), "utf8");
     expect(page).toContain(`<h2>Sandbox</h2><p>${hasBubblewrap() ? "bubblewrap." : "None."}`);
     expect(readFileSync(deployedPath("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
@@ -189,17 +189,20 @@ test("the built example shows the script's outputs and withholds an ignored inpu
   ]);
   expect(audit.status).toBe(0);
 
-  const swings = path.join(directory, "swings.csv");
+  const ignoredInputPath = path.join(directory, "swings.csv");
   // Git ignores this input, so neither its content nor its digest is published.
   expect(() => readBuiltFile("receipts/sources/swings.csv")).toThrow("ENOENT");
   const runPage = readBuiltFile("receipts/runs/pendulum/gravity/index.html").toString();
   expect(runPage).toMatch(/swings\.csv\s*<span[^>]*>withheld/);
-  const digest = createHash("sha256").update(readFileSync(swings)).digest("hex");
+  const digest = createHash("sha256").update(readFileSync(ignoredInputPath)).digest("hex");
   expect(`${runPage}${readBuiltFile("receipts/deploy-manifest.json")}`).not.toContain(
     digest.slice(0, 6),
   );
   expect(readBuiltFile("receipts/audit/index.html").toString()).toContain("read them: swings.csv");
-  writeFileSync(swings, readFileSync(swings, "utf8").replace("20,10,9.0", "20,10,9.4"));
+  writeFileSync(
+    ignoredInputPath,
+    readFileSync(ignoredInputPath, "utf8").replace("20,10,9.0", "20,10,9.4"),
+  );
   expect(build()).toMatchObject({
     status: 1,
     output: expect.stringContaining(`/gravity: ${gravity} → `),

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { getPackageFileName } from "@receipts/formats/site/take-home.ts";
+import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import { expect, onTestFinished } from "vitest";
 import type { NpmPackage } from "../../scripts/pack/npm-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
@@ -20,16 +20,19 @@ export function checkQuickStart(
   pagePath: string,
   translations: readonly string[] = [],
 ): void {
-  const reader = createReaderEnvironment();
-  const archive = path.join(reader.home, getPackageFileName(npmPackage.name, npmPackage.version));
+  const readerEnvironment = createReaderEnvironment();
+  const archive = path.join(
+    readerEnvironment.home,
+    getPackageFileName(npmPackage.name, npmPackage.version),
+  );
   writeFileSync(archive, npmPackage.bytes);
   const sourceBlocks = parseCodeBlocks(readFileSync(pagePath, "utf8"));
-  // The install line runs as the site shows it, with the download.
+  // Run the install line in the form that the site shows, which includes the command that downloads the package.
   const publishedBlocks = sourceBlocks.map((block) => ({
     ...block,
     text: adaptToMachine(addDownloadCommands(block.text, [pathToFileURL(archive).href])),
   }));
-  const executedBlocks = followGuide(publishedBlocks, reader);
+  const executedBlocks = followGuide(publishedBlocks, readerEnvironment);
   expect(executedBlocks.some(({ attributes }) => attributes.has("output"))).toBe(true);
   const blocks = sourceBlocks.map((block, index) =>
     block.attributes.has("output") ? (executedBlocks[index] ?? block) : block,
@@ -67,7 +70,10 @@ export function createReaderEnvironment() {
   return { home, directory, environment };
 }
 
-/** Takes postgres.js from the clone instead of the registry, and races without bubblewrap where it cannot start. */
+/**
+ * Adapts a code block to this machine. It installs postgres.js from this checkout instead of the registry, and adds
+ * `--no-sandbox` to `yichus race` if bubblewrap cannot start.
+ */
 function adaptToMachine(text: string): string {
   return text
     .replace(/^npm install postgres$/m, () => `npm install '${inRoot("node_modules/postgres")}'`)

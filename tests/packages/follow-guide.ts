@@ -3,13 +3,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { CodeBlock } from "./code-blocks.ts";
 
-type Shell = { readonly directory: string; readonly environment: NodeJS.ProcessEnv };
+type ShellContext = { readonly directory: string; readonly environment: NodeJS.ProcessEnv };
 
 /**
  * Follows the code blocks of a guide as a reader would, and returns them with the actual output in each output block.
  * CONTRIBUTING.md describes the kinds of block. Throws on any other kind, so that no block goes untested.
  */
-export function followGuide(blocks: readonly CodeBlock[], shell: Shell): readonly CodeBlock[] {
+export function followGuide(
+  blocks: readonly CodeBlock[],
+  shell: ShellContext,
+): readonly CodeBlock[] {
   let { directory } = shell;
   let output = "";
   return blocks.map((block) => {
@@ -23,7 +26,7 @@ export function followGuide(blocks: readonly CodeBlock[], shell: Shell): readonl
   });
 }
 
-function runShellBlock({ text, attributes }: CodeBlock, { directory, environment }: Shell) {
+function runShellBlock({ text, attributes }: CodeBlock, { directory, environment }: ShellContext) {
   // The shell reports its last directory on stderr, which the commands themselves do not use.
   const script = `exec 3>&2 2>&1; trap 'pwd >&3' EXIT\n${text}`;
   const options = { cwd: directory, env: environment, encoding: "utf8" } as const;

@@ -17,7 +17,10 @@ const root = path.resolve(import.meta.dirname, "../..");
 const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-from-git-")));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-/** Directories that the programs are not bundled from. Installing their tools would take npm another minute. */
+/**
+ * The directories that the bundled programs do not need. Installing the tools that they use would take npm another
+ * minute.
+ */
 const unneededDirectories = ["accepted", "bench", "content", "site", "tests"];
 const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
 
@@ -44,7 +47,7 @@ function createRepository(): string {
       encoding: "utf8",
     },
   );
-  for (const file of fileList.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+  for (const file of fileList.split("\0").filter((name) => existsSync(path.join(root, name)))) {
     if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
   }
   const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
@@ -82,7 +85,7 @@ test("npm installs three working programs from the repository's git URL", () => 
   const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
   const binDirectory = path.join(directory, "node_modules", ".bin");
   expect(run(path.join(binDirectory, "yichus"), "--version")).toBe(`${version}\n`);
-  const admission = [
+  const admitArgs = [
     "ledger.bosatsu",
     "ledger.spec.bosatsu",
     "ledger_handlers.bosatsu",
@@ -90,7 +93,7 @@ test("npm installs three working programs from the repository's git URL", () => 
     "batch-sample.json",
   ];
   cpSync(path.join(root, "content", "demos", "admission"), directory, { recursive: true });
-  expect(run(path.join(binDirectory, "yichus"), "admit", ...admission)).toContain("admitted");
+  expect(run(path.join(binDirectory, "yichus"), "admit", ...admitArgs)).toContain("admitted");
 
   // A Node run and `publish` both need files that are installed beside the bundle.
   const receipts = (...args: readonly string[]) =>

@@ -3,8 +3,8 @@ import { beforeAll, expect, test } from "vitest";
 import type { BundledProgram } from "../../scripts/programs/bundle.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 
-// On a Node that is too old, a program reports the version that it needs. The tests fake the version of the current
-// Node.
+// On a Node version that is too old, each program must report the version that it needs. The tests simulate old
+// versions by overriding `process.versions`.
 
 const programs: readonly BundledProgram[] = ["yichus", "evenly", "race-ledger"];
 const sources = {

@@ -46,10 +46,10 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** Returns every Node on `PATH`: this repository's, and often an older one that npm runs on. */
+/** Returns every Node executable on `PATH`. These are this repository's Node and often an older one that runs npm. */
 function findNodeExecutables(): readonly string[] {
   const pathEntries = (process.env["PATH"] ?? "").split(path.delimiter);
-  const candidates = [process.execPath, ...pathEntries.map((each) => path.join(each, "node"))];
+  const candidates = [process.execPath, ...pathEntries.map((entry) => path.join(entry, "node"))];
   return [
     ...new Set(candidates.filter((file) => existsSync(file)).map((file) => realpathSync(file))),
   ];

@@ -21,15 +21,15 @@ import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { sourceLengthMax } from "../../solver/bosatsu/parse/parse.ts";
 import { threadsMax } from "../../solver/orders/interleavings.ts";
 
-// Runs both programs as processes. On any bad input they must exit with code 2 and a clear one-sentence error, and
-// write a file either completely or not at all.
+// Runs `yichus` and `evenly` as processes. On any bad input they must exit with code 2 and a clear one-sentence error.
+// They must write each file either completely or not at all.
 
 const demo = path.resolve("content/demos/admission");
 const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map((name) =>
   path.join(demo, name),
 );
-const heading = "Date,Description,Category,Cost,Currency,Ann,Bea";
-const goodTable = `${heading}\n2026-10-03,Supper,Food,10.00,EUR,5.00,-5.00\n`;
+const csvHeader = "Date,Description,Category,Cost,Currency,Ann,Bea";
+const validCsv = `${csvHeader}\n2026-10-03,Supper,Food,10.00,EUR,5.00,-5.00\n`;
 
 let programs: ReadonlyMap<string, string>;
 let directory = "";
@@ -59,25 +59,26 @@ function write(name: string, content: string | Uint8Array): string {
   return name;
 }
 
-const check = (file: string): CommandLine => ["yichus", "check", file];
-const admit = (file: string): CommandLine => {
+const checkCommand = (file: string): CommandLine => ["yichus", "check", file];
+const admitCommand = (file: string): CommandLine => {
   return ["yichus", "admit", ...sources, "--batch", file, "--result", "result.json"];
 };
-const importCsv = (file: string): CommandLine => {
+const importCommand = (file: string): CommandLine => {
   return ["evenly", "import", file, "--group", "Flat", "--result", "result.json"];
 };
-const balances = (file: string): CommandLine => {
+const balancesCommand = (file: string): CommandLine => {
   return ["evenly", "balances", "--events", file, "--result", "result.json"];
 };
 const lostUpdateDemo = path.resolve("content/demos/interleaving/lost-update");
-const interleave = (file: string): CommandLine => [
+const interleaveCommand = (file: string): CommandLine => [
   ...["yichus", "interleave"],
   ...["account.bosatsu", "account.properties.bosatsu"].map((name) =>
     path.join(lostUpdateDemo, name),
   ),
   ...["--scenario", file, "--result", "result.json"],
 ];
-const operation = (input: string) => `[{"id": "a", "operation": "transfer", "input": ${input}}]`;
+const createTransferBatch = (input: string) =>
+  `[{"id": "a", "operation": "transfer", "input": ${input}}]`;
 const events = readFileSync("content/demos/ledger/kyoto/events.json", "utf8");
 
 type BadInputCase = readonly [
@@ -90,82 +91,92 @@ type BadInputCase = readonly [
 const badInputs: readonly BadInputCase[] = [
   [
     "a source with a 10 MB line",
-    check,
+    checkCommand,
     `package A\n\nx = ${"a".repeat(1e7)}\n`,
     `file:1:1: ParseFailure\nExpected a file of at most ${sourceLengthMax} characters, but found 10000016.`,
   ],
-  ["a source with a NUL character", check, "package A\n\nx = \0\n", "file:3:5: ParseFailure\n"],
+  [
+    "a source with a NUL character",
+    checkCommand,
+    "package A\n\nx = \0\n",
+    "file:3:5: ParseFailure\n",
+  ],
   [
     "a source that is not UTF-8",
-    check,
+    checkCommand,
     Uint8Array.of(0x70, 0xff),
     "file: cannot be read: it is not UTF-8",
   ],
   [
     "an identifier with a look-alike Cyrillic letter",
-    check,
+    checkCommand,
     "package A\n\nexport xа\n",
     "found `а` (U+0430)",
   ],
   [
     "a source with a right-to-left override character",
-    check,
+    checkCommand,
     'package A\n\nx = "\u202e" + nope\n',
     '  3 | x = "\ufffd" + nope',
   ],
   [
     "a source nested a million levels deep",
-    check,
+    checkCommand,
     `package A\n\nx = ${"[".repeat(1e6)}`,
     "at most 250",
   ],
   [
     "a batch of a million opening brackets",
-    admit,
+    admitCommand,
     "[".repeat(1e6),
     "file:1:501: more than 500 levels",
   ],
   [
     "a batch with a NUL character",
-    admit,
+    admitCommand,
     "[\0]",
     "file:1:2: expected a value, found the character U+0000.",
   ],
   [
     "a batch with a duplicate key",
-    admit,
-    operation('{"a": 1, "a": 2}'),
+    admitCommand,
+    createTransferBatch('{"a": 1, "a": 2}'),
     'file:1:57: the key "a" appears twice',
   ],
-  ["a batch with a __proto__ key", admit, '[{"__proto__": 1}]', "file: at /0/__proto__: "],
+  ["a batch with a __proto__ key", admitCommand, '[{"__proto__": 1}]', "file: at /0/__proto__: "],
   [
     "an operation named constructor with the id __proto__",
-    admit,
+    admitCommand,
     '[{"id": "__proto__", "operation": "constructor", "input": 1}]',
     'file: at /0/operation: there is no handler "constructor".',
   ],
   [
     "a number longer than the length limit",
-    admit,
-    operation("9".repeat(numberLengthMax + 1)),
+    admitCommand,
+    createTransferBatch("9".repeat(numberLengthMax + 1)),
     `file:1:48: the number is longer than ${numberLengthMax} characters.`,
   ],
   [
     "a number that overflows to infinity",
-    admit,
-    operation("1e999"),
+    admitCommand,
+    createTransferBatch("1e999"),
     "file:1:48: the number is outside the range",
   ],
   [
     "a 10 MB operation id",
-    admit,
-    operation("1").replace('"a"', `"${"a\\n".repeat(3e6)}"`),
+    admitCommand,
+    createTransferBatch("1").replace('"a"', `"${"a\\n".repeat(3e6)}"`),
     "file: at /0/input: ",
   ],
-  ["a lone surrogate in a batch", admit, operation('{"source": "\\ud800"}'), "file: at /0/input"],
+  [
+    "a lone surrogate in a batch",
+    admitCommand,
+    createTransferBatch('{"source": "\\ud800"}'),
+    "file: at /0/input",
+  ],
   [
     "a scenario with more concurrent operations than the limit",
-    interleave,
+    interleaveCommand,
     JSON.stringify({
       schema: "yichus.scenario/1",
       operations: Array.from({ length: threadsMax + 1 }, (_, index) => ({
@@ -178,67 +189,67 @@ const badInputs: readonly BadInputCase[] = [
   ],
   [
     "a 10 MB CSV table with an unclosed quote",
-    importCsv,
-    `${heading}\n2026-10-03,"${"a".repeat(1e7)}`,
+    importCommand,
+    `${csvHeader}\n2026-10-03,"${"a".repeat(1e7)}`,
     "file is not valid CSV: in row 2 a quote is unclosed",
   ],
   [
     "a CSV table with too many rows",
-    importCsv,
-    `${heading}\n`.repeat(rowsMax + 1),
+    importCommand,
+    `${csvHeader}\n`.repeat(rowsMax + 1),
     `row ${rowsMax + 1} exceeds the`,
   ],
   [
     "a CSV table whose encoding cannot be detected",
-    importCsv,
+    importCommand,
     Uint8Array.of(0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2),
     "line 1 is not valid UTF-8 and the encoding could not be detected",
   ],
   [
     "a CSV table with two people of the same name",
-    importCsv,
-    goodTable.replace("Bea", "Ann"),
+    importCommand,
+    validCsv.replace("Bea", "Ann"),
     'two people are called "Ann"',
   ],
   [
     "a CSV table with an unnamed person",
-    importCsv,
-    goodTable.replace("Ann,Bea", ",Ann"),
+    importCommand,
+    validCsv.replace("Ann,Bea", ",Ann"),
     '"" is not a valid name for a person',
   ],
   [
     "an amount with a million zeros",
-    importCsv,
-    goodTable.replace("10.00", `1.${"0".repeat(1e6)}1`),
+    importCommand,
+    validCsv.replace("10.00", `1.${"0".repeat(1e6)}1`),
     "more characters is not a valid amount in its currency",
   ],
   [
     "an events file with a duplicate key",
-    balances,
+    balancesCommand,
     events.replace("{", '{"schema": 1,'),
     'file:2:3: invalid JSON: the key "schema"',
   ],
   [
     "an events file with a __proto__ key",
-    balances,
+    balancesCommand,
     events.replace("{", '{"__proto__": {},'),
     "file: $.__proto__: ",
   ],
   [
     "a version beyond 2^53",
-    balances,
+    balancesCommand,
     events.replace('"version": 1', '"version": 9007199254740993'),
     "found the number 9007199254740993",
   ],
   [
     "a lone surrogate in a name",
-    balances,
+    balancesCommand,
     events.replace('"name": "', '"name": "\\ud800'),
     'found "\\ud800',
   ],
   [
     "a 10 MB title",
-    balances,
+    balancesCommand,
     events.replace('"title": "', `"title": "${"a".repeat(1e7)}`),
     "more characters. Correct the value.",
   ],
@@ -247,11 +258,15 @@ const badInputs: readonly BadInputCase[] = [
 // These tests run first, because only a successful command caches its bytecode for the later ones.
 describe("a JSON text with a byte order mark", () => {
   test.each([
-    ["a batch", admit, operation('{"source": "alice", "target": "bob", "amount": "1"}')],
-    ["events", balances, events],
+    [
+      "a batch",
+      admitCommand,
+      createTransferBatch('{"source": "alice", "target": "bob", "amount": "1"}'),
+    ],
+    ["events", balancesCommand, events],
     [
       "a scenario",
-      interleave,
+      interleaveCommand,
       readFileSync("content/demos/interleaving/lost-update/at-once.json", "utf8"),
     ],
   ] as const)("%s gives the same result as without the mark", (_, command, content) => {
@@ -287,11 +302,19 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
   ])[] = [
     [
       "a source path that treats a file as a directory",
-      () => check("table.csv/x"),
+      () => checkCommand("table.csv/x"),
       "no such file or directory",
     ],
-    ["a batch path that is a directory", () => admit("."), ".: cannot be read: it is a directory"],
-    ["an events path that is a directory", () => balances("."), "cannot read .: it is a directory"],
+    [
+      "a batch path that is a directory",
+      () => admitCommand("."),
+      ".: cannot be read: it is a directory",
+    ],
+    [
+      "an events path that is a directory",
+      () => balancesCommand("."),
+      "cannot read .: it is a directory",
+    ],
     [
       "a ledger directory that is a file",
       () => ["evenly", "balances", "--data", "table.csv"],
@@ -304,25 +327,29 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
     ],
     [
       "a result path that is a directory",
-      () => [...importCsv("table.csv").slice(0, -1), "."],
+      () => [...importCommand("table.csv").slice(0, -1), "."],
       ".: cannot be written: it is a directory",
     ],
     [
       "a result path in a missing directory",
-      () => [...importCsv("table.csv").slice(0, -1), "no/r"],
+      () => [...importCommand("table.csv").slice(0, -1), "no/r"],
       "no/r: cannot be written: no such file or directory",
     ],
     [
       "a result path in a missing directory outside the working directory",
-      () => [...admit("batch.json").slice(0, -1), "../no/such/r"],
+      () => [...admitCommand("batch.json").slice(0, -1), "../no/such/r"],
       "../no/such/r: cannot be written: no such file or directory",
     ],
     ...(hasDevZero
       ? ([
-          ["an endless source, /dev/zero", () => check("/dev/zero"), "larger than 268435456 bytes"],
+          [
+            "an endless source, /dev/zero",
+            () => checkCommand("/dev/zero"),
+            "larger than 268435456 bytes",
+          ],
           [
             "an endless CSV table, /dev/zero",
-            () => importCsv("/dev/zero"),
+            () => importCommand("/dev/zero"),
             "larger than 268435456 bytes",
           ],
         ] as const)
@@ -330,7 +357,7 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
   ];
 
   test.each(badPaths)("%s", (_, commandLine, message) => {
-    write("table.csv", goodTable);
+    write("table.csv", validCsv);
     write("batch.json", "[]");
     const before = readdirSync(directory).sort();
     const { status, err } = run(commandLine());
@@ -341,10 +368,10 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
   });
 
   test.each([
-    ["yichus", () => admit("batch.json")],
-    ["evenly", () => importCsv("table.csv")],
+    ["yichus", () => admitCommand("batch.json")],
+    ["evenly", () => importCommand("table.csv")],
   ] as const)("%s writes its result through a symlink and keeps the symlink", (_, commandLine) => {
-    write("table.csv", goodTable);
+    write("table.csv", validCsv);
     write("batch.json", "[]");
     write("elsewhere.json", "old");
     symlinkSync("elsewhere.json", path.join(directory, "result.json"));
@@ -368,13 +395,13 @@ describe("when the result cannot be written", () => {
       input: { source: "alice", target: "bob", amount: "1" },
     })),
   );
-  const table = heading + goodTable.slice(heading.length).repeat(2000);
+  const table = csvHeader + validCsv.slice(csvHeader.length).repeat(2000);
   const largeCommands = [
-    ["yichus", () => admit(write("file", batch))],
-    ["evenly", () => importCsv(write("file", table))],
+    ["yichus", () => admitCommand(write("file", batch))],
+    ["evenly", () => importCommand(write("file", table))],
   ] as const;
 
-  function shell(line: string, commandLine: CommandLine) {
+  function runInShell(line: string, commandLine: CommandLine) {
     const [program = "", ...args] = commandLine;
     return spawnSync("bash", ["-c", line, process.execPath, programs.get(program) ?? "", ...args], {
       cwd: directory,
@@ -386,7 +413,7 @@ describe("when the result cannot be written", () => {
     "%s: exceeding the file size limit keeps the old result and leaves no temporary file",
     (_, commandLine) => {
       write("result.json", "old");
-      const { status, stderr } = shell('ulimit -f 100; exec "$0" "$@"', commandLine());
+      const { status, stderr } = runInShell('ulimit -f 100; exec "$0" "$@"', commandLine());
       expect(stderr).toMatch(/file size limit was exceeded/);
       expect(status).toBe(2);
       expect(readFileSync(path.join(directory, "result.json"), "utf8")).toBe("old");
@@ -398,7 +425,10 @@ describe("when the result cannot be written", () => {
   test.runIf(existsSync("/dev/full")).each(largeCommands)(
     "%s: a full disk on stdout gives exit code 2 and an ENOSPC error",
     (_, commandLine) => {
-      const { status, stderr } = shell('exec "$0" "$@" > /dev/full', commandLine().slice(0, -2));
+      const { status, stderr } = runInShell(
+        'exec "$0" "$@" > /dev/full',
+        commandLine().slice(0, -2),
+      );
       expect(stderr).toMatch(/standard output cannot be written: ENOSPC\.\n$/);
       expect(status).toBe(2);
     },

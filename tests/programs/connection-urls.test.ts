@@ -11,22 +11,23 @@ import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import { createLazyConnection } from "../../solver/postgres/connection.ts";
 
-// For each URL, every client of ours must open the same session as psql, or fail if psql does.
+// For each connection URL, each of this project's PostgreSQL clients must open the same session as psql does, or fail
+// if psql fails.
 
 const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");
 const psqlVersion = Number(/\d+/.exec(programs.installation.name)?.[0]);
 const password = randomBytes(12).toString("hex");
 const port = await findFreePort();
-const files = createServerDirectory("connection-urls-");
+const serverFiles = createServerDirectory("connection-urls-");
 
 for (const name of ["localhost", "certified"]) {
   const request = `req -new -x509 -days 2 -nodes -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
   const args = [...request.split(" "), "-out", `${name}.crt`, "-keyout", `${name}.key`];
-  expect(spawnSync("openssl", args, files.spawnOptions).status).toBe(0);
+  expect(spawnSync("openssl", args, serverFiles.spawnOptions).status).toBe(0);
 }
 
 const writeFile = (name: string, text: string | Buffer, mode = 0o600) =>
-  writeFileSync(join(files.path, name), text, { mode });
+  writeFileSync(join(serverFiles.path, name), text, { mode });
 
 writeFile(
   "hba.conf",
@@ -43,28 +44,31 @@ writeFile(
   "[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ndefault_crl_days=2\n",
   0o644,
 );
-const authority = "openssl ca -config ca.conf -cert localhost.crt -keyfile localhost.key";
-const revoke = `touch index && ${authority} -gencrl -out empty.crl && ${authority} -revoke localhost.crt &&
-  ${authority} -gencrl -out revoked.crl`;
-expect(spawnSync("sh", ["-c", revoke], files.spawnOptions).status).toBe(0);
+const caCommand = "openssl ca -config ca.conf -cert localhost.crt -keyfile localhost.key";
+const revokeScript = `touch index && ${caCommand} -gencrl -out empty.crl && ${caCommand} -revoke localhost.crt &&
+  ${caCommand} -gencrl -out revoked.crl`;
+expect(spawnSync("sh", ["-c", revokeScript], serverFiles.spawnOptions).status).toBe(0);
 writeFile("services", "[staging]\ndbname=staging\n");
 writeFile("pg_service.conf", "[system]\ndbname=staging\nuser=plain\n");
 writeFile("passwords", `# comment\nother:*:*:*:wrong\r\nlocalhost:${port}:*:app:${password}\r\n`);
 writeFile("open-passwords", `*:*:*:*:${password}\n`, 0o644);
-mkdirSync(join(files.path, "home/.postgresql"), { recursive: true });
+mkdirSync(join(serverFiles.path, "home/.postgresql"), { recursive: true });
 writeFile("home/.pg_service.conf", "[own]\ndbname=staging\n");
-copyFileSync(join(files.path, "certified.crt"), join(files.path, "home/.postgresql/root.crt"));
+copyFileSync(
+  join(serverFiles.path, "certified.crt"),
+  join(serverFiles.path, "home/.postgresql/root.crt"),
+);
 
 const primary = await startServer(programs.installation, {
   settings: {
     cluster_name: "primary",
     listen_addresses: "127.0.0.1",
     port: String(port),
-    hba_file: join(files.path, "hba.conf"),
+    hba_file: join(serverFiles.path, "hba.conf"),
     ssl: "on",
-    ssl_cert_file: join(files.path, "localhost.crt"),
-    ssl_key_file: join(files.path, "localhost.key"),
-    ssl_ca_file: join(files.path, "certified.crt"),
+    ssl_cert_file: join(serverFiles.path, "localhost.crt"),
+    ssl_key_file: join(serverFiles.path, "localhost.key"),
+    ssl_ca_file: join(serverFiles.path, "certified.crt"),
     ssl_max_protocol_version: "TLSv1.2",
   },
 });
@@ -85,7 +89,7 @@ await standby.restart();
 afterEach(() => void vi.unstubAllEnvs());
 afterAll(async () => {
   await Promise.all([primary.stop(), standby.stop()]);
-  files.remove();
+  serverFiles.remove();
 });
 
 const query = `select concat_ws(' ', current_setting('cluster_name'), current_database(), session_user,
@@ -106,20 +110,20 @@ const clients: Readonly<Record<string, (url: string) => Promise<unknown>>> = {
   },
   yichus: async (url) => {
     const connection = createLazyConnection(url);
-    const session = await connection.session();
-    return (await session({ text: query }).finally(connection.drop))[0]?.[0]?.[0];
+    const session = await connection.getSession();
+    return (await session({ text: query }).finally(connection.disconnect))[0]?.[0]?.[0];
   },
 };
 
-type Case = readonly [
+type ConnectionCase = readonly [
   url: string,
   expected: string | RegExp,
   environment?: Readonly<Record<string, string>>,
 ];
 
-const tcp = "app:PASSWORD@localhost/app";
+const tcpUrl = "app:PASSWORD@localhost/app";
 
-const cases: readonly Case[] = [
+const cases: readonly ConnectionCase[] = [
   ["", "primary app app"],
   ["?dbname=staging", "primary staging app"],
   ["/app?dbname=postgres&dbname=staging", "primary staging app"],
@@ -157,52 +161,55 @@ const cases: readonly Case[] = [
   ["app@localhost/app?passfile=FILES/open-passwords", /chmod 600/],
   ["app@localhost/app", /requires a password/],
 
-  [tcp, "primary app app tls"],
+  [tcpUrl, "primary app app tls"],
   ["plain:PASSWORD@localhost/app", "primary app plain"],
   ["plain:PASSWORD@localhost/app", /no pg_hba.conf entry/, { PGREQUIRESSL: "1" }],
   ["?sslmode=require", "primary app app"],
-  [`${tcp}?sslmode=disable`, "primary app app"],
-  [`${tcp}?sslmode=allow`, "primary app app"],
-  [`${tcp}?sslmode=require`, "primary app app tls"],
-  [`${tcp}?sslmode=require`, /certificate/, { HOME: "FILES/home" }],
-  [tcp, /self-signed certificate/, { PGSSLMODE: "verify-full" }],
+  [`${tcpUrl}?sslmode=disable`, "primary app app"],
+  [`${tcpUrl}?sslmode=allow`, "primary app app"],
+  [`${tcpUrl}?sslmode=require`, "primary app app tls"],
+  [`${tcpUrl}?sslmode=require`, /certificate/, { HOME: "FILES/home" }],
+  [tcpUrl, /self-signed certificate/, { PGSSLMODE: "verify-full" }],
   [
-    `${tcp}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&hostaddr=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&hostaddr=127.0.0.1`,
     "primary app app tls",
   ],
   [
-    `${tcp}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&host=other.invalid&hostaddr=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&host=other.invalid&hostaddr=127.0.0.1`,
     /altnames/,
   ],
   [
-    `${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&host=127.0.0.1`,
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&host=127.0.0.1`,
     "primary app app tls",
   ],
   [
-    `${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/empty.crl`,
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/empty.crl`,
     "primary app app tls",
   ],
-  [`${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/revoked.crl`, /revoked/],
-  [`${tcp}?sslmode=require&ssl_min_protocol_version=TLSv1.3`, /protocol version/],
+  [
+    `${tcpUrl}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/revoked.crl`,
+    /revoked/,
+  ],
+  [`${tcpUrl}?sslmode=require&ssl_min_protocol_version=TLSv1.3`, /protocol version/],
   [
     "certified@localhost/app",
     "primary app certified tls",
     { PGSSLCERT: "FILES/certified.crt", PGSSLKEY: "FILES/certified.key" },
   ],
 
-  [`${tcp}?sslmode=require&channel_binding=require`, "primary app app tls"],
-  [`${tcp}?sslmode=disable&channel_binding=require`, /channel_binding/],
+  [`${tcpUrl}?sslmode=require&channel_binding=require`, "primary app app tls"],
+  [`${tcpUrl}?sslmode=disable&channel_binding=require`, /channel_binding/],
   ["cleartext:PASSWORD@localhost/app?channel_binding=require", /channel_binding/],
   ["", /channel_binding/, { PGCHANNELBINDING: "require" }],
-  [`${tcp}?require_auth=scram-sha-256`, "primary app app tls"],
-  [`${tcp}?require_auth=none`, /method is scram-sha-256/],
+  [`${tcpUrl}?require_auth=scram-sha-256`, "primary app app tls"],
+  [`${tcpUrl}?require_auth=none`, /method is scram-sha-256/],
   ["cleartext:PASSWORD@localhost/app?require_auth=password,md5", "primary app cleartext tls"],
   ["cleartext:PASSWORD@localhost/app?require_auth=!password", /method is password/],
   ["?require_auth=scram-sha-256", /method is none/],
 ];
 
 const placeholders: Readonly<Record<string, string>> = {
-  FILES: files.path,
+  FILES: serverFiles.path,
   PRIMARY: primary.directory,
   STANDBY: standby.directory,
   PASSWORD: password,
@@ -212,30 +219,33 @@ const placeholders: Readonly<Record<string, string>> = {
 const expand = (text: string) =>
   text.replace(/FILES|PRIMARY|STANDBY|PASSWORD|PORT/g, (name) => placeholders[name] ?? name);
 
-test.for(cases)("postgres://%s gives %s, as in psql", async ([rest, expected, variables]) => {
-  const url = `postgres://${expand(rest)}`;
-  const environment = {
-    HOME: "FILES",
-    PGHOST: "PRIMARY",
-    PGPORT: "PORT",
-    PGUSER: "app",
-    ...variables,
-  };
-  for (const name of Object.keys(process.env))
-    if (name.startsWith("PG")) vi.stubEnv(name, undefined);
-  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, expand(value));
+test.for(cases)(
+  "postgres://%s gives the same session or error as in psql: %s",
+  async ([urlSuffix, expected, variables]) => {
+    const url = `postgres://${expand(urlSuffix)}`;
+    const environment = {
+      HOME: "FILES",
+      PGHOST: "PRIMARY",
+      PGPORT: "PORT",
+      PGUSER: "app",
+      ...variables,
+    };
+    for (const name of Object.keys(process.env))
+      if (name.startsWith("PG")) vi.stubEnv(name, undefined);
+    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, expand(value));
 
-  if (psqlVersion >= 16 || !url.includes("require_auth")) {
-    const { stdout, stderr } = spawnSync(programs.path("psql"), ["-XAtw", "-c", query, url], {
-      encoding: "utf8",
-    });
-    expect(stdout.trim(), stderr).toBe(typeof expected === "string" ? expected : "");
-  }
-  for (const [name, connect] of Object.entries(clients)) {
-    const outcome = await connect(url).catch((error: Error) => `failed: ${error.message}`);
-    expect(outcome, name).toEqual(
-      typeof expected === "string" ? expected : expect.stringMatching(expected),
-    );
-    expect(outcome, name).not.toContain(password);
-  }
-});
+    if (psqlVersion >= 16 || !url.includes("require_auth")) {
+      const { stdout, stderr } = spawnSync(programs.path("psql"), ["-XAtw", "-c", query, url], {
+        encoding: "utf8",
+      });
+      expect(stdout.trim(), stderr).toBe(typeof expected === "string" ? expected : "");
+    }
+    for (const [name, connect] of Object.entries(clients)) {
+      const outcome = await connect(url).catch((error: Error) => `failed: ${error.message}`);
+      expect(outcome, name).toEqual(
+        typeof expected === "string" ? expected : expect.stringMatching(expected),
+      );
+      expect(outcome, name).not.toContain(password);
+    }
+  },
+);

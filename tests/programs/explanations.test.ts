@@ -21,8 +21,8 @@ import { readKnownAnswers } from "../../solver/admission/cases/known-answers.ts"
 import { formatAdmissionLines } from "../../solver/admission/result/format-report.ts";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 
-// The reason that an operation was not admitted appears in the terminal, in the result file and on a page, in two
-// languages. These tests compare those versions, on every known-answer case and on the demo's batches.
+// The reason why an operation was not admitted appears in the terminal, in the result file, and on a web page in two
+// languages. These tests compare those versions for every test case with a known answer and for the demo's batches.
 
 type ExplanationCase = {
   readonly name: string;
@@ -34,16 +34,21 @@ type ExplanationCase = {
 const cases = readFileSync("solver/admission/cases/cases.jsonl", "utf8");
 const knownAnswerCases = readKnownAnswers(cases)
   .filter(({ expected }) => !("error" in expected))
-  .map((each): ExplanationCase => {
-    const batch = { path: "batch.json", text: generateCaseBatch(each) };
-    const { searchBound } = each.problem;
-    return { name: each.name, sources: generateCaseSources("Case", each), batch, searchBound };
+  .map((knownAnswer): ExplanationCase => {
+    const batch = { path: "batch.json", text: generateCaseBatch(knownAnswer) };
+    const { searchBound } = knownAnswer.problem;
+    return {
+      name: knownAnswer.name,
+      sources: generateCaseSources("Case", knownAnswer),
+      batch,
+      searchBound,
+    };
   });
 
 const read = (name: string) => readFileSync(`content/demos/admission/${name}`, "utf8");
 const handlersFile = "ledger_handlers.bosatsu";
 
-function demo(
+function createDemoCase(
   name: string,
   batch: string,
   spec: string,
@@ -60,16 +65,16 @@ const limitsSpec = "ledger.spec.bosatsu";
 const paritySpec = "ledger_parity.spec.bosatsu";
 const sampleBatch = "batch-sample.json";
 const demos = [
-  demo("bounds only", sampleBatch, limitsSpec),
-  demo("bounds and a parity invariant", sampleBatch, paritySpec),
-  demo("a batch larger than the search bound", "batch-24.json", paritySpec),
-  demo("a handler that credits twice", sampleBatch, limitsSpec, (files) =>
+  createDemoCase("bounds only", sampleBatch, limitsSpec),
+  createDemoCase("bounds and a parity invariant", sampleBatch, paritySpec),
+  createDemoCase("a batch larger than the search bound", "batch-24.json", paritySpec),
+  createDemoCase("a handler that credits twice", sampleBatch, limitsSpec, (files) =>
     replaceInFile(files, handlersFile, ".add(amount))", ".add(amount).add(amount))"),
   ),
-  demo("a declared effect without a write", sampleBatch, limitsSpec, (files) =>
+  createDemoCase("a declared effect without a write", sampleBatch, limitsSpec, (files) =>
     replaceInFile(files, handlersFile, "_ <- accounts.write(credited).bind()", "_ = credited"),
   ),
-  demo("a write without a declared effect", sampleBatch, limitsSpec, (files) => {
+  createDemoCase("a write without a declared effect", sampleBatch, limitsSpec, (files) => {
     const reset = "def reset(_: Int) -> IO[Unit]: accounts.write(opening)";
     const withReset = replaceInFile(files, handlersFile, "# Moves", `${reset}\n\n# Moves`);
     return replaceInFile(
@@ -109,10 +114,10 @@ const [en, ja] = [admissionMessages.en, admissionMessages.ja];
 test.each(explanations)(
   "$name: the terminal and the page give the same explanation",
   ({ admission, lines }) => {
-    const prefixes = admission.operations.flatMap((each) =>
+    const prefixes = admission.operations.flatMap((operation) =>
       en
-        .explainVerdict(each, admission)
-        .map(() => (each.verdict === "inconclusive" ? `${each.reason}. ` : "")),
+        .explainVerdict(operation, admission)
+        .map(() => (operation.verdict === "inconclusive" ? `${operation.reason}. ` : "")),
     );
     expect(renderParagraphs(admission)).toEqual(
       lines.map((line, index) => (prefixes[index] ?? "") + line),
@@ -163,7 +168,11 @@ function withUniqueNumbers(admission: Admission): Admission {
   return decodeAdmission(text);
 }
 
-/** Returns every fact of a rejection, as the result file stores it. */
+/**
+ * Returns every fact that the result file stores about why an operation was not admitted. In that file, `refused`
+ * means rejected by a domain rule, `about` has the details of an inconclusive verdict, and `why` has the reasons for a
+ * deferral.
+ */
 function listFacts(operation: AdmissionOperation): readonly string[] {
   if (operation.verdict === "admitted") return [];
   if (operation.verdict === "refused") return [operation.rule];
@@ -172,19 +181,25 @@ function listFacts(operation: AdmissionOperation): readonly string[] {
     const details = operation.reason === "model drift" ? [] : [handler, key, ...keys, size, bound];
     return [operation.reason, ...details.filter((fact) => fact !== undefined).map(String)];
   }
-  const range = [operation.admittedIff?.amountAtLeast, operation.admittedIff?.amountAtMost];
-  const reasonFacts = operation.why.flatMap((each) => {
-    const repair = each.repair?.ids ?? [];
-    if (!("bound" in each)) return [each.property, ...each.with, ...repair];
-    const { bound, key, limit, headroom, need, shortfall, heldBy, admissibleIf } = each;
+  const admissibleRange = [
+    operation.admittedIff?.amountAtLeast,
+    operation.admittedIff?.amountAtMost,
+  ];
+  const reasonFacts = operation.why.flatMap((reason) => {
+    const repair = reason.repair?.ids ?? [];
+    if (!("bound" in reason)) return [reason.property, ...reason.with, ...repair];
+    const { bound, key, limit, headroom, need, shortfall, heldBy, admissibleIf } = reason;
     const reserved = heldBy.upTo === 0 ? [] : [heldBy.total, ...(heldBy.ids ?? [])];
     const amounts = [limit, headroom, need, shortfall, admissibleIf.amountAtMost];
     return [bound, key, ...amounts, ...reserved, ...repair];
   });
-  return [...reasonFacts, ...range.filter((end) => typeof end === "string")];
+  return [...reasonFacts, ...admissibleRange.filter((end) => typeof end === "string")];
 }
 
-/** Returns every number in the value, and each bound's initial headroom, which is the difference of two of them. */
+/**
+ * Returns every number in the value. It also returns each bound's initial headroom, which is the distance between the
+ * initial value and the limit.
+ */
 function collectNumbers(value: unknown): ReadonlySet<string> {
   const text = JSON.stringify(value);
   const pairs = text.matchAll(/"limit":"(\d+)","initial":"(\d+)"/g);
@@ -199,7 +214,9 @@ test.each(explanations)(
   ({ admission }) => {
     const keys = admission.keys.filter(dependsOnOrder);
     for (const messages of [en, ja]) {
-      const messagesByKey = messages.independence(admission).map((each) => toPlainText([each]));
+      const messagesByKey = messages
+        .independence(admission)
+        .map((fragment) => toPlainText([fragment]));
       expect(messagesByKey).toHaveLength(keys.length);
       for (const [index, { key, initial, independentIff }] of keys.entries()) {
         const { initialAtLeast, initialAtMost } = independentIff ?? {};
@@ -247,7 +264,5 @@ function listRejectionKinds(operation: AdmissionOperation): readonly string[] {
   if (operation.verdict === "inconclusive") return [operation.reason];
   if (operation.verdict === "admitted") return [];
   if (operation.verdict === "refused") return [operation.verdict];
-  return operation.why.map((reasonFacts) =>
-    "bound" in reasonFacts ? reasonFacts.heldBy.side : "property",
-  );
+  return operation.why.map((reason) => ("bound" in reason ? reason.heldBy.side : "property"));
 }

@@ -15,7 +15,7 @@ describe("no output of a command may be one of its inputs or another output", ()
     ),
   );
 
-  test("the commands yield more than 30 clashing command lines", () => {
+  test("more than 30 command lines with conflicting file paths are generated for this test", () => {
     expect(cases.length).toBeGreaterThan(30);
   });
 
@@ -38,7 +38,10 @@ describe("no output of a command may be one of its inputs or another output", ()
   });
 });
 
-/** Returns command lines that name one file twice, one for each pair of an output and another file. */
+/**
+ * Returns command lines that use one path twice. There is one for each pair of an output file and another file
+ * argument.
+ */
 function listClashingCommandLines<Context extends object>({
   name,
   operands,
@@ -50,7 +53,9 @@ function listClashingCommandLines<Context extends object>({
       isRequired ? [`${toFlagName(key)}=${choices[0]}`] : [],
   );
   const operandSpecs = Object.values(operands);
-  const sources = operandSpecs.map(({ ending }) => (ending === undefined ? "in/a.bosatsu" : "in"));
+  const sources = operandSpecs.map(({ fileSuffix }) =>
+    fileSuffix === undefined ? "in/a.bosatsu" : "in",
+  );
   const readsOperand = operandSpecs.some(({ reads }) => reads);
   return files
     .filter(([, { writes }]) => writes)

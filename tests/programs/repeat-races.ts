@@ -21,7 +21,7 @@ invalid --runs.`,
         valueName: "name",
         description: "a race, such as last-ticket (default: all)",
         isOptional: true,
-        isMany: true,
+        isVariadic: true,
       },
     },
     flags: {

@@ -24,8 +24,9 @@ import type { InterleavingModel } from "../../solver/interleaving/program/model.
 import { simulate } from "../../solver/interleaving/simulate.ts";
 
 /**
- * Executes every interleaving of the demos that have a database on a real server. Two or three connections take the
- * same steps as the model, from the same scenario, and after each step the tables must equal the model's cells.
+ * For each demo that has a database schema, executes every interleaving on a real PostgreSQL server. Two or three
+ * connections take the same steps as the in-memory model, starting from the same scenario. After each step, the tables
+ * must match the model's state.
  */
 
 const [installation] = await listInstallations();
@@ -90,7 +91,10 @@ function* generateInterleavings(
   if (!canContinue) yield interleaving;
 }
 
-/** Lends a pooled connection, and resets it on return. Opening a connection takes longer than most schedules. */
+/**
+ * Returns a pooled connection, which is reset and returned to the pool when it is closed. Opening a connection takes
+ * longer than running most schedules.
+ */
 async function borrowConnection(): Promise<ScheduleConnection> {
   const connection = idleConnections.pop() ?? (await createConnector(server.url())());
   const close = async () => {
@@ -147,7 +151,7 @@ describe("a single connection, as in a browser, matches the model when no transa
   const singleConnection = openSingleConnection();
   afterAll(async () => (await singleConnection).close());
 
-  /** How many of the interleavings need only one connection. */
+  /** For each demo and scenario, the number of interleavings that need only one connection. */
   const singleConnectionCases = [
     ["correction", "in-two", 3],
     // Nothing can read while the single transaction is open.
@@ -162,7 +166,7 @@ describe("a single connection, as in a browser, matches the model when no transa
   ] as const;
 
   test.each(singleConnectionCases)(
-    "%s, scenario %s: all %i such interleavings match",
+    "%s, scenario %s: all %i interleavings without overlapping transactions match",
     async (name, scenario, count) => {
       const { schedules: allSchedules, database: statements } = getDemo(name, scenario);
       const schedules = allSchedules.filter(
@@ -270,9 +274,9 @@ describe("a difference between the server and the model is reported", () => {
 describe("evenly execute-schedules", () => {
   const directory = mkdtempSync(join(tmpdir(), "schedules-"));
   afterAll(() => rmSync(directory, { recursive: true }));
-  const program = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+  const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
   const run = (main: string, args: readonly string[], environment: Record<string, string> = {}) =>
-    spawnSync(process.execPath, [program(main), ...args], {
+    spawnSync(process.execPath, [resolvePath(main), ...args], {
       cwd: fileURLToPath(new URL("outbox/", demos)),
       encoding: "utf8",
       env: { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...environment },

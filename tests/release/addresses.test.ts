@@ -3,8 +3,9 @@ import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
 import { base, listSiteFiles, readSiteFile } from "./support.ts";
 
-// Each fixture lists the files that a build of its commit published, except those named after their digest. A listed
-// English page or card stands for the Japanese one too. A page that moves leaves a redirect file at its old URL.
+// Each fixture lists the files that the build of one commit published, except those whose name contains their digest.
+// For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
+// a redirect file at its old URL.
 
 test.each(["daabe73", "ebc0129", "e06da01"])(
   "every page and file of release %s keeps its URL",

@@ -192,7 +192,7 @@ describe.each<ProgramName>(["yichus", "evenly", "receipts"])("the packed %s", (p
       .map(([, ...args]) => ({ words: args, ...run(program, [...args, "--help"]) }));
     const failed = helpResults.filter(
       ({ status, stdout }, index) =>
-        status !== 0 || helpResults.findIndex((it) => it.stdout === stdout) < index,
+        status !== 0 || helpResults.findIndex((result) => result.stdout === stdout) < index,
     );
     expect(helpResults.length).toBeGreaterThan(1);
     expect(failed.map(({ words: args }) => args.join(" "))).toEqual([]);

@@ -57,7 +57,7 @@ test("a ledger written by release e06da01 recognises its imports and exports, an
       .flatMap(({ balances }) => balances.filter(({ minor }) => minor !== "0"))
       .map(({ name, minor, currency }) => `${name} ${minor} ${currency}`);
     expect(actual.sort(), step).toEqual(expected.split(", ").filter(Boolean).sort());
-    // The first three steps import tables whose rows are all in the ledger.
+    // The first three steps import CSV files whose rows are all in the ledger already, so they must add no journal.
     if (index !== 2) continue;
     expect(JSON.parse(evenly("verify-ledger --format json")).scanned.journals).toBe(30);
   }

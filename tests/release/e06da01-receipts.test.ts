@@ -36,7 +36,7 @@ function readTree(directory: string): Readonly<Record<string, string>> {
 }
 
 describe("a project created by release e06da01", () => {
-  test("reruns as good, and accept changes neither its results nor its figures", () => {
+  test("reproduces its results, and accept changes neither the results nor the figures in its README", () => {
     const { project, receipts } = openProject();
     receipts("rerun --twice");
     receipts("accept");

@@ -82,6 +82,7 @@ describe("a queue of deferred operations written by release e06da01", () => {
   });
 });
 
+// In a race result, `orders` is the number of interleavings and `broken` is the number that fail.
 test.each([
   {
     name: "overlap",

@@ -5,12 +5,14 @@ import path from "node:path";
 import { afterAll, beforeAll } from "vitest";
 import { type PackageName, type ProgramName, packers } from "./support.ts";
 
+/** The exit code and output of a process that has ended. */
 export type Ended = {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 };
 
+/** Gives access to the packages that `installedPackages` has unpacked. */
 export type Installed = {
   /** Returns the directory of an installed package. */
   readonly directoryOf: (name: PackageName) => string;
@@ -39,6 +41,7 @@ export function installedPackages(...names: readonly PackageName[]): Installed {
   };
 }
 
+/** Extracts an npm package archive into a directory. */
 export function unpackPackage(archive: Uint8Array, directory: string): void {
   mkdirSync(directory, { recursive: true });
   execFileSync("tar", ["-xzf", "-", "--strip-components=1", "-C", directory], { input: archive });

@@ -48,7 +48,7 @@ test.each([
   { name: "server", open: restoreDump },
   { name: "folder", open: unpackDataDirectory },
 ])(
-  "a released $name ledger keeps its balances and log, and accepts a payment",
+  "a ledger from an earlier release, stored in a $name, keeps its balances and log and accepts a payment",
   async (testCase) => {
     const storageFlags = await testCase.open();
     const evenly = (line: string) => {

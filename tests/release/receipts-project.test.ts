@@ -19,8 +19,8 @@ function replaceInFile(file: string, from: string, to: string): void {
   writeFileSync(file, text.replace(from, to));
 }
 
-describe("a released project", () => {
-  test("reruns as good, and its README and manifest stay unchanged", () => {
+describe("a project created by an earlier release", () => {
+  test("reproduces its results, and its README and manifest stay unchanged", () => {
     const project = copyProject();
     const { status, stdout, stderr } = run("receipts", ["rerun", "--format", "json"], project);
     expect(status, stderr).toBe(0);
@@ -50,14 +50,14 @@ describe.each([
     audit: (copy: string) => run("receipts", ["audit", copy, "--format", "json"]),
   },
   {
-    name: "the audit.mjs that is published today",
+    name: "the currently published audit.mjs",
     audit: (copy: string) => {
       const project = copyProject();
       expect(run("receipts", ["publish", "public"], project).status).toBe(0);
       return runNode([path.join("public", "audit.mjs"), copy, "--json"], project);
     },
   },
-])("$name on a released published copy", ({ audit }) => {
+])("$name, run on a copy that an earlier release published", ({ audit }) => {
   test("finds no problem", () => {
     const { status, stdout } = audit(copyOfFixture("published"));
     expect(JSON.parse(stdout)).toMatchObject({ runs: 2, files: 23, problems: [] });
@@ -74,7 +74,7 @@ describe.each([
   });
 });
 
-test("receipts audit --rerun reproduces a released published copy", () => {
+test("receipts audit --rerun reproduces the results in a copy that an earlier release published", () => {
   const { status, stdout, stderr } = run("receipts", [
     "audit",
     copyOfFixture("published"),

@@ -53,7 +53,7 @@ const stateReaders = {
   },
 };
 
-/** Links of release ebc0129, each with the facts that the released pages showed for it. */
+/** Share links that release ebc0129 created. `shows` is the page state that the link restored in that release. */
 const links: readonly {
   readonly kind: keyof typeof stateReaders;
   readonly name: string;

@@ -33,7 +33,7 @@ export type ProgramName = Exclude<PackageName, "@receipts/astro">;
 export function usageError([name, ...args]: readonly string[]): string | undefined {
   const parse = <Context extends object>(program: Program<Context>) => {
     const parsed = parseArguments(program, args);
-    return parsed.asks === "run" ? undefined : JSON.stringify(parsed);
+    return parsed.action === "run" ? undefined : JSON.stringify(parsed);
   };
   if (name === "yichus") return parse(shellProgram);
   if (name === "evenly") return parse(evenlyInShell);

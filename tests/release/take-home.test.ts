@@ -5,7 +5,10 @@ import { fixturePath, scratchDirectory } from "./fixture-files.ts";
 import { runNode, unpackPackage } from "./installed-packages.ts";
 import { readSiteFile } from "./support.ts";
 
-/** Unpacks an archive beside the yichus that the site publishes today, as npx does. */
+/**
+ * Unpacks a take-home archive, which is a package for rerunning one run without the repository. As npx would, it
+ * places the currently published yichus package beside the archive.
+ */
 function install(archive: Uint8Array) {
   const scratch = scratchDirectory();
   const modules = path.join(scratch, "node_modules");
@@ -23,7 +26,7 @@ function install(archive: Uint8Array) {
   };
 }
 
-test("an archive prints its program's digest only when another build runs it", () => {
+test("a rerun archive prints the digest of its original program only when a different build of the program runs it", () => {
   const {
     home: archiveDirectory,
     program: programDirectory,
@@ -43,7 +46,7 @@ test("an archive prints its program's digest only when another build runs it", (
 
 // An archive from release ebc0129 has its own rerun script and no program.json, so it cannot detect another build. It
 // reports reworded output as a difference. The patterns below match that script's messages, which never change.
-test("an archive of release ebc0129 runs today's program and gets the same verdicts", () => {
+test("a rerun archive from release ebc0129 runs the current program and gets the same verdicts", () => {
   const { home: archiveDirectory, rerun } = install(
     readFileSync(fixturePath("take-home-escrow.tgz")),
   );

@@ -19,7 +19,7 @@ function openFixture(name: string) {
 
 const admit = "admit rules.json --batch batch-3.csv --next-state state-3.csv --carry queue.json";
 
-test("a released queue is carried into the next batch with the same verdicts and state", () => {
+test("a queue of deferred operations from an earlier release is carried into the next batch with the same verdicts and state", () => {
   const { yichus, readText } = openFixture("carry");
   const { status, stdout } = yichus(`${admit} --state state-2.csv --format json`);
   expect(status).toBe(0);
@@ -36,14 +36,14 @@ test("a released queue is carried into the next batch with the same verdicts and
   expect(JSON.parse(readText("queue.json"))).toMatchObject(queue);
 });
 
-test("a released queue with a stale state exits with 2 and writes nothing", () => {
+test("carrying a queue from an earlier release with a stale state exits with code 2 and writes nothing", () => {
   const { yichus, readText, resolvePath } = openFixture("carry");
   expect(yichus(`${admit} --state state-1.csv`).status).toBe(2);
   expect(readText("queue.json")).toBe(fixtureText("yichus/carry/queue.json"));
   expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
 });
 
-test("a released compact result is explained with the same amounts and operations", () => {
+test("a compact result from an earlier release is explained with the same amounts and operations", () => {
   const { yichus, readText } = openFixture("compact");
   const extractFacts = (output: string) => [...new Set(output.match(/\b(?:\d+|gift|rent|ann)\b/g))];
   const { status, stdout } = yichus("explain result.json gift");
@@ -53,11 +53,12 @@ test("a released compact result is explained with the same amounts and operation
   );
 });
 
-test("a released race result passes --expect, and fails it when a count is changed", () => {
+test("a race result from an earlier release passes --expect, and fails it when a count is changed", () => {
   const { yichus, readText, resolvePath } = openFixture("race");
   const race = "race withdraw.sql --expect result.json --format json";
   const { status, stdout, stderr } = yichus(race);
   expect(status, stderr).toBe(0);
+  // `orders` is the number of interleavings and `broken` is the number that fail.
   expect(JSON.parse(stdout).levels).toMatchObject([{ orders: "14", broken: "12" }]);
   writeFileSync(resolvePath("result.json"), readText("result.json").replaceAll('"12"', '"11"'));
   expect(yichus(race).status).toBe(1);

@@ -4,11 +4,12 @@ import os from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { importRules } from "../../scripts/checks/import-rules.ts";
-import { resolveTool } from "../../scripts/checks/list.ts";
+import { resolveTool } from "../../scripts/checks/static-checks.ts";
 import { generatedFile, renderBiomeConfig } from "../../scripts/import-rules.ts";
 import { inRoot } from "../../scripts/paths.ts";
 
-// Each violation is planted in a directory that contains only the linter's configuration.
+// Each entry has a file, an import that is forbidden in it, and part of the expected linter message. The files are
+// created in a directory that otherwise contains only the linter's configuration.
 const violations = [
   ["lib/formats/a.ts", "../../solver/index.ts", "imports no other part"],
   ["lib/formats/b.ts", "node:fs", "imports no other part"],
@@ -57,7 +58,8 @@ const violations = [
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
 ] as const;
 
-// Each cycle is closed by another kind of import. The opposite direction is always a plain import.
+// In each cycle, `first.ts` imports `second.ts` with a different kind of import. `second.ts` always uses an ordinary
+// import.
 const cycles = [
   ["value", 'import { second } from "./second.ts";'],
   ["type", 'import type { Second } from "./second.ts";'],
@@ -68,16 +70,16 @@ const cycles = [
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 for (const file of ["biome.json", generatedFile]) cpSync(inRoot(file), path.join(directory, file));
-const plantFile = (file: string, text: string) => {
+const writeSourceFile = (file: string, text: string) => {
   mkdirSync(path.dirname(path.join(directory, file)), { recursive: true });
   writeFileSync(path.join(directory, file), `${text}\n`);
 };
 for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
-  plantFile(file, `import "${imported}";`);
+  writeSourceFile(file, `import "${imported}";`);
 }
 for (const [kind, statement] of cycles) {
-  plantFile(`ledger/${kind}/first.ts`, `${statement}\nexport const first = 1;`);
-  plantFile(
+  writeSourceFile(`ledger/${kind}/first.ts`, `${statement}\nexport const first = 1;`);
+  writeSourceFile(
     `ledger/${kind}/second.ts`,
     'import { first } from "./first.ts";\nexport const second = first;\nexport type Second = number;',
   );
@@ -94,7 +96,7 @@ const { stderr } = spawnSync(
 const getDiagnostics = (file: string) =>
   stderr
     .split(/^(?=\S+:\d+:\d+ lint)/m)
-    .filter((each) => each.startsWith(`${file}:`))
+    .filter((diagnostic) => diagnostic.startsWith(`${file}:`))
     .join("\n");
 
 test.for(violations)("%s may not import %s", ([file, , message]) => {
@@ -105,7 +107,7 @@ test.for(cycles)("a cycle closed by a %s import is rejected", ([kind]) => {
   expect(getDiagnostics(`ledger/${kind}/second.ts`)).toContain("noImportCycles");
 });
 
-test("every import rule is triggered by a planted violation", () => {
+test("every import rule is triggered by one of the sample violations", () => {
   expect(importRules.filter(({ message }) => !stderr.includes(message))).toEqual([]);
 });
 
@@ -113,6 +115,6 @@ test("test files are exempt from the import rules", () => {
   expect(getDiagnostics("engine/a.test.ts")).toBe("");
 });
 
-test("the generated linter configuration matches the table", () => {
+test("the generated linter configuration matches the table of import rules", () => {
   expect(readFileSync(inRoot(generatedFile), "utf8")).toBe(renderBiomeConfig());
 });

@@ -4,7 +4,10 @@ import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts"
 import { expect, test } from "vitest";
 import { inRoot } from "../../scripts/paths.ts";
 
-/** The files outside the catalogues that may name a translated language, each with its reason. */
+/**
+ * The files outside the translation catalogues that may mention the code of a translated language, each with its
+ * reason.
+ */
 const exceptions = {
   "lib/formats/site/languages.ts": "defines the list",
   "scripts/pages/axe.ts": "loads ICU's Japanese dictionary",
@@ -17,8 +20,9 @@ const read = (file: string) => readFileSync(inRoot(file), "utf8");
 
 test("no source outside the catalogues names a translated language or compares with a language code", () => {
   const translated = languages.filter((language) => language !== defaultLanguage).join("|");
-  // A code as a string, path segment, alternative, selector, property or key.
-  const code = new RegExp(
+  // Matches a language code that is used as a string, path segment, regular expression alternative, selector, property
+  // or key.
+  const languageCodePattern = new RegExp(
     `["'\`/|(](?:${translated})["'\`/|)]|\\.(?:${translated})\\b(?!-)|[{,] (?:${translated})(?::| \\})|^ *(?:${translated}):|[=!]== "${defaultLanguage}"`,
     "m",
   );
@@ -28,7 +32,7 @@ test("no source outside the catalogues names a translated language or compares w
   )
     .filter((file) => !file.endsWith(".test.ts"))
     .filter((file) => !languages.some((language) => file.startsWith(`site/i18n/${language}/`)))
-    .filter((file) => code.test(read(file)));
+    .filter((file) => languageCodePattern.test(read(file)));
   expect(offenders.sort()).toEqual(Object.keys(exceptions));
 });
 

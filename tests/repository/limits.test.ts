@@ -5,8 +5,10 @@ const rows = readFileSync("docs/limits.md", "utf8")
   .split("\n")
   .map((line) => /^\| (.+) \| (\d+) \| `(\w+)` \| `(\S+)` \| (.+) \|$/.exec(line))
   .flatMap((match) => {
-    const [, what = "", value = "", name = "", file = "", behavior = ""] = match ?? [];
-    return match === null ? [] : [{ what, value: Number(value), name, file, behavior }];
+    const [, description = "", value = "", name = "", file = "", behavior = ""] = match ?? [];
+    return match === null
+      ? []
+      : [{ what: description, value: Number(value), name, file, behavior }];
   });
 
 /** Parses a number as the sources write it: `50_000`, `2 ** 20`, `512 * 1024`. */
@@ -21,8 +23,11 @@ test("the table in docs/limits.md has at least 30 rows", () => {
   expect(rows.length).toBeGreaterThanOrEqual(30);
 });
 
-test.each(rows)("$what: $name in $file is $value", ({ value, name, file }) => {
-  const text = readFileSync(file, "utf8");
-  const expression = new RegExp(`\\bconst ${name}(?:: number)? = ([\\d_ *]+);`).exec(text)?.[1];
-  expect(parseNumber(expression ?? "")).toBe(value);
-});
+test.each(rows)(
+  "the limit in docs/limits.md matches the source: $name in $file is $value",
+  ({ value, name, file }) => {
+    const text = readFileSync(file, "utf8");
+    const expression = new RegExp(`\\bconst ${name}(?:: number)? = ([\\d_ *]+);`).exec(text)?.[1];
+    expect(parseNumber(expression ?? "")).toBe(value);
+  },
+);

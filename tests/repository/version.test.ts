@@ -14,7 +14,8 @@ const readText = (...parts: readonly string[]) => readFileSync(inRoot(...parts),
 const readManifest = (directory: string): Manifest =>
   JSON.parse(readText(directory, "package.json"));
 
-// The placeholder for sharp has the version that Astro asks for.
+// Skip the placeholder package for sharp, because it has the version that Astro requires instead of the project's
+// version.
 const workspaces = project.workspaces.filter((directory) => !directory.endsWith("/sharp"));
 const ownNames = new Set(workspaces.map((directory) => readManifest(directory).name));
 

@@ -29,7 +29,7 @@ const listRerunnable = ({ runs }: Manifest) =>
   runs.filter(({ browser, requires }) => browser?.worker === "solver" && requires.length === 0);
 const fileGroups = ["lists", "sources", "schemas", "pages"];
 
-const fullSite = setUpSite({ draws: false });
+const fullSite = setUpSite({ rendersFrames: false });
 const openFreshTab = createSharedTab(fullSite);
 /** The site that most tests use, which has only a few runs. */
 let reducedSite: ReducedSite;
@@ -76,14 +76,18 @@ async function openOptions(): Promise<void> {
 async function runAudit(): Promise<string> {
   await page.locator("audit-here button.go").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
-  return (await status().textContent()) ?? "";
+  return (await getStatus().textContent()) ?? "";
 }
 
-function status(): Locator {
+function getStatus(): Locator {
   return page.locator("audit-here > [role=status]");
 }
 
-/** Returns the rows that have a mark, as `row served/rerun`, such as `admission/escrow bad/good`. */
+/**
+ * Returns the rows of the audit table that show this verdict mark. Each is formatted as the row's name, the verdict on
+ * its served files, and the verdict on its rerun, such as `admission/escrow bad/good`. `good` means that the bytes
+ * match, and `bad` that they differ.
+ */
 async function findRowsWithMark(mark: string): Promise<readonly string[]> {
   const rows = page.locator(`audit-here tr[data-row]:has(.mark.${mark})`);
   return rows.evaluateAll((elements) =>
@@ -119,7 +123,7 @@ test("the audit module has the exports that the audit page uses", async () => {
   expect(Object.keys(auditModule)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
 });
 
-test("an audit of the built site, run by keyboard, is good, and its report can be copied as JSON or text", async () => {
+test("an audit of the built site, started by keyboard, passes, and its report can be copied as JSON or text", async () => {
   const consoleErrors: string[] = [];
   page.on("console", (message) => {
     if (/Content Security Policy|Failed to load/i.test(message.text()))
@@ -178,7 +182,7 @@ test("the audit detects a reader's edit to a published result and attributes it 
   expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
   await page.locator("forge-file button").press("Enter");
   await expect.poll(() => indicator.textContent()).toContain("Output matches");
-  expect(await field.evaluate((it) => it === document.activeElement)).toBe(true);
+  expect(await field.evaluate((element) => element === document.activeElement)).toBe(true);
 });
 
 test("without JavaScript, the page shows a static example of a changed result with both digests", async () => {
@@ -221,8 +225,8 @@ test("the ledger runs are skipped by default, and one button reruns them", async
 
 test("an altered program marks its own file and the runs whose outputs change as bad", async () => {
   page = await openIsolatedTab(fullSite);
-  const scripts = readdirSync(path.join(reducedSite.directory, "_astro")).filter((it) =>
-    it.endsWith(".js"),
+  const scripts = readdirSync(path.join(reducedSite.directory, "_astro")).filter((name) =>
+    name.endsWith(".js"),
   );
   editSiteFiles(
     scripts.map((name) => `_astro/${name}`),
@@ -269,8 +273,8 @@ test("each mismatch is reported as bad on its own row, and anything that cannot 
   const unknownRows = new Map(
     (await findRowsWithMark("unknown")).map((row) => [row.replace(/ .*/, ""), row]),
   );
-  const dependentRuns = rerunnableRuns.filter(({ materials }) =>
-    materials.some(({ name }) => name.endsWith("/batch-sample.json")),
+  const dependentRuns = rerunnableRuns.filter(({ materials: inputs }) =>
+    inputs.some(({ name }) => name.endsWith("/batch-sample.json")),
   );
   expect([...unknownRows.keys()].sort()).toEqual(
     ["schemas", "ledger/rebuild", ...dependentRuns.map(({ id }) => id)].sort(),
@@ -301,8 +305,8 @@ test("editing an input marks the runs that read it as edited, not bad", async ()
   expect(await runAudit()).toContain("Result: edited.");
   expect(await field.inputValue()).toBe(edited);
   expect(await findRowsWithMark("bad")).toEqual([]);
-  const dependentRuns = rerunnableRuns.filter(({ materials }) =>
-    materials.some(({ name }) => name === input),
+  const dependentRuns = rerunnableRuns.filter(({ materials: inputs }) =>
+    inputs.some(({ name }) => name === input),
   );
   expect(await findRowsWithMark("edited")).toEqual(
     dependentRuns.map(({ id }) => `${id} good/edited`),
@@ -316,8 +320,8 @@ test("the result is unknown when the audit script cannot be loaded", async () =>
   await page.route("**/audit.js", (route) => route.abort());
   await page.goto(`${server.origin}${base}en/audit/`);
   await page.locator("audit-here button.go").press("Enter");
-  await status().getByText("could not be loaded").waitFor();
-  expect(await status().locator(".mark.unknown").count()).toBe(1);
+  await getStatus().getByText("could not be loaded").waitFor();
+  expect(await getStatus().locator(".mark.unknown").count()).toBe(1);
 });
 
 test("the runs share one worker, and a run that crashes it does not affect the others", async () => {
@@ -348,10 +352,10 @@ test("stopping the audit marks the unchecked runs as unknown", async () => {
   await page.goto(`${server.origin}${base}en/audit/`);
   await toggleOption("Include pages");
   await page.locator("audit-here button.go").press("Enter");
-  await status().getByText("Rerunning programs").waitFor();
+  await getStatus().getByText("Rerunning programs").waitFor();
   await page.locator("audit-here button.stop").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
-  expect(await status().textContent()).toContain("You stopped the audit");
+  expect(await getStatus().textContent()).toContain("You stopped the audit");
   expect((await findRowsWithMark("unknown")).length).toBe(rerunnableRuns.length);
   expect(await isFocused("button.go")).toBe(true);
 });

@@ -24,6 +24,7 @@ afterAll(() => {
 });
 
 test("the built site passes the audit, both as a directory and over HTTP", async () => {
+  // `folderPlace` reads a published copy from a directory, and `addressPlace` reads one from a URL.
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
   const httpReport = await audit(addressPlace(`${server.origin}${base}`));
   expect(httpReport).toMatchObject({ status: 0, problems: [] });
@@ -87,8 +88,10 @@ test("the audit names every missing file", async () => {
   });
   const reported = new Set(report.problems.map(({ name }) => name));
   // A web host may decline to serve these two files, but a directory must contain them.
-  const hostReserved = report.notChecked.filter(({ gap }) => gap === "kept by the host");
-  expect(hostReserved.map(({ sentence: message }) => message.split(":")[0])).toEqual([
+  const notServedByHost = report.notChecked.filter(
+    ({ gap: skipReason }) => skipReason === "kept by the host",
+  );
+  expect(notServedByHost.map(({ sentence: message }) => message.split(":")[0])).toEqual([
     "404.html",
     "_headers",
   ]);
@@ -114,7 +117,7 @@ function flipBit(bytes: Uint8Array<ArrayBuffer>, index: number): Uint8Array<Arra
 test("audit.mjs runs in a page and audits the site that serves it", async () => {
   const reducedSite = await createReducedSite(["admission/escrow"]);
   const host = await serveSite(reducedSite.directory, base);
-  const browser = await openBrowser(getTestBrowserArgs({ draws: false }));
+  const browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   try {
     const page = await browser.newPage();
     await page.goto(`${host.origin}${base}en/`);

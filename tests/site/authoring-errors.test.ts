@@ -14,7 +14,7 @@ const keptFiles = [post, `content/posts/ja/${slug}.mdx`, "site/pages/[language]/
 const removedDirectories = ["content/posts", "content/notes", "site/pages"];
 
 const copy = copyRepository("faults");
-const inCopy = (name: string) => path.join(copy.directory, name);
+const resolveInCopy = (name: string) => path.join(copy.directory, name);
 const readFirstSection = (name: string) =>
   readFileSync(path.join(root, name), "utf8")
     .split(/^(?=## )/m)
@@ -23,16 +23,16 @@ const readFirstSection = (name: string) =>
 const text = readFirstSection(post);
 
 beforeAll(() => {
-  for (const name of removedDirectories) rmSync(inCopy(name), { recursive: true });
-  for (const name of keptFiles) cpSync(path.join(root, name), inCopy(name));
-  for (const name of keptFiles.filter((it) => it.endsWith(".mdx")))
-    writeFileSync(inCopy(name), readFirstSection(name));
+  for (const name of removedDirectories) rmSync(resolveInCopy(name), { recursive: true });
+  for (const name of keptFiles) cpSync(path.join(root, name), resolveInCopy(name));
+  for (const name of keptFiles.filter((file) => file.endsWith(".mdx")))
+    writeFileSync(resolveInCopy(name), readFirstSection(name));
   // Empty the workers to speed up the build. These tests use no browser, and the workers, with both programs and a
   // database, are half of what a build bundles.
   for (const name of globSync("site/workers/*.worker.ts", { cwd: root }))
-    writeFileSync(inCopy(name), "");
-  cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
-  mkdirSync(inCopy("build"));
+    writeFileSync(resolveInCopy(name), "");
+  cpSync(path.join(root, "artifacts"), resolveInCopy("artifacts"), { recursive: true });
+  mkdirSync(resolveInCopy("build"));
 });
 afterAll(() => copy.remove());
 
@@ -80,14 +80,17 @@ const mistakes = [
   ["a number typed by hand", "All 34 lines cancel out.", "the number 34 is typed into the text"],
 ] as const;
 
-/** One error that a component finds during rendering, and one that is found when the text is parsed. */
+/**
+ * The two cases that are also tested in a build. A component detects the first during rendering, and the second is
+ * detected when the text is parsed.
+ */
 const buildCases = ["a pointer that matches nothing", "a number typed by hand"].map(
   (kind) => mistakes.find(([name]) => name === kind) ?? expect.fail(`No case is called "${kind}".`),
 );
 
 /** Appends a mistake to the post, and returns the location that the error must report. */
 function writeMistake(mistake: string): string {
-  writeFileSync(inCopy(post), `${text}\n${mistake}\n`);
+  writeFileSync(resolveInCopy(post), `${text}\n${mistake}\n`);
   return `${post}:${text.split("\n").length + 1}: `;
 }
 
@@ -103,11 +106,11 @@ describe("the development server", () => {
     await waitUntil(() => /http:\/\/localhost:\d+/.test(serverOutput.join("")));
     const [origin] = /http:\/\/localhost:\d+/.exec(serverOutput.join("")) ?? [];
     url = `${origin}/en/blog/${slug}/`;
-    expect(await status()).toBe(200);
+    expect(await fetchStatus()).toBe(200);
   });
   afterAll(() => server.kill());
 
-  const status = async () => (await fetch(url)).status;
+  const fetchStatus = async () => (await fetch(url)).status;
 
   async function waitUntil(condition: () => boolean | Promise<boolean>): Promise<void> {
     while (!(await condition())) {
@@ -120,7 +123,7 @@ describe("the development server", () => {
     serverOutput.length = 0;
     const location = writeMistake(mistake);
     await waitUntil(async () => {
-      await status();
+      await fetchStatus();
       return serverOutput.join("").includes(message);
     });
     await expect.poll(() => serverOutput.join("")).toContain(location);
@@ -135,7 +138,7 @@ test.each(buildCases)("%s stops the build at its line", async (_, mistake, messa
   expect(output).toContain(message);
 });
 
-/** Starts Astro without the test runner's environment, in which it would serve nothing. */
+/** Starts Astro without the test runner's environment variables, because Astro would serve nothing if they were set. */
 function spawnAstro(...args: readonly string[]): ChildProcess {
   return spawn(process.execPath, ["node_modules/astro/bin/astro.mjs", ...args], {
     cwd: copy.directory,

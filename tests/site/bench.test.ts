@@ -54,8 +54,8 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   test("says that the audit does not cover it, links to the audit page, and is linked from every footer", () => {
     expect(html).toContain(`${base}${language}/audit/`);
     expect(html).toMatch(/the audit does not cover them|監査の対象ではありません/);
-    for (const page of listContentPages().filter((each) =>
-      each.url.startsWith(`${base}${language}/`),
+    for (const page of listContentPages().filter((contentPage) =>
+      contentPage.url.startsWith(`${base}${language}/`),
     )) {
       expect(page.references, page.url).toContain(url);
     }
@@ -66,8 +66,8 @@ test("bench.json is published as checked in, and is excluded from the checksums 
   expect(readSiteFile("bench.json").toString()).toBe(text);
   expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ bench/);
   const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-  const materials = manifest.runs.flatMap((run) => run.materials.map(({ name }) => name));
-  expect(materials.filter((name) => name.startsWith("bench/"))).toEqual([]);
+  const inputNames = manifest.runs.flatMap((run) => run.materials.map(({ name }) => name));
+  expect(inputNames.filter((name) => name.startsWith("bench/"))).toEqual([]);
 });
 
 function escapeHtml(content: string): string {

@@ -31,7 +31,7 @@ const button = (name: string) => workbench().locator(`button[data-does="${name}"
 const results = () => workbench().locator(".results");
 const editorContent = () => workbench().locator(".cm-content");
 
-async function open(fragment = "", language = "en"): Promise<void> {
+async function openDemo(fragment = "", language = "en"): Promise<void> {
   await page.goto(site.url(`${language}/demos/admission/${fragment}`));
 }
 
@@ -49,7 +49,7 @@ const waitForLanguageFeatures = () =>
 const selectGeneratedBatch = () =>
   workbench().locator("input[name=batch][value=generated]").check();
 
-async function decide(settings: Readonly<Record<string, string>> = {}): Promise<void> {
+async function submitBatch(settings: Readonly<Record<string, string>> = {}): Promise<void> {
   if ("count" in settings) await selectGeneratedBatch();
   for (const [name, value] of Object.entries(settings)) await control(name).fill(value);
   await button("run").press("Enter");
@@ -63,10 +63,10 @@ async function readInterval(account: string): Promise<readonly number[]> {
   return (await row.locator("td.number").allTextContents()).map(Number);
 }
 
-describe("the admission demo's suggested experiments", () => {
+describe("the experiments that the admission demo suggests", () => {
   test("the sample batch gives the published bytes, and the Decide button keeps the focus", async () => {
-    await open();
-    await decide();
+    await openDemo();
+    await submitBatch();
     expect(await waitForStatus("good")).toContain("same bytes as published");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await results().getByText("claims hold").waitFor();
@@ -76,7 +76,7 @@ describe("the admission demo's suggested experiments", () => {
   });
 
   test("a batch generated while the editor is closed appears when the editor reopens", async () => {
-    await open();
+    await openDemo();
     await button("editor").click();
     await editorContent().waitFor();
     await button("editor").click();
@@ -90,12 +90,12 @@ describe("the admission demo's suggested experiments", () => {
       .toBe(2);
   });
 
-  test("concentrating operations on one account reduces its headroom, defers more operations, and names those that reserve it", async () => {
-    await open();
-    await decide({ count: "24", hotShare: "10" });
+  test("concentrating operations on one account reduces its headroom, defers more operations, and names the operations that reserve the headroom", async () => {
+    await openDemo();
+    await submitBatch({ count: "24", hotShare: "10" });
     const deferred = async () => Number(/(\d+) deferred/.exec(await waitForStatus("edited"))?.[1]);
     const baseline = { deferred: await deferred(), interval: await readInterval("D") };
-    await decide({ hotShare: "100" });
+    await submitBatch({ hotShare: "100" });
     await expect.poll(deferred).toBeGreaterThan(baseline.deferred);
     const headroom = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
     expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.interval));
@@ -104,9 +104,9 @@ describe("the admission demo's suggested experiments", () => {
   });
 
   test("a search that exceeds its bound is marked inconclusive by text, shape and colour", async () => {
-    await open();
+    await openDemo();
     await control("parity").check();
-    await decide({ count: "24", hotShare: "100" });
+    await submitBatch({ count: "24", hotShare: "100" });
     expect(await waitForStatus("inconclusive")).toContain(
       "search bound exhausted. t1 is inconclusive: 24",
     );
@@ -125,7 +125,7 @@ describe("the admission demo's suggested experiments", () => {
   ])(
     "the edit %s reports model drift and marks its line in the editor",
     async (edit, driftMessage) => {
-      await open();
+      await openDemo();
       await button(edit).press("Enter");
       expect(await waitForStatus("inconclusive")).toContain(driftMessage);
       expect(await waitForStatus("edited")).toContain("the handlers");
@@ -148,7 +148,7 @@ describe("the admission demo's suggested experiments", () => {
 
   test("the Decide button, the verdict and the whole editor fit a 1280 by 800 window", async () => {
     page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
-    await open();
+    await openDemo();
     await button("credit-twice").press("Enter");
     await waitForStatus("inconclusive");
     for (const element of [
@@ -156,21 +156,23 @@ describe("the admission demo's suggested experiments", () => {
       workbench().locator(".said"),
       workbench().locator(".cm-editor"),
     ]) {
-      const { top, bottom } = await element.evaluate((it) => it.getBoundingClientRect().toJSON());
+      const { top, bottom } = await element.evaluate((element) =>
+        element.getBoundingClientRect().toJSON(),
+      );
       expect(top).toBeGreaterThanOrEqual(0);
       expect(bottom).toBeLessThanOrEqual(800);
     }
   });
 
   test("deleting the handler's guard changes no verdict", async () => {
-    await open();
+    await openDemo();
     await button("delete-the-guard").press("Enter");
     expect(await waitForStatus("edited")).toContain("only the input digests differ");
     expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
   test("a batch of 8190 operations can be cancelled, and its result is summarized by account", async () => {
-    await open();
+    await openDemo();
     // Press the cancel button from inside the page as soon as it appears. On a slow machine, the result could arrive
     // before the test presses it.
     await workbench().evaluate((host) => {
@@ -182,10 +184,10 @@ describe("the admission demo's suggested experiments", () => {
         cancel.click();
       }).observe(host, { attributes: true, childList: true, subtree: true });
     });
-    await decide({ count: "8190" });
+    await submitBatch({ count: "8190" });
     expect(await waitForStatus("unknown")).toContain("Stopped before the solver finished");
     expect(await button("run").evaluate(isFocused)).toBe(true);
-    await decide();
+    await submitBatch();
     await results().getByText("The first 100 of 8190 operations:").waitFor();
     const sums = await results()
       .locator(".accounts tbody tr")
@@ -200,7 +202,7 @@ describe("the admission demo's suggested experiments", () => {
 
 describe("the admission demo's editor", () => {
   test("underlines and lists errors, shows types, and releases the focus on Tab", async () => {
-    await open();
+    await openDemo();
     await button("editor").press("Enter");
     await editorContent().waitFor();
     await workbench().locator("[role=tab][aria-selected=true]").press("ArrowRight");
@@ -239,7 +241,7 @@ describe("the admission demo's editor", () => {
   });
 
   test("keeps the focus on a listed problem when the sources are checked again", async () => {
-    await open();
+    await openDemo();
     await button("editor").press("Enter");
     await editorContent().press("Control+End");
     await page.keyboard.type("x");
@@ -251,13 +253,13 @@ describe("the admission demo's editor", () => {
       host.dispatchEvent(new Event("change"));
       return diagnostic;
     });
-    await expect.poll(() => focused.evaluate((it) => it?.isConnected)).toBe(false);
+    await expect.poll(() => focused.evaluate((element) => element?.isConnected)).toBe(false);
     await page.keyboard.press("Enter");
     expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
   });
 
   test("reports a misspelled name, goes to a definition, and renames it in three files", async () => {
-    await open();
+    await openDemo();
     await button("editor").press("Enter");
     await editorContent().waitFor();
     const tab = (name: string) => workbench().locator(`[role=tab][data-tab=${name}]`);
@@ -286,12 +288,12 @@ describe("the admission demo's editor", () => {
       await expect.poll(() => editorContent().textContent()).toContain("Payment");
       expect(await editorContent().textContent()).not.toMatch(/\bTransfer\b/);
     }
-    await decide();
+    await submitBatch();
     expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
   test("completes a name with its import, and formats the source", async () => {
-    await open();
+    await openDemo();
     await button("editor").press("Enter");
     await workbench().locator("[role=tab][data-tab=ledger]").click();
     await waitForLanguageFeatures();
@@ -316,20 +318,20 @@ describe("the admission demo's editor", () => {
   });
 
   test("shows a syntax error in the batch with its location", async () => {
-    await open();
+    await openDemo();
     await button("editor").press("Enter");
     await editorContent().click();
     await page.keyboard.press("Control+End");
     await page.keyboard.press("Backspace");
     await page.keyboard.press("Backspace");
     await workbench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
-    await decide();
+    await submitBatch();
     expect(await waitForStatus("fail")).toContain("could not run");
     expect(await results().textContent()).toContain("batch-sample.json:");
   });
 
   test("has no axe violations in either colour scheme", async () => {
-    await open("", "ja");
+    await openDemo("", "ja");
     await button("credit-twice").press("Enter");
     await waitForStatus("inconclusive");
     await workbench().locator(".marked-line").waitFor();
@@ -342,23 +344,23 @@ describe("the admission demo's editor", () => {
 describe("the admission demo's solver", () => {
   test("loads only when the controls scroll into view", async () => {
     const workerRequests = recordRequests(page, /\/editor\.worker/);
-    await open();
+    await openDemo();
     await page.waitForLoadState("networkidle");
     expect(workerRequests).toEqual([]);
     await workbench().scrollIntoViewIfNeeded();
     await expect.poll(() => workerRequests).not.toEqual([]);
-    await decide();
+    await submitBatch();
     expect(await waitForStatus("good")).toContain("same bytes as published");
   });
 });
 
 describe("a share link of the admission demo", () => {
   test("restores the settings and edits in a new page", async () => {
-    await open();
+    await openDemo();
     await button("drop-the-debit").press("Enter");
     await waitForStatus("inconclusive");
     await control("parity").check();
-    await decide({ count: "12", hotShare: "80", seed: "5", searchBound: "10" });
+    await submitBatch({ count: "12", hotShare: "80", seed: "5", searchBound: "10" });
     await expect.poll(() => page.url()).toContain("bound=10");
     await button("copy").press("Enter");
     await workbench().getByText("Link copied").waitFor();
@@ -380,11 +382,11 @@ describe("a share link of the admission demo", () => {
     const input = { source: "A", target: "B", amount: "1" };
     const batch = [{ id: markup, operation: "transfer", input }];
     const fragment = await encodeFragment({
-      settings: { recipe: undefined, parity: false, searchBound: 8 },
+      settings: { generatorParams: undefined, parity: false, searchBound: 8 },
       edit: undefined,
       texts: new Map([["batch", JSON.stringify(batch)]]),
     });
-    await open(`#${fragment}`);
+    await openDemo(`#${fragment}`);
     await results().getByText(markup).first().waitFor();
     expect(await page.locator("img[src=x], [onerror]").count()).toBe(0);
   });
@@ -396,7 +398,7 @@ describe("a share link of the admission demo", () => {
   ])(
     "with the invalid fragment %s shows an error and changes nothing",
     async (fragment, message) => {
-      await open(fragment);
+      await openDemo(fragment);
       await workbench().getByText(message).waitFor();
       expect(await workbench().locator("[role=status] *").count()).toBe(1);
       expect(await control("count").inputValue()).toBe("24");

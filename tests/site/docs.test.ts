@@ -29,7 +29,7 @@ function listLinkedFiles(text: string): string[] {
 
 describe("the built documentation", () => {
   const paths = [...files].flatMap(
-    (it) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(it)?.[1] ?? [],
+    (file) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(file)?.[1] ?? [],
   );
 
   test("has a separate page for each file in docs/", () => {
@@ -59,7 +59,7 @@ describe("the built documentation", () => {
 
   test("marks exactly the untranslated Japanese pages as English", () => {
     const translated = translations.map(getPagePath);
-    for (const path of ["docs", ...paths.filter((it) => it.startsWith("docs/"))]) {
+    for (const path of ["docs", ...paths.filter((pagePath) => pagePath.startsWith("docs/"))]) {
       const html = readBuiltText(`ja/${path}/index.html`);
       const marks = ['class="untranslated"', '<article class="prose" lang="en"'];
       const expected = translated.includes(path) ? [] : marks;
@@ -85,16 +85,19 @@ describe("the built documentation", () => {
     "describes every command and option of $name",
     (program) => {
       const sections = readBuiltText(`en/docs/reference/${program.name}.md`).split("\n## ");
-      const check = ({ name, flags, commands }: Command<never>, parentName: string): void => {
-        const section = sections.find((it) => it.startsWith(`${parentName} ${name}\n`));
+      const checkCommand = (
+        { name, flags, commands }: Command<never>,
+        parentName: string,
+      ): void => {
+        const section = sections.find((text) => text.startsWith(`${parentName} ${name}\n`));
         expect(section, name).toBeDefined();
         for (const [key, flag] of Object.entries(flags)) {
           expect(section).toContain(formatFlag(key, flag).replaceAll("|", "\\|"));
         }
-        for (const subcommand of commands) check(subcommand, `${parentName} ${name}`);
+        for (const subcommand of commands) checkCommand(subcommand, `${parentName} ${name}`);
       };
       expect(program.commands.length).toBeGreaterThan(5);
-      for (const command of program.commands) check(command, program.name);
+      for (const command of program.commands) checkCommand(command, program.name);
     },
   );
 

@@ -6,17 +6,17 @@ import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 
 // Parses the feeds as a feed reader would, using a browser's XML parser, which rejects malformed documents.
 
-type Item = { readonly id: string; readonly link: string; readonly html: string };
+type FeedItem = { readonly id: string; readonly link: string; readonly html: string };
 type Feed = {
   readonly parseError: string | undefined;
   readonly language: string | null;
-  readonly items: Item[];
+  readonly items: FeedItem[];
 };
 
 let browser: Browser;
 let page: Page;
 beforeAll(async () => {
-  browser = await openBrowser(getTestBrowserArgs({ draws: false }));
+  browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   page = await browser.newPage();
 });
 afterAll(() => browser?.close());
@@ -24,12 +24,12 @@ afterAll(() => browser?.close());
 /** Parses an RSS or Atom feed. `parseError` is the parser's message if the text is not well-formed XML. */
 function parseFeed(xml: string): Promise<Feed> {
   return page.evaluate((text) => {
-    const document_ = new DOMParser().parseFromString(text, "application/xml");
+    const xmlDocument = new DOMParser().parseFromString(text, "application/xml");
     const getText = (item: Element, name: string) => item.querySelector(name)?.textContent ?? "";
     return {
-      parseError: document_.querySelector("parsererror")?.textContent ?? undefined,
-      language: getText(document_.documentElement, "channel > language") || null,
-      items: [...document_.querySelectorAll("item, entry")].map((item) => ({
+      parseError: xmlDocument.querySelector("parsererror")?.textContent ?? undefined,
+      language: getText(xmlDocument.documentElement, "channel > language") || null,
+      items: [...xmlDocument.querySelectorAll("item, entry")].map((item) => ({
         id: getText(item, "guid, id"),
         link: item.querySelector("link")?.getAttribute("href") ?? getText(item, "link"),
         html:

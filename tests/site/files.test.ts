@@ -5,7 +5,7 @@ import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
 import { checkSite } from "../../scripts/pages/check-site.ts";
-import { pageKinds } from "../../scripts/pages/page-kinds.ts";
+import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import { getRepositoryUrl } from "../../site/data/repository-url.ts";
 import { accessibilityMessages } from "../../site/i18n/messages/accessibility.ts";
@@ -72,7 +72,7 @@ describe("the built pages", () => {
 
   test("never suggest running npx with a bare package name, which would download a third party's package", () => {
     // Source pages show their files verbatim.
-    for (const { url, html } of pages.filter((it) => !it.url.includes("/sources/"))) {
+    for (const { url, html } of pages.filter((page) => !page.url.includes("/sources/"))) {
       expect(html.match(/npx (?:yichus|evenly|receipts)\b/)?.[0], url).toBeUndefined();
     }
   });
@@ -81,7 +81,8 @@ describe("the built pages", () => {
     const sitemap = readSiteFile("sitemap-0.xml").toString();
     for (const { url } of pages.filter((page) => getLanguage(page) !== undefined)) {
       expect(sitemap, url).toMatch(new RegExp(`<loc>https?://[^<]*${url}</loc>`));
-      const entry = sitemap.split("<url>").find((it) => it.includes(`${url}</loc>`)) ?? "";
+      const entry =
+        sitemap.split("<url>").find((candidate) => candidate.includes(`${url}</loc>`)) ?? "";
       const languages = [...entry.matchAll(/hreflang="([^"]*)"/g)].map((match) => match[1]);
       expect(languages, url).toEqual(["en", "ja"]);
     }
@@ -109,11 +110,11 @@ describe("the built pages", () => {
   });
 
   test("have no line break between two Japanese characters, which would render as a space", () => {
-    const kana = "[\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Han}。、]";
-    const gap = new RegExp(`${kana}\\n\\s*${kana}`, "u");
+    const japaneseCharacter = "[\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Han}。、]";
+    const lineBreakPattern = new RegExp(`${japaneseCharacter}\\n\\s*${japaneseCharacter}`, "u");
     for (const { url, html } of pages.filter((page) => getLanguage(page) === "ja")) {
       const prose = html.replaceAll(/<(pre|code)\b[\s\S]*?<\/\1>/g, "");
-      expect(prose.match(gap)?.[0], url).toBeUndefined();
+      expect(prose.match(lineBreakPattern)?.[0], url).toBeUndefined();
       expect(prose.match(/\*\*/)?.[0], `${url} shows its Markdown`).toBeUndefined();
     }
   });
@@ -126,8 +127,8 @@ describe("the built pages", () => {
 
   test("have the size of each page kind published in evidence/weights.json", () => {
     const published = JSON.parse(readSiteFile("evidence/weights.json").toString());
-    const samplePages = pages.filter(({ url }) => pageKinds.includes(url.slice(base.length)));
-    expect(samplePages).toHaveLength(pageKinds.length);
+    const samplePages = pages.filter(({ url }) => samplePagePaths.includes(url.slice(base.length)));
+    expect(samplePages).toHaveLength(samplePagePaths.length);
     expect(published).toEqual(measurePageSizes(dist, base, samplePages));
   });
 
@@ -148,19 +149,19 @@ describe("the built pages", () => {
 
 describe("the files published beside the pages", () => {
   test("every artifact has the bytes that were accepted", () => {
-    for (const { id, products, byproducts } of manifest.runs) {
-      for (const { name, digest } of products) {
+    for (const { id, products: outputs, byproducts: capturedStreams } of manifest.runs) {
+      for (const { name, digest } of outputs) {
         expect(sha256(`artifacts/${id}/${name}`), `${id}/${name}`).toBe(digest?.sha256);
       }
-      for (const { name, digest } of byproducts) {
+      for (const { name, digest } of capturedStreams) {
         expect(sha256(`artifacts/${id}/${name}.txt`), `${id}/${name}`).toBe(digest?.sha256);
       }
     }
   });
 
   test("every published source is identical to the run's input", () => {
-    for (const { materials } of manifest.runs) {
-      for (const { name } of materials) {
+    for (const { materials: inputs } of manifest.runs) {
+      for (const { name } of inputs) {
         expect(readSiteFile(`sources/${name}`).equals(readFileSync(name)), name).toBe(true);
       }
     }

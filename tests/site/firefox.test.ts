@@ -47,7 +47,10 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
 
   const open = (path: string) => page.goto(`${server.origin}${base}${path}`);
   const click = (selector: string) => page.locator(selector).click();
-  /** Presses a button by keyboard, because a click can miss it while the lab below is still being laid out. */
+  /**
+   * Presses a button by keyboard, because a click can miss the button while the scenario editor below it is still
+   * being laid out.
+   */
   const press = async (selector: string) => {
     const button = await page.locator(selector).waitHandle();
     await button.focus();
@@ -101,14 +104,17 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await waitForElement("admission-workbench .flaws code ::-p-text(batch-sample.json)");
   });
 
-  test.each(["admission/escrow", "ledger/rebuild"])("%s gives the published bytes", async (id) => {
-    await open(`ja/runs/${id}/`);
-    await click("rerun-here button.go");
-    await waitForElement("rerun-here .mark.good");
-    expect(await count("rerun-here .mark:not(.good)")).toBe(0);
-  });
+  test.each(["admission/escrow", "ledger/rebuild"])(
+    "rerunning %s gives the published bytes",
+    async (id) => {
+      await open(`ja/runs/${id}/`);
+      await click("rerun-here button.go");
+      await waitForElement("rerun-here .mark.good");
+      expect(await count("rerun-here .mark:not(.good)")).toBe(0);
+    },
+  );
 
-  test("the interleaving lab runs a scenario, and a schedule runs on PostgreSQL in the browser", async () => {
+  test("the interleaving editor runs a scenario, and a schedule runs on PostgreSQL in the browser", async () => {
     await open("en/demos/interleavings/");
     await click("interleave-here button.edit");
     await waitForElement("interleave-here >>> .cm-content");

@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { japaneseFont, requireChromium } from "../../scripts/browser.ts";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
-import { pageKinds } from "../../scripts/pages/page-kinds.ts";
+import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { base, dist } from "../support/built-site.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { serveSite } from "./support/static-server.ts";
@@ -16,7 +16,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
 test("a Chromium that is started through a symbolic link receives clicks", async () => {
-  // Debian's commands are scripts around these executables.
+  // Debian's `chromium` commands are wrapper scripts for these executables.
   const executables = ["chromium", "chromium-headless-shell"].map(
     (name) => `/usr/lib/chromium/${name}`,
   );
@@ -45,14 +45,14 @@ test("without a Japanese font, each accessible name on a Japanese page contains 
   expect(japaneseFont.isInstalled()).toBe(false);
   const server = await serveSite(dist, base);
   onTestFinished(() => server.close());
-  const browser = await openBrowser(getTestBrowserArgs({ draws: false }));
+  const browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  const paths = new Set(pageKinds.map((kind) => kind.replace(/^\w+\//, "ja/")));
+  const paths = new Set(samplePagePaths.map((kind) => kind.replace(/^\w+\//, "ja/")));
   expect(paths.size).toBeGreaterThan(0);
-  for (const each of paths) {
-    await page.goto(`${server.origin}${base}${each}`);
+  for (const pagePath of paths) {
+    await page.goto(`${server.origin}${base}${pagePath}`);
     const report = await runAxe(page, { rules: ["label-content-name-mismatch"] });
-    expect(listViolations(report), each).toEqual([]);
+    expect(listViolations(report), pagePath).toEqual([]);
   }
 });

@@ -5,7 +5,7 @@ import { readSiteFile } from "../support/built-site.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 const openFreshTab = createSharedTab(site);
 const pageErrors: string[] = [];
 
@@ -27,8 +27,8 @@ async function open(
 }
 
 /**
- * Pages that open with an interactive widget, or hero: the path, the control, and the element that states the main
- * finding.
+ * The pages that open with a hero, an interactive widget at the top. Each entry has the page's path, the selector of
+ * the hero's control, and the selector of the element that states the page's main conclusion.
  */
 const heroes = [
   ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
@@ -38,22 +38,25 @@ const heroes = [
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
 
-describe.each(heroes)("the hero of %s", (path, controlSelector, findingSelector) => {
-  test.each(["en", "ja"])(
-    "shows its title, finding and control on a phone's first screen in %s",
-    async (language) => {
-      const page = await open(`${language}/${path}`, { viewport: { width: 390, height: 844 } });
-      for (const selector of ["h1", findingSelector, controlSelector]) {
-        const { y, height } = (await page.locator(selector).first().boundingBox()) ?? {
-          y: 844,
-          height: 1,
-        };
-        expect(y + height, selector).toBeLessThanOrEqual(844);
-      }
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    },
-  );
-});
+describe.each(heroes)(
+  "the interactive widget at the top of %s",
+  (path, controlSelector, conclusionSelector) => {
+    test.each(["en", "ja"])(
+      "shows its title, main conclusion and control on a phone's first screen in %s",
+      async (language) => {
+        const page = await open(`${language}/${path}`, { viewport: { width: 390, height: 844 } });
+        for (const selector of ["h1", conclusionSelector, controlSelector]) {
+          const { y, height } = (await page.locator(selector).first().boundingBox()) ?? {
+            y: 844,
+            height: 1,
+          };
+          expect(y + height, selector).toBeLessThanOrEqual(844);
+        }
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      },
+    );
+  },
+);
 
 describe("the relay interleavings widget", () => {
   const model = readSiteFile("artifacts/interleaving/overtaking/interleaving.json").toString();
@@ -79,7 +82,7 @@ describe("the relay interleavings widget", () => {
       await slider.press("ArrowRight");
       valueTexts.push((await slider.getAttribute("aria-valuetext")) ?? "");
     }
-    expect(valueTexts.filter((it) => it.endsWith("fails"))).toHaveLength(failingCount);
+    expect(valueTexts.filter((text) => text.endsWith("fails"))).toHaveLength(failingCount);
     await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
     await expect.poll(() => status.textContent()).toContain("An event is lost.");
     expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
@@ -92,8 +95,8 @@ describe("the relay interleavings widget", () => {
   });
 });
 
-describe("the forgery widget", () => {
-  test("steps through the forgeries by keyboard, and shows the output of each", async () => {
+describe("the widget that demonstrates ledger tampering", () => {
+  test("steps through the tampering attempts by keyboard, and shows the output of each", async () => {
     const page = await open("en/blog/the-append-only-ledger/");
     const nextButton = page.locator("forgery-steps button.go");
     const output = page.locator("forgery-steps .held samp:visible");
@@ -112,7 +115,7 @@ describe("the forgery widget", () => {
     ]);
     await nextButton.press("Enter");
     const price = page.locator("correct-bill input");
-    expect(await price.evaluate((it) => it === document.activeElement)).toBe(true);
+    expect(await price.evaluate((element) => element === document.activeElement)).toBe(true);
     const before = await page.locator("correct-bill tfoot").textContent();
     await price.press("ArrowRight");
     await expect.poll(() => page.locator("correct-bill tfoot").textContent()).not.toBe(before);
@@ -132,7 +135,7 @@ test("in the admission hero, a deferred transfer can be forced and its amount ch
   const force = page.locator('no-lock [data-force="t4"]');
   await force.press("Enter");
   await expect.poll(() => status.textContent()).toMatch(/^A is at −\d+\./);
-  expect(await force.evaluate((it) => it === document.activeElement)).toBe(true);
+  expect(await force.evaluate((element) => element === document.activeElement)).toBe(true);
   const amount = page.locator('no-lock input[data-id="t4"]');
   await amount.press("ArrowLeft");
   await amount.press("ArrowLeft");
@@ -208,9 +211,9 @@ const formerAnchors = {
 
 test.each(Object.entries(formerAnchors))("%s keeps its former anchors", (path, anchors) => {
   const html = readSiteFile(`${path}index.html`).toString();
-  expect(anchors.filter((it) => !html.includes(` id="${it}"`))).toEqual([]);
+  expect(anchors.filter((anchor) => !html.includes(` id="${anchor}"`))).toEqual([]);
 });
 
-test("the hero pages had no content security policy violation or script error", () => {
+test("the pages that open with a widget had no content security policy violation or script error", () => {
   expect(pageErrors).toEqual([]);
 });

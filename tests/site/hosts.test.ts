@@ -19,7 +19,7 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   let browser: Browser;
   beforeAll(async () => {
     if (nginx !== undefined) host = await serveWithNginx(nginx, dist, base);
-    browser = await openBrowser(getTestBrowserArgs({ draws: false }));
+    browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   });
   afterAll(async () => {
     await browser?.close();
@@ -30,8 +30,10 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
     const report = await audit(addressPlace(`${host.origin}${base}`));
     expect(report.problems).toEqual([]);
     expect(report.status).toBe(0);
-    const hostReserved = report.notChecked.filter(({ gap }) => gap === "kept by the host");
-    expect(hostReserved.map(({ sentence: message }) => message)).toEqual([
+    const notServedByHost = report.notChecked.filter(
+      ({ gap: skipReason }) => skipReason === "kept by the host",
+    );
+    expect(notServedByHost.map(({ sentence: message }) => message)).toEqual([
       "404.html: this host does not serve it. Audit a directory to check it.",
     ]);
   });
@@ -60,7 +62,7 @@ describe("over plain HTTP, as on a local network", () => {
     host = await serveSite(dist, base);
     // Localhost counts as a secure context, so use another name for this machine.
     browser = await openBrowser([
-      ...getTestBrowserArgs({ draws: false }),
+      ...getTestBrowserArgs({ rendersFrames: false }),
       "--host-resolver-rules=MAP lan.test 127.0.0.1",
     ]);
     page = await browser.newPage();

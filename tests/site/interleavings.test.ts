@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
-import { walkByKeyboard } from "./support/keyboard-walk.ts";
+import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -29,7 +29,7 @@ async function open(
   return page;
 }
 
-const getScrubber = (figure: Locator) => ({
+const getStepControls = (figure: Locator) => ({
   slider: figure.locator("schedule-scrub input"),
   status: figure.locator("schedule-scrub [role=status]"),
   currentRow: figure.locator("tr[aria-current=step]"),
@@ -43,7 +43,7 @@ test("without JavaScript, every schedule is shown as a diagram and a table", asy
     expect(await figure.locator(".turns table:visible").count()).toBe(1);
     expect(await figure.getByRole("img").getAttribute("aria-label")).toContain("1. ");
     const boxes = await figure.locator(".turns table:visible .box").allTextContents();
-    expect(boxes.filter((it) => it === "")).toEqual([]);
+    expect(boxes.filter((text) => text === "")).toEqual([]);
     const steps = Number(await figure.getAttribute("data-steps"));
     expect(await figure.locator("tr[data-step]").count()).toBe(steps + 1);
     expect(await figure.locator(".turns .column:visible").count()).toBe(steps);
@@ -58,7 +58,7 @@ test("every schedule can be stepped through by keyboard, and each step is announ
   const figures = await page.locator("//figure[contains(@class, 'schedule')]").all();
   expect(figures).toHaveLength(scheduleCount);
   for (const figure of figures) {
-    const { slider, status, currentRow } = getScrubber(figure);
+    const { slider, status, currentRow } = getStepControls(figure);
     const steps = Number(await figure.getAttribute("data-steps"));
     for (let step = 1; step <= steps; step += 1) {
       await slider.press("ArrowRight");
@@ -76,7 +76,7 @@ test("every schedule can be stepped through by keyboard, and each step is announ
 test("a URL fragment opens a schedule at a step and highlights the handler's line, and Previous goes back one step", async () => {
   const page = await open("en", { fragment: "#schedule-interleaving-lost-update:4" });
   const figure = page.locator("#schedule-interleaving-lost-update");
-  const { status, currentRow } = getScrubber(figure);
+  const { status, currentRow } = getStepControls(figure);
   await expect.poll(() => status.textContent()).toContain("violates “no withdrawal is lost”");
   expect(await page.locator(".line.now").textContent()).toContain("def withdraw(");
   await figure.getByText("Previous").press("Enter");
@@ -86,18 +86,18 @@ test("a URL fragment opens a schedule at a step and highlights the handler's lin
 
 const readSource = (path: string): string =>
   readFileSync(`content/demos/interleaving/${path}`, "utf8");
-const account = readSource("lost-update/account.bosatsu");
+const accountSource = readSource("lost-update/account.bosatsu");
 
 /** Simulates Ctrl+V without using this machine's clipboard. */
-function paste(into: Element, text: string): void {
+function paste(target: Element, text: string): void {
   const clipboardData = new DataTransfer();
   clipboardData.setData("text/plain", text);
-  into.dispatchEvent(
+  target.dispatchEvent(
     new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }),
   );
 }
 
-/** Returns keyboard helpers for the lab, the interactive scenario editor at the end of the page. */
+/** Returns keyboard helpers for the interactive scenario editor at the end of the page, which the site calls the lab. */
 function getLab(page: Page) {
   // Use XPath, because a CSS selector checks each of the page's thousands of elements for a shadow tree.
   const workbench = page.locator("//interleave-here");
@@ -130,31 +130,34 @@ function getLab(page: Page) {
   };
 }
 
-test("the lab reproduces the published result, and runs edits that fix or break the property", async () => {
+test("the scenario editor reproduces the published result, and runs edits that fix or break the property", async () => {
   const page = await open("en");
   const { workbench, status, openEditor, choose, write, run } = getLab(page);
   await openEditor();
   await run("matches the published result");
   expect(await status.textContent()).toContain("Violated: no withdrawal is lost.");
   expect(await workbench.locator("#schedule-here .turns table:visible").count()).toBe(1);
-  await getScrubber(workbench.locator("#schedule-here")).slider.press("End");
-  expect(await getScrubber(workbench.locator("#schedule-here")).status.textContent()).toContain(
+  await getStepControls(workbench.locator("#schedule-here")).slider.press("End");
+  expect(await getStepControls(workbench.locator("#schedule-here")).status.textContent()).toContain(
     "violates",
   );
 
   const steps = "  seen <- balance.read().bind()\n  balance.write(seen.sub(amount))\n";
-  expect(account).toContain(steps);
+  expect(accountSource).toContain(steps);
   const inTransaction = `  transaction((\n${steps.replace(/^/gm, "  ").trimEnd()}\n  ))\n`;
-  await write("account.bosatsu", account.replace(steps, inTransaction));
+  await write("account.bosatsu", accountSource.replace(steps, inTransaction));
   await run("Every property holds.");
   expect(await status.textContent()).toContain("edited");
 
-  await write("account.bosatsu", account.replace("seen <-", "sen <-"));
+  await write("account.bosatsu", accountSource.replace("seen <-", "sen <-"));
   await run("so nothing ran");
   expect(await status.locator("pre").textContent()).toContain("account.bosatsu:");
 
   await choose("lost-update-mended");
-  const withoutTransaction = account.replace("transaction(withdraw(amount))", "withdraw(amount)");
+  const withoutTransaction = accountSource.replace(
+    "transaction(withdraw(amount))",
+    "withdraw(amount)",
+  );
   await write("account.bosatsu", withoutTransaction);
   await run("Violated: no withdrawal is lost.");
   expect(await status.locator("pre").textContent()).toContain("UnusedImport (lint)");
@@ -166,12 +169,12 @@ test("the lab reproduces the published result, and runs edits that fix or break 
   expect(await workbench.locator("img").count()).toBe(0);
 });
 
-test("the lab's editor underlines errors in handlers and scenarios, and shows types", async () => {
+test("the scenario editor underlines errors in handlers and scenarios, and shows types", async () => {
   const page = await open("en");
   const { workbench, editor, openEditor, press, write } = getLab(page);
   await openEditor();
   await workbench.getByText("No problems.").waitFor();
-  await write("account.bosatsu", account.replace("seen.sub(amount)", "seen.sub(amuont)"));
+  await write("account.bosatsu", accountSource.replace("seen.sub(amount)", "seen.sub(amuont)"));
   await workbench.locator(".flaws button", { hasText: "amuont" }).waitFor();
   await expect
     .poll(() => workbench.locator(".cm-lintRange-error").first().textContent())
@@ -197,17 +200,17 @@ test("the lab's editor underlines errors in handlers and scenarios, and shows ty
   expect(await editor.evaluate(hasFocusInShadow)).toBe(false);
 });
 
-test("the lab's URL restores the demo, edits and step in a new page", async () => {
+test("the scenario editor's URL restores the demo, edits and step in a new page", async () => {
   const page = await open("en");
   const { workbench, openEditor, choose, write, run } = getLab(page);
   await openEditor();
   await choose("lost-update-mended");
   await write(
     "account.bosatsu",
-    account.replace("transaction(withdraw(amount))", "withdraw(amount)"),
+    accountSource.replace("transaction(withdraw(amount))", "withdraw(amount)"),
   );
   await run("Violated: no withdrawal is lost.");
-  await getScrubber(workbench.locator("#schedule-here")).slider.press("End");
+  await getStepControls(workbench.locator("#schedule-here")).slider.press("End");
   await workbench.getByRole("button", { name: "Previous" }).press("Enter");
   await expect.poll(() => new URL(page.url()).hash).toMatch(/&step=3&account\.bosatsu=[\w-]+$/);
   const { hash } = new URL(page.url());
@@ -219,7 +222,7 @@ test("the lab's URL restores the demo, edits and step in a new page", async () =
   expect(await lab.workbench.locator("select").inputValue()).toBe(
     "interleaving/lost-update-mended",
   );
-  const { currentRow } = getScrubber(lab.workbench.locator("#schedule-here"));
+  const { currentRow } = getStepControls(lab.workbench.locator("#schedule-here"));
   await expect.poll(() => currentRow.getAttribute("data-step")).toBe("3");
   // The page shows the step first, and updates the URL only after it has compressed the edits.
   await expect.poll(() => new URL(restoredPage.url()).hash).toBe(hash);
@@ -230,7 +233,7 @@ test.each([
   ["#i1:demo=interleaving/lost-update&apart.json=<img src=x onerror=alert(1)>", "malformed"],
   ["#i1:demo=none", "malformed"],
 ])(
-  "the invalid lab fragment %s shows an error and does not open the editor",
+  "the invalid URL fragment %s shows an error and does not open the scenario editor",
   async (fragment, message) => {
     const page = await open("en", { fragment });
     const { workbench, status, editor } = getLab(page);
@@ -246,19 +249,24 @@ test("the keyboard reaches every control of the interleavings demo in document o
   await openEditor();
   await run("matches the published result");
   for (const part of ["schedule-scrub", "schedule-in-tab", "interleave-here"]) {
-    const { stops, ...rest } = await walkByKeyboard(page, part);
-    expect(rest, part).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
+    const { stops, ...rest } = await tabThroughElement(page, part);
+    expect(rest, part).toEqual({
+      unreachedControls: [],
+      outOfOrderStops: [],
+      stopsWithoutVisibleFocus: [],
+      canLeaveAndReturn: true,
+    });
     expect(stops.length, part).toBeGreaterThan(0);
   }
   // The file tabs are a single tab stop, and the arrow keys move between them.
   const tab = workbench.locator("[role=tab]");
   await tab.first().press("ArrowRight");
-  expect(await tab.nth(1).evaluate((it) => it === document.activeElement)).toBe(true);
+  expect(await tab.nth(1).evaluate((element) => element === document.activeElement)).toBe(true);
   expect(await workbench.locator(".cm-content").getAttribute("aria-label")).toBe(
     "account.properties.bosatsu",
   );
   // Space works like Enter, and the buttons do not step past either end.
-  const { status } = getScrubber(page.locator("figure.schedule").first());
+  const { status } = getStepControls(page.locator("figure.schedule").first());
   const first = page.locator("figure.schedule").first();
   await first.getByRole("button", { name: "Previous" }).press("Enter");
   expect(await status.textContent()).toContain("Step 0 of 4");
@@ -280,7 +288,7 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
   );
   const runSchedule = async (run: string) => {
     const figure = page.locator(`#schedule-interleaving-${run}`);
-    await getScrubber(figure).slider.press("ArrowRight");
+    await getStepControls(figure).slider.press("ArrowRight");
     const panel = page.locator(`#schedule-interleaving-${run} ~ schedule-in-tab`).first();
     await panel.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
     await panel.getByText("matched the model").waitFor();
@@ -290,7 +298,7 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
     expect(await figure.locator(".steps thead th").last().textContent()).toBe("PGlite");
     expect(await figure.locator(".turns .further .bad:visible").count()).toBe(0);
     // The current step stays selected, and the controls keep working.
-    const { slider, currentRow } = getScrubber(figure);
+    const { slider, currentRow } = getStepControls(figure);
     expect(await figure.locator(".turns .column.now:visible").getAttribute("data-column")).toBe(
       "1",
     );
@@ -342,9 +350,9 @@ test("a stalled database download can be cancelled", async () => {
   await panel.locator("button.go").press("Enter");
   await panel.locator("button.stop").press("Enter");
   await panel.getByText("止めました").waitFor();
-  expect(await panel.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
-    true,
-  );
+  expect(
+    await panel.locator("button.go").evaluate((element) => element === document.activeElement),
+  ).toBe(true);
 });
 
 function hasFocusInShadow(element: Element): boolean {
@@ -352,7 +360,7 @@ function hasFocusInShadow(element: Element): boolean {
   return root instanceof ShadowRoot && root.activeElement === element;
 }
 
-test("a lab run that never finishes can be cancelled", async () => {
+test("a run in the scenario editor that never finishes can be cancelled", async () => {
   const page = await open("ja");
   await page.route("**/_astro/solver.worker-*.js", (route) =>
     route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),

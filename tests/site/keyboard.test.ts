@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
-import { type KeyboardWalk, walkByKeyboard } from "./support/keyboard-walk.ts";
+import { type KeyboardWalk, tabThroughElement } from "./support/keyboard-walk.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -18,17 +18,23 @@ beforeEach(async () => {
 
 const open = (path: string) => page.goto(site.url(path));
 const expectedWalk: Omit<KeyboardWalk, "stops"> = {
-  missed: [],
-  backward: [],
-  unseen: [],
-  leaves: true,
+  unreachedControls: [],
+  outOfOrderStops: [],
+  stopsWithoutVisibleFocus: [],
+  canLeaveAndReturn: true,
 };
 
 /** Presses Tab until an element that matches the selector has the focus. Throws after 60 presses. */
 async function tabTo(selector: string): Promise<void> {
   for (let pressCount = 0; pressCount < 60; pressCount += 1) {
     await page.keyboard.press("Tab");
-    if (await page.evaluate((it) => document.activeElement?.matches(it) === true, selector)) return;
+    if (
+      await page.evaluate(
+        (candidate) => document.activeElement?.matches(candidate) === true,
+        selector,
+      )
+    )
+      return;
   }
   throw new Error(`the keyboard does not reach ${selector}`);
 }
@@ -39,11 +45,11 @@ describe("with only a keyboard", () => {
     ["the search page", "ja/search/", ".search"],
     ["the audit", "en/audit/", "audit-here"],
     ["the rerun widget", "en/runs/admission/escrow/", "rerun-here"],
-    ["the break-it gallery", "ja/demos/break-it/", "rerun-here"],
+    ["the gallery of failure examples", "ja/demos/break-it/", "rerun-here"],
   ])("%s: Tab reaches every control in order, with a visible focus", async (_, path, part) => {
     await open(path);
     await page.locator(`${part} :is(button, input)`).first().waitFor();
-    const { stops, ...rest } = await walkByKeyboard(page, part);
+    const { stops, ...rest } = await tabThroughElement(page, part);
     expect(rest).toEqual(expectedWalk);
     expect(stops.length).toBeGreaterThan(0);
   });
@@ -53,7 +59,7 @@ describe("with only a keyboard", () => {
     await page.locator("admission-workbench input[value=generated]").press("Space");
     await page.locator("admission-workbench button[data-does=editor]").press("Enter");
     await page.locator("admission-workbench .cm-content").waitFor();
-    const { stops, ...rest } = await walkByKeyboard(page, "admission-workbench");
+    const { stops, ...rest } = await tabThroughElement(page, "admission-workbench");
     expect(rest).toEqual(expectedWalk);
     for (const part of ["input hotShare", "input parity", "Decide", "Copy link", "batch-sample"]) {
       expect(stops.join("\n")).toContain(part);
@@ -78,7 +84,7 @@ describe("with only a keyboard", () => {
     expect(page.url()).toContain("parity=1");
   });
 
-  test("the break-it gallery: an example can be rerun", async () => {
+  test("the gallery of failure examples: an example can be rerun", async () => {
     await open("en/demos/break-it/");
     await tabTo("rerun-here button.go");
     await page.keyboard.press("Enter");

@@ -2,18 +2,18 @@ import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { listSiteFiles, readSiteFile } from "../support/built-site.ts";
-import { walkByKeyboard } from "./support/keyboard-walk.ts";
+import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-// Tests the live ledger in a real browser: one that is opened once and operated by keyboard, and others that fail to
-// open.
+// Tests the live ledger in a real browser. The first group of tests opens one ledger and operates it by keyboard. The
+// second group covers the ways in which opening it can fail.
 
 const path = "en/demos/ledger-live/";
 const workerScript = "**/_astro/live-ledger.worker-*.js";
 const engineFile = "**/database/engine.wasm-*.packed";
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 
 describe("the live ledger", () => {
   let context: BrowserContext;
@@ -50,7 +50,12 @@ describe("the live ledger", () => {
   async function tabTo(selector: string): Promise<void> {
     for (let pressCount = 0; pressCount < 80; pressCount += 1) {
       await page.keyboard.press("Tab");
-      if (await page.evaluate((it) => document.activeElement?.matches(it) === true, selector))
+      if (
+        await page.evaluate(
+          (candidate) => document.activeElement?.matches(candidate) === true,
+          selector,
+        )
+      )
         return;
     }
     throw new Error(`the keyboard does not reach ${selector}`);
@@ -65,20 +70,20 @@ describe("the live ledger", () => {
     page.locator(".ledger-now :is(.balances, .journals, .feed)").allTextContents();
   /** Presses a button, and returns the status message of its section. */
   async function pressAndReadStatus(
-    within: ReturnType<typeof section>,
+    container: ReturnType<typeof section>,
     name: string,
   ): Promise<string> {
-    await within.getByRole("button", { name, exact: true }).press("Enter");
-    const result = within.locator("> [role=status]").first();
+    await container.getByRole("button", { name, exact: true }).press("Enter");
+    const result = container.locator("> [role=status]").first();
     await expect.poll(async () => `${await result.textContent()}`).not.toMatch(/^(Working…)?$/);
     return (await result.textContent()) ?? "";
   }
 
   test("loads nothing until the button is pressed, then loads PostgreSQL from the same host", async () => {
-    expect(requests.filter((it) => /worker|database\//.test(it))).toEqual([]);
+    expect(requests.filter((url) => /worker|database\//.test(url))).toEqual([]);
     await open();
-    const databaseRequests = requests.filter((it) => it.includes("/database/"));
-    expect(databaseRequests.map((it) => it.replace(/.*\/|-.*/g, "")).sort()).toEqual([
+    const databaseRequests = requests.filter((url) => url.includes("/database/"));
+    expect(databaseRequests.map((url) => url.replace(/.*\/|-.*/g, "")).sort()).toEqual([
       "engine.data",
       "engine.wasm",
       "ledger.tar",
@@ -88,7 +93,7 @@ describe("the live ledger", () => {
     expect(await opened.textContent()).toContain(
       `matches the published book.json byte for byte (${bytes} bytes)`,
     );
-    expect(await opened.evaluate((it) => it.contains(document.activeElement))).toBe(true);
+    expect(await opened.evaluate((element) => element.contains(document.activeElement))).toBe(true);
     expect(await journals().count()).toBe(10);
   });
 
@@ -275,8 +280,8 @@ describe("the live ledger", () => {
   });
 
   test("allows only a single read-only statement in the SQL console", async () => {
-    const console = section("SQL console");
-    await console.locator("> summary").press("Enter");
+    const sqlConsole = section("SQL console");
+    await sqlConsole.locator("> summary").press("Enter");
     for (const [sql, message] of [
       ["select count(*) as n from journals", "Rows: 1."],
       ["select 1; delete from balances", "42601: cannot insert multiple commands"],
@@ -289,33 +294,35 @@ describe("the live ledger", () => {
       ["select * from generate_series(1, 500)", "Rows: 500 (showing the first 200)."],
       ["selec", "42601: syntax error"],
     ] as const) {
-      await console.locator("textarea").fill(sql);
-      expect(await pressAndReadStatus(console, "Run"), sql).toContain(message);
+      await sqlConsole.locator("textarea").fill(sql);
+      expect(await pressAndReadStatus(sqlConsole, "Run"), sql).toContain(message);
     }
   });
 
   test("restarts and replays every step when the reader stops an endless statement", async () => {
     const before = await readTables();
-    const console = section("SQL console");
-    await console.locator("textarea").fill("select pg_sleep(86400)");
-    await console.locator("textarea").press("Control+Enter");
-    await console.getByRole("button", { name: "Stop" }).press("Enter");
-    await console.getByText("you stopped it").waitFor();
+    const sqlConsole = section("SQL console");
+    await sqlConsole.locator("textarea").fill("select pg_sleep(86400)");
+    await sqlConsole.locator("textarea").press("Control+Enter");
+    await sqlConsole.getByRole("button", { name: "Stop" }).press("Enter");
+    await sqlConsole.getByText("you stopped it").waitFor();
     expect(await page.locator("ledger-live").getAttribute("aria-busy")).toBeNull();
-    expect(await console.textContent()).toContain("restarted, and your steps were replayed");
-    expect(await console.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
-      true,
-    );
+    expect(await sqlConsole.textContent()).toContain("restarted, and your steps were replayed");
+    expect(
+      await sqlConsole
+        .locator("button.go")
+        .evaluate((element) => element === document.activeElement),
+    ).toBe(true);
     expect(await readTables()).toEqual(before);
   });
 
   test("times out a statement after 10 seconds", async () => {
-    const console = section("SQL console");
+    const sqlConsole = section("SQL console");
     await page.clock.install();
-    await console.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
-    await console.locator("textarea").press("Control+Enter");
+    await sqlConsole.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
+    await sqlConsole.locator("textarea").press("Control+Enter");
     await page.clock.fastForward(11_000);
-    await console.getByText("timed out after 10 seconds").waitFor();
+    await sqlConsole.getByText("timed out after 10 seconds").waitFor();
   });
 
   test("starts over when replaying the saved steps leaves it unreadable", async () => {
@@ -329,18 +336,23 @@ describe("the live ledger", () => {
       "earlier steps could not be replayed",
     );
     expect(await journals().count()).toBe(10);
-    for (const it of await page.locator(".ledger-page details.part > summary").all())
-      await it.press("Enter");
+    for (const summary of await page.locator(".ledger-page details.part > summary").all())
+      await summary.press("Enter");
   });
 
   test("lets Tab reach every control in order, with a visible focus", async () => {
     await page.evaluate(() => {
-      for (const it of document.querySelectorAll<HTMLDetailsElement>(".ledger-page details")) {
-        it.open = true;
+      for (const details of document.querySelectorAll<HTMLDetailsElement>(".ledger-page details")) {
+        details.open = true;
       }
     });
-    const { stops, ...rest } = await walkByKeyboard(page, "ledger-live");
-    expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
+    const { stops, ...rest } = await tabThroughElement(page, "ledger-live");
+    expect(rest).toEqual({
+      unreachedControls: [],
+      outOfOrderStops: [],
+      stopsWithoutVisibleFocus: [],
+      canLeaveAndReturn: true,
+    });
     for (const part of ["button Add the expense", "button Verify the ledger", "button Run"]) {
       expect(stops.join("\n")).toContain(part);
     }
@@ -359,7 +371,7 @@ describe("the live ledger", () => {
 
   test("has made no cross-origin request and caused no console error", () => {
     expect(pageErrors).toEqual([]);
-    expect(requests.filter((it) => !it.startsWith(site.origin))).toEqual([]);
+    expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);
   });
 });
 
@@ -401,7 +413,7 @@ describe("the live ledger explains why it did not open", () => {
     await page.locator("ledger-live button.stop").press("Enter");
     await expectFailure(/Stopped/);
     const openButton = page.locator("ledger-live button.go");
-    expect(await openButton.evaluate((it) => it === document.activeElement)).toBe(true);
+    expect(await openButton.evaluate((element) => element === document.activeElement)).toBe(true);
   });
 
   test("when the download stalls", async () => {

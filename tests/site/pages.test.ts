@@ -7,7 +7,7 @@ import { createSharedTab, openIsolatedTab, resizePage } from "./support/shared-t
 import { setUpSite } from "./support/site-fixture.ts";
 
 // One page of each kind in each language. Every other page uses one of the same templates.
-const kinds = [
+const samplePages = [
   ["both languages", ""],
   ["home", "en/"],
   ["home", "ja/"],
@@ -38,7 +38,7 @@ const kinds = [
 ] as const;
 
 const site = setUpSite();
-const unrenderedSite = setUpSite({ draws: false });
+const unrenderedSite = setUpSite({ rendersFrames: false });
 const openFreshTab = createSharedTab(site);
 
 describe("axe", () => {
@@ -49,7 +49,7 @@ describe("axe", () => {
   });
   afterAll(() => page.context().close());
 
-  test.each(kinds)(
+  test.each(samplePages)(
     "finds no violation on the %s page /%s, in either colour scheme",
     async (_, path) => {
       await page.goto(unrenderedSite.url(path));
@@ -57,7 +57,7 @@ describe("axe", () => {
     },
   );
 
-  test("reports planted violations, including one that occurs only in dark mode", async () => {
+  test("reports deliberately added violations, including one that occurs only in dark mode", async () => {
     await page.goto(unrenderedSite.url("en/nowhere/"));
     await page.locator("h1").evaluate((title) => {
       title.style.color = "#222";
@@ -72,31 +72,45 @@ describe("axe", () => {
   test("reports each low-contrast text among similar texts that have enough contrast", async () => {
     await page.goto(unrenderedSite.url("en/nowhere/"));
     await page.locator("main").evaluate((main) => {
-      const add = (id: string, style: string, to: Element = main) => {
-        const part = to.appendChild(document.createElement("div"));
+      const addTextElement = (id: string, style: string, parent: Element = main) => {
+        const part = parent.appendChild(document.createElement("div"));
         part.id = id;
         part.textContent = "some words";
         part.style.cssText = style;
         return part;
       };
       const grey = "background: light-dark(#333, #ccc);";
-      add("large", "color: light-dark(#888, #777); font-size: 2rem");
-      add("small", "color: light-dark(#888, #777)");
-      add("fine", "");
-      add("faded", "opacity: 0.3");
-      add("inside", "", add("ground", `${grey} color: var(--paper)`)).style.color = "var(--ink)";
-      add("below", `${grey} color: var(--paper); height: 4rem`);
-      add("above", "position: relative; top: -2rem");
+      addTextElement("large", "color: light-dark(#888, #777); font-size: 2rem");
+      addTextElement("small", "color: light-dark(#888, #777)");
+      addTextElement("fine", "");
+      addTextElement("faded", "opacity: 0.3");
+      addTextElement(
+        "inside",
+        "",
+        addTextElement("ground", `${grey} color: var(--paper)`),
+      ).style.color = "var(--ink)";
+      addTextElement("below", `${grey} color: var(--paper); height: 4rem`);
+      addTextElement("above", "position: relative; top: -2rem");
       const box = `${grey} color: light-dark(#eee, #222); height: 2rem; margin-bottom: 3rem;`;
-      add("outside", "position: relative; top: 2.5rem", add("box", box));
-      add("left", "visibility: visible", add("hidden", `${box} visibility: hidden`));
-      add("veiled", "background: light-dark(rgb(0 0 0 / 0.7), rgb(255 255 255 / 0.7))");
-      add("under", `${grey} color: var(--paper); display: inline; padding: 0 60% 4rem 0`);
-      const scrolling = add("scrolling", "position: relative; height: 4rem; overflow: auto");
+      addTextElement("outside", "position: relative; top: 2.5rem", addTextElement("box", box));
+      addTextElement(
+        "left",
+        "visibility: visible",
+        addTextElement("hidden", `${box} visibility: hidden`),
+      );
+      addTextElement("veiled", "background: light-dark(rgb(0 0 0 / 0.7), rgb(255 255 255 / 0.7))");
+      addTextElement(
+        "under",
+        `${grey} color: var(--paper); display: inline; padding: 0 60% 4rem 0`,
+      );
+      const scrolling = addTextElement(
+        "scrolling",
+        "position: relative; height: 4rem; overflow: auto",
+      );
       scrolling.tabIndex = 0;
       scrolling.textContent = "";
-      add("scrolled", "margin-top: 6rem", scrolling);
-      const paragraph = add("sentence", "");
+      addTextElement("scrolled", "margin-top: 6rem", scrolling);
+      const paragraph = addTextElement("sentence", "");
       paragraph.insertAdjacentHTML(
         "beforeend",
         ' and <a href="/">a</a> or <a id="bare" href="/">b</a>',
@@ -106,7 +120,10 @@ describe("axe", () => {
     const violations = await listViolationsInBothSchemes(page, { within: ["main"] });
     const texts = ["small", "faded", "inside", "above", "outside", "left", "veiled", "scrolled"];
     const ids = [texts, ["bare"]];
-    expect(violations.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([...ids, ...ids]);
+    expect(violations.map((violation) => violation.match(/(?<=id=")\w+/g))).toEqual([
+      ...ids,
+      ...ids,
+    ]);
   });
 });
 
@@ -132,7 +149,7 @@ function listPagesToVisit(): readonly BuiltPage[] {
   return listContentPages().filter(({ url }, index) => {
     const path = url.slice(base.length);
     if (isSample && /^\w+\/runs\/./.test(path)) return index % 7 === 0;
-    if (/^\w+\/docs\//.test(path)) return kinds.some(([, kind]) => kind === path);
+    if (/^\w+\/docs\//.test(path)) return samplePages.some(([, kind]) => kind === path);
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });
 }
@@ -152,8 +169,8 @@ describe("every page", () => {
       const hidingStyles = new CSSStyleSheet();
       hidingStyles.replaceSync(":root { display: none }");
       document.adoptedStyleSheets = [hidingStyles];
-      // Most of the site is files shown in boxes. The contents of a scrolling box whose width is independent of them
-      // cannot widen the page, so they are not laid out.
+      // Most of the site's content is files that are shown in scrolling boxes. If a box's width does not depend on its
+      // contents, the contents cannot widen the page, so their layout is skipped.
       addEventListener("DOMContentLoaded", () => {
         const scrollBoxes = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter(
           (box) => {
@@ -163,7 +180,7 @@ describe("every page", () => {
         );
         for (const box of scrollBoxes) box.style.contentVisibility = "hidden";
         // Collapsed sections count too, because a reader can open them.
-        for (const it of document.querySelectorAll("details")) it.open = true;
+        for (const details of document.querySelectorAll("details")) details.open = true;
         hidingStyles.replaceSync(":root { visibility: hidden }");
       });
     });
@@ -278,7 +295,7 @@ describe("a figure in a post", () => {
     expect(await line.locator("samp").textContent()).toMatch(/^VIOLATED .* of \d+\)$/);
     await page.keyboard.press("Escape");
     await line.waitFor({ state: "detached" });
-    expect(await figure.evaluate((it) => it === document.activeElement)).toBe(true);
+    expect(await figure.evaluate((element) => element === document.activeElement)).toBe(true);
     await figure.click();
     await line.getByRole("link").click();
     const link = page.locator(":target").first();

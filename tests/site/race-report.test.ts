@@ -9,7 +9,11 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { renderRacePage } from "../../solver/race/page/race-page.ts";
-import { buildDecidedRace, results, ruleName } from "../../solver/race/page/results.testing.ts";
+import {
+  buildDecidedRace,
+  ruleName,
+  sampleResults,
+} from "../../solver/race/page/sample-results.testing.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 
 const directory = mkdtempSync(path.join(tmpdir(), "race-report-"));
@@ -43,7 +47,7 @@ async function open(race: Race, { isStrict = false, tab = page } = {}): Promise<
 const readPart = (name: string) => page.locator(`[data-part=${name}]`).textContent();
 const press = (action: string) =>
   page.locator(`button[data-does="${action}"]`).dispatchEvent("click");
-/** Returns the participant of each step on the board. */
+/** Returns the names of the transactions that took the displayed steps, in step order. */
 const readStepOrder = async () =>
   (await page.locator(".turn .visually-hidden").allTextContents()).join("").replaceAll(": ", " ");
 
@@ -54,16 +58,16 @@ const overlapLevel = "read committed, with overlapping autocommit writes";
 test.for([
   ["passing", "read committed", "This interleaving breaks no rule."],
   ["overlap", overlapLevel, failureMessage],
-  ["later", "repeatable read", failureMessage],
+  ["brokenAtSecondLevel", "repeatable read", failureMessage],
   ["blocked", "read committed", "This interleaving fails. ben is blocked forever."],
-  ["first", "read committed", failureMessage],
+  ["stoppedAtFirstViolation", "read committed", failureMessage],
   ["undecided", "read committed", incompleteMessage],
   ["overlapUndecided", overlapLevel, incompleteMessage],
   ["empty", "read committed", "No interleaving was recorded."],
 ] as const)(
   'the report of the fixture "%s" opens at the isolation level %s',
   async ([name, level, message]) => {
-    await open(results[name]);
+    await open(sampleResults[name]);
     expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
     expect((await readPart("says"))?.trim()).toBe(message);
   },
@@ -87,14 +91,14 @@ test("yichus race --report writes a page that plays the failure, and still exits
 });
 
 test("with --strict, a database error is the failure that the page opens on", async () => {
-  await open(results.deadlock, { isStrict: true });
+  await open(sampleResults.deadlock, { isStrict: true });
   expect(await readPart("says")).toMatch(/^This interleaving fails\..* ben ended with 40P01/);
   await press("undo");
   expect(await readPart("says")).toMatch(/^Too late/);
 });
 
 test("the report can step through the failure, try another interleaving, and switch the isolation level", async () => {
-  await open(results.later);
+  await open(sampleResults.brokenAtSecondLevel);
   const failure = await readStepOrder();
   expect(failure).toBe("ana ben ben ana ");
   await page.getByRole("button", { name: "Start over" }).click();
@@ -115,10 +119,12 @@ test("the report can step through the failure, try another interleaving, and swi
   expect(await readPart("fact")).toBe("good in all 6 interleavings");
 });
 
-test.for(["first", "undecided"] as const)(
+// The report's buttons are addressed by their `data-does` value: `again` starts over, `next` runs the next step, and
+// `clearest` shows the simplest failing interleaving.
+test.for(["stoppedAtFirstViolation", "undecided"] as const)(
   'the report of the incomplete search "%s" shows no interleaving count or prediction at any step',
   async (name) => {
-    await open(results[name]);
+    await open(sampleResults[name]);
     await press("again");
     for (const _ of [1, 2, 3, 4]) {
       const text = await page.locator("#player").textContent();
@@ -133,7 +139,7 @@ test("a long race of ORM statements fits a desktop and a phone, and passes axe",
   const race = buildDecidedRace({
     names: ["ana", "ben"],
     steps: 26,
-    overlapped: { broken: [0], ends: ["ok", "ok"] },
+    overlapOutcome: { broken: [0], ends: ["ok", "ok"] },
   });
   await open(race);
   expect(await readPart("fact")).toBe("BROKEN in 495918532948102 of 495918532948104 interleavings");
@@ -142,7 +148,9 @@ test("a long race of ORM statements fits a desktop and a phone, and passes axe",
     await press("undo");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     const isLastStepVisible = await page.locator(".turn.now").evaluate((step) => {
-      const [box, board] = [step, step.parentElement].map((it) => it?.getBoundingClientRect());
+      const [box, board] = [step, step.parentElement].map((element) =>
+        element?.getBoundingClientRect(),
+      );
       return (
         box &&
         board &&
@@ -155,22 +163,26 @@ test("a long race of ORM statements fits a desktop and a phone, and passes axe",
   }
   expect(await readPart("step")).toContain(race.statements[0]?.text);
   expect(await readPart("step")).toMatch(/\$2 \(varies\)/);
-  await open(results.broken);
+  await open(sampleResults.broken);
   expect(await listViolationsInBothSchemes(page)).toEqual([]);
 });
 
 test("the report of a race of five calls has a lane for each", async () => {
   await open(buildDecidedRace({ names: ["a", "b", "c", "d", "e"], steps: 1 }));
   const getTops = (selector: string) =>
-    page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
+    page
+      .locator(selector)
+      .evaluateAll((all) => all.map((element) => element.getBoundingClientRect().top));
   expect(await getTops(".turn:first-child .lane")).toHaveLength(5);
   expect(await getTops(".turn:first-child .lane")).toEqual(await getTops(".go"));
 });
 
 test("hostile text in titles, names, SQL and values stays text", async () => {
-  const text = `</script></title></pre><!--<script>\u2028<img src=x onerror=alert(1)>&lt;"$&'`;
-  const overlapped = { broken: [0], ends: ["ok", text] };
-  await open(buildDecidedRace({ names: [text, "ben"], steps: 2, overlapped, text }));
+  const injectedText = `</script></title></pre><!--<script>\u2028<img src=x onerror=alert(1)>&lt;"$&'`;
+  const overlapOutcome = { broken: [0], ends: ["ok", injectedText] };
+  await open(
+    buildDecidedRace({ names: [injectedText, "ben"], steps: 2, overlapOutcome, injectedText }),
+  );
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator("script").count()).toBe(2);
   const selectors = [
@@ -185,12 +197,12 @@ test("hostile text in titles, names, SQL and values stays text", async () => {
     ".log",
   ];
   for (const selector of selectors) {
-    expect(await page.locator(selector).first().textContent(), selector).toContain(text);
+    expect(await page.locator(selector).first().textContent(), selector).toContain(injectedText);
   }
 });
 
 test("the report's content security policy blocks an injected script", async () => {
-  await open(results.passing);
+  await open(sampleResults.passing);
   await expect(page.addScriptTag({ content: "document.title = 'ran'" })).rejects.toThrow();
   await expect.poll(() => pageErrors.join()).toMatch(/Content Security Policy/);
   pageErrors.length = 0;
@@ -198,7 +210,7 @@ test("the report's content security policy blocks an injected script", async () 
 
 test("without JavaScript, the page has the verdict, rules, notes and failing trace", async () => {
   const tab = await browser.newPage({ javaScriptEnabled: false });
-  await open(results.first, { tab });
+  await open(sampleResults.stoppedAtFirstViolation, { tab });
   const summary = await tab.locator(".summary").textContent();
   expect(summary).toContain("BROKEN, not counted: stopped at the first violation");
   expect(summary).toContain("select sold <= 1 from shop_ticket");

@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { readSiteFile } from "../support/built-site.ts";
-import { walkByKeyboard } from "./support/keyboard-walk.ts";
+import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -30,6 +30,10 @@ async function open(
   return page;
 }
 
+/**
+ * Returns locators for the parts of a race widget. A button is found by its action: `go N` runs the next step of
+ * transaction N, `again` starts over, and `clearest` plays the simplest interleaving with the outcome.
+ */
 function getRaceWidget(page: Page, run: string) {
   const race = page.locator(`race-here[data-run="race/${run}"]`);
   const button = (action: string): Locator => race.locator(`button[data-does="${action}"]`);
@@ -37,7 +41,10 @@ function getRaceWidget(page: Page, run: string) {
   return { race, button, status, boxes: race.locator(".turn .box:not(.ghost)") };
 }
 
-/** Reads the results that the run wrote, which the pages must match. */
+/**
+ * Reads a run's results for each isolation level, which the pages must match. In them, `orders` is the number of
+ * interleavings and `broken` is the number that fail.
+ */
 const readLevels = (run: string) =>
   JSON.parse(readSiteFile(`artifacts/race/${run}/race.json`).toString()).levels;
 const [readCommittedResult, repeatableReadResult] = readLevels("last-ticket");
@@ -50,7 +57,9 @@ describe("the last-ticket race widget", () => {
     await button("go 0").focus();
     await page.keyboard.press("Enter");
     await expect.poll(() => boxes.allTextContents()).toEqual(["Ana: sees 1"]);
-    expect(await button("go 0").evaluate((it) => it === document.activeElement)).toBe(true);
+    expect(await button("go 0").evaluate((element) => element === document.activeElement)).toBe(
+      true,
+    );
     await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
     await expect
@@ -61,9 +70,16 @@ describe("the last-ticket race widget", () => {
     await button("again").press("Enter");
     expect(await boxes.count()).toBe(0);
     // The button keeps the focus even though it no longer has an effect.
-    expect(await button("again").evaluate((it) => it === document.activeElement)).toBe(true);
-    const { stops, ...rest } = await walkByKeyboard(page, "race-here");
-    expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
+    expect(await button("again").evaluate((element) => element === document.activeElement)).toBe(
+      true,
+    );
+    const { stops, ...rest } = await tabThroughElement(page, "race-here");
+    expect(rest).toEqual({
+      unreachedControls: [],
+      outOfOrderStops: [],
+      stopsWithoutVisibleFocus: [],
+      canLeaveAndReturn: true,
+    });
     expect(stops.length).toBeGreaterThan(Number(readCommittedResult.orders));
     expect(await race.locator(".way").count()).toBe(Number(readCommittedResult.orders));
   });
@@ -71,15 +87,15 @@ describe("the last-ticket race widget", () => {
   test("shows the run's count of failing interleavings at each isolation level", async () => {
     const page = await open("en/");
     const { race, button, status } = getRaceWidget(page, "last-ticket");
-    const finding = race.locator("[data-part=fact]");
-    expect(await finding.textContent()).toContain(
+    const summary = race.locator("[data-part=fact]");
+    expect(await summary.textContent()).toContain(
       `${readCommittedResult.broken} of the ${readCommittedResult.orders} interleavings`,
     );
     await button("clearest").press("Enter");
     await expect.poll(() => status.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
     await race.locator("input[type=radio]").nth(0).press("ArrowRight");
     await expect
-      .poll(() => finding.textContent())
+      .poll(() => summary.textContent())
       .toContain(
         `None of the ${repeatableReadResult.orders} interleavings sells the ticket twice.`,
       );
@@ -110,7 +126,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test.each(["en", "ja"])(
-    "fits on a phone's first screen together with its finding, in %s",
+    "fits on a phone's first screen together with its result summary, in %s",
     async (language) => {
       const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
       const { race, button, status } = getRaceWidget(page, "last-ticket");
@@ -161,7 +177,9 @@ describe("the last-ticket race widget", () => {
       });
       await button("clearest").press("Enter");
       await expect.poll(() => boxes.count()).toBe(8);
-      const animation = await boxes.last().evaluate((it) => getComputedStyle(it).animationName);
+      const animation = await boxes
+        .last()
+        .evaluate((element) => getComputedStyle(element).animationName);
       return { boxCounts: await steps.evaluate((boxCounts) => [...boxCounts]), animation };
     };
     expect(await recordPlayback("reduce")).toEqual({ boxCounts: [8], animation: "none" });
@@ -248,12 +266,12 @@ test("a cell of the anomaly table opens that anomaly at that isolation level", a
   await expect.poll(() => race.locator("input[type=radio]").nth(1).isChecked()).toBe(true);
   const cellText = (await cell.textContent()) ?? "";
   expect(await race.locator("[data-part=fact]").textContent()).toContain(cellText.split(" of ")[0]);
-  expect(await race.evaluate((it) => it.getBoundingClientRect().top)).toBeLessThan(900);
+  expect(await race.evaluate((element) => element.getBoundingClientRect().top)).toBeLessThan(900);
   expect(await page.locator("race-here:visible").count()).toBe(1);
 });
 
 test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializable&turns=0"])(
-  "the link %s shows only that anomaly, and does not promise failures where there are none",
+  "the link %s shows only that anomaly, and says that no interleaving fails",
   async (fragment) => {
     const page = await open(`en/demos/anomalies/${fragment}`);
     const visibleRace = page.locator("race-here:visible");

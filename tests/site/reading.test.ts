@@ -5,7 +5,7 @@ import { setUpSite } from "./support/site-fixture.ts";
 
 // Reads the pages under conditions that differ from the build's: in another time zone, and in print.
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 
 const pagesWithDates = ["en/", "ja/", "en/blog/", "ja/blog/the-append-only-ledger/", "en/audit/"];
 
@@ -40,7 +40,8 @@ test("a post is printed on white, with collapsed sections open, full digests and
   await page.goto(site.url("en/blog/the-append-only-ledger/"));
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
   const printed = await page.evaluate(() => {
-    const isVisible = (it: Element) => it.checkVisibility({ contentVisibilityAuto: true });
+    const isVisible = (element: Element) =>
+      element.checkVisibility({ contentVisibilityAuto: true });
     const collapsed = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
     const link = document.querySelector('.prose a[href^="http"]');
     return {

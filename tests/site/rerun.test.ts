@@ -8,7 +8,10 @@ import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
-/** One run of each quick command. Only one is a ledger command, because each ledger run starts a database. */
+/**
+ * The commands that are quick to rerun. One run of each is tested. Only one of them is a ledger command, because each
+ * ledger run starts a database.
+ */
 const commands = ["admit", "interleave", "verify-certificate", "rebuild-balances"];
 const rerunnableRuns = commands.map(
   (name) =>
@@ -18,7 +21,7 @@ const rerunnableRuns = commands.map(
 const runPage = "en/runs/admission/escrow/";
 const workerScript = "**/_astro/solver.worker-*.js";
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 const openFreshTab = createSharedTab(site);
 let page: Page;
 
@@ -61,10 +64,12 @@ async function waitForVerdict(status: Locator, mark: string): Promise<string> {
   return (await status.textContent()) ?? "";
 }
 
+// A rerun's verdict is `good` if its output matches the published bytes, `bad` if it differs, and `unknown` if the
+// rerun could not finish.
 describe("a rerun in the browser", () => {
-  test.each(rerunnableRuns)("$id gives the published bytes", async ({ id, products }) => {
+  test.each(rerunnableRuns)("$id gives the published bytes", async ({ id, products: outputs }) => {
     const statusText = await waitForVerdict(await startRerun(`en/runs/${id}/`), "good");
-    for (const { name, digest } of products) {
+    for (const { name, digest } of outputs) {
       const bytes = readSiteFile(`artifacts/${id}/${name}`).length;
       expect(statusText).toContain(`matches the published ${name} byte for byte (${bytes} bytes)`);
       expect(statusText).toContain(digest?.sha256);

@@ -3,9 +3,9 @@ import { createSearch } from "../../site/search/search.ts";
 import { readSiteFile } from "../support/built-site.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-const ledger = "blog/the-append-only-ledger/";
-const admission = "blog/admission-without-locks/";
-const watermark = "blog/why-the-watermark/";
+const ledgerPost = "blog/the-append-only-ledger/";
+const admissionPost = "blog/admission-without-locks/";
+const watermarkPost = "blog/why-the-watermark/";
 
 /** A query, and the pages that are acceptable as its first result. An anchor is compared only where one is given. */
 type SearchCase = readonly [query: string, ...pages: string[]];
@@ -14,8 +14,8 @@ const sharedCases: readonly SearchCase[] = [
   ["expectNoRace", "docs/race/expect-no-race/"],
   ["csv import", "docs/evenly/import-export/"],
   ["deploy", "docs/deploying/"],
-  ["pg_snapshot_xmin", watermark, ledger],
-  ["複式簿記", ledger],
+  ["pg_snapshot_xmin", watermarkPost, ledgerPost],
+  ["複式簿記", ledgerPost],
   ["vitest", "docs/race/expect-no-race/"],
   ["license", "docs/license/"],
 ];
@@ -24,19 +24,19 @@ const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["getting started", "docs/#getting-started"],
   ["deadlock", "demos/races/", "docs/race/verdicts/"],
-  ["double-entry", ledger],
+  ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
-  ["advisory lock", ledger],
-  ["need no lock", admission],
+  ["advisory lock", ledgerPost],
+  ["need no lock", admissionPost],
   ["soundness rules", "demos/admission/#soundness-rules"],
-  ["deferred constraint trigger", `${ledger}#three-layers-enforce-the-zero-sum`],
-  ["kuwaiti dinar", `${ledger}#amounts-are-integers-of-minor-units`],
+  ["deferred constraint trigger", `${ledgerPost}#three-layers-enforce-the-zero-sum`],
+  ["kuwaiti dinar", `${ledgerPost}#amounts-are-integers-of-minor-units`],
   // These words occur only in a former heading of that section.
-  ["letting go", `${ledger}#a-write-off-is-not-a-payment`],
+  ["letting go", `${ledgerPost}#a-write-off-is-not-a-payment`],
   ["lost update", "demos/anomalies/", "demos/interleavings/"],
-  ["wattermark", watermark],
-  ["why the watermark", watermark],
+  ["wattermark", watermarkPost],
+  ["why the watermark", watermarkPost],
 ];
 
 const japaneseCases: readonly SearchCase[] = [
@@ -46,16 +46,16 @@ const japaneseCases: readonly SearchCase[] = [
   ["デッドロック", "demos/races/", "docs/race/verdicts/"],
   ["デプロイ", "docs/deploying/"],
   ["競合状態", "docs/race/"],
-  ["ウォーターマークより下", watermark],
+  ["ウォーターマークより下", watermarkPost],
   ["チェックサム", "audit/"],
-  ["円", ledger],
+  ["円", ledgerPost],
   ["勧告的ロック", "notes/how-the-ledger-works/#ロックはidより先に取ります"],
-  ["検算", `${admission}#別のプログラムで検算します`],
-  ["残高を捨てる", `${ledger}#残高を削除して再構築します`],
-  ["端数", `${ledger}#金額は最小通貨単位の整数です`],
-  ["遅延制約トリガー", `${ledger}#合計がゼロであることを3か所で検査します`],
-  ["べきとう", `${ledger}#冪等キーはidと版から導出します`],
-  ["飛ばされる出来事", watermark],
+  ["検算", `${admissionPost}#別のプログラムで検算します`],
+  ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
+  ["端数", `${ledgerPost}#金額は最小通貨単位の整数です`],
+  ["遅延制約トリガー", `${ledgerPost}#合計がゼロであることを3か所で検査します`],
+  ["べきとう", `${ledgerPost}#冪等キーはidと版から導出します`],
+  ["飛ばされる出来事", watermarkPost],
 ];
 
 describe.each([

@@ -13,6 +13,11 @@ const files = {
   mutation: "scripts/mutation/results.json",
 } as const;
 const readResults = (kind: keyof typeof files) => readFileSync(files[kind], "utf8");
+/**
+ * The results keep their published JSON keys. `readers` are the fuzzed parsers, and `taken` and `refused` count
+ * accepted and rejected inputs. `struck` counts injected faults. In the mutation results, `kernel` is the target and
+ * `faults` counts the mutants.
+ */
 const fuzz = decodeFuzz(readResults("fuzz"));
 const faults = decodeFaults(readResults("faults"));
 const mutation = decodeMutation(readResults("mutation"));

@@ -13,17 +13,21 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { getArchivePath } from "@receipts/formats/site/take-home.ts";
+import { getArchivePath } from "@receipts/formats/site/downloads.ts";
 import { unpackTar } from "modern-tar";
 import { parse, walkSync } from "ultrahtml";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
-import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
+import { createPathWithBlockedBubblewrap, namespaceError } from "../support/blocked-bubblewrap.ts";
 import { base, dist, readSiteFile } from "../support/built-site.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
+/**
+ * The temporary directory for these tests of the take-home archives: packages that rerun one run without the
+ * repository.
+ */
 const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "taken-home-")));
 let server: SiteServer;
 beforeAll(async () => {
@@ -59,7 +63,7 @@ async function runInCleanShell(
   // `npm test` may have installed PostgreSQL below node_modules.
   const pathEntries = searchPath
     .split(path.delimiter)
-    .filter((each) => !each.includes("node_modules") || existsSync(path.join(each, "initdb")));
+    .filter((entry) => !entry.includes("node_modules") || existsSync(path.join(entry, "initdb")));
   const child = spawn("sh", ["-c", line.replaceAll(/https:\/\/[^/]+/g, server.origin)], {
     cwd: home,
     env: {
@@ -84,10 +88,10 @@ test.for(["admission/escrow", "ledger/verify-clean", "race/last-ticket", "race/s
   },
 );
 
-test("without a working bubblewrap, the sample application's archive names its sandbox and gives the same bytes", async () => {
+test("without a working bubblewrap, the sample application's rerun archive reports that it has no sandbox and gives the same bytes", async () => {
   const { output, status } = await runInCleanShell(
     readRerunCommand("race/shop/last-ticket"),
-    pathWithBlockedBubblewrap(),
+    createPathWithBlockedBubblewrap(),
   );
   expect(output).toContain(`Sandbox: none (${namespaceError})`);
   expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
@@ -116,7 +120,7 @@ test("the audit page's command reruns each combination of program and requiremen
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });
 
-test("a take-home rerun reports the first line at which an output differs", async () => {
+test("rerunning a downloaded archive reports the first line at which an output differs", async () => {
   const home = path.join(scratch, "changed");
   const archive = gunzipSync(readSiteFile(getArchivePath({ id: "admission/escrow" })));
   for (const { header, data = Buffer.of() } of await unpackTar(archive)) {

@@ -23,7 +23,7 @@ test("THIRD-PARTY.txt names no path of the build machine, and no package that on
   expect(readNotices()).not.toMatch(/^(?:shiki|typescript|feed) \d/m);
 });
 
-test("every published font is one whose notice is published", () => {
+test("every published font is in the list of fonts that have a licence notice", () => {
   const fonts = listSiteFiles().filter((file) => /\.(?:woff2?|[ot]tf)$/.test(file));
   const names = fonts.map((file) => file.replace(/^.*\/([^.]+).*(\.\w+)$/, "$1$2"));
   expect(names.sort()).toEqual(siteFonts.map(({ name }) => name).sort());

@@ -1,11 +1,11 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { pageKinds } from "../../scripts/pages/page-kinds.ts";
+import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 // Loads every kind of page without JavaScript. No page may have a non-functional control or an empty section.
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 let context: BrowserContext;
 let page: Page;
 
@@ -14,14 +14,14 @@ beforeAll(async () => {
   page = await context.newPage();
 });
 
-test.each(pageKinds)(
+test.each(samplePagePaths)(
   "without JavaScript, /%s has no visible control and no empty section",
   async (path) => {
     await page.goto(site.url(path));
     const controls = page.locator(":is(button, input, select, textarea):visible");
-    expect(await controls.evaluateAll((elements) => elements.map((it) => it.outerHTML))).toEqual(
-      [],
-    );
+    expect(
+      await controls.evaluateAll((elements) => elements.map((element) => element.outerHTML)),
+    ).toEqual([]);
     const { emptyHeadings, textLength } = await page.evaluate(measureVisibleText);
     expect(emptyHeadings).toEqual([]);
     expect(textLength).toBeGreaterThan(200);
@@ -38,26 +38,28 @@ function measureVisibleText(): {
   const getVisibleText = (root: Element): string => {
     const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     let text = "";
-    for (let it = texts.nextNode(); it !== null; it = texts.nextNode()) {
-      if (it.parentElement?.checkVisibility() === true) text += it.nodeValue?.trim() ?? "";
+    for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
+      if (node.parentElement?.checkVisibility() === true) text += node.nodeValue?.trim() ?? "";
     }
     return text;
   };
   /** Returns whether there is visible text between a heading and the next one of the same or a higher rank. */
   const hasText = (heading: Element): boolean => {
     const ranks = heading.localName === "h2" ? "h2" : "h2, h3";
-    let it = heading.nextElementSibling;
-    while (it !== null && !it.matches(ranks)) {
-      if (getVisibleText(it) !== "") return true;
-      it = it.nextElementSibling;
+    let sibling = heading.nextElementSibling;
+    while (sibling !== null && !sibling.matches(ranks)) {
+      if (getVisibleText(sibling) !== "") return true;
+      sibling = sibling.nextElementSibling;
     }
     return false;
   };
   const headings = [...main.querySelectorAll("h2, h3")].filter(
-    (it) => it.checkVisibility() && it.closest("nav, .entries, .door") === null,
+    (heading) => heading.checkVisibility() && heading.closest("nav, .entries, .door") === null,
   );
   return {
-    emptyHeadings: headings.filter((it) => !hasText(it)).map((it) => it.textContent ?? ""),
+    emptyHeadings: headings
+      .filter((heading) => !hasText(heading))
+      .map((heading) => heading.textContent ?? ""),
     textLength: getVisibleText(main).length,
   };
 }

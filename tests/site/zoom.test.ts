@@ -1,12 +1,12 @@
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
-import { pageKinds } from "../../scripts/pages/page-kinds.ts";
+import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 // Checks one page of each kind, loaded once, as a reader who needs large text sees it.
 
-const site = setUpSite({ draws: false });
+const site = setUpSite({ rendersFrames: false });
 let page: Page;
 
 beforeAll(async () => {
@@ -21,7 +21,7 @@ const sizes = [
 ] as const;
 
 /** Every second page is checked in Japanese, since both languages share their templates and style sheet. */
-const pagePaths = pageKinds.map((path, index) =>
+const pagePaths = samplePagePaths.map((path, index) =>
   index % 2 === 0 ? path : path.replace("en/", "ja/"),
 );
 
@@ -33,12 +33,12 @@ describe.each(pagePaths)("the page /%s", (path) => {
   });
 
   // This test runs first, because the others expand the collapsed sections.
-  test("has no receipt that overlaps other content, and each receipt is one line on a phone", async () => {
+  test("has no receipt (the provenance box of a result) that overlaps other content, and each receipt is one line on a phone", async () => {
     expect(await page.evaluate(findOverlappingReceipts)).toEqual([]);
     await resize(390, 844);
     const heights = await page
       .locator(".prose > .receipt summary")
-      .evaluateAll((elements) => elements.map((it) => it.getBoundingClientRect().height));
+      .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height));
     expect(heights.filter((height) => height > 40)).toEqual([]);
   });
 
@@ -55,7 +55,7 @@ describe.each(pagePaths)("the page /%s", (path) => {
   test("clips no text when zoomed or with a larger font size", async () => {
     // Collapsed sections count too, because a reader can open them.
     await page.evaluate(() => {
-      for (const it of document.querySelectorAll("details")) it.open = true;
+      for (const element of document.querySelectorAll("details")) element.open = true;
     });
     const problems: string[] = [];
     for (const { name, width, fontSize } of sizes) {
@@ -82,9 +82,14 @@ async function waitForFonts(): Promise<void> {
   await document.fonts.ready;
 }
 
-/** Returns the receipts whose box overlaps a neighbour's. */
+/**
+ * Returns the labels of the receipts that overlap a neighbouring block. A receipt is the box that shows the command
+ * and inputs behind a result.
+ */
 function findOverlappingReceipts(): readonly string[] {
-  const blocks = [...document.querySelectorAll(".prose > *")].filter((it) => it.checkVisibility());
+  const blocks = [...document.querySelectorAll(".prose > *")].filter((element) =>
+    element.checkVisibility(),
+  );
   return blocks.flatMap((receipt) => {
     if (!receipt.classList.contains("receipt")) return [];
     const box = receipt.getBoundingClientRect();
@@ -141,8 +146,8 @@ function findClippedTexts(): readonly string[] {
     if (clipEdges === undefined) continue;
     range.selectNodeContents(node);
     for (const { left, right, width } of range.getClientRects()) {
-      const isCut = left < clipEdges[0] - 1 || right > clipEdges[1] + 1;
-      if (width > 0 && isCut) problems.push(`“${node.nodeValue?.trim().slice(0, 40)}” is cut`);
+      const isClipped = left < clipEdges[0] - 1 || right > clipEdges[1] + 1;
+      if (width > 0 && isClipped) problems.push(`“${node.nodeValue?.trim().slice(0, 40)}” is cut`);
     }
   }
   return problems.slice(0, 5);

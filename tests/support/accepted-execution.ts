@@ -2,7 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { acceptedOutputs, type Execution, readMaterials } from "receipts/runs/index.ts";
 import { root } from "../../scripts/paths.ts";
 
-/** Returns a run's accepted outputs in the form of a fresh execution. */
+/** Returns a run's accepted (recorded) outputs as if the run had just been executed. `materials` holds its inputs. */
 export async function loadAcceptedExecution(run: Run): Promise<Execution> {
   const outputs = await acceptedOutputs(run);
   if (outputs === undefined) throw new Error(`${run.id} lacks some accepted outputs`);

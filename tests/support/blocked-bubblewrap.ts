@@ -5,8 +5,11 @@ import { onTestFinished } from "vitest";
 
 export const namespaceError = "bwrap: Creating new namespace failed: Operation not permitted";
 
-/** Returns a `PATH` whose `bwrap` fails as it does in a container. It lasts until the current test ends. */
-export function pathWithBlockedBubblewrap(searchPath = process.env["PATH"]): string {
+/**
+ * Returns a `PATH` whose `bwrap` is a stub that fails as bubblewrap does in a container. The stub is removed when the
+ * current test ends.
+ */
+export function createPathWithBlockedBubblewrap(searchPath = process.env["PATH"]): string {
   const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-bwrap-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const script = `#!/bin/sh\necho '${namespaceError}' >&2\nexit 1\n`;

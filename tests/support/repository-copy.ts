@@ -56,7 +56,9 @@ export function copyRepository(
       maxBuffer: 1 << 26,
     },
   );
-  for (const file of fileList.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+  for (const file of fileList
+    .split("\0")
+    .filter((trackedFile) => existsSync(path.join(root, trackedFile)))) {
     if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
   }
   linkPackages(directory);
@@ -80,7 +82,7 @@ export function copyRepository(
   };
 }
 
-/** Returns the variables that a copy inherits: none of them changes a result. */
+/** Returns the environment variables that scripts in a copy inherit from this process. None of them affects a result. */
 export function getInheritedEnv(): Readonly<Record<string, string>> {
   const { PATH = "", GOGC = "100", NODE_COMPILE_CACHE: cache } = process.env;
   return {

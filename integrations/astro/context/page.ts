@@ -5,39 +5,45 @@ import type { Messages } from "../language/english.ts";
 import { builtInMessages } from "../language/messages.ts";
 
 /** The information that a component has about the current page. */
-type Page = { readonly url: URL; readonly currentLocale?: string | undefined };
+type CurrentPage = { readonly url: URL; readonly currentLocale?: string | undefined };
 
 export type PageContext = {
   readonly language: string;
   readonly messages: Messages;
   /** Returns the URL of one of the integration's own pages. The index page's path is empty. */
-  readonly pageLink: (path: string) => string;
+  readonly getPageUrl: (path: string) => string;
   readonly getRunTitle: (run: Run) => string;
 };
 
 /** Returns a page's language and messages, chosen by the site's locales or by the prefix of its URL. */
-export function getPageContext({ url, currentLocale }: Page): PageContext {
-  const { base, languages, path, pageEnd: pageSuffix, words: messagesByLanguage } = settings;
+export function getPageContext({ url, currentLocale }: CurrentPage): PageContext {
+  const { base, languages, path, pageSuffix, messagesByLanguage } = settings;
   const relativePath = url.pathname.slice(base.length);
   const { code, prefix }: SiteLanguage =
-    languages.find((each) => each.prefix !== "" && relativePath.startsWith(each.prefix)) ??
-    languages.find((each) => each.code === currentLocale) ??
+    languages.find(
+      (language) => language.prefix !== "" && relativePath.startsWith(language.prefix),
+    ) ??
+    languages.find((language) => language.code === currentLocale) ??
     languages[0];
   return {
     language: code,
     messages: messagesByLanguage[code] ?? builtInMessages.en,
-    pageLink: (page) => `${base}${prefix}${path}${page === "" ? "" : `/${page}`}${pageSuffix}`,
+    getPageUrl: (pagePath) =>
+      `${base}${prefix}${path}${pagePath === "" ? "" : `/${pagePath}`}${pageSuffix}`,
     getRunTitle: (run) => getRunTitle(run, code),
   };
 }
 
 /** Returns the URL of a published file: an output is `artifacts/<run>/<name>`, and an input is `sources/<path>`. */
-export function fileLink(path: string): string {
+export function getFileUrl(path: string): string {
   return `${settings.base}${settings.path}/${path.split("/").map(encodeURIComponent).join("/")}`;
 }
 
-/** Returns the page and the component as its author wrote it, for error messages. */
-export function describeUsage({ url }: Page, component: string, props: object): string {
+/**
+ * Describes where a component is used, for error messages: the page's path, followed by the component's tag and
+ * attributes.
+ */
+export function describeUsage({ url }: CurrentPage, component: string, props: object): string {
   const attributes = Object.entries(props)
     .filter(([, value]) => ["string", "number"].includes(typeof value))
     .map(([name, value]) => ` ${name}=${JSON.stringify(String(value))}`);

@@ -16,17 +16,20 @@ export const readInput: ReadBytes = (name) => {
   return existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined;
 };
 
-/** Like `readInput`, but `artifacts/` stands for the directory in which the project keeps its outputs. */
+/**
+ * Reads a file like `readInput`, but resolves the prefix `artifacts/` to the directory in which the project stores its
+ * outputs.
+ */
 export const readBytes: ReadBytes = (name) =>
   readInput(name.replace(/^artifacts\//, `${settings.artifacts}/`));
 
-/** Returns every run of the project. */
+/** Returns every run (a command listed in the manifest) of the project, with the result of its latest rerun. */
 export const getPublishedRuns = createRunsReader((name) => {
   const bytes = readBytes(name);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 });
 
-/** Returns the sandbox in which a run was executed; undefined if it was not executed. */
+/** Returns the sandbox in which a run was executed, or undefined if the run was not executed. */
 export function getSandbox(id: string): Sandbox | undefined {
   return decodeSandboxes(new TextDecoder().decode(readBytes(`artifacts/${sandboxesFileName}`))).get(
     id,
@@ -40,10 +43,7 @@ export function getRunById(id: string, usage?: string): PublishedRun {
 
 const withheldCache = new WeakMap<readonly PublishedRun[], WithheldInputs>();
 
-/**
- * Returns the project's withheld inputs, which are not published. Git is queried only once for each version of the
- * manifest.
- */
+/** Returns the inputs whose content must not be published. Git is queried only once for each version of the manifest. */
 export function getWithheldInputs(): WithheldInputs {
   const publishedRuns = getPublishedRuns();
   const runs = publishedRuns.map(({ run }) => run);

@@ -10,33 +10,33 @@ import type { ViteDevServer } from "vite";
 const debounceMs = 150;
 
 /**
- * Reruns changed runs before the first page is served and whenever an input changes, then reloads open pages.
- * Logs each result that differs from the accepted one.
+ * Reruns the manifest's changed commands before the first page is served and whenever an input changes, and then
+ * reloads open pages. Logs each result that differs from the accepted (recorded) one.
  */
 export async function watchAndRerun(
   server: ViteDevServer,
   logger: AstroIntegrationLogger,
   root: string,
 ): Promise<void> {
-  let files = watchInputs(server, root);
+  let watchedFiles = watchInputs(server, root);
   let timer: NodeJS.Timeout | undefined;
-  let isBusy = false;
+  let isRunning = false;
   let isPending = false;
 
   const rerunPending = async () => {
     isPending = true;
-    if (isBusy) return;
-    isBusy = true;
+    if (isRunning) return;
+    isRunning = true;
     while (isPending) {
       isPending = false;
       await rerun(logger);
-      files = watchInputs(server, root);
+      watchedFiles = watchInputs(server, root);
       server.ws.send({ type: "full-reload" });
     }
-    isBusy = false;
+    isRunning = false;
   };
   const onChange = (file: string) => {
-    if (!files.has(path.normalize(file))) return;
+    if (!watchedFiles.has(path.normalize(file))) return;
     clearTimeout(timer);
     timer = setTimeout(() => void rerunPending(), debounceMs);
   };
@@ -46,7 +46,7 @@ export async function watchAndRerun(
 
 async function rerun(logger: AstroIntegrationLogger): Promise<void> {
   try {
-    await refresh({ tell: (line) => logger.info(line) });
+    await refresh({ log: (line) => logger.info(line) });
   } catch (error) {
     logger.error(getErrorMessage(error));
   }
@@ -60,7 +60,10 @@ function watchInputs(server: ViteDevServer, root: string): ReadonlySet<string> {
   return files;
 }
 
-/** Returns the inputs of all runs, or none if the manifest is unreadable. The rerun reports that error. */
+/**
+ * Returns the names of all runs' inputs (`materials` in the manifest). Returns an empty list if the manifest is
+ * unreadable, because the rerun reports that error.
+ */
 function readInputNames(root: string): readonly string[] {
   try {
     const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");

@@ -2,7 +2,7 @@ import type { Messages } from "../language/english.ts";
 
 /** The options of `receipts({ … })` in `astro.config.mjs`. */
 export type Options = {
-  /** The path of the integration's pages. Default: `receipts`. */
+  /** The URL path under which the integration's pages are generated. Default: `receipts`. */
   readonly path?: string;
   /** The languages of the integration's pages. Default: the site's languages, or English. */
   readonly languages?: readonly string[];

@@ -9,7 +9,7 @@ import { resolveSettings } from "./settings.ts";
 
 // Astro's own middleware removes `base` from the URL, so the plugin sees it in either form.
 test.for(["/docs", "/receipts"])(
-  "the dev server answers a published file's URL with and without the base %s",
+  "the dev server serves a published file both with and without the base path %s in its URL",
   async (base) => {
     const root = mkdtempSync(path.join(os.tmpdir(), "receipts-dev-"));
     onTestFinished(() => rmSync(root, { recursive: true, force: true }));

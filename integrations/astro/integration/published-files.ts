@@ -8,8 +8,7 @@ import type { Settings } from "./settings.ts";
 
 /** Serves the declared outputs and inputs during development, at the same URLs as a built site. */
 export function servePublishedFiles({ root, artifacts, base, path: directory }: Settings): Plugin {
-  // Astro normally removes `base` from the URL before this middleware runs, but the URL is accepted with or without
-  // it.
+  // Astro normally removes `base` from the URL before this middleware runs, but both forms of the URL are accepted.
   const prefixes = [`/${directory}/`, `${base}${directory}/`];
   return {
     name: "receipts-published-files",
@@ -37,7 +36,7 @@ export function servePublishedFiles({ root, artifacts, base, path: directory }: 
 
 type DeclaredFile = { readonly path: string; readonly type: string };
 
-const plainText = "text/plain; charset=utf-8";
+const plainTextType = "text/plain; charset=utf-8";
 
 function findDeclaredFile(root: string, artifacts: string, name: string): DeclaredFile | undefined {
   const manifest = path.join(root, "deploy-manifest.json");
@@ -51,7 +50,7 @@ function findDeclaredFile(root: string, artifacts: string, name: string): Declar
     : file;
 }
 
-/** Returns a run's inputs and outputs, keyed by their paths in a built site. */
+/** Returns a run's inputs (`materials`) and outputs (`products`), keyed by their paths in a built site. */
 function listRunFiles(
   { id, materials, products }: Run,
   runs: readonly Run[],
@@ -59,8 +58,8 @@ function listRunFiles(
 ): readonly (readonly [string, DeclaredFile])[] {
   const outputs = [
     ...products.map(({ name, mediaType }) => ({ name, type: toContentType(mediaType) })),
-    { name: "stdout.txt", type: plainText },
-    { name: "stderr.txt", type: plainText },
+    { name: "stdout.txt", type: plainTextType },
+    { name: "stderr.txt", type: plainTextType },
   ].map(
     ({ name, type }) =>
       [`artifacts/${id}/${name}`, { path: `${artifacts}/${id}/${name}`, type }] as const,
@@ -69,8 +68,8 @@ function listRunFiles(
     ...outputs,
     ...materials.map((input) => {
       const file = getInputPath(runs, input);
-      const stored = input.from === undefined ? file : file.replace(/^artifacts/, artifacts);
-      return [`sources/${input.name}`, { path: stored, type: plainText }] as const;
+      const storedPath = input.from === undefined ? file : file.replace(/^artifacts/, artifacts);
+      return [`sources/${input.name}`, { path: storedPath, type: plainTextType }] as const;
     }),
   ];
 }

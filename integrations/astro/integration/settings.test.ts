@@ -8,17 +8,22 @@ const config = {
   build: { format: "directory" },
   trailingSlash: "ignore",
 } as AstroConfig;
-const good = (text: string) => ({ en: { good: text } });
+/** Overrides the English message `good`, the label of a result that was reproduced. `bad` labels one that changed. */
+const overrideGoodLabel = (text: string) => ({ en: { good: text } });
 
 test.each<[string, Options, string]>([
-  ["neither option", {}, "reproduced"],
-  ["messages", { messages: good("new") }, "new"],
-  ["the deprecated option words", { words: good("old") }, "old"],
-  ["both messages and words", { messages: good("new"), words: good("old") }, "new"],
+  ["neither `messages` nor the deprecated `words`", {}, "reproduced"],
+  ["only `messages`", { messages: overrideGoodLabel("new") }, "new"],
+  ["only the deprecated `words`", { words: overrideGoodLabel("old") }, "old"],
+  [
+    "both `messages` and the deprecated `words`",
+    { messages: overrideGoodLabel("new"), words: overrideGoodLabel("old") },
+    "new",
+  ],
 ])(
-  "the integration resolves its messages when the options contain %s",
+  "resolveSettings picks the expected message text when the options contain %s",
   (_description, options, expected) => {
-    const { words: messagesByLanguage } = resolveSettings(options, config, {
+    const { messagesByLanguage } = resolveSettings(options, config, {
       root: "/",
       warn: expect.fail,
     });
@@ -26,10 +31,10 @@ test.each<[string, Options, string]>([
   },
 );
 
-test("a language without a full translation falls back to English, with a warning that names messages", () => {
+test("a language without a full translation falls back to English, with a warning that points to the `messages` option", () => {
   const warnings: string[] = [];
   const options = { languages: ["de"], messages: { de: { good: "reproduziert" } } };
-  const { words: messagesByLanguage } = resolveSettings(options, config, {
+  const { messagesByLanguage } = resolveSettings(options, config, {
     root: "/",
     warn: (text) => warnings.push(text),
   });

@@ -3,7 +3,7 @@ import type { Messages } from "../language/english.ts";
 import { builtInMessages, isComplete, messageKeys } from "../language/messages.ts";
 import type { Options } from "./options.ts";
 
-/** A language of the site, and the URL prefix of its pages: empty, or such as `ja/`. */
+/** A language of the site and the URL prefix of its pages. The prefix is either empty or a directory such as `ja/`. */
 export type SiteLanguage = { readonly code: string; readonly prefix: string };
 
 /** The site settings that components and pages need. */
@@ -14,17 +14,21 @@ export type Settings = {
   readonly artifacts: string;
   /** The site's base path, with slashes at both ends. */
   readonly base: string;
+  /** The URL path under which the integration's pages are generated, without leading or trailing slashes. */
   readonly path: string;
   /** The suffix of a page's URL: `/`, `.html` or empty. */
-  readonly pageEnd: string;
+  readonly pageSuffix: string;
   /** The site's URL, if it is known. */
   readonly site: string | undefined;
-  /** The first is the site's default language. */
+  /** The site's languages, starting with its default language. */
   readonly languages: readonly [SiteLanguage, ...SiteLanguage[]];
-  readonly words: Readonly<Record<string, Messages>>;
+  readonly messagesByLanguage: Readonly<Record<string, Messages>>;
 };
 
-/** Resolves the settings from the options and the site's configuration. Throws on an invalid option. */
+/**
+ * Resolves the settings from the options and the site's configuration. `words` is the deprecated name of the
+ * `messages` option. Throws on an invalid option.
+ */
 export function resolveSettings(
   { path = "receipts", languages, words = {}, messages = words }: Options,
   config: Pick<AstroConfig, "base" | "build" | "i18n" | "site" | "trailingSlash">,
@@ -38,8 +42,8 @@ export function resolveSettings(
     readonly warn: (message: string) => void;
   },
 ): Settings {
-  const trimmed = path.replace(/^\/+|\/+$/g, "");
-  if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmed)) {
+  const trimmedPath = path.replace(/^\/+|\/+$/g, "");
+  if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmedPath)) {
     throw new Error(
       `receipts({ path }): "${path}" is not a valid path. Use letters, digits, - and _, with / between segments, such as "receipts".`,
     );
@@ -49,11 +53,11 @@ export function resolveSettings(
     root,
     artifacts,
     base: `/${config.base}/`.replace(/\/+/g, "/"),
-    path: trimmed,
-    pageEnd: getPageSuffix(config),
+    path: trimmedPath,
+    pageSuffix: getPageSuffix(config),
     site: config.site,
     languages: resolvedLanguages,
-    words: Object.fromEntries(
+    messagesByLanguage: Object.fromEntries(
       resolvedLanguages.map(({ code }) => [code, resolveMessages(code, messages, warn)]),
     ),
   };
@@ -70,14 +74,14 @@ function getPageSuffix({
 /** Returns each language with its URL prefix, starting with the site's default language. */
 function resolveLanguages(
   i18n: AstroConfig["i18n"],
-  requested: readonly string[] | undefined,
+  requestedCodes: readonly string[] | undefined,
 ): Settings["languages"] {
   const locales = (i18n?.locales ?? []).map((locale) =>
     typeof locale === "string"
       ? { code: locale, path: locale }
       : { code: locale.codes[0], path: locale.path },
   );
-  const codes = requested ?? locales.map(({ code }) => code);
+  const codes = requestedCodes ?? locales.map(({ code }) => code);
   const defaultLocale = locales.find(({ code, path }) =>
     [code, path].includes(i18n?.defaultLocale ?? ""),
   );
@@ -87,10 +91,10 @@ function resolveLanguages(
     const directory = locales.find((locale) => locale.code === code)?.path ?? code;
     return { code, prefix: code === defaultCode && !isPrefixed ? "" : `${directory}/` };
   });
-  const [primary = { code: "en", prefix: "" }] = siteLanguages.filter(
+  const [defaultLanguage = { code: "en", prefix: "" }] = siteLanguages.filter(
     ({ code }) => code === defaultCode,
   );
-  return [primary, ...siteLanguages.filter(({ code }) => code !== primary.code)];
+  return [defaultLanguage, ...siteLanguages.filter(({ code }) => code !== defaultLanguage.code)];
 }
 
 function resolveMessages(
@@ -105,9 +109,9 @@ function resolveMessages(
     ...overrides[code],
   };
   if (isComplete(messages)) return messages;
-  const missing = messageKeys.filter((name) => messages[name] === undefined);
+  const missingKeys = messageKeys.filter((name) => messages[name] === undefined);
   warn(
-    `Some messages have no "${code}" translation and are shown in English. Set them with receipts({ messages: { "${code}": { … } } }): ${missing.join(", ")}.`,
+    `Some messages have no "${code}" translation and are shown in English. Set them with receipts({ messages: { "${code}": { … } } }): ${missingKeys.join(", ")}.`,
   );
   return { ...builtInMessages.en, ...messages };
 }

@@ -1,4 +1,9 @@
-export const english = {
+/**
+ * The English text of the components and pages. Sites override messages by key, so the keys are public API. The first
+ * keys label the outcome of a rerun, and each key that ends in `Means` explains that outcome. A `Lede` is a page's
+ * introduction.
+ */
+export const englishMessages = {
   good: "reproduced",
   bad: "changed",
   fail: "failed",
@@ -63,4 +68,4 @@ export const english = {
 } as const;
 
 /** All texts of the components and pages. `{…}` is a placeholder. */
-export type Messages = { readonly [Name in keyof typeof english]: string };
+export type Messages = { readonly [Name in keyof typeof englishMessages]: string };

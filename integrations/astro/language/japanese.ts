@@ -1,6 +1,7 @@
 import type { Messages } from "./english.ts";
 
-export const japanese: Messages = {
+/** The Japanese text of the components and pages. See english.ts for the meaning of each key. */
+export const japaneseMessages: Messages = {
   good: "再現済み",
   bad: "変化あり",
   fail: "失敗",

@@ -1,16 +1,16 @@
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
-import { english, type Messages } from "./english.ts";
-import { japanese } from "./japanese.ts";
+import { englishMessages, type Messages } from "./english.ts";
+import { japaneseMessages } from "./japanese.ts";
 
-export const messageKeys = Object.keys(english) as readonly (keyof Messages)[];
+export const messageKeys = Object.keys(englishMessages) as readonly (keyof Messages)[];
 
 /** The translations that ship with the integration. */
 export const builtInMessages: Readonly<Record<string, Messages>> & { readonly en: Messages } = {
-  en: english,
-  ja: japanese,
+  en: englishMessages,
+  ja: japaneseMessages,
 };
 
-/** The message that describes each sandbox. */
+/** The key of the message that describes each kind of sandbox. */
 export const sandboxMessageKeys = {
   "bubblewrap+node": "sandboxBoth",
   bubblewrap: "sandboxBubblewrap",

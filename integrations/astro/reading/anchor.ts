@@ -1,8 +1,8 @@
 import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 
 /**
- * Builds the id of a location on a run's page: a file name followed by a JSON pointer. Table headings may contain
- * spaces, which an id must not, so they are replaced.
+ * Builds the element id for a location on a run's page, from a file name and the keys of a JSON pointer. Table
+ * headings may contain spaces, which are not allowed in an id, so they are replaced.
  */
 export function buildAnchor(file: string, ...keys: readonly (string | number)[]): string {
   const segments = keys.map((key) => `/${escapePointerToken(String(key))}`);

@@ -17,7 +17,7 @@ test.each(cases)("formats the command %j as shell lines", (command, expected) =>
   expect(formatCommandLines(command).join("\n")).toBe(expected);
 });
 
-test("wraps before an argument that would exceed the column limit", () => {
+test("formatCommandLines wraps before an argument that would exceed the column limit", () => {
   const args = ["yichus", "admit", "ledger.bosatsu", "ledger.spec.bosatsu", "--batch", "b.json"];
   expect(formatCommandLines(args, 32)).toEqual([
     "yichus admit ledger.bosatsu \\",
@@ -26,7 +26,7 @@ test("wraps before an argument that would exceed the column limit", () => {
   ]);
 });
 
-test("quotes the arguments so that a shell reads them back unchanged", () => {
+test("formatCommandLines quotes the arguments so that a shell reads them back unchanged", () => {
   const args = ["it's", "a b", "$HOME", "--x", "*", "日本", "", "long".repeat(20)];
   const script = formatCommandLines(["printf", "%s\\n", ...args]).join("\n");
   expect(execFileSync("sh", ["-c", script]).toString()).toBe(`${args.join("\n")}\n`);

@@ -1,6 +1,6 @@
 /**
- * Breaks a command into lines that can be pasted into a shell. A line ends before each option and at
- * `columns` characters, not counting its backslash.
+ * Breaks a command into lines that can be pasted into a shell. A new line starts before each option, and before any
+ * argument that would make the line longer than `columns` characters. The trailing backslash is not counted.
  */
 export function formatCommandLines(command: readonly string[], columns = 56): readonly string[] {
   const [program = "", ...args] = command.map(quoteArgument);

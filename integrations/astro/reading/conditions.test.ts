@@ -1,9 +1,13 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { english } from "../language/english.ts";
+import { englishMessages } from "../language/english.ts";
 import { describeConditions } from "./conditions.ts";
 import { getInputPath } from "./runs.ts";
 
+/**
+ * A minimal manifest entry. `materials` are its inputs, `products` its outputs, and `byproducts` its captured standard
+ * output and error.
+ */
 const run: Run = {
   id: "a/b",
   title: { en: "B" },
@@ -17,28 +21,28 @@ const run: Run = {
   pages: [],
 };
 
-test("a receipt states the normalization, the tolerance and the variables, without a secret's digest", () => {
+test("describeConditions lists a run's normalization patterns, tolerance and environment variables, and omits a secret variable's digest", () => {
   const environment = [
     { name: "YEAR", value: "2025" },
     { name: "KEY", digest: { sha256: "f".repeat(64) } },
   ];
-  const inexact: Run = {
+  const inexactRun: Run = {
     ...run,
     observed: true,
     normalize: ["took .*"],
     tolerance: "1e-9",
     environment,
   };
-  expect(describeConditions(run, english)).toEqual([]);
-  expect(describeConditions(inexact, english)).toEqual([
+  expect(describeConditions(run, englishMessages)).toEqual([]);
+  expect(describeConditions(inexactRun, englishMessages)).toEqual([
     expect.stringContaining("/took .*/ was replaced"),
     expect.stringContaining("relative 1e-9"),
     "Environment: YEAR=2025, KEY (withheld: not published)",
-    english.noStderr,
+    englishMessages.noStderr,
   ]);
 });
 
-test("an input that another run writes is read from that run's outputs", () => {
+test("getInputPath resolves an input that another run writes to that run's output directory", () => {
   expect(getInputPath([run], { name: "work/x.csv", from: "a/b" })).toBe("artifacts/a/b/x.csv");
   expect(getInputPath([run], { name: "work/x.csv" })).toBe("work/x.csv");
 });

@@ -7,13 +7,19 @@ import {
 import type { Messages } from "../language/english.ts";
 import { interpolate } from "../language/messages.ts";
 
-/** Returns the label of a verdict, with a note if the outputs matched but were not compared byte for byte. */
+/**
+ * Returns the label for the outcome of a rerun. If the outputs matched (the verdict `good`) but were not compared byte
+ * for byte, the label says so.
+ */
 export function formatVerdict(run: Run, verdict: Verdict, messages: Messages): string {
-  const isQualified = verdict === "good" && isInexact(run);
-  return isQualified ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];
+  const isInexactMatch = verdict === "good" && isInexact(run);
+  return isInexactMatch ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];
 }
 
-/** Returns the notes that qualify a run's receipt: how it was compared, and what it needs besides its inputs. */
+/**
+ * Returns the notes to show beside a run's command: how its outputs were compared, and what it needs besides its input
+ * files.
+ */
 export function describeConditions(run: Run, messages: Messages): readonly string[] {
   const { normalize = [], tolerance, dependencies = [], environment = [] } = run;
   const patterns = normalize.map((pattern) => `/${pattern}/`).join(", ");

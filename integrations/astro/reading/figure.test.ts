@@ -10,6 +10,10 @@ const files = {
   "log.txt": "one\ntwo\n",
 } as const;
 
+/**
+ * Each case has a file, a selector (`at` is a JSON pointer), a kind, and either the expected pointer and value or a
+ * pattern for the expected error.
+ */
 const cases: readonly (readonly [
   keyof typeof files,
   FigureSelector,
@@ -53,7 +57,7 @@ const cases: readonly (readonly [
 ];
 
 test.each(cases)(
-  "looks up a figure in %s with the selector %j and the kind %s",
+  "findFigure returns the expected value or error for the file %s, the selector %j and the kind %s",
   (name, selector, kind, expected) => {
     const result = findFigure(
       { name, bytes: new TextEncoder().encode(files[name]) },

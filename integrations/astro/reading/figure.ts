@@ -13,7 +13,10 @@ export type FigureSelector = {
   readonly column?: string | undefined;
 };
 
-/** `count` is the number of entries in a list or table. Default: `value`. */
+/**
+ * What a `<Figure>` shows: the selected value itself (the default), or the number of entries in the selected list or
+ * table.
+ */
 export type FigureKind = "value" | "count";
 
 /** A value with the JSON pointer that it was read from. */
@@ -24,7 +27,10 @@ export type ResolvedFigure = {
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
 
-/** Returns the selected value of an output, or an error message that says what is there instead. */
+/**
+ * Returns the selected value from an output file. If there is none, returns an error message that describes what the
+ * file contains instead.
+ */
 export function findFigure(
   file: NamedBytes,
   selector: FigureSelector,
@@ -43,20 +49,20 @@ function readFigure(
   selector: FigureSelector,
   kind: FigureKind,
 ): Result<ResolvedFigure, string> {
-  const resolved = resolvePointer(selector, name, bytes);
-  if (!resolved.ok) return resolved;
-  const pointer = resolved.value;
-  const entries = kind === "count" ? countEntries(name, bytes, pointer) : undefined;
-  if (entries !== undefined) return { ok: true, value: { pointer, value: entries } };
-  const value = resultValue(name, bytes, pointer);
-  if (!value.ok)
+  const pointerResult = resolvePointer(selector, name, bytes);
+  if (!pointerResult.ok) return pointerResult;
+  const pointer = pointerResult.value;
+  const entryCount = kind === "count" ? countEntries(name, bytes, pointer) : undefined;
+  if (entryCount !== undefined) return { ok: true, value: { pointer, value: entryCount } };
+  const lookup = resultValue(name, bytes, pointer);
+  if (!lookup.ok)
     return {
       ok: false,
-      error: `no value to show at ${pointer || "the top level"}: ${value.why}`,
+      error: `no value to show at ${pointer || "the top level"}: ${lookup.why}`,
     };
   if (kind === "count")
     return { ok: false, error: `${pointer} is a single value; kind="count" needs a list` };
-  return { ok: true, value: { pointer, value: value.value } };
+  return { ok: true, value: { pointer, value: lookup.value } };
 }
 
 function resolvePointer(
@@ -68,18 +74,19 @@ function resolvePointer(
   if (at !== undefined || row === undefined || column === undefined) {
     return { ok: false, error: "pass either `at`, or both `row` and `column`" };
   }
+  // `tableOf` parses the file into rows of cells, starting with the header row.
   const [heading = [], ...rows] = isTableName(name) ? tableOf(name, bytes) : [];
   if (rows.length === 0) return { ok: false, error: `${name} is not a table with rows` };
-  const names = rows.map(([first = ""]) => first);
-  const index = names.indexOf(String(row));
+  const rowNames = rows.map(([firstCell = ""]) => firstCell);
+  const index = rowNames.indexOf(String(row));
   if (index === -1) {
-    const available = formatNames(names);
+    const availableRows = formatNames(rowNames);
     return {
       ok: false,
-      error: `no row of ${name} starts with ${row}. Available rows: ${available}`,
+      error: `no row of ${name} starts with ${row}. Available rows: ${availableRows}`,
     };
   }
-  if (names.lastIndexOf(String(row)) !== index) {
+  if (rowNames.lastIndexOf(String(row)) !== index) {
     const error = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
     return { ok: false, error };
   }
@@ -102,13 +109,16 @@ function countEntries(name: string, bytes: Uint8Array, pointer: string): number 
 const maxListedNames = 12;
 
 function formatNames(names: readonly string[]): string {
-  const listed = names.slice(0, maxListedNames).join(", ");
-  return names.length > maxListedNames ? `${listed} … (${names.length} in total)` : listed;
+  const listedNames = names.slice(0, maxListedNames).join(", ");
+  return names.length > maxListedNames
+    ? `${listedNames} … (${names.length} in total)`
+    : listedNames;
 }
 
 /**
- * Formats a value for a page in `language`. A number or numeric string uses the `Intl.NumberFormat` options if there
- * are any. Without options it keeps its digits, with a typographic minus sign. Other values are unchanged.
+ * Formats a value for a page in `language`. A number or numeric string is formatted with the `Intl.NumberFormat`
+ * options, if any are given. Without options its digits are unchanged, and a leading hyphen becomes a typographic
+ * minus sign. Other values are returned as they are.
  */
 export function formatFigureValue(
   value: ResolvedFigure["value"],
@@ -118,6 +128,6 @@ export function formatFigureValue(
   const text = String(value);
   if (!/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text)) return text;
   if (format === undefined) return text.replace(/^-/, "\u2212");
-  // Passing the string keeps every digit, which a number would round.
+  // Passing a string preserves every digit, whereas converting it to a number could round it.
   return new Intl.NumberFormat(language, format).format(text as Intl.StringNumericLiteral);
 }

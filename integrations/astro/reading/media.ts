@@ -8,7 +8,7 @@ export function isTable(mediaType: string): boolean {
   return /^text\/(csv|tab-separated-values)\b/.test(mediaType);
 }
 
-export function isPicture(mediaType: string): boolean {
+export function isImage(mediaType: string): boolean {
   return mediaType.startsWith("image/");
 }
 
@@ -18,8 +18,9 @@ export function isText(mediaType: string): boolean {
 }
 
 /**
- * Returns a media type filter for choosing a figure's output when the page names none. It accepts a table if the page
- * selects a row, otherwise JSON if the run writes any, otherwise any text.
+ * Returns the media type filter that chooses the output file for a `<Figure>` that does not name one. The filter
+ * accepts tables if the component selects a row. Otherwise it accepts JSON if any output is JSON, and any text if none
+ * is.
  */
 export function getFigureMediaFilter(
   outputs: readonly { readonly mediaType: string }[],

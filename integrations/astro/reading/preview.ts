@@ -3,7 +3,7 @@ import { jsonOf } from "receipts/results/result-value.ts";
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
 
-/** Returns the preview of an output. Bytes in an unknown encoding are shown as replacement characters. */
+/** Decodes an output file as text for a preview. Bytes in an unknown encoding are shown as replacement characters. */
 export function getPreviewText({ name, bytes }: NamedBytes): string {
   return tryRead(() => resultText(name, bytes)) ?? new TextDecoder().decode(bytes);
 }

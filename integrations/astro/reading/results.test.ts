@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { isJson, isPicture, isTable } from "./media.ts";
-import { readPictureSize } from "./picture-size.ts";
+import { readImageSize } from "./image-size.ts";
+import { isImage, isJson, isTable } from "./media.ts";
 import { selectOutput } from "./results.ts";
 import { createRunsReader, findRunOrFail } from "./runs.ts";
 
@@ -14,14 +14,18 @@ const png = new Uint8Array(
   ),
 );
 
-const run = (id: string, products: readonly (readonly [string, string])[]) => ({
+/**
+ * Creates a manifest entry. The manifest calls inputs `materials`, outputs `products`, and captured streams
+ * `byproducts`.
+ */
+const createRun = (id: string, outputs: readonly (readonly [string, string])[]) => ({
   id,
   title: { en: id },
   directory: ".",
   command: ["python3", "a.py"],
   exitCode: 0,
   materials: [],
-  products: products.map(([name, mediaType]) => ({ name, mediaType })),
+  products: outputs.map(([name, mediaType]) => ({ name, mediaType })),
   byproducts: [],
   requires: [],
   pages: [],
@@ -30,76 +34,80 @@ const run = (id: string, products: readonly (readonly [string, string])[]) => ({
 const manifest = JSON.stringify({
   schema: "receipts.manifest/1",
   runs: [
-    run("cities/plot", [
+    createRun("cities/plot", [
       ["plot.png", "image/png"],
       ["a.csv", "text/csv"],
       ["b.csv", "text/csv"],
     ]),
-    run("cities/lost", [["lost.png", "image/png"]]),
+    createRun("cities/lost", [["lost.png", "image/png"]]),
   ],
 });
 const report = JSON.stringify({
   schema: "receipts.rerun/1",
   runs: [{ id: "cities/plot", verdict: "good", findings: [] }],
 });
-const texts = new Map([
+const textFiles = new Map([
   ["deploy-manifest.json", manifest],
   ["artifacts/rerun.json", report],
 ]);
-const runs = createRunsReader((name) => texts.get(name));
-const read = (name: string) => {
+const readRuns = createRunsReader((name) => textFiles.get(name));
+const readBytes = (name: string) => {
   if (name === "artifacts/cities/plot/plot.png") return png;
   return name.endsWith(".csv") ? new TextEncoder().encode("a\n1\n") : undefined;
 };
 
-test("computes a picture's digest and size from its raw bytes", async () => {
-  const request = { name: undefined, fits: isPicture, kind: "picture" };
-  const file = await selectOutput(read, findRunOrFail(runs(), "cities/plot").run, request);
+test("selectOutput loads an image's raw bytes, from which its digest and size are computed", async () => {
+  const request = { name: undefined, acceptsMediaType: isImage, kind: "picture" };
+  const file = await selectOutput(readBytes, findRunOrFail(readRuns(), "cities/plot").run, request);
   expect(file.sha256).toBe(createHash("sha256").update(png).digest("hex"));
   expect(file.bytes).toEqual(png);
-  expect(readPictureSize(file.bytes, file.mediaType)).toEqual({ width: 1, height: 1 });
+  expect(readImageSize(file.bytes, file.mediaType)).toEqual({ width: 1, height: 1 });
 });
 
-const table = { name: undefined, fits: isTable, kind: "table" };
-const picture = { name: undefined, fits: isPicture, kind: "picture" };
+const tableRequest = { name: undefined, acceptsMediaType: isTable, kind: "table" };
+const imageRequest = { name: undefined, acceptsMediaType: isImage, kind: "picture" };
 
 test.each([
-  ["cities/plot", table, 'writes more than one table. Set product="…" to one of: a.csv, b.csv'],
   [
     "cities/plot",
-    { ...table, fits: isJson },
+    tableRequest,
+    'writes more than one table. Set product="…" to one of: a.csv, b.csv',
+  ],
+  [
+    "cities/plot",
+    { ...tableRequest, acceptsMediaType: isJson },
     "writes no table. Its outputs: plot.png, a.csv, b.csv",
   ],
-  ["cities/plot", { ...table, name: "c.csv" }, "has no output c.csv. Its outputs: plot.png"],
-  ["cities/plot", { ...picture, name: "a.csv" }, 'a.csv of "cities/plot" is text/csv'],
-  ["cities/lost", picture, "artifacts/cities/lost/lost.png does not exist"],
+  ["cities/plot", { ...tableRequest, name: "c.csv" }, "has no output c.csv. Its outputs: plot.png"],
+  ["cities/plot", { ...imageRequest, name: "a.csv" }, 'a.csv of "cities/plot" is text/csv'],
+  ["cities/lost", imageRequest, "artifacts/cities/lost/lost.png does not exist"],
 ])(
-  "%s: rejects a missing, ambiguous or mistyped output with an error that names the page",
+  "selectOutput rejects a missing, ambiguous or wrongly typed output of the run %s, with an error that names the page",
   async (id, request, message) => {
-    const result = selectOutput(read, findRunOrFail(runs(), id).run, request, "/a/: <It>");
+    const result = selectOutput(readBytes, findRunOrFail(readRuns(), id).run, request, "/a/: <It>");
     await expect(result).rejects.toThrow(message);
     await expect(result).rejects.toThrow("/a/: <It>: ");
   },
 );
 
-test("rejects an unknown run id and lists the runs in the manifest", () => {
-  expect(() => findRunOrFail(runs(), "cities/plan", "/a/: <It>")).toThrow(
+test("findRunOrFail rejects an unknown run id and lists the runs in the manifest", () => {
+  expect(() => findRunOrFail(readRuns(), "cities/plan", "/a/: <It>")).toThrow(
     '/a/: <It>: unknown run "cities/plan". Runs in the manifest: cities/plot, cities/lost',
   );
 });
 
-test("reports a run without a verdict as unknown, and reloads when the manifest changes", () => {
-  expect(runs().map(({ verdict }) => verdict)).toEqual(["good", "unknown"]);
-  const { runs: all } = decodeManifest(manifest);
-  texts.set(
+test("the runs reader gives a run that is missing from the rerun report the status unknown, and reloads when the manifest changes", () => {
+  expect(readRuns().map(({ verdict }) => verdict)).toEqual(["good", "unknown"]);
+  const { runs: manifestRuns } = decodeManifest(manifest);
+  textFiles.set(
     "deploy-manifest.json",
-    JSON.stringify({ schema: "receipts.manifest/1", runs: all.slice(1) }),
+    JSON.stringify({ schema: "receipts.manifest/1", runs: manifestRuns.slice(1) }),
   );
-  expect(runs().map((each) => each.run.id)).toEqual(["cities/lost"]);
-  texts.set("deploy-manifest.json", manifest);
+  expect(readRuns().map((publishedRun) => publishedRun.run.id)).toEqual(["cities/lost"]);
+  textFiles.set("deploy-manifest.json", manifest);
 });
 
-test("throws if the manifest is missing", () => {
+test("the runs reader throws if the manifest is missing", () => {
   expect(createRunsReader(() => undefined)).toThrow("deploy-manifest.json is missing");
 });
 
@@ -114,5 +122,5 @@ test.each([
   ['<svg stroke-width="3">', undefined],
   ["<html>", undefined],
 ])("reads the declared SVG size of %s", (text, size) => {
-  expect(readPictureSize(new TextEncoder().encode(text), "image/svg+xml")).toEqual(size);
+  expect(readImageSize(new TextEncoder().encode(text), "image/svg+xml")).toEqual(size);
 });

@@ -14,30 +14,36 @@ export type LoadedFile = {
 
 export type LoadedOutput = LoadedFile & { readonly mediaType: string };
 
-/** The output that a page requests. Without a name, exactly one output must match. */
+/**
+ * Describes the output that a component requests. If `name` is undefined, exactly one output must have an accepted
+ * media type.
+ */
 export type OutputRequest = {
   readonly name: string | undefined;
   /** Checks whether the requesting component can show a media type. */
-  readonly fits: (mediaType: string) => boolean;
-  /** What the component shows, such as `picture`. */
+  readonly acceptsMediaType: (mediaType: string) => boolean;
+  /** What the component shows, such as `picture`, for error messages. */
   readonly kind: string;
 };
 
-/** Loads the requested output of a run. If there is no such output, fails the build and lists the available ones. */
+/**
+ * Loads the requested output of a run (the manifest lists outputs under `products`). If there is no such output, fails
+ * the build and lists the available ones. `usage` names the page and the component, for error messages.
+ */
 export async function selectOutput(
   read: ReadBytes,
   run: Run,
-  { name, fits, kind }: OutputRequest,
+  { name, acceptsMediaType, kind }: OutputRequest,
   usage?: string,
 ): Promise<LoadedOutput> {
-  const outputNames = run.products.map((product) => product.name).join(", ") || "none";
-  const matching = run.products.filter(({ mediaType }) => fits(mediaType));
+  const outputNames = run.products.map((output) => output.name).join(", ") || "none";
+  const matchingOutputs = run.products.filter(({ mediaType }) => acceptsMediaType(mediaType));
   const candidates =
-    name === undefined ? matching : run.products.filter((output) => output.name === name);
-  const [product] = candidates;
-  if (product === undefined) {
-    const missing = name === undefined ? `writes no ${kind}` : `has no output ${name}`;
-    return failBuild(usage, `the run "${run.id}" ${missing}. Its outputs: ${outputNames}`);
+    name === undefined ? matchingOutputs : run.products.filter((output) => output.name === name);
+  const [selectedOutput] = candidates;
+  if (selectedOutput === undefined) {
+    const problem = name === undefined ? `writes no ${kind}` : `has no output ${name}`;
+    return failBuild(usage, `the run "${run.id}" ${problem}. Its outputs: ${outputNames}`);
   }
   if (candidates.length > 1) {
     const names = candidates.map((output) => output.name).join(", ");
@@ -46,13 +52,13 @@ export async function selectOutput(
       `the run "${run.id}" writes more than one ${kind}. Set product="…" to one of: ${names}`,
     );
   }
-  if (!fits(product.mediaType)) {
+  if (!acceptsMediaType(selectedOutput.mediaType)) {
     return failBuild(
       usage,
-      `${product.name} of "${run.id}" is ${product.mediaType}, not a ${kind}`,
+      `${selectedOutput.name} of "${run.id}" is ${selectedOutput.mediaType}, not a ${kind}`,
     );
   }
-  return loadOutput(read, run, product, usage);
+  return loadOutput(read, run, selectedOutput, usage);
 }
 
 /** Loads the exact bytes of one of a run's outputs. */

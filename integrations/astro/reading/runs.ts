@@ -2,10 +2,11 @@ import { decodeManifest, type Run, type Verdict } from "@receipts/formats/engine
 import { type RerunFinding, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { failBuild } from "./fail-build.ts";
 
-/** A run in the manifest, with its verdict from the rerun before this build. */
+/** A run (a command listed in the manifest), with the outcome of the rerun that preceded this build. */
 export type PublishedRun = {
   readonly run: Run;
   readonly verdict: Verdict;
+  /** The discrepancies that the rerun found, such as an output that differs from the accepted one. */
   readonly findings: readonly RerunFinding[];
 };
 
@@ -46,7 +47,10 @@ export function findRunOrFail(
   );
 }
 
-/** Returns the path of an input: its own name, or a path in `artifacts/` if another run writes it. */
+/**
+ * Returns the path of an input (an entry of `materials`). This is its own name or, if the run named by `from` writes
+ * it, a path in `artifacts/`.
+ */
 export function getInputPath(
   runs: readonly Run[],
   { name, from }: Run["materials"][number],

@@ -4,20 +4,20 @@ import { failBuild } from "./fail-build.ts";
 import type { LoadedFile } from "./results.ts";
 
 export type TableView = {
-  readonly heading: readonly string[];
+  readonly headers: readonly string[];
   readonly rows: readonly (readonly string[])[];
-  /** For each column, whether it holds nothing but numbers. */
+  /** For each column, whether all of its cells are numbers or empty. */
   readonly isNumeric: readonly boolean[];
 };
 
-/** Parses the table in an output. If it is unreadable, fails the build and names the row. */
+/** Parses an output file as a table. If the file is malformed, fails the build with an error that names the row. */
 export function parseTableView({ name, bytes }: LoadedFile, usage?: string): TableView {
-  const [heading = [], ...rows] = readCells(name, bytes, usage);
-  const isNumeric = heading.map(
+  const [headers = [], ...rows] = readCells(name, bytes, usage);
+  const isNumeric = headers.map(
     (_, column) =>
       rows.length > 0 && rows.every((cells) => /^[-+]?[\d.,]*\d%?$|^$/.test(cells[column] ?? "")),
   );
-  return { heading, rows, isNumeric };
+  return { headers, rows, isNumeric };
 }
 
 function readCells(name: string, bytes: Uint8Array, usage: string | undefined) {

@@ -28,7 +28,7 @@ export const outputFlags = {
   },
 } as const satisfies Flags;
 
-export const bookFlag = {
+export const snapshotFlag = {
   book: {
     valueName: "file",
     description: "write all journals, postings and balances to this file",

@@ -32,7 +32,7 @@ id, so you can correct the table in a spreadsheet and read it back with \`evenly
 });
 
 /** Flags that resolve ambiguities in an imported table. */
-const tableHints = {
+const csvHintFlags = {
   dates: {
     valueName: "order",
     description: "how to read ambiguous dates such as 10/4/2026",
@@ -76,7 +76,7 @@ Without a ledger, the rows are printed as events for \`evenly apply\`.`,
       description:
         "reverse imported entries that are no longer in the file, and update changed ones",
     },
-    ...tableHints,
+    ...csvHintFlags,
     result: {
       valueName: "file",
       description: "write the events to this file",

@@ -1,6 +1,6 @@
 import { command } from "@receipts/command-line/command-table.ts";
 import type { LedgerCommandContext } from "../context.ts";
-import { bookFlag, eventsFlag, locationFlags, outputFlags, tamperFlag } from "./flags.ts";
+import { eventsFlag, locationFlags, outputFlags, snapshotFlag, tamperFlag } from "./flags.ts";
 
 // Commands that create, write to and verify a ledger.
 
@@ -23,7 +23,7 @@ export const apply = command({
   name: "apply",
   description: "record events and append their journals",
   operands: { events: { description: "an evenly.events/1 or evenly.events/2 file", reads: true } },
-  flags: { ...locationFlags, ...outputFlags, ...bookFlag },
+  flags: { ...locationFlags, ...outputFlags, ...snapshotFlag },
   run: async ({ events: file, ...args }, context: LedgerCommandContext) =>
     (await import("../apply.ts")).applyCommand(context, { ...args, file }),
 });
@@ -32,7 +32,7 @@ export const attempt = command({
   name: "attempt",
   description: "run a script on a new in-memory ledger and report which steps are rejected",
   operands: { script: { description: "an evenly.script/1 file", reads: true } },
-  flags: { ...outputFlags, ...bookFlag },
+  flags: { ...outputFlags, ...snapshotFlag },
   run: async ({ script: file, ...args }, context: LedgerCommandContext) =>
     (await import("../attempt.ts")).attemptCommand(context, { ...args, file }),
 });
@@ -47,7 +47,7 @@ Exit codes: 0 clean, 1 problems found, 2 could not run (for example, the server 
     ...eventsFlag,
     ...tamperFlag,
     ...outputFlags,
-    ...bookFlag,
+    ...snapshotFlag,
     anchor: {
       valueName: "file",
       description: "also check against chain heads saved earlier by `evenly heads`",
@@ -70,7 +70,7 @@ export const rebuildBalances = command({
   name: "rebuild-balances",
   description: "recompute balances from the postings",
   operands: { group: { description: "a group id (default: all groups)", isOptional: true } },
-  flags: { ...locationFlags, ...eventsFlag, ...tamperFlag, ...outputFlags, ...bookFlag },
+  flags: { ...locationFlags, ...eventsFlag, ...tamperFlag, ...outputFlags, ...snapshotFlag },
   run: async (args, context: LedgerCommandContext) =>
     (await import("../rebuild-balances.ts")).rebuildCommand(context, args),
 });

@@ -19,11 +19,12 @@ const builderSchema = z.strictObject({
 });
 
 /**
- * The independent verdicts of different machines on one manifest. The first machine built the site. This
- * document differs from build to build.
+ * The results of rerunning one manifest independently on several machines. The first machine is the one that built the
+ * site. This document differs from build to build.
  */
 export const buildersSchema = z.strictObject({
   schema: z.literal("receipts.builders/1"),
+  // Marks the document as not reproducible.
   volatile: z.literal(true),
   manifest: digestSchema,
   builders: z.array(builderSchema).min(1),

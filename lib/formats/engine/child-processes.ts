@@ -1,8 +1,8 @@
 import type { Run } from "./manifest.ts";
 
 /**
- * The `requires` entry that permits a run to start child processes. The engine itself grants it, whereas the project
- * provides every other requirement.
+ * The `requires` entry that permits a run to start child processes. The receipts engine itself grants this permission,
+ * whereas all other requirements are provided by the project that uses the engine.
  */
 export const childProcesses = "child-processes";
 

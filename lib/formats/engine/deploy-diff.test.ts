@@ -32,7 +32,7 @@ function describeChanges(before: Run, after: Run): readonly string[] {
 
 describe("diffing one run between two manifests", () => {
   const [a, b, c, d] = ["a", "b", "c", "d"].map((letter) => letter.repeat(64));
-  const out = { name: "out.json", mediaType: "application/json" };
+  const outputFile = { name: "out.json", mediaType: "application/json" };
   test.for<readonly [string, Partial<Run>, readonly string[]]>([
     ["no changes for an identical run", {}, []],
     [
@@ -66,7 +66,7 @@ describe("diffing one run between two manifests", () => {
     ],
     [
       "a changed output digest",
-      { products: [{ ...out, digest: digest("d") }] },
+      { products: [{ ...outputFile, digest: digest("d") }] },
       [`product out.json: ${b} → ${d}`],
     ],
     [
@@ -74,7 +74,7 @@ describe("diffing one run between two manifests", () => {
       { byproducts: [{ name: "stdout", digest: digest("d") }] },
       [`byproduct stdout: ${c} → ${d}`],
     ],
-    ["a removed output digest", { products: [out] }, [`product out.json: ${b} → null`]],
+    ["a removed output digest", { products: [outputFile] }, [`product out.json: ${b} → null`]],
     [
       "a replaced input, with the new file first",
       { materials: [{ name: "b.json", digest: digest("b") }] },
@@ -125,7 +125,7 @@ describe("diffing two manifests", () => {
     expect(diff.unchanged).toBe(unchanged);
   });
 
-  test("lists changes only for a changed run, without JSON differences", () => {
+  test("lists field changes only for a changed run, and not for an added or removed run", () => {
     const { runs } = diffManifests(
       manifest(runWithId("a"), runWithId("gone")),
       manifest(runWithId("a", 1), runWithId("new")),

@@ -10,7 +10,10 @@ const changeSchema = z.strictObject({
    */
   part: z.enum(["row", "material", "product", "byproduct"]),
   name: z.string(),
-  /** A digest as 64 hex digits, or a field as compact JSON; `null` where that side has none. */
+  /**
+   * The old value: a digest as 64 hex digits, or a field as compact JSON. It is `null` if there was none. `after` is
+   * the new value, in the same form.
+   */
   before: z.string().nullable(),
   after: z.string().nullable(),
   /** For a JSON output: the first differing pointers, in document order, with both values. */
@@ -22,8 +25,9 @@ const changeSchema = z.strictObject({
 /** The changes since the previous deploy. Two builds of the same sources may differ here. */
 export const deployDiffSchema = z.strictObject({
   schema: z.literal("receipts.diff/1"),
+  // Marks the document as not reproducible.
   volatile: z.literal(true),
-  /** The manifest that was live before; `null` when there was none. */
+  /** The digest of the previously deployed manifest, or `null` if there was none. */
   before: digestSchema.nullable(),
   after: digestSchema,
   unchanged: z.int().nonnegative(),
@@ -47,8 +51,8 @@ export function encodeDeployDiff(diff: DeployDiff): string {
 const deployedFileSchema = z.object({ name: z.string(), digest: digestSchema.optional() });
 
 /**
- * A manifest that another commit deployed, which may use programs and requirements that this commit does not know.
- * Only the fields needed to compare two manifests are validated.
+ * A manifest that was deployed from another commit. It may use programs and requirements that this commit does not
+ * know, so only the fields needed to compare two manifests are validated.
  */
 const deployedManifestSchema = z.object({
   schema: manifestSchema.shape.schema,
@@ -64,7 +68,7 @@ const deployedManifestSchema = z.object({
 
 export type DeployedManifest = z.infer<typeof deployedManifestSchema>;
 
-/** Parses a manifest that any commit deployed. Throws on an unknown schema version. */
+/** Parses a deployed manifest, which may come from any commit. Throws on an unknown schema version. */
 export function decodeDeployedManifest(text: string): DeployedManifest {
   return deployedManifestSchema.parse(JSON.parse(text));
 }

@@ -32,18 +32,21 @@ export const executionSchema = z.strictObject({
     log: z.string().nullable(),
   }),
   tools: z.array(z.strictObject({ name: z.string(), version: z.string() })),
-  /** In the manifest's order. */
+  /** The executed runs, in manifest order. */
   runs: z.array(
     z.strictObject({
       id: z.string(),
       exitCode: z.int(),
       startedOn: instant,
       durationMs: count,
-      /** `null` when the process ended without reporting it. */
+      /** The peak memory use, or `null` if the process ended without reporting it. */
       peakMemoryBytes: count.nullable(),
     }),
   ),
-  /** Runs whose requirements this machine lacks. Their accepted results are published. */
+  /**
+   * The runs that were skipped because this machine lacks one of their requirements. Their previously accepted results
+   * are published instead.
+   */
   notRun: z.array(z.strictObject({ id: z.string(), reason: z.string() })),
   /** The published files that `SHA256SUMS` does not cover: pages, their scripts and styles, and that list itself. */
   files: z.array(

@@ -6,11 +6,13 @@ import { digestSchema } from "./manifest.ts";
 const deploySchema = z.strictObject({
   /** The digest of the deployed manifest, which pins what was published. */
   manifest: digestSchema,
-  /** The commit it was built from; `null` where there was no repository. */
+  /** The commit that the deploy was built from, or `null` if it was built outside a repository. */
   commit: z.string().nullable(),
   deployedOn: z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/),
   /** The URL of that deploy's log. */
   log: z.string().nullable(),
+  // The number of runs that reproduced their accepted result (`good`), and of those that could not run on the build
+  // machine (`unavailable`).
   verdicts: z.strictObject({
     good: z.int().nonnegative(),
     unavailable: z.int().nonnegative(),
@@ -28,6 +30,7 @@ const deploySchema = z.strictObject({
 /** Every deploy, oldest first. Each deploy copies the live history and appends itself. */
 export const historySchema = z.strictObject({
   schema: z.literal("receipts.history/1"),
+  // Marks the document as not reproducible.
   volatile: z.literal(true),
   deploys: z.array(deploySchema),
 });

@@ -51,7 +51,7 @@ describe("the manifest", () => {
       "schema to receipts.manifest/3",
     ],
     [
-      "a glob on a run that is not observed",
+      'a glob on a run without "observed": true',
       manifestText({ ...run, globs: ["*"] }),
       'Add "observed": true',
     ],
@@ -76,7 +76,7 @@ describe("the manifest", () => {
       /^\/runs\/0\/id: lower-case[^\n]*$/,
     ],
     [
-      "an empty run, listing five problems",
+      "an empty run object, with a message that lists only the first five problems",
       manifestText({}),
       /^(\/runs\/0\/\w+: [^;\n]+; ){5}and \d+ more$/,
     ],

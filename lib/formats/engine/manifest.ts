@@ -40,7 +40,10 @@ const runIdSchema = z
   .regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -");
 
 export const inputSchema = inputV2Schema.extend({
-  /** The run whose output this input is. The file in the project is then not read. */
+  /**
+   * The id of another run that produces this input. If it is set, that run's output is used instead of the file in the
+   * project.
+   */
   from: runIdSchema.optional(),
 });
 
@@ -99,17 +102,23 @@ const runV2Schema = z.strictObject({
   tools: z.array(toolSchema).optional(),
   /** The pages that show this run, without the language prefix. */
   pages: z.array(z.string()),
-  /** Present when a reader's browser can run it again. */
+  /** Present if the run can be repeated in a reader's browser. */
   browser: z.strictObject({ worker: z.string().min(1) }).optional(),
 });
 
-/** The fields that only an observed run may have. */
+/**
+ * The fields that only an observed run may have. An observed run is one whose inputs and outputs were found by tracing
+ * its command.
+ */
 const observedFields = {
-  /** Patterns with `*`, `?` and `**`. Each matching file is an input, so a new one is a change. */
+  /** Patterns with `*`, `?` and `**`. Each matching file is an input, so a new matching file counts as a changed input. */
   globs: z.array(pathSchema).optional(),
   /** Directories that exist when the command starts, although they contain no input. */
   directories: z.array(pathSchema).optional(),
-  /** Paths that the command looked for and did not find. A file at one of them is a change. */
+  /**
+   * Paths that the command looked for and did not find. If a file appears at one of them, it counts as a changed
+   * input.
+   */
   absent: z.array(pathSchema).optional(),
   /** Directories of libraries, in the project or below `~/`. They are read-only and never published. */
   dependencies: z.array(pathSchema).optional(),
@@ -226,7 +235,10 @@ export function decodeManifest(text: string): Manifest {
   return manifest;
 }
 
-/** Finds a field in use that requires the newest schema version, and returns it with that version. */
+/**
+ * Returns the newest schema version that the runs require, with a field that requires it. Returns undefined if version
+ * 1 is sufficient.
+ */
 function findNewestField(runs: readonly Run[]) {
   for (const run of runs) {
     const field = (["observed", "timeout"] as const).find((name) => run[name] !== undefined);

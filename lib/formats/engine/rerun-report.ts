@@ -4,7 +4,10 @@ import { verdicts } from "./manifest.ts";
 
 /** One difference from the accepted result, with its location. */
 export const findingSchema = z.strictObject({
-  /** The part of the run that differs. `material` is an input and `product` is an output. */
+  /**
+   * The part of the run that differs. `material` is an input, `product` is an output, and `byproduct` is stdout or
+   * stderr.
+   */
   part: z.enum(["material", "product", "byproduct", "exit", "process", "requires"]),
   /** The name of the affected file or stream. */
   name: z.string(),
@@ -22,7 +25,7 @@ export const findingSchema = z.strictObject({
   /** The accepted and actual digests, where both exist. */
   accepted: z.string().optional(),
   actual: z.string().optional(),
-  /** The checked-in line that holds the accepted state. */
+  /** The file and line in the repository where the accepted value is recorded. */
   source: z.strictObject({ path: z.string(), line: z.int().positive() }).optional(),
 });
 
@@ -32,6 +35,7 @@ export const rerunReportSchema = z.strictObject({
   runs: z.array(
     z.strictObject({
       id: z.string(),
+      // The outcome of the comparison with the accepted result. `good` means identical, and `bad` means different.
       verdict: z.enum(verdicts),
       findings: z.array(findingSchema),
     }),

@@ -1,10 +1,13 @@
 import { z } from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 
-/** `node` is Node's permission model. With `none`, a run has only its temporary directory. */
+/**
+ * The isolation that a run had. `node` is Node's permission model. With `none`, the only isolation is that the run has
+ * its own temporary directory.
+ */
 export const sandboxSchema = z.enum(["bubblewrap+node", "bubblewrap", "node", "none"]);
 
-/** The sandbox of each executed run. It depends on the machine, so it is not a reproducible file. */
+/** The sandbox that each executed run used. This depends on the machine, so the document is not reproducible. */
 export const sandboxesSchema = z.strictObject({
   schema: z.literal("receipts.sandboxes/1"),
   runs: z.array(z.strictObject({ id: z.string(), sandbox: sandboxSchema })),
@@ -12,7 +15,10 @@ export const sandboxesSchema = z.strictObject({
 
 export type Sandbox = z.infer<typeof sandboxSchema>;
 
-/** The name of the document, beside `rerun.json` and in a shard. */
+/**
+ * The document's file name. It is stored beside `rerun.json`, and in the output of each shard of a build that is split
+ * across machines.
+ */
 export const sandboxesFileName = "sandboxes.json";
 
 /** Encodes the sandboxes in the order of their run IDs. Leaves out a run whose sandbox is not known. */

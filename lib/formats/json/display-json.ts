@@ -6,13 +6,13 @@ const tokenPattern =
   /"[^"\\]*(?:\\.[^"\\]*)*"?|-?(?:(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|Infinity)|NaN/g;
 
 /**
- * Parses JSON for display. Each number becomes a string with exactly the characters that were written, so `2.50`
- * and `9007199254740993` keep their digits. `showString` is applied to the values that were strings. Throws a
- * SyntaxError that begins with line and column.
+ * Parses JSON for display. Each number becomes a string with exactly the characters that were written, so `2.50` and
+ * `9007199254740993` keep their digits. `formatString` is applied to the values that were strings. Throws a
+ * SyntaxError whose message begins with the line and column.
  */
 export function parseJsonForDisplay(
   json: string,
-  showString: (value: string) => string = (value) => value,
+  formatString: (value: string) => string = (value) => value,
 ): unknown {
   const text = stripByteOrderMark(json);
   const replaceNumbers = (replace: (number: string) => string) =>
@@ -26,6 +26,6 @@ export function parseJsonForDisplay(
   const indexed = replaceNumbers((number) => String(numbers.push(number) - 1));
   return JSON.parse(indexed, (_key, value: unknown) => {
     if (typeof value === "number") return numbers[value];
-    return typeof value === "string" ? showString(value) : value;
+    return typeof value === "string" ? formatString(value) : value;
   });
 }

@@ -22,5 +22,5 @@ export function toIntegerDigits(text: string): string | undefined {
   return integer === "" || integer === "0" ? "0" : `${sign}${integer}`;
 }
 
-/** The most digits that a double has before its point. */
+/** The maximum number of digits that a double can have before its decimal point. */
 const digitsMax = 309;

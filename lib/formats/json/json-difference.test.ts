@@ -24,7 +24,7 @@ describe("findJsonDifferences", () => {
     );
   });
 
-  test("property: finds no differences exactly when the texts are equal, and each pointer resolves to its values", () => {
+  test("property: finds no differences if and only if two values serialize identically, and reports valid pointers", () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
         const [left, right] = [before, after].map((each) => JSON.parse(JSON.stringify(each)));

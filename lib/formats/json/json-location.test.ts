@@ -32,7 +32,7 @@ test("locates a value after a very long string", () => {
   expect(locateJsonPointer(long, "/1")).toEqual({ start: long.length - 2, end: long.length - 1 });
 });
 
-test("each value is on the line where it, or its key, begins", () => {
+test("maps each JSON pointer to the line on which its value or its key begins", () => {
   const text = '{\n  "a/b": [\n    1,\n    {"~": "}\\"],", "c":\n      null}\n  ], "d": []\n}';
   expect(Object.fromEntries(mapPointerLines(text))).toEqual({
     "": 1,

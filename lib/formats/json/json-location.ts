@@ -18,8 +18,8 @@ export function locateJsonPointer(text: string, pointer: string): TextRange {
 }
 
 /**
- * Maps the RFC 6901 pointer of each value in valid JSON text to the line, from 1, on which the value begins. A member
- * of an object is on the line of its key.
+ * Maps the RFC 6901 pointer of each value in valid JSON text to the one-based line on which the value begins. For a
+ * member of an object, that is the line of its key.
  */
 export function mapPointerLines(text: string): ReadonlyMap<string, number> {
   const lines = new Map<string, number>();
@@ -29,8 +29,8 @@ export function mapPointerLines(text: string): ReadonlyMap<string, number> {
   for (const { token, line } of tokenizeLines(text)) {
     if (token === "}" || token === "]") path.pop();
     else if (previous === "{" || previous === "[" || previous === ",") {
-      const step = path.pop();
-      if (step !== undefined) path.push(getNextStep(step, token));
+      const segment = path.pop();
+      if (segment !== undefined) path.push(getNextSegment(segment, token));
       lines.set(["", ...path].join("/"), line);
     }
     if (token === "{") path.push("");
@@ -47,8 +47,8 @@ function* tokenizeLines(text: string): Iterable<{ readonly token: string; readon
   }
 }
 
-function getNextStep(step: number | string, token: string): number | string {
-  return typeof step === "number" ? step + 1 : escapePointerToken(String(parseKey(token)));
+function getNextSegment(segment: number | string, token: string): number | string {
+  return typeof segment === "number" ? segment + 1 : escapePointerToken(String(parseKey(token)));
 }
 
 type Token = TextRange & { readonly token: string };

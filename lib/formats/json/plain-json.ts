@@ -4,8 +4,8 @@ import { type ExactJson, type JsonProblem, jsonDepthMax, readExactJson } from ".
 export type PlainJsonResult = Result<unknown, JsonProblem>;
 
 /**
- * Parses JSON into plain objects as strictly as `readExactJson`: a duplicate key is a problem, whereas
- * `JSON.parse` silently keeps the last. An integer too large for a double stays a bigint.
+ * Parses JSON into plain objects, as strictly as `readExactJson`. A duplicate key is an error, whereas `JSON.parse`
+ * silently keeps the last value. An integer that is too large for a double is returned as a bigint.
  */
 export function readPlainJson(text: string): PlainJsonResult {
   const nativeValue = parseNatively(text);
@@ -31,7 +31,10 @@ function toPlainValue(value: ExactJson): unknown {
   return value;
 }
 
-/** Tries the much faster `JSON.parse`. Returns undefined unless no key was lost and every number is a safe integer. */
+/**
+ * Tries the much faster `JSON.parse`. Returns undefined if it fails, if it dropped a duplicate key, or if any number
+ * is not a safe integer.
+ */
 function parseNatively(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
@@ -59,7 +62,7 @@ function countParsedKeys(value: unknown, depth: number): number {
 
 const [quote, backslash, colon] = [0x22, 0x5c, 0x3a];
 
-/** Counts the keys in valid JSON text, as the colons outside strings. */
+/** Counts the keys in valid JSON text by counting the colons outside strings. */
 function countKeysInText(text: string): number {
   let keys = 0;
   let isInString = false;

@@ -2,8 +2,8 @@ import * as z from "zod";
 import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
-/** The outcome of one event in a file. */
-const applicationSchema = z.strictObject({
+/** The outcome of applying one event from an events file to the ledger. */
+const eventOutcomeSchema = z.strictObject({
   event: idSchema,
   type: z.string(),
   /**
@@ -16,13 +16,13 @@ const applicationSchema = z.strictObject({
   problem: z.strictObject({ code: z.string(), message: z.string() }).nullable(),
 });
 
-export const applicationsSchema = z.strictObject({
+export const applyReportSchema = z.strictObject({
   schema: z.literal("evenly.application/1"),
-  events: z.array(applicationSchema),
+  events: z.array(eventOutcomeSchema),
 });
 
-export type Applications = z.output<typeof applicationsSchema>;
+export type ApplyReport = z.output<typeof applyReportSchema>;
 
-export function encodeApplications(applications: Applications): string {
-  return toCanonicalJson(z.encode(applicationsSchema, applications));
+export function encodeApplyReport(report: ApplyReport): string {
+  return toCanonicalJson(z.encode(applyReportSchema, report));
 }

@@ -38,7 +38,7 @@ const stepSchema = z.union([
   z.strictObject({ ...stepFields, deliver: idSchema, at: instantSchema }),
 ]);
 
-/** Steps to try in order, on a ledger that holds only these groups. */
+/** A script of steps to try in order, on a ledger that initially contains only these groups. */
 export const scriptSchema = z.strictObject({
   schema: z.literal("evenly.script/1"),
   groups: z.array(groupSchema),

@@ -58,14 +58,16 @@ const splitV1Schema = z.discriminatedUnion("mode", [
 ]);
 
 /**
- * With `remainder: "in_turns"`, the leftover minor units rotate among the members, chosen by the expense's id. A
- * rebuilt ledger recomputes its splits, so events without this field must keep the older rule.
+ * With `remainder: "in_turns"`, the minor units that are left over by a split rotate among the members: the expense's
+ * id decides who gets them. Rebuilding a ledger recomputes its splits, so events without this field must keep the
+ * older rule.
  */
 const remainderField = { remainder: z.literal("in_turns").optional() };
 
 /**
- * How a total is split. Every mode gives whole minor units that add up to the total. The remainder rotates among the
- * members if the split says so, and is otherwise assigned by largest remainder, with ties broken by member id.
+ * How a total is split. Every mode gives whole minor units that add up to the total. If `remainder` is set, the
+ * leftover units rotate among the members. Otherwise they are assigned with the largest remainder method, with ties
+ * broken by member id.
  */
 export const splitSchema = z.discriminatedUnion("mode", [
   equalSplit.extend(remainderField),
@@ -159,8 +161,12 @@ const exchangeRecordedSchema = z.strictObject({
   from: idSchema,
   to: idSchema,
   ...paymentFields,
+  // The currency that `from` receives.
   into: currencySchema,
-  /** How many `into` one unit of the amount's currency buys: 2,000 JPY at 0.58 INR are 1,160.00 INR. */
+  /**
+   * The value of one unit of the amount's currency, in the currency `into`. For example, 2,000 JPY at a rate of 0.58
+   * is 1,160.00 INR.
+   */
   rate: stringMatching(
     /^(?=.*[1-9])\d{1,30}(?:\.\d{1,30})?$/,
     'a rate as a positive decimal in text, such as "0.58"',

@@ -17,14 +17,18 @@ export const executedSchedulesSchema = z.strictObject({
   schedules: z.array(
     z.strictObject({
       property: z.string(),
+      // Whether the schedule is a counterexample to the property, or a witness that it can hold.
       shows: z.enum(["violation", "witness"]),
       steps: z.array(
         z.strictObject({
           operation: z.string(),
           step: z.int().positive(),
-          /** The operations whose next step was started before this one, and blocked. */
+          /** The operations that had started their next step before this step, and were blocked. */
           waiting: z.array(z.string()),
-          /** The cells that the scenario has a query for, after the step. */
+          /**
+           * The values of the model's cells (its shared variables) after the step, for those that the scenario can
+           * read with a query.
+           */
           state: z.array(cellValueSchema),
         }),
       ),

@@ -3,13 +3,13 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /**
- * The head of a group's hash chain at one moment. When stored outside the ledger, it reveals a later truncation, which
- * the chain itself cannot show.
+ * The last link of a group's hash chain at one point in time. If it is stored outside the ledger, it can reveal that
+ * journals were later removed from the end, which the chain itself cannot show.
  */
 export const headSchema = z.strictObject({
   group: idSchema,
   sequence: z.int().min(1),
-  /** The SHA-256 that the group's last journal carries, which covers all before it. */
+  /** The SHA-256 digest in the group's last journal, which also covers all earlier journals. */
   digest: z.string().regex(/^[0-9a-f]{64}$/, { error: "64 hexadecimal digits" }),
 });
 

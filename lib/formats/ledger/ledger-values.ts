@@ -26,7 +26,7 @@ export const instantSchema = z
     error: "a UTC timestamp with milliseconds in the format 2026-10-03T09:12:00.000Z",
   });
 
-/** The shape of an ISO 4217 code. The ledger's table decides whether the currency exists. */
+/** The format of an ISO 4217 code. Whether the currency exists is checked against the ledger's currency table. */
 export const currencySchema = stringMatching(
   /^[A-Z]{3}$/,
   "an ISO 4217 code of three capital letters, such as JPY",
@@ -38,7 +38,7 @@ export const moneySchema = z.strictObject({ currency: currencySchema, minor: min
 /** An amount that a member paid, owes or is owed. The enclosing object gives the currency. */
 export const memberAmountSchema = z.strictObject({ member: idSchema, minor: minorSchema });
 
-/** How many decimals a currency has, so that a page can write amounts without a table of its own. */
+/** The number of decimal places of a currency, so that a web page can format amounts without its own currency table. */
 export const currencyExponentSchema = z.strictObject({
   currency: currencySchema,
   exponent: z.int().min(0).max(4),

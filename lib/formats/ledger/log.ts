@@ -5,7 +5,7 @@ import { bigIntSchema } from "./minor.ts";
 
 const entryNumberSchema = z.int().min(1);
 
-const partSchema = z.strictObject({
+const memberChangeSchema = z.strictObject({
   member: idSchema,
   name: z.string(),
   currency: currencySchema,
@@ -26,9 +26,12 @@ export const logSchema = z.strictObject({
           number: entryNumberSchema,
           date: dateSchema,
           text: z.string(),
-          parts: z.array(partSchema),
+          // The amount that each member paid or owes.
+          parts: z.array(memberChangeSchema),
+          // The number of the entry that this one reverses, if any.
           undoes: entryNumberSchema.nullable(),
           undoneBy: entryNumberSchema.nullable(),
+          // Whether the entry is in effect: it is not a reversal, and it has not been reversed.
           stands: z.boolean(),
         }),
       ),
@@ -40,7 +43,7 @@ export const logSchema = z.strictObject({
 export const balanceExplanationSchema = z.strictObject({
   schema: z.literal("evenly.why/1"),
   balances: z.array(
-    partSchema.extend({
+    memberChangeSchema.extend({
       group: idSchema,
       groupName: z.string(),
       parts: z.array(

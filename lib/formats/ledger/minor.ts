@@ -6,7 +6,7 @@ import * as z from "zod";
  */
 export type Minor = bigint & { readonly __brand: "Minor" };
 
-/** The largest amount; the smallest is its negation, one short of what an int64 could hold. */
+/** The largest amount. The smallest amount is its negation, which is one greater than the minimum of an int64. */
 export const MINOR_MAX = 9_223_372_036_854_775_807n;
 
 /** Returns whether a whole number is within the range of an amount. */

@@ -13,7 +13,7 @@ const transferSchema = z.strictObject({
   minor: bigIntSchema,
 });
 
-/** Actual payments between members: settlements that were not reversed, without write-offs. */
+/** The payments that members actually made to each other. Reversed settlements and write-offs are not included. */
 export const paidSchema = z.strictObject({
   schema: z.literal("evenly.paid/1"),
   asOf: dateSchema.nullable(),
@@ -26,7 +26,7 @@ export const paidSchema = z.strictObject({
   ),
 });
 
-/** Payments after which nobody owes anything. */
+/** A plan of payments that would bring every balance to zero. */
 export const settleUpSchema = z.strictObject({
   schema: z.literal("evenly.settle-up/1"),
   groups: z.array(
@@ -36,7 +36,10 @@ export const settleUpSchema = z.strictObject({
       plans: z.array(
         z.strictObject({
           currency: currencySchema,
-          /** `exact`: no plan has fewer payments. `greedy`: too many people to try everything. */
+          /**
+           * With `exact`, the plan is proven to have the fewest payments. With `greedy`, the group has too many people
+           * for an exhaustive search.
+           */
           method: z.enum(["exact", "greedy"]),
           /** Subgroups whose balances sum to zero. Each needs one payment fewer than it has members. */
           parts: z.array(

@@ -6,7 +6,10 @@ import { idSchema, instantSchema } from "./ledger-values.ts";
 const parkedDetailSchema = z.strictObject({
   event: idSchema,
   group: idSchema,
-  /** The entry that the event concerns, such as `expense:…`. Later events for the same subject wait behind it. */
+  /**
+   * The entry that the event concerns, such as `expense:…`. Later events for the same entry are held back until this
+   * one is resolved.
+   */
   subject: z.string(),
   type: z.string(),
   reason: z.string(),

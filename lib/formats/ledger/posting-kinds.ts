@@ -1,8 +1,8 @@
 import type { PostingKind } from "./ledger-values.ts";
 
 /**
- * The side of each posting kind. The postings of the paying side add up to the entry's total. A reversal
- * keeps the kinds and negates the amounts, so the sign of a posting does not show its side.
+ * The side of the entry that each posting kind is on. The postings of the paying side add up to the entry's total. A
+ * reversal keeps the kinds and negates the amounts, so the sign of a posting does not show its side.
  */
 const sideByPostingKind: Readonly<Record<PostingKind, "paying" | "receiving">> = {
   EXPENSE_PAID: "paying",

@@ -4,8 +4,9 @@ import { currencySchema, idSchema } from "./ledger-values.ts";
 import { bigIntSchema } from "./minor.ts";
 
 /**
- * A row of the balances table that disagreed with its postings. Null means that there was no row before, or must be
- * none after. Equal amounts mean that only the row's last journal was wrong.
+ * A row of the balances table that disagreed with its postings. `before` is null if the row was missing, and `after`
+ * is null if the row should not exist. If the two amounts are equal, only the row's reference to its last journal was
+ * wrong.
  */
 const changedBalanceSchema = z.strictObject({
   group: idSchema,
@@ -20,7 +21,7 @@ export const rebuildSchema = z.strictObject({
   schema: z.literal("evenly.rebuild/1"),
   /** The number of groups whose balances were recomputed. */
   groups: z.int().min(0),
-  /** The number of rows that the table now holds for them. */
+  /** The number of balance rows that those groups have after the rebuild. */
   rows: z.int().min(0),
   changed: z.array(changedBalanceSchema),
 });

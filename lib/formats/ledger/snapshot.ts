@@ -26,7 +26,7 @@ const snapshotPostingSchema = z.strictObject({
 
 const snapshotJournalSchema = z.strictObject({
   journal: idSchema,
-  /** 1, 2, 3 … within the group, in the order of appending. */
+  /** The journal's position within its group, counted from 1 in the order in which journals were appended. */
   sequence: z.int().min(1),
   kind: journalKindSchema,
   key: z.string(),
@@ -36,7 +36,7 @@ const snapshotJournalSchema = z.strictObject({
   reverses: idSchema.nullable(),
   /** The expense's title at this version. Settlements have none. */
   title: z.string().nullable(),
-  /** SHA-256 over this journal and the chain of its group so far. */
+  /** The hash chain digest: a SHA-256 that covers this journal and all earlier journals of its group. */
   chain: sha256Schema,
   postings: z.array(snapshotPostingSchema),
 });

@@ -4,17 +4,26 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 const count = z.int().min(0);
 const milliseconds = z.number().min(0).nullable();
 
-/** How far the relay is behind and what holds it back, at one moment by the server's clock. */
+/**
+ * A snapshot of how far the relay (which delivers outbox events) is behind, and of the transactions that delay it.
+ * Times are measured with the server's clock.
+ */
 export const statusSchema = z.strictObject({
   schema: z.literal("evenly.status/1"),
   /** The number of undelivered outbox rows, and the age of the oldest. */
   undelivered: count,
   oldestMs: milliseconds,
-  /** The numbers of events that await a retry, and of parked events. */
+  /**
+   * The number of events that await a retry, and the number that were parked (set aside because they could not be
+   * applied).
+   */
   waiting: count,
   parked: count,
   epoch: z.int().min(1),
-  /** The oldest running transaction id, below which rows are delivered, and the next transaction id. */
+  /**
+   * The id of the oldest running transaction, and the next id to be assigned. Only rows written by transactions older
+   * than `oldestRunning` can be delivered.
+   */
   oldestRunning: z.string(),
   next: z.string(),
   /** The running transactions that have an id, in any database of the cluster, oldest first. */

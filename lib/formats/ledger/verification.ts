@@ -5,8 +5,8 @@ import { idSchema, instantSchema } from "./ledger-values.ts";
 import { bigIntSchema } from "./minor.ts";
 
 /**
- * Findings come from a database that may be corrupt, so these fields are no stricter than their columns: a forged
- * currency must not break the report that names it.
+ * The problems in this report come from a database that may be corrupt, so these fields are no stricter than their
+ * columns. For example, an invalid currency code must not break the report that names it.
  */
 const currency = z.string();
 const count = z.int().min(0);
@@ -44,13 +44,16 @@ const parkedEventSchema = z.strictObject({
   since: instantSchema,
 });
 
-/** Deeper invariants, on which the four main checks rely. */
+/**
+ * Violations of the lower-level invariants that the four main checks (journal sums, group sums, balances and parked
+ * events) rely on.
+ */
 const deepFindingsSchema = z.strictObject({
   /** A journal whose number of postings differs from the count that it declared when it was written. */
   unsealedJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, declared: count, found: count }),
   ),
-  /** A posting without a journal (`journalGroup` is null) or in another group than its journal. */
+  /** A posting whose journal does not exist (`journalGroup` is null) or belongs to a different group. */
   strayPostings: z.array(
     z.strictObject({
       group: idSchema,
@@ -77,7 +80,7 @@ const deepFindingsSchema = z.strictObject({
       versions: z.array(z.int()),
     }),
   ),
-  /** A balance with the right amount, but whose last journal is not the one that last changed it. */
+  /** A balance whose amount is correct, but which refers to the wrong journal as the one that last changed it. */
   misstampedBalances: z.array(
     z.strictObject({
       group: idSchema,
@@ -87,7 +90,7 @@ const deepFindingsSchema = z.strictObject({
       computed: idSchema,
     }),
   ),
-  /** The first journal of a group at which its digests stop agreeing with its rows. */
+  /** The first journal of a group whose hash chain digests do not match the stored rows. */
   brokenChains: z.array(
     z.strictObject({
       group: idSchema,
@@ -99,7 +102,10 @@ const deepFindingsSchema = z.strictObject({
   eventlessJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, event: idSchema }),
   ),
-  /** Outbox rows that this database cannot have written: it was restored from another one. */
+  /**
+   * Outbox rows with a transaction id that this database has not reached, which means that it was restored from
+   * another database.
+   */
   futureEvents: z.array(z.strictObject({ group: idSchema, event: idSchema })),
   /**
    * Currencies whose decimals differ between the database and the program. Null means that the currency is missing on
@@ -116,7 +122,10 @@ const deepFindingsSchema = z.strictObject({
   weakGuards: z.array(z.strictObject({ guard: z.string(), problem: z.string() })),
 });
 
-/** The number of externally stored chain heads, and those that the ledger no longer contains. */
+/**
+ * The comparison with an anchor, which is a list of hash chain heads that was stored outside the ledger. `heads` is
+ * their number, and `lost` lists those that the ledger no longer contains.
+ */
 const anchorSchema = z.strictObject({
   heads: count,
   /** `found` is the digest now at that position, or null if the chain ends before it. */
@@ -130,7 +139,7 @@ export const verificationSchema = z.strictObject({
   driftedBalances: z.array(driftedBalanceSchema),
   parkedEvents: z.array(parkedEventSchema),
   deep: deepFindingsSchema,
-  /** Only when heads were given to compare with. */
+  /** Present only if externally stored chain heads were given for comparison. */
   anchor: z.optional(anchorSchema),
   scanned: z.strictObject({ journals: count, postings: count, balances: count }),
 });
@@ -139,7 +148,7 @@ export type Anchor = z.output<typeof anchorSchema>;
 export type DeepFindings = z.output<typeof deepFindingsSchema>;
 export type Verification = z.output<typeof verificationSchema>;
 
-/** Returns how many findings a verification has; zero is clean. */
+/** Returns the number of problems that a verification found. */
 export function countFindings(verification: Verification): number {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
   return [

@@ -17,14 +17,17 @@ export function formatRatio(ratio: number): string {
   return `${formatMeasurement(ratio)}×`;
 }
 
-/** Formats a target as in `≤ 150 ms`, `≥ 0.8×`, or `≤ +150 ms` for an excess over the reference. */
+/**
+ * Formats a benchmark target, as in `≤ 150 ms` or `≥ 0.8×`. A limit on the excess over the baseline is written `≤ +150
+ * ms`.
+ */
 export function formatTarget(
-  { of, limit }: BenchmarkTarget,
+  { of: metric, limit }: BenchmarkTarget,
   { better, unit }: { readonly better: BenchmarkFigure["better"]; readonly unit: string },
 ): string {
   const sign = better === "less" ? "≤" : "≥";
-  const amount = of === "ratio" ? formatRatio(limit) : formatWithUnit(unit, limit);
-  return `${sign} ${of === "excess" ? "+" : ""}${amount}`;
+  const amount = metric === "ratio" ? formatRatio(limit) : formatWithUnit(unit, limit);
+  return `${sign} ${metric === "excess" ? "+" : ""}${amount}`;
 }
 
 /** Rounds to three significant digits, but keeps all digits before the point. */

@@ -98,7 +98,7 @@ const invalidCases: readonly (readonly [string, string, string])[] = [
     withFigure({ outcome: { ...outcome, met: false } }),
     "met",
   ],
-  ["a verdict without a target", withFigure({ target: null }), "met"],
+  ["a `met` flag on a figure that has no target", withFigure({ target: null }), "met"],
   [
     "a median outside of its quartiles",
     withFigure({ outcome: { ...outcome, value: { median: 5, low: 6, high: 7 } } }),

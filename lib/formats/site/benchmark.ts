@@ -25,23 +25,26 @@ const spreadSchema = z
   .strictObject({ median: amount, low: amount, high: amount })
   .refine(({ median, low, high }) => low <= median && median <= high, "low, median, high in order");
 
-/** A limit on a figure's ratio to the reference, on its value, or on its excess over the reference. */
+/**
+ * A performance target. `of` selects the metric that `limit` applies to: the ratio to the baseline, the value itself,
+ * or the excess over the baseline.
+ */
 const targetSchema = z.strictObject({ of: z.enum(["ratio", "value", "excess"]), limit: amount });
 
 const measuredSchema = z.strictObject({
   status: z.literal("measured"),
-  /** How many times the value and the reference were measured, alternating between them. */
+  /** How many times the value and its baseline (`reference`) were measured, alternating between them. */
   rounds: z.int().positive(),
   value: spreadSchema,
   reference: spreadSchema,
-  /** Computed per round, so that load which slows both sides cancels out. */
+  /** The ratio of value to baseline. It is computed per round, so that machine load that slows both cancels out. */
   ratio: spreadSchema,
-  /** `null` when there is no target. */
+  /** Whether the target was met, or `null` if there is no target. */
   met: z.boolean().nullable(),
 });
 
-/** Why a figure is missing. */
-export const absenceSchema = z.strictObject({
+/** A measurement that could not be taken. `why` gives the reason. */
+export const unavailableMeasurementSchema = z.strictObject({
   status: z.literal("unavailable"),
   why: z.enum([
     "no-server",
@@ -58,7 +61,7 @@ export const absenceSchema = z.strictObject({
   detail: z.string().nullable(),
 });
 
-/** One measurement with its reference and target. */
+/** One benchmark result, with its baseline (`reference`) and its target. */
 const figureSchema = z
   .strictObject({
     id,
@@ -69,7 +72,7 @@ const figureSchema = z
     /** The baseline that was measured in the same rounds. */
     reference: localizedText,
     target: targetSchema.nullable(),
-    outcome: z.discriminatedUnion("status", [measuredSchema, absenceSchema]),
+    outcome: z.discriminatedUnion("status", [measuredSchema, unavailableMeasurementSchema]),
   })
   .refine(
     ({ outcome, better, target }) =>
@@ -80,6 +83,7 @@ const figureSchema = z
 /** One line of a scaling curve, measured at increasing sizes. */
 const seriesSchema = z.strictObject({
   title: localizedText,
+  // `at` is the input size at which the value was measured.
   points: z.array(z.strictObject({ at: amount, value: spreadSchema })).min(2),
   /** The slope on log-log axes: 1 is linear, 2 quadratic. */
   exponent: z.number(),
@@ -114,12 +118,12 @@ export const benchmarkSchema = z.strictObject({
     processors: count,
     memoryBytes: count,
     node: z.string(),
-    /** `null` where there is no server to measure on. */
+    /** The PostgreSQL version, or `null` if no server was available. */
     postgres: z.string().nullable(),
   }),
   /** The one-minute load average before and after the run. */
   load: z.strictObject({ before: z.number().nonnegative(), after: z.number().nonnegative() }),
-  /** The requested number of rounds; slow parts run fewer. */
+  /** The requested number of rounds. Slow benchmarks run fewer. */
   rounds: z.int().positive(),
   quick: z.boolean(),
   figures: z.array(figureSchema).refine(haveUniqueIds, "every figure has an id of its own"),
@@ -130,14 +134,14 @@ export type BenchmarkReport = z.infer<typeof benchmarkSchema>;
 export type BenchmarkSubject = (typeof benchmarkSubjects)[number];
 export type BenchmarkFigure = z.infer<typeof figureSchema>;
 export type BenchmarkCurve = z.infer<typeof curveSchema>;
-export type BenchmarkMeasured = z.infer<typeof measuredSchema>;
+export type BenchmarkMeasurement = z.infer<typeof measuredSchema>;
 export type BenchmarkSpread = z.infer<typeof spreadSchema>;
 export type BenchmarkTarget = z.infer<typeof targetSchema>;
-export type BenchmarkAbsence = z.infer<typeof absenceSchema>;
+export type UnavailableMeasurement = z.infer<typeof unavailableMeasurementSchema>;
 
-/** Returns whether a median reaches its target; `null` when there is none. */
+/** Returns whether the median of a measurement meets its target, or `null` if there is no target. */
 export function isTargetMet(
-  measured: Pick<BenchmarkMeasured, "value" | "reference" | "ratio">,
+  measured: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
   better: "less" | "more",
   target: BenchmarkTarget | null,
 ): boolean | null {
@@ -147,10 +151,10 @@ export function isTargetMet(
 }
 
 function getTargetMetric(
-  { value, reference, ratio }: Pick<BenchmarkMeasured, "value" | "reference" | "ratio">,
-  of: BenchmarkTarget["of"],
+  { value, reference, ratio }: Pick<BenchmarkMeasurement, "value" | "reference" | "ratio">,
+  metric: BenchmarkTarget["of"],
 ): number {
-  switch (of) {
+  switch (metric) {
     case "ratio":
       return ratio.median;
     case "value":

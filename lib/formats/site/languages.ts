@@ -3,7 +3,7 @@ export const languages = ["en", "ja"] as const;
 
 export type Language = (typeof languages)[number];
 
-/** The language of the originals, which replace any missing translation. */
+/** The language in which the site is written. It is used wherever a translation is missing. */
 export const defaultLanguage = languages[0];
 
 /** A stored text, such as a benchmark's title, by language code. */

@@ -6,10 +6,11 @@ import { encodeWith } from "../json/encode-with.ts";
 
 const count = z.int().nonnegative();
 
-/** The outcomes of giving almost valid inputs to each parser. */
+/** The outcomes of fuzzing each parser with almost valid inputs. */
 const fuzzSchema = z.strictObject({
   /** Equal seeds give equal inputs. */
   seed: z.int(),
+  // One item per parser.
   readers: z.array(
     z.strictObject({
       name: z.string(),
@@ -18,13 +19,16 @@ const fuzzSchema = z.strictObject({
       /** Inputs that were rejected with one clear error. */
       refused: count,
       slowestMs: count,
-      /** The smallest input with any other outcome, and that outcome. */
+      /**
+       * The smallest input that was neither parsed nor cleanly rejected, with what happened to it. It is null if there
+       * was none.
+       */
       failure: z.string().nullable(),
     }),
   ),
 });
 
-/** The outcomes of simulated groups under injected faults. */
+/** The outcomes of fault injection, in which simulated expense groups write to a ledger while a fault occurs. */
 const faultsSchema = z.strictObject({
   server: z.string(),
   faults: z.array(
@@ -38,8 +42,12 @@ const faultsSchema = z.strictObject({
       failed: count,
       /** Calls that ended in an error although their work was committed. */
       unheard: count,
+      // Events that were delivered too early or more than once.
       untimely: count,
-      /** Lost events, duplicated events, verification findings, and balances that a rebuild changes. */
+      /**
+       * The next four fields count lost events, duplicated events, problems found by verification, and balances that a
+       * rebuild changed.
+       */
       lost: count,
       doubled: count,
       verify: count,

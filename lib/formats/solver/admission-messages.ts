@@ -14,8 +14,9 @@ import type { LazyAdmission } from "./encode-admission.ts";
 import { withoutRepeatedRange } from "./repeated-range.ts";
 
 /**
- * Formats an admission result as messages for terminals and pages. Names from the user are not escaped; a caller that
- * shows them as markup must do that.
+ * Formats the result of batch admission, which decides which operations of a batch can safely commit together, as
+ * messages for terminals and web pages. User-supplied names are not escaped, so a caller that inserts the messages
+ * into markup must escape them.
  */
 
 /** The number of decimal places with which a result's integer amounts are displayed. */
@@ -36,7 +37,10 @@ export function formatVerdictCounts(
   return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refusedClause}`;
 }
 
-/** Returns the messages that explain why the operation was not admitted, or none if it was. */
+/**
+ * Returns the messages that explain why an operation was not admitted. Returns an empty array for an admitted
+ * operation.
+ */
 export function explainOperation(
   operation: AdmissionOperation,
   admission: Pick<Admission, "replay" | "scale">,
@@ -47,10 +51,10 @@ export function explainOperation(
       return [];
     case "deferred":
       return [
-        ...operation.why.flatMap((why) =>
-          "bound" in why
-            ? explainBound(operation.id, why, scale)
-            : explainProperty(operation.id, why),
+        ...operation.why.flatMap((deferralReason) =>
+          "bound" in deferralReason
+            ? explainBound(operation.id, deferralReason, scale)
+            : explainProperty(operation.id, deferralReason),
         ),
         ...(withoutRepeatedRange(operation) === operation ? explainRange(operation, scale) : []),
         ...(operation.fitsAfterWrite === true
@@ -66,24 +70,28 @@ export function explainOperation(
   }
 }
 
-function explainBound(id: string, why: BoundWhyTrace, scale: Scale): readonly string[] {
-  const { bound, key, limit, initial, headroom, need, shortfall, heldBy } = why;
+/**
+ * Explains a deferral caused by a bound. Headroom is the amount that is left before the bound would be violated, and
+ * the holders (`heldBy`) are the admitted operations that reserve the rest.
+ */
+function explainBound(id: string, deferralReason: BoundWhyTrace, scale: Scale): readonly string[] {
+  const { bound, key, limit, initial, headroom, need, shortfall, heldBy } = deferralReason;
   const format = (units: string): string => formatUnits(units, scale);
-  const isFloor = heldBy.side === "debits";
-  const rule = `${bound} (${key} ${isFloor ? "at least" : "at most"} ${format(limit)})`;
-  const direction = isFloor ? "takes" : "adds";
-  const capacity = isFloor ? subtract(initial, limit) : subtract(limit, initial);
-  const reserved = `${format(heldBy.total)} of ${format(capacity)} is reserved by ${formatHolders(heldBy)}`;
-  const reservedNote = heldBy.upTo === 0 ? "" : ` (${reserved})`;
+  const isLowerBound = heldBy.side === "debits";
+  const rule = `${bound} (${key} ${isLowerBound ? "at least" : "at most"} ${format(limit)})`;
+  const direction = isLowerBound ? "takes" : "adds";
+  const capacity = isLowerBound ? subtract(initial, limit) : subtract(limit, initial);
+  const reservedText = `${format(heldBy.total)} of ${format(capacity)} is reserved by ${formatHolders(heldBy)}`;
+  const reservedNote = heldBy.upTo === 0 ? "" : ` (${reservedText})`;
   return [
     `${id} is deferred by ${rule}: it ${direction} ${format(need)}, but the headroom is ${format(headroom)}${reservedNote}, so it is ${format(shortfall)} short.`,
-    ...explainSmallestSet(why),
-    ...explainRepair(id, why),
-    `It would fit ${formatNeededChange(why, scale)}${formatSmallerChange(why, scale)}.`,
+    ...explainSmallestBlockingSet(deferralReason),
+    ...explainRemovalFix(id, deferralReason),
+    `It would fit ${formatNeededChange(deferralReason, scale)}${formatSmallerChange(deferralReason, scale)}.`,
   ];
 }
 
-function explainSmallestSet({ smallest, heldBy }: BoundWhyTrace): readonly string[] {
+function explainSmallestBlockingSet({ smallest, heldBy }: BoundWhyTrace): readonly string[] {
   if (smallest.count === 0) return ["It would not fit even if nothing else were admitted."];
   if (smallest.count === heldBy.upTo) return [];
   return [
@@ -91,7 +99,7 @@ function explainSmallestSet({ smallest, heldBy }: BoundWhyTrace): readonly strin
   ];
 }
 
-function explainRepair(id: string, { repair }: BoundWhyTrace): readonly string[] {
+function explainRemovalFix(id: string, { repair }: BoundWhyTrace): readonly string[] {
   if (repair === null || repair.count === 0) return [];
   return [`Without ${formatHolders({ ...repair, upTo: repair.count })}, ${id} would fit.`];
 }
@@ -146,20 +154,21 @@ function explainRange(
 ): readonly string[] {
   if (range === undefined) return [];
   const change = describeEffects(effects);
-  const where = change.key === undefined ? "" : ` ${change.preposition} ${change.key}`;
+  const locationClause = change.key === undefined ? "" : ` ${change.preposition} ${change.key}`;
   const limits = formatRangeLimits(range, scale);
   const limitClause =
     limits === undefined
       ? `only if it ${change.verb} nothing`
       : `only if it ${change.verb} ${formatList(limits)}`;
-  const givenClause = range.given === "the batch" ? "" : ", given the other admitted operations";
+  const assumptionClause =
+    range.given === "the batch" ? "" : ", given the other admitted operations";
   const condition = limits?.length === 0 ? `however much it ${change.verb}` : limitClause;
-  return [`${id} is admitted ${condition}${where}${givenClause}.`];
+  return [`${id} is admitted ${condition}${locationClause}${assumptionClause}.`];
 }
 
 /**
- * Returns the range's limits as phrases, or undefined if no positive amount fits. Negative amounts move
- * the other way and are never suggested.
+ * Returns the limits of a range as phrases such as "at most 50", or undefined if no positive amount would be admitted.
+ * A negative amount would move money in the opposite direction, so it is never suggested.
  */
 export function formatRangeLimits(
   { amountAtLeast, amountAtMost }: AdmittedIff,
@@ -182,8 +191,8 @@ type EffectDescription = {
 };
 
 /**
- * Describes an operation by its effects. The first effect is always on a real key, because effects on sums of keys are
- * listed last.
+ * Chooses the verb, preposition and key that describe an operation's effects. The first effect is always on an
+ * individual key, because effects on sums of keys are listed last.
  */
 export function describeEffects(effects: AdmissionOperation["effects"]): EffectDescription {
   const [first] = effects;
@@ -196,7 +205,7 @@ export function describeEffects(effects: AdmissionOperation["effects"]): EffectD
     : { verb: "adds", preposition: "to", key: first?.key };
 }
 
-/** Returns a message for each key that makes the batch depend on its order. */
+/** Returns a message for each key whose bounds hold in only some orders of the batch's operations. */
 export function explainOrderDependence({
   keys,
   scale,
@@ -206,18 +215,18 @@ export function explainOrderDependence({
       ...(initialAtLeast === null ? [] : [`at least ${formatUnits(initialAtLeast, scale)}`]),
       ...(initialAtMost === null ? [] : [`at most ${formatUnits(initialAtMost, scale)}`]),
     ];
-    const start = `starts with ${formatList(limits)}; it starts with ${formatUnits(initial, scale)}`;
-    return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${start}.`;
+    const startClause = `starts with ${formatList(limits)}; it starts with ${formatUnits(initial, scale)}`;
+    return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${startClause}.`;
   });
 }
 
-/** A key that starts with too much or too little for the whole batch to be safe in every order. */
+/** A key whose initial balance is too high or too low for the whole batch to be safe in every order. */
 export type OrderDependence = NonNullable<AdmissionKey["independentIff"]> &
   Pick<AdmissionKey, "key" | "initial">;
 
 /**
- * Returns the keys that make the batch depend on its order, each with the range of initial balances that would be safe
- * in every order.
+ * Returns the keys whose bounds hold in only some orders of the batch's operations. Each comes with the range of
+ * initial balances that would be safe in every order.
  */
 export function findOrderDependences(keys: Iterable<AdmissionKey>): readonly OrderDependence[] {
   const results: OrderDependence[] = [];
@@ -233,64 +242,68 @@ export function findOrderDependences(keys: Iterable<AdmissionKey>): readonly Ord
 }
 
 function explainInconclusive(
-  { reason, about }: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>,
+  { reason, about: details }: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>,
   { replay }: Pick<Admission, "replay">,
 ): string {
   switch (reason) {
     case "unclassified write":
-      return `the handler ${about.operation} can write the state, but the specification has no row for it, so no operation on that state can be decided`;
+      return `the handler ${details.operation} can write the state, but the specification has no row for it, so no operation on that state can be decided`;
     case "no implementing write":
-      return `the specification has rows for ${about.operation}, but its handler writes nothing`;
+      return `the specification has rows for ${details.operation}, but its handler writes nothing`;
     case "unknown key":
-      return `there is no key ${formatList(about.keys ?? [])}${formatNearKeys(about.near)}`;
+      return `there is no key ${formatList(details.keys ?? [])}${formatSimilarKeys(details.near)}`;
     case "search bound exhausted":
-      return `${about.size} operations must be searched together, but the search bound is ${about.bound}`;
+      return `${details.size} operations must be searched together, but the search bound is ${details.bound}`;
     case "model drift":
       return replay.drift === null ? reason : "the handlers do not match the specification";
     default:
-      return `the ${reason} on ${about.key}, before any operation runs`;
+      return `the ${reason} on ${details.key}, before any operation runs`;
   }
 }
 
-function formatNearKeys(near: readonly string[] | undefined): string {
-  return near === undefined ? "" : `; the state has ${formatList(near)}`;
+function formatSimilarKeys(similarKeys: readonly string[] | undefined): string {
+  return similarKeys === undefined ? "" : `; the state has ${formatList(similarKeys)}`;
 }
 
-/** Returns what the replay found, in one sentence. */
+/** Summarizes in one sentence the replay, which runs the admitted operations through the real handlers. */
 export function formatReplay({ status, orders, steps, subsets, drift }: AdmissionReplay): string {
   if (drift !== null) return formatDrift(drift);
   if (status === "not run") return "Nothing was replayed.";
   const ordersText = `${orders} orders with ${steps} steps`;
-  const parts =
+  const subsetsClause =
     subsets.groups === 0
       ? ""
       : `, and ${subsets.groups} of ${subsets.of} groups over all subsets with ${subsets.steps} steps`;
-  return `Replayed through the handlers: ${ordersText}${parts}; every balance matched the specification.`;
+  return `Replayed through the handlers: ${ordersText}${subsetsClause}; every balance matched the specification.`;
 }
 
+/**
+ * Describes model drift: a difference between a handler's actual effect and the effect that the specification
+ * declares.
+ */
 export function formatDrift(drift: ModelDrift): string {
-  const { order, step, id, operation, key, expected, got, position } = drift;
+  const { order, step, id, operation, key, expected, got: actual, position } = drift;
   const sourceHint =
     position === null ? "" : ` See ${position.path}:${position.line}:${position.column}.`;
   const refusedClause = `although the specification refuses ${id} (${operation})`;
   const stepClause = `at step ${step} of the ${order} order, ${id} (${operation})`;
   const context = order === "refused" ? refusedClause : stepClause;
-  const where = id === null ? "before the first operation" : context;
-  return `Model drift ${where}: ${key} ${formatBalanceClause("should be", expected, "should not exist")} and ${formatBalanceClause("is", got, "is missing")}.${sourceHint}`;
+  const locationClause = id === null ? "before the first operation" : context;
+  return `Model drift ${locationClause}: ${key} ${formatBalanceClause("should be", expected, "should not exist")} and ${formatBalanceClause("is", actual, "is missing")}.${sourceHint}`;
 }
 
-function formatBalanceClause(verb: string, value: string | null, none: string): string {
-  return value === null ? none : `${verb} ${value}`;
+function formatBalanceClause(verb: string, value: string | null, missingText: string): string {
+  return value === null ? missingText : `${verb} ${value}`;
 }
 
 function formatHolders({
-  upTo,
+  upTo: count,
   ids,
 }: {
   upTo: number;
   ids?: readonly string[] | undefined;
 }): string {
-  return ids === undefined ? `${upTo} operations` : formatList(ids);
+  return ids === undefined ? `${count} operations` : formatList(ids);
 }
 
 function formatList(names: readonly string[]): string {

@@ -1,24 +1,32 @@
 import * as z from "zod/mini";
 import { countSchema, integerSchema } from "./solver-values.ts";
 
-// The schema of one operation in a result: its verdict, the reasons, and what would make it fit.
+// The schema of one operation in an admission result: its verdict, the reasons for it, and the changes that would get
+// the operation admitted.
 
 /**
- * A set of holders, the admitted operations that reserve headroom: their number, and their ids if they are few enough
- * to list.
+ * A set of holders: their number, and their ids if there are few enough to list. A holder is an admitted operation
+ * that reserves part of a key's headroom, the amount that is left before a bound would be violated.
  */
 const holdersSchema = z.strictObject({ count: countSchema, ids: z.optional(z.array(z.string())) });
 
+/** Explains why a bound on a key caused an operation to be deferred. */
 export const boundWhyTraceSchema = z.strictObject({
   bound: z.string(),
   key: z.string(),
   limit: integerSchema,
   initial: integerSchema,
-  /** The headroom that the holders leave, the amount that the operation needs, and the difference. */
+  /**
+   * The headroom that remains after the holders. `need` is the amount that the operation requires, and `shortfall` is
+   * the difference between the two.
+   */
   headroom: integerSchema,
   need: integerSchema,
   shortfall: integerSchema,
-  /** The first `upTo` holders on that side of the key; `ids` when they are few. */
+  /**
+   * The holders, which are the first `upTo` debits or credits of the key. `ids` is present only if there are few of
+   * them.
+   */
   heldBy: z.strictObject({
     side: z.enum(["debits", "credits"]),
     upTo: countSchema,
@@ -29,7 +37,10 @@ export const boundWhyTraceSchema = z.strictObject({
   smallest: holdersSchema,
   /** The smallest set of holders whose removal would leave enough headroom, or `null` if no removal would. */
   repair: z.nullable(holdersSchema),
-  /** Changes that would make it fit: a higher initial balance (lower, for a cap), or a smaller amount. */
+  /**
+   * The changes that would get the operation admitted: a higher initial balance (or a lower one, for an upper bound),
+   * or a smaller amount.
+   */
   admissibleIf: z.strictObject({
     depositAtLeast: z.optional(integerSchema),
     withdrawalAtLeast: z.optional(integerSchema),
@@ -37,14 +48,21 @@ export const boundWhyTraceSchema = z.strictObject({
   }),
 });
 
+/**
+ * Explains why a property, an invariant that is checked by searching orders of operations, caused an operation to be
+ * deferred.
+ */
 export const propertyWhyTraceSchema = z.strictObject({
   property: z.string(),
   component: countSchema,
-  /** The admitted operations of the component: with them, no order keeps the property. */
+  /**
+   * The admitted operations in the same connected component. Together with them, the operation violates the property
+   * in every order.
+   */
   with: z.array(z.string()),
   /** The smallest subset of `with` that already leaves no safe order. */
   smallest: z.optional(holdersSchema),
-  /** The fewest of `with` to remove for a safe order; `null` if no removal helps. */
+  /** The smallest subset of `with` whose removal would leave a safe order, or `null` if no removal would. */
   repair: z.optional(z.nullable(holdersSchema)),
 });
 
@@ -58,13 +76,17 @@ const operationFields = {
   effects: z.array(z.strictObject({ key: z.string(), delta: integerSchema })),
 };
 
-const path = z.enum(["escrow", "search"]);
+/**
+ * How the operation was decided: by checking bounds against reserved amounts (`escrow`), or by searching orders
+ * (`search`).
+ */
+const decisionPathSchema = z.enum(["escrow", "search"]);
 
 /**
- * The range of amounts for which the bounds admit the operation. A negative amount moves money in the opposite
- * direction. It is present only when all of the operation's changes have the same size and no property reads their
- * keys. `given` names what is held fixed: the rest of the batch, which is decided again, or the other admitted
- * operations.
+ * The range of amounts for which the operation would be admitted ("iff" means "if and only if"). A negative amount
+ * moves money in the opposite direction. The range is present only when all of the operation's changes have the same
+ * size and no property reads their keys. `given` names what is assumed to stay the same: the rest of the batch, which
+ * is then decided again, or the set of other admitted operations.
  */
 export const admittedIffSchema = z.strictObject({
   amountAtLeast: z.nullable(integerSchema),
@@ -72,7 +94,7 @@ export const admittedIffSchema = z.strictObject({
   given: z.enum(["the batch", "the other admitted"]),
 });
 
-const reason = z.union([
+const inconclusiveReasonSchema = z.union([
   z.enum([
     "unclassified write",
     "no implementing write",
@@ -96,22 +118,26 @@ const inconclusiveDetails = {
 const decidedSchemas = [
   z.strictObject({
     ...operationFields,
-    path,
+    path: decisionPathSchema,
     verdict: z.literal("admitted"),
     admittedIff: z.optional(admittedIffSchema),
   }),
   z.strictObject({
     ...operationFields,
-    path,
+    path: decisionPathSchema,
     verdict: z.literal("deferred"),
     why: z.array(z.union([boundWhyTraceSchema, propertyWhyTraceSchema])).check(z.minLength(1)),
     admittedIff: z.optional(admittedIffSchema),
-    /** Whether it could be admitted on its own after this write. */
+    /** Whether the operation could be admitted on its own once this batch has been written. */
     fitsAfterWrite: z.optional(z.boolean()),
   }),
 ] as const;
 
-const inconclusiveFields = { ...operationFields, verdict: z.literal("inconclusive"), reason };
+const inconclusiveFields = {
+  ...operationFields,
+  verdict: z.literal("inconclusive"),
+  reason: inconclusiveReasonSchema,
+};
 
 export const operationSchema = z.discriminatedUnion("verdict", [
   ...decidedSchemas,

@@ -1,17 +1,21 @@
 import * as z from "zod/mini";
 import { countSchema, integerSchema } from "./solver-values.ts";
 
-// The outcome of running the admitted operations through the real handlers.
+// The schema of a replay, which runs the admitted operations through the real handlers. Drift is a difference between
+// a handler's actual effect and the effect that the spec declares.
 
 const driftFields = {
-  /** The operations that had run before, in that order. */
+  /** The operations that ran before the drift occurred, in execution order. */
   after: z.array(z.string()),
-  /** One-based; 0 is the state before the first operation. */
+  /** The one-based step at which the drift occurred. Step 0 is the state before the first operation. */
   step: countSchema,
   id: z.nullable(z.string()),
   operation: z.nullable(z.string()),
   key: z.string(),
-  /** `expected` is `null` if the key should not exist, and `got` if it does not. */
+  /**
+   * The expected value, which is `null` if the key should not exist. `got` is the actual value, which is `null` if the
+   * key does not exist.
+   */
   expected: z.nullable(integerSchema),
   got: z.nullable(integerSchema),
   /** The source position of the step's last write, or of the handler if it wrote nothing. */
@@ -33,7 +37,10 @@ const replayFields = {
   /** The number of complete orders of the admitted operations that were replayed, and their total steps. */
   orders: countSchema,
   steps: countSchema,
-  /** Small groups of operations that share keys, run through the handlers from each of their subsets. */
+  /**
+   * Counts for the subset replay, in which each small group of operations that share keys is run through the handlers
+   * starting from every subset of the group. `groups` of the `of` groups were replayed this way.
+   */
   subsets: z.strictObject({ groups: countSchema, of: countSchema, steps: countSchema }),
 };
 
@@ -41,6 +48,6 @@ export const replaySchema = z.strictObject({ ...replayFields, drift: z.nullable(
 
 export const replayV2Schema = z.strictObject({
   ...replayFields,
-  /** `refused`: an operation that the spec rejects was run on the initial state, and changed something. */
+  /** The order `refused` means that an operation which the spec rejects was run on the initial state and changed it. */
   drift: z.nullable(z.strictObject({ order: z.enum([...driftOrders, "refused"]), ...driftFields })),
 });

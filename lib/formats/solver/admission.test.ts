@@ -5,18 +5,21 @@ import { anyAdmissionSchema, decodeAdmission } from "./admission.ts";
 import { operationSchema } from "./admission-operation.ts";
 import { encodeAdmission, streamAdmissionJson } from "./encode-admission.ts";
 
-const acceptedResults = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
+const storedResults = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
   readFileSync(new URL(`../../../accepted/admission/${path}`, import.meta.url), "utf8"),
 );
 
-test.for(acceptedResults)("an accepted admission result round-trips to the same text", (text) => {
-  expect(encodeAdmission(decodeAdmission(text))).toBe(text);
-});
+test.for(storedResults)(
+  "decoding and re-encoding a stored admission result gives the same text",
+  (text) => {
+    expect(encodeAdmission(decodeAdmission(text))).toBe(text);
+  },
+);
 
 test.for([0, 1, 511, 512, 513, 2000])(
   "streaming a result with %i operations gives the same text as encoding it with the schema",
   (count) => {
-    const admission = decodeAdmission(acceptedResults[0] ?? "");
+    const admission = decodeAdmission(storedResults[0] ?? "");
     const [key] = admission.keys;
     const largeAdmission = {
       ...admission,

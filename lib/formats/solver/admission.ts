@@ -21,7 +21,10 @@ const boundSchema = z.strictObject({
 
 const keySchema = z.strictObject({
   key: z.string(),
-  /** For a sum that is bounded like a key and named after its bound: the keys that it adds up. */
+  /**
+   * Present if this entry is a bounded sum of other keys, and lists those keys. Such an entry is named after its
+   * bound.
+   */
   sumOf: z.optional(z.array(z.string())),
   initial: integerSchema,
   final: integerSchema,
@@ -29,8 +32,8 @@ const keySchema = z.strictObject({
   interval: z.strictObject({ low: integerSchema, high: integerSchema }),
   bounds: z.array(boundSchema),
   /**
-   * The range of initial balances for which all decidable operations together keep this key's bounds in
-   * every order; `null` for an unlimited side.
+   * The range of initial balances for which this key stays within its bounds in every order of all decidable
+   * operations ("iff" means "if and only if"). A limit is `null` if the range is unbounded on that side.
    */
   independentIff: z.optional(
     z.strictObject({
@@ -43,32 +46,41 @@ const keySchema = z.strictObject({
   credits: z.array(reservationSchema),
 });
 
+/**
+ * A group of operations whose orders are searched together, because of the properties (invariants other than bounds)
+ * that they affect.
+ */
 const componentSchema = z.strictObject({
-  /** The keys that its properties read. */
+  /** The keys that the component's properties read. */
   keys: z.array(z.string()),
   properties: z.array(z.string()),
   candidates: z.array(z.string()),
-  /** False when it is larger than the search bound. */
+  /** Whether the component's orders were searched. It is false if the component is larger than the search bound. */
   searched: z.boolean(),
   admitted: z.array(z.string()),
   order: z.array(z.string()),
   /**
-   * The number of orders of the admitted operations that keep the properties, and of all orders. `null` if none was
-   * admitted.
+   * The number of orders of the admitted operations that satisfy the properties. `allOrders` is the total number of
+   * orders. Both are `null` if no operation was admitted.
    */
   safeOrders: z.nullable(integerSchema),
   allOrders: z.nullable(integerSchema),
 });
 
 /**
- * The largest admissible set and its proof. `table`: all subsets were checked. `sorted prefix`: the smallest
- * operations fit and the next one does not. `bound`: `size` is an upper bound, and the true maximum may be lower.
+ * The size of the largest admissible set of operations, and how it was proved. `table` means that all subsets were
+ * checked. `sorted prefix` means that the smallest operations fit and the next one does not. `bound` means that `size`
+ * is only an upper bound, and the true maximum may be lower.
  */
 const bestSizeSchema = z.strictObject({
   size: countSchema,
   proof: z.enum(["table", "sorted prefix", "bound"]),
 });
 
+/**
+ * The cost of guaranteeing safety in every order: how many operations were admitted, and how many other policies would
+ * admit.
+ */
 const priceSchema = z.strictObject({
   admitted: countSchema,
   bestAnyOrder: bestSizeSchema,
@@ -79,7 +91,7 @@ const priceSchema = z.strictObject({
 const leadingFields = {
   sources: z.array(inputFileSchema),
   batch: inputFileSchema,
-  /** The operations that earlier batches deferred. They come before those of the batch. */
+  /** The file of operations that earlier batches deferred. They are considered before the operations of this batch. */
   carried: z.optional(inputFileSchema),
   searchBound: countSchema,
   /** How the admitted set was chosen: greedily in arrival order, or as large as possible. */
@@ -96,7 +108,7 @@ const trailingFields = {
   starving: z.optional(z.array(z.string())),
   /** The number of writes needed to commit the admitted operations one by one (`serial`), and as one set (`escrow`). */
   rounds: z.strictObject({ serial: countSchema, escrow: countSchema }),
-  /** `null` when nothing was decided. */
+  /** The comparison with other admission policies, or `null` when nothing was decided. */
   price: z.nullable(priceSchema),
 };
 
@@ -113,9 +125,12 @@ export const admissionV2Schema = z.strictObject({
   schema: z.literal("yichus.admission/2"),
   /** The state that the batch was decided on, if one was given. `keys` then lists only the keys that the batch touches. */
   state: z.optional(z.strictObject({ ...inputFileSchema.shape, keys: countSchema })),
-  /** Operations were declared as data alone, so there was no handler to replay. */
+  /** Present if the operations were declared only as data, so that there was no handler to replay. */
   handlers: z.optional(z.literal("none")),
-  /** The decimal places of the user's amounts. All numbers in the result are in whole units. */
+  /**
+   * The number of decimal places in the user's amounts. All numbers in the result are integers, scaled by this many
+   * places.
+   */
   scale: z.optional(z.int().check(z.gte(1), z.lte(18))),
   /** Set when the state is a database table. `operations` leaves out the ids that were already applied. */
   database: z.optional(

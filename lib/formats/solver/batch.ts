@@ -3,13 +3,13 @@ import { escapePointerToken } from "../json/json-pointer.ts";
 import type { Result } from "../result.ts";
 import { quoteInput } from "../text/quote-input.ts";
 
-/** One operation of a batch, read without loss. */
+/** One operation of a batch. Its input is parsed without losing numeric precision. */
 export type BatchOperation = {
-  /** Unique in its batch. */
+  /** An id that is unique within the batch. */
   readonly id: string;
   /** The name of a handler. */
   readonly operation: string;
-  /** Must fit the handler's input type. Integers are decimal strings or JSON numbers. */
+  /** The input, which must match the handler's input type. Integers are decimal strings or JSON numbers. */
   readonly input: ExactJson;
 };
 
@@ -21,14 +21,14 @@ export type BatchProblem = {
   readonly code: "json" | "wrong type" | "missing field" | "unknown field" | "duplicate id";
   /** An RFC 6901 pointer into the batch. */
   readonly pointer: string;
-  /** The one-based position of a syntax error. Only set for `json`. */
+  /** The one-based position of a syntax error. It is set only when `code` is `json`. */
   readonly position: { readonly line: number; readonly column: number } | undefined;
   readonly message: string;
 };
 
 export type DecodedBatch = Result<readonly BatchOperation[], BatchProblem>;
 
-/** Parses a batch. The first problem rejects the whole batch. */
+/** Parses a batch. If anything in it is invalid, the whole batch is rejected with the first problem. */
 export function decodeBatch(text: string): DecodedBatch {
   const operations: BatchOperation[] = [];
   const problem = readBatch(text, (operation) => operations.push(operation));
@@ -36,8 +36,9 @@ export function decodeBatch(text: string): DecodedBatch {
 }
 
 /**
- * Passes each operation to `onOperation` and keeps none in memory. Returns the first problem, which invalidates the
- * operations passed so far. A syntax error takes precedence over other problems.
+ * Parses a batch and passes each operation to `onOperation` without retaining it. Returns the first problem, if any,
+ * in which case the caller must discard the operations that it has received. A syntax error takes precedence over
+ * other problems.
  */
 export function readBatch(
   text: string,
@@ -55,12 +56,14 @@ export function readBatch(
     const { message, line, column } = parsed.error;
     return { code: "json", pointer: "", position: { line, column }, message };
   }
-  return problem ?? (isJsonArray(parsed.value) ? undefined : notArrayProblem(parsed.value, ""));
+  return (
+    problem ?? (isJsonArray(parsed.value) ? undefined : createNotArrayProblem(parsed.value, ""))
+  );
 }
 
 /** Decodes the operations at `pointer` in a document. */
 export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch {
-  if (!isJsonArray(json)) return { ok: false, error: notArrayProblem(json, pointer) };
+  if (!isJsonArray(json)) return { ok: false, error: createNotArrayProblem(json, pointer) };
   const decode = createOperationDecoder(pointer);
   const operations: BatchOperation[] = [];
   for (const [index, item] of json.entries()) {
@@ -71,7 +74,7 @@ export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch
   return { ok: true, value: operations };
 }
 
-function notArrayProblem(json: ExactJson, pointer: string): BatchProblem {
+function createNotArrayProblem(json: ExactJson, pointer: string): BatchProblem {
   return createProblem(
     "wrong type",
     pointer,
@@ -120,16 +123,17 @@ function decodeOperation(item: ExactJson, pointer: string): BatchOperation | Bat
       `the operation has no ${missing}`,
     );
   }
-  if (!isName(id)) return notNameProblem(`${pointer}/id`, id);
-  if (!isName(operation)) return notNameProblem(`${pointer}/operation`, operation);
+  if (!isNonEmptyString(id)) return createInvalidNameProblem(`${pointer}/id`, id);
+  if (!isNonEmptyString(operation))
+    return createInvalidNameProblem(`${pointer}/operation`, operation);
   return { id, operation, input };
 }
 
-function isName(value: ExactJson): value is string {
+function isNonEmptyString(value: ExactJson): value is string {
   return typeof value === "string" && value !== "";
 }
 
-function notNameProblem(pointer: string, value: ExactJson): BatchProblem {
+function createInvalidNameProblem(pointer: string, value: ExactJson): BatchProblem {
   const actual = value === "" ? "an empty string" : describeJsonType(value);
   return createProblem("wrong type", pointer, `expected a non-empty string, found ${actual}`);
 }

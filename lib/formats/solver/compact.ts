@@ -11,8 +11,9 @@ import { countSchema, integerSchema } from "./solver-values.ts";
 const fullShape = admissionV2Schema.shape;
 
 /**
- * A compact admission result, about as long as its batch, with the verdicts and the numbers behind them. It omits the
- * operations' inputs and the explanations of deferrals by bounds, which `yichus explain` recomputes.
+ * A compact form of an admission result, about the size of the batch file. It contains the verdicts and the numbers
+ * that they are based on. It omits the operations' inputs, and the explanations for operations that a bound deferred,
+ * which `yichus explain` recomputes.
  */
 export const compactSchema = z.strictObject({
   schema: z.literal("yichus.compact/1"),
@@ -27,7 +28,10 @@ export const compactSchema = z.strictObject({
   mode: fullShape.mode,
   /** Name, kind and limit of each distinct bound. */
   bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), integerSchema])),
-  /** Name, initial balance, indexes into `bounds` and, for a sum, the indexes of its keys. */
+  /**
+   * For each key: its name, its initial balance, its indexes into `bounds` and, if it is a sum of keys, the indexes of
+   * those keys.
+   */
   keys: z.array(
     z.union([
       z.tuple([z.string(), integerSchema, z.array(countSchema)]),
@@ -68,8 +72,8 @@ export function* streamCompactJson(admission: LazyAdmission): Generator<string> 
     batch,
     carried,
   };
-  const rest = { searchBound, mode, bounds, keys, components, order, price, replay };
-  yield `${JSON.stringify({ ...leadingFields, ...rest }).slice(0, -1)},"operations":[`;
+  const remainingFields = { searchBound, mode, bounds, keys, components, order, price, replay };
+  yield `${JSON.stringify({ ...leadingFields, ...remainingFields }).slice(0, -1)},"operations":[`;
   let separator = "\n";
   for (const operation of admission.operations) {
     const changes = operation.effects.flatMap(({ key, delta }) => [
@@ -84,11 +88,11 @@ export function* streamCompactJson(admission: LazyAdmission): Generator<string> 
 
 function toCompactVerdict(operation: AdmissionOperation): unknown {
   if (operation.verdict === "admitted" && operation.path === "escrow") return 1;
-  const isByBound =
+  const isDeferredByBound =
     operation.verdict === "deferred" &&
     operation.path === "escrow" &&
-    operation.why.every((why) => "bound" in why);
-  if (isByBound) return 0;
+    operation.why.every((deferralReason) => "bound" in deferralReason);
+  if (isDeferredByBound) return 0;
   const { input: _, ...withoutInput } = operation;
   return withoutInput;
 }
@@ -100,22 +104,29 @@ function indexBounds(keys: Iterable<AdmissionKey>): Pick<CompactAdmission, "boun
   const keyIndexes = new Map<string, number>();
   const compactKeys: CompactAdmission["keys"] = [];
   for (const { key, initial, bounds: keyBounds, sumOf } of keys) {
-    const limits = keyBounds.map(({ name, kind, limit }) => {
+    const keyBoundIndexes = keyBounds.map(({ name, kind, limit }) => {
       const boundKey = JSON.stringify([name, kind, limit]);
       const boundIndex = boundIndexes.get(boundKey) ?? bounds.push([name, kind, limit]) - 1;
       boundIndexes.set(boundKey, boundIndex);
       return boundIndex;
     });
     keyIndexes.set(key, compactKeys.length);
-    const parts = sumOf?.map((part) => keyIndexes.get(part) ?? 0);
-    compactKeys.push(parts === undefined ? [key, initial, limits] : [key, initial, limits, parts]);
+    const summedKeyIndexes = sumOf?.map((summedKey) => keyIndexes.get(summedKey) ?? 0);
+    compactKeys.push(
+      summedKeyIndexes === undefined
+        ? [key, initial, keyBoundIndexes]
+        : [key, initial, keyBoundIndexes, summedKeyIndexes],
+    );
   }
   return { bounds, keys: compactKeys };
 }
 
-/** Expands a compact result. Inputs are null, and operations left out by a bound have an empty `why`. */
+/**
+ * Expands a compact result to the full form. Every input is null, and an operation that a bound deferred has an empty
+ * list of reasons (`why`).
+ */
 export function expandCompact(compact: CompactAdmission): Admission {
-  const { schema: _, bounds, keys, operations, ...others } = compact;
+  const { schema: _, bounds, keys, operations, ...otherFields } = compact;
   const names = keys.map(([key]) => key);
   const expandedOperations = operations.map(([id, verdict, ...changes]): AdmissionOperation => {
     const effects: { key: string; delta: string }[] = [];
@@ -133,7 +144,7 @@ export function expandCompact(compact: CompactAdmission): Admission {
   const admitted = expandedOperations.filter(({ verdict }) => verdict === "admitted");
   return {
     schema: "yichus.admission/2",
-    ...others,
+    ...otherFields,
     keys: rebuildKeys(admitted, { bounds, keys, names }),
     operations: expandedOperations,
     admitted: admitted.map(({ id }) => id),
@@ -150,30 +161,32 @@ function rebuildKeys(
     names,
   }: Pick<CompactAdmission, "bounds" | "keys"> & { readonly names: readonly string[] },
 ): AdmissionKey[] {
-  const expandedKeys = keys.map(([key, initial, limits, parts]): AdmissionKey => {
-    const keyBounds = limits.flatMap((index) => {
-      const [name = "", kind = "at_least", limit = "0"] = bounds[index] ?? [];
-      return [{ name, kind, limit } as const];
-    });
-    const sumOf = parts?.map((part) => names[part] ?? "");
-    return {
-      key,
-      ...(sumOf === undefined ? {} : { sumOf }),
-      initial,
-      final: initial,
-      interval: { low: initial, high: initial },
-      bounds: keyBounds,
-      debits: [],
-      credits: [],
-    };
-  });
+  const expandedKeys = keys.map(
+    ([key, initial, keyBoundIndexes, summedKeyIndexes]): AdmissionKey => {
+      const keyBounds = keyBoundIndexes.flatMap((index) => {
+        const [name = "", kind = "at_least", limit = "0"] = bounds[index] ?? [];
+        return [{ name, kind, limit } as const];
+      });
+      const sumOf = summedKeyIndexes?.map((summedKey) => names[summedKey] ?? "");
+      return {
+        key,
+        ...(sumOf === undefined ? {} : { sumOf }),
+        initial,
+        final: initial,
+        interval: { low: initial, high: initial },
+        bounds: keyBounds,
+        debits: [],
+        credits: [],
+      };
+    },
+  );
   const byName = new Map(expandedKeys.map((key) => [key.key, key]));
   for (const { id, effects } of admitted) {
     for (const { key, delta } of effects) {
       const entry = byName.get(key);
       if (entry === undefined) continue;
-      const side = delta.startsWith("-") ? entry.debits : entry.credits;
-      side.push({ id, amount: delta.replace("-", "") });
+      const reservations = delta.startsWith("-") ? entry.debits : entry.credits;
+      reservations.push({ id, amount: delta.replace("-", "") });
       entry.final = String(BigInt(entry.final) + BigInt(delta));
     }
   }

@@ -49,7 +49,7 @@ test("a queue of deferred operations round-trips without loss", () => {
 `);
 });
 
-test("a queue with a history is read back unchanged and matches its published schema", () => {
+test("a deferred-operations queue that records earlier batches round-trips unchanged and matches its published schema", () => {
   const state = { next: "a".repeat(64), spent: "b".repeat(64) };
   const history = { batches: 2, scale: 2, admitted: ["t1", "row 2"] };
   const text = encodeDeferred([], { ...history, state });

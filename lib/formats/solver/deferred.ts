@@ -8,8 +8,8 @@ import { type Result, success } from "../result.ts";
 import { type BatchOperation, type BatchProblem, decodeOperations } from "./batch.ts";
 
 /**
- * Operations that were left out of a write and wait for the next batch, in the order they arrived. A queue
- * file lists the operations as in a batch, each with its `age`.
+ * An operation that was not admitted and waits for the next batch. A queue file lists such operations in arrival
+ * order, in the same form as a batch, with an `age` added to each.
  */
 export type DeferredOperation = BatchOperation & {
   /** The number of batches that have deferred the operation. */
@@ -17,8 +17,8 @@ export type DeferredOperation = BatchOperation & {
 };
 
 /**
- * The state that the queue belongs to, by digest. `next` is the state after the last write, if that was
- * saved. `spent` is the state before it, which must not be used again.
+ * The digests that identify the state which the queue belongs to. `next` is the state after the last write, if that
+ * state was saved. `spent` is the state before that write, which must not be used again.
  */
 export type QueueState = { readonly next?: string; readonly spent?: string };
 
@@ -26,7 +26,7 @@ export type QueueState = { readonly next?: string; readonly spent?: string };
 export type QueueHistory = {
   /** The number of batches that were decided with this queue. */
   readonly batches: number;
-  /** The decimal places of the amounts. Inputs in the queue are in whole units. */
+  /** The number of decimal places in the amounts. The inputs in the queue are integers, scaled by this many places. */
   readonly scale: number;
   /** The ids of all admitted operations, oldest first. */
   readonly admitted: readonly string[];
@@ -76,7 +76,7 @@ export function encodeDeferred(
   return `${stringifyExactJson(file)}\n`;
 }
 
-/** Parses a queue file. The first problem rejects the whole file. */
+/** Parses a queue file. If anything in it is invalid, the whole file is rejected with the first problem. */
 export function decodeDeferred(text: string): DecodedDeferred {
   const parsed = readExactJson(text);
   if (!parsed.ok) {
@@ -93,8 +93,9 @@ export function decodeDeferred(text: string): DecodedDeferred {
   if (fields === undefined) {
     return rejectQueue("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
   }
-  const extra = [...file.keys()].find((key) => !fields.includes(key));
-  if (extra !== undefined) return rejectQueue("", `unknown field ${JSON.stringify(extra)}`);
+  const unknownField = [...file.keys()].find((key) => !fields.includes(key));
+  if (unknownField !== undefined)
+    return rejectQueue("", `unknown field ${JSON.stringify(unknownField)}`);
   const decoded = decodeItems(file.get("operations") ?? []);
   if (!decoded.ok || schema === "yichus.deferred/1") return decoded;
   const state = parseQueueState(file.get("state"));
@@ -103,7 +104,7 @@ export function decodeDeferred(text: string): DecodedDeferred {
   }
   return schema === "yichus.deferred/2"
     ? success({ ...decoded.value, state })
-    : withHistory({ ...decoded.value, state }, file);
+    : decodeHistory({ ...decoded.value, state }, file);
 }
 
 function parseQueueState(json: ExactJson | undefined): QueueState | undefined {
@@ -114,8 +115,13 @@ function parseQueueState(json: ExactJson | undefined): QueueState | undefined {
   return isValid ? Object.fromEntries(json) : undefined;
 }
 
-function withHistory(queue: DeferredQueue, file: ReadonlyMap<string, ExactJson>): DecodedDeferred {
-  const [batches, scale, ids = null] = ["batches", "scale", "admitted"].map((it) => file.get(it));
+function decodeHistory(
+  queue: DeferredQueue,
+  file: ReadonlyMap<string, ExactJson>,
+): DecodedDeferred {
+  const [batches, scale, ids = null] = ["batches", "scale", "admitted"].map((field) =>
+    file.get(field),
+  );
   if (!isCount(batches)) return rejectQueue("/batches", "expected the number of decided batches");
   if (!isCount(scale)) return rejectQueue("/scale", "expected a number of decimal places");
   if (!isJsonArray(ids) || !ids.every((id) => typeof id === "string")) {

@@ -15,8 +15,9 @@ export type LazyAdmission = Omit<Admission, "keys" | "operations"> & {
 };
 
 /**
- * Yields the text in chunks, so that a large result is never in memory at once. It does not validate: the caller must
- * build fields in the schema's order, which a test checks. Undefined fields are left out.
+ * Yields the JSON text in chunks, so that a large result is never held in memory as a whole. The result is not
+ * validated, so the caller must build its fields in the schema's order; a test checks this. Undefined fields are
+ * omitted.
  */
 export function* streamAdmissionJson(admission: LazyAdmission): Generator<string> {
   const { keys, operations, database, ...others } = admission;
@@ -57,7 +58,7 @@ function* streamList(items: Iterable<object>): Generator<string> {
   let prefix = "[";
   for (const chunk of toChunks(items)) {
     yield prefix;
-    // The outer list gives the items the indentation that they have in the document.
+    // Wrapping the chunk in another array gives its items the indentation that they have in the full document.
     yield JSON.stringify([chunk], null, 2).slice("[\n  [".length, -"\n  ]\n]".length);
     prefix = ",";
   }

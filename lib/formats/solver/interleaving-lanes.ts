@@ -1,34 +1,36 @@
 import type { CellValue, InterleavingStep } from "./interleaving.ts";
 
 /**
- * The layout of a schedule: time runs to the right, with one column per step and one lane per operation. It is plain
- * data, so that a page can draw it at build time and scrub through it later.
+ * The layout of a schedule (one interleaving of concurrent operations) as a swimlane diagram. Time runs to the right,
+ * with one column per step and one lane per operation. It is plain data, so that a page can draw it at build time and
+ * the reader can step through it later.
  */
 export type ScheduleLanes = {
-  /** The operations in the order of the scenario; those that take no step have a lane as well. */
+  /** One lane per operation, in the scenario's order. An operation that takes no step still has a lane. */
   readonly lanes: readonly Lane[];
-  /** All cells before the first step, and after each. */
+  /** The values of all cells (shared variables) before the first step and after each step. */
   readonly states: readonly (readonly LaneValue[])[];
   /** For each property, whether its condition is true after each step. */
   readonly properties: readonly {
     readonly name: string;
     readonly holds: readonly boolean[];
     /** The columns at which the property's truth value changes. */
-    readonly turns: readonly number[];
+    readonly changeColumns: readonly number[];
   }[];
 };
 
 type Lane = {
   readonly operation: string;
-  /** The columns, from 0, at which the operation steps or is seen to wait. */
+  /** One mark for each column in which the operation takes a step or waits. Columns are zero-based. */
   readonly marks: readonly LaneMark[];
 };
 
 export type LaneMark = {
   readonly column: number;
-  readonly what: "step" | "waits";
-  /** For a step: its number among those of its operation, and the operation that it interrupts. */
-  readonly number: number | undefined;
+  readonly kind: "step" | "waits";
+  /** The step's number within its operation. It is undefined for a wait. */
+  readonly stepNumber: number | undefined;
+  /** The operation that this step interrupts, if any. */
   readonly preempts: string | undefined;
   readonly reads: readonly CellValue[];
   readonly writes: readonly CellValue[];
@@ -37,7 +39,10 @@ export type LaneMark = {
 /** A cell's value, and whether the preceding step changed it. */
 export type LaneValue = CellValue & { readonly changed: boolean };
 
-/** Lays out a schedule. `operations` are all ids of the scenario, `properties` all names. */
+/**
+ * Lays out a schedule. `operations` lists the ids of all operations in the scenario, and `properties` lists the names
+ * of all properties.
+ */
 export function buildLanes(
   steps: readonly InterleavingStep[],
   {
@@ -58,10 +63,10 @@ export function buildLanes(
     ),
     properties: properties.map((name) => {
       const holds = steps.map((step) => step.holds.includes(name));
-      const turns = holds.flatMap((isTrue, index) =>
+      const changeColumns = holds.flatMap((isTrue, index) =>
         index > 0 && isTrue !== holds[index - 1] ? [index] : [],
       );
-      return { name, holds, turns };
+      return { name, holds, changeColumns };
     }),
   };
 }
@@ -71,18 +76,28 @@ function buildMarks(operation: string, steps: readonly InterleavingStep[]): read
     if (step.operation === operation) {
       const { reads, writes, preempts } = step;
       return [
-        { column, what: "step", number: step.step, preempts: preempts ?? undefined, reads, writes },
+        {
+          column,
+          kind: "step",
+          stepNumber: step.step,
+          preempts: preempts ?? undefined,
+          reads,
+          writes,
+        },
       ];
     }
     if (!step.waiting.includes(operation)) return [];
     return [
-      { column, what: "waits", number: undefined, preempts: undefined, reads: [], writes: [] },
+      { column, kind: "waits", stepNumber: undefined, preempts: undefined, reads: [], writes: [] },
     ];
   });
 }
 
-function toLaneValue(cellValue: CellValue, before: readonly CellValue[] | undefined): LaneValue {
-  const previousCell = before?.find(({ cell }) => cell === cellValue.cell);
+function toLaneValue(
+  cellValue: CellValue,
+  previousState: readonly CellValue[] | undefined,
+): LaneValue {
+  const previousCell = previousState?.find(({ cell }) => cell === cellValue.cell);
   const changed =
     previousCell !== undefined &&
     JSON.stringify(previousCell.value) !== JSON.stringify(cellValue.value);

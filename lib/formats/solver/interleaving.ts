@@ -4,7 +4,7 @@ import { stripByteOrderMark } from "../text/byte-order-mark.ts";
 import { bigCountSchema, countSchema, inputFileSchema } from "./solver-values.ts";
 import "../json/zod-messages.ts";
 
-/** A cell's value. Integers are decimal strings. */
+/** The value of a cell, which is a variable that the operations share. Integers are decimal strings. */
 const cellValueSchema = z.strictObject({ cell: z.string(), value: z.json() });
 
 const stepSchema = z.strictObject({
@@ -14,21 +14,24 @@ const stepSchema = z.strictObject({
   /** The cells in the order in which the step accesses them, with the value read or written. */
   reads: z.array(cellValueSchema),
   writes: z.array(cellValueSchema),
-  /** The operation that this step interrupts although it could have continued, or `null`. */
+  /** The operation that could have continued but was interrupted by this step, or `null` if there is none. */
   preempts: z.nullable(z.string()),
-  /** Operations that have to wait before this step. */
+  /** The operations that are blocked just before this step. */
   waiting: z.array(z.string()),
   /** All cells after the step. */
   state: z.array(cellValueSchema),
-  /** The properties whose condition is true after the step, whether or not it is required then. */
+  /** The properties whose condition is true after the step, including those that are not checked at this point. */
   holds: z.array(z.string()),
 });
 
 const scheduleSchema = z.strictObject({
   property: z.string(),
-  /** Whether it violates an `always` property or witnesses a `sometimes` property. */
+  /** Whether the schedule violates an `always` property (`violation`) or satisfies a `sometimes` property (`witness`). */
   shows: z.enum(["violation", "witness"]),
-  /** True when no schedule that shows this has fewer preemptions, or as many and fewer steps. */
+  /**
+   * Whether the schedule is minimal: no other schedule with this outcome has fewer preemptions, or the same number of
+   * preemptions and fewer steps.
+   */
   fewest: z.boolean(),
   preemptions: countSchema,
   steps: z.array(stepSchema),
@@ -37,15 +40,16 @@ const scheduleSchema = z.strictObject({
 const propertySchema = z.strictObject({
   name: z.string(),
   expect: z.enum(["always", "sometimes"]),
+  // When the property is checked.
   moment: z.enum(["every step", "end"]),
   verdict: z.enum(["holds", "violated", "inconclusive"]),
   /** The reason for the verdict, if it needs one. */
   reason: z.nullable(z.string()),
-  /** The cells that it reads. */
+  /** The cells that the property reads. */
   cells: z.array(z.string()),
   /**
-   * The number of complete interleavings that break an `always` or reach a `sometimes`; `null` if
-   * exploration was incomplete.
+   * The number of complete interleavings that violate an `always` property or satisfy a `sometimes` property. It is
+   * `null` if the exploration was incomplete.
    */
   interleavings: z.nullable(bigCountSchema),
   /** The index in `schedules` of its counterexample or witness. */
@@ -61,15 +65,18 @@ export const interleavingSchema = z.strictObject({
       id: z.string(),
       operation: z.string(),
       input: z.json(),
-      /** The cells that it was seen to touch. */
+      /** The cells that the operation accessed during the exploration. */
       cells: z.array(z.string()),
-      /** Operations of different components share no cell and no property. */
+      /** The index of the operation's group. Operations in different groups share no cell and no property. */
       component: countSchema,
     }),
   ),
   initial: z.array(cellValueSchema),
   properties: z.array(propertySchema),
-  /** `null` when a property was reported before anything was explored, or one schedule was replayed. */
+  /**
+   * Statistics of the exploration. It is `null` if a property was reported before the exploration began, or if only
+   * one schedule was replayed.
+   */
   explored: z.nullable(
     z.strictObject({
       /** The number of distinct states. States that differ only by swapping identical operations count once. */

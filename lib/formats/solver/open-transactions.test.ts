@@ -9,7 +9,8 @@ import type { ScenarioDatabase } from "./scenario.ts";
 const database: ScenarioDatabase = {
   setup: [],
   steps: {
-    // Two steps in one transaction; two transactions; one statement.
+    // `long` has two steps in one transaction, `two` has two separate transactions, and `once` runs a whole
+    // transaction in one step.
     long: [["begin", "insert 1"], ["commit"]],
     two: [["insert 2"], ["insert 3"]],
     once: [["BEGIN", "savepoint a", "rollback to a", "insert 4", "Commit;"]],
@@ -22,7 +23,10 @@ const database: ScenarioDatabase = {
   observe: {},
 };
 
-/** Parses a schedule: `a.b!c` is a, then b while c waits. Each operation's steps are numbered in order. */
+/**
+ * Parses a schedule. For example, `a.b!c` means that `a` takes a step, and then `b` takes a step while `c` waits. Each
+ * operation's steps are numbered in order.
+ */
 function parseSchedule(text: string): readonly ScheduleStepRef[] {
   const stepCounts = new Map<string, number>();
   return text.split(".").map((part) => {
@@ -33,6 +37,7 @@ function parseSchedule(text: string): readonly ScheduleStepRef[] {
   });
 }
 
+/** Each case is a schedule and its first conflict. "one" means that a single connection is enough. */
 const cases: readonly (readonly [string, string])[] = [
   ["long.long", "one"],
   ["long.long.two.two", "one"],
@@ -53,13 +58,13 @@ const cases: readonly (readonly [string, string])[] = [
 ];
 
 test.each(cases)(
-  "finds the first step of the schedule %s that needs a second connection: %s",
+  "findConnectionConflict on the schedule %s reports whether a second connection is needed: %s",
   (schedule, expected) => {
     const conflict = findConnectionConflict(parseSchedule(schedule), database);
     const actual =
       conflict === undefined
         ? "one"
-        : `${conflict.step} ${conflict.operation} during ${conflict.open}`;
+        : `${conflict.step} ${conflict.operation} during ${conflict.openOperation}`;
     expect(actual).toBe(expected);
   },
 );

@@ -6,11 +6,11 @@ export type ScheduleStepRef = Pick<InterleavingStep, "operation" | "step" | "wai
 
 /** The reason that a schedule needs more than one connection. */
 export type ConnectionConflict = {
-  /** The first step, from 1, that needs another connection, and the operation that needs it. */
+  /** The one-based number of the first step that needs another connection. `operation` is the operation that needs it. */
   readonly step: number;
   readonly operation: string;
   /** The operation whose transaction is open at that step. */
-  readonly open: string;
+  readonly openOperation: string;
 };
 
 /**
@@ -21,13 +21,14 @@ export function listOpenTransactions(
   steps: readonly ScheduleStepRef[],
   database: ScenarioDatabase,
 ): readonly ReadonlySet<string>[] {
-  let open: ReadonlySet<string> = new Set();
+  let openOperations: ReadonlySet<string> = new Set();
   return steps.map(({ operation, step }) => {
     for (const statement of database.steps[operation]?.[step - 1] ?? []) {
-      if (beginPattern.test(statement)) open = new Set([...open, operation]);
-      if (endPattern.test(statement)) open = new Set([...open].filter((id) => id !== operation));
+      if (beginPattern.test(statement)) openOperations = new Set([...openOperations, operation]);
+      if (endPattern.test(statement))
+        openOperations = new Set([...openOperations].filter((id) => id !== operation));
     }
-    return open;
+    return openOperations;
   });
 }
 
@@ -42,13 +43,13 @@ export function findConnectionConflict(
   steps: readonly ScheduleStepRef[],
   database: ScenarioDatabase,
 ): ConnectionConflict | undefined {
-  const open = listOpenTransactions(steps, database);
+  const openAfterEachStep = listOpenTransactions(steps, database);
   for (const [index, { operation, waiting }] of steps.entries()) {
-    const openBefore = [...(open[index - 1] ?? [])];
+    const openBefore = [...(openAfterEachStep[index - 1] ?? [])];
     for (const activeOperation of [...waiting, operation]) {
       const blockingOperation = openBefore.find((id) => id !== activeOperation);
       if (blockingOperation !== undefined)
-        return { step: index + 1, operation: activeOperation, open: blockingOperation };
+        return { step: index + 1, operation: activeOperation, openOperation: blockingOperation };
     }
   }
   return undefined;

@@ -6,21 +6,27 @@ import type { Race } from "./race.ts";
  */
 export type RaceReport = {
   /**
-   * The race result, with each pass (one exploration) listed as its own level. With `--strict`, a database error
-   * counts as breaking an added rule.
+   * The race result, with each pass (one exploration of the interleavings) listed as a separate entry of `levels`.
+   * With `--strict`, an extra rule is added, which every database error breaks.
    */
   readonly race: Race;
-  /** One pass for each level of `race`. */
+  /** The summary of each entry in `race.levels`, in the same order. */
   readonly passes: readonly ReportedPass[];
   /** The index of the pass that is shown first. */
-  readonly opening: number;
+  readonly initialPassIndex: number;
 };
 
 export type ReportedPass = {
   readonly label: string;
-  /** The CSS class of the verdict's badge. */
-  readonly kind: "good" | "bad" | "unknown";
-  readonly verdict: string;
-  /** The simplest failing interleaving, if the pass has one. */
-  readonly failure: readonly number[] | undefined;
+  /**
+   * The CSS class of the verdict's badge: `good` if the pass succeeded, `bad` if it failed, and `unknown` if it is
+   * undecided.
+   */
+  readonly badgeClass: "good" | "bad" | "unknown";
+  readonly verdictText: string;
+  /**
+   * The simplest failing interleaving, as the transaction index of each step. It is undefined if no interleaving
+   * fails.
+   */
+  readonly failingInterleaving: readonly number[] | undefined;
 };

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { decodeRace, encodeRace } from "./race.ts";
-import { countInterleavings, getStepsAt, walkInterleaving } from "./race-walk.ts";
+import { countInterleavings, getOutgoingSteps, walkInterleaving } from "./race-graph.ts";
 
 const directory = new URL("golden/races/", import.meta.url);
 const samples = readdirSync(directory).map((name) => {
@@ -10,14 +10,14 @@ const samples = readdirSync(directory).map((name) => {
 });
 
 test.for(samples)(
-  "$name round-trips to the same text, with each step on one line",
+  "the race result $name round-trips to the same text, with each step on one line",
   ({ text, race }) => {
     expect(encodeRace(race)).toBe(text);
     expect(text).toMatch(/^ {6}\[\d+, \d+, \d+, \d+, \d+\],?$/m);
   },
 );
 
-test("encodes a list of scalars on one line, whatever its strings contain", () => {
+test("encodeRace puts a list of scalars on one line, even if its strings contain brackets, quotes or line breaks", () => {
   const [{ race } = { race: undefined }] = samples;
   if (race === undefined) throw new Error("no sample");
   const trickyValues = ['a "b", [\n  "c"\n ]', "\\", "", "]", null, "[ 1, 2 ]"];
@@ -29,17 +29,20 @@ test("encodes a list of scalars on one line, whatever its strings contain", () =
 });
 
 test.for(samples)(
-  "$name: the interleaving counts equal those from enumerating every interleaving",
+  "countInterleavings on $name gives the same counts as enumerating every interleaving",
   ({ race }) => {
     const counts = countInterleavings(race);
     const enumerateEnds = (node: number): readonly number[] => {
-      const steps = getStepsAt(race, node);
-      return steps.length === 0 ? [node] : steps.flatMap(({ next }) => enumerateEnds(next));
+      const steps = getOutgoingSteps(race, node);
+      return steps.length === 0 ? [node] : steps.flatMap(({ nextNode }) => enumerateEnds(nextNode));
     };
-    for (const { start, orders, broken, outcomes } of race.levels) {
-      expect(counts[start]).toEqual({ all: BigInt(orders ?? ""), broken: BigInt(broken ?? "") });
+    for (const { start, orders: interleavingCount, broken, outcomes } of race.levels) {
+      expect(counts[start]).toEqual({
+        total: BigInt(interleavingCount ?? ""),
+        broken: BigInt(broken ?? ""),
+      });
       const ends = enumerateEnds(start);
-      expect(String(ends.length)).toBe(orders);
+      expect(String(ends.length)).toBe(interleavingCount);
       for (const outcome of outcomes) {
         const end = { broken: outcome.broken, ends: outcome.ends };
         const matching = ends.filter(
@@ -47,17 +50,17 @@ test.for(samples)(
         );
         expect(String(matching.length)).toBe(outcome.orders);
         const last = walkInterleaving(race, start, outcome.clearest).at(-1);
-        expect(race.nodes[last?.next ?? -1]).toEqual(end);
+        expect(race.nodes[last?.nextNode ?? -1]).toEqual(end);
       }
     }
   },
 );
 
-test("walking an impossible interleaving throws and names the blocked transaction", () => {
-  const ticket = samples.find(({ name }) => name === "last-ticket.json")?.race;
-  if (ticket === undefined) throw new Error("no sample");
-  const start = ticket.levels[0]?.start ?? -1;
-  expect(() => walkInterleaving(ticket, start, [0, 0, 1, 1, 1])).toThrow(
+test("walkInterleaving throws and names the blocked transaction when given an impossible interleaving", () => {
+  const ticketRace = samples.find(({ name }) => name === "last-ticket.json")?.race;
+  if (ticketRace === undefined) throw new Error("no sample");
+  const start = ticketRace.levels[0]?.start ?? -1;
+  expect(() => walkInterleaving(ticketRace, start, [0, 0, 1, 1, 1])).toThrow(
     "ben can't go after 4 turns",
   );
 });

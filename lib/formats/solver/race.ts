@@ -5,7 +5,7 @@ import { bigCountSchema, inputFileSchema } from "./solver-values.ts";
 import "../json/zod-messages.ts";
 
 /** An index into one of the document's lists. */
-const listIndex = z.int().check(z.nonnegative());
+const listIndexSchema = z.int().check(z.nonnegative());
 
 /** A value as PostgreSQL prints it; `varies` replaces one that differs between runs, such as a time. */
 const valueSchema = z.nullable(z.union([z.string(), z.strictObject({ varies: z.literal(true) })]));
@@ -21,6 +21,7 @@ const responseSchema = z.union([
     /** The rows in the order received, if the statement returns any. */
     rows: z.optional(rowsSchema),
   }),
+  // The response to a statement that failed.
   z.strictObject({
     /** The SQLSTATE, such as `40001`. */
     refused: z.string().check(z.regex(/^[0-9A-Z]{5}$/, "a SQLSTATE")),
@@ -29,47 +30,60 @@ const responseSchema = z.union([
 ]);
 
 /** A step, as indexes: the transaction, the statement, the responses, the committed tables after it, and the next node. */
-const stepSchema = z.tuple([listIndex, listIndex, listIndex, listIndex, listIndex]);
+const stepSchema = z.tuple([
+  listIndexSchema,
+  listIndexSchema,
+  listIndexSchema,
+  listIndexSchema,
+  listIndexSchema,
+]);
 
 const endSchema = z.strictObject({
-  /** The rules that are broken. */
-  broken: z.array(listIndex),
+  /** The indexes of the rules that the interleaving breaks. */
+  broken: z.array(listIndexSchema),
   /** For each transaction: `ok`, the SQLSTATE that ended it, or `waits` if it waits forever. */
   ends: z.array(z.string()),
   /** For each call of an application: its HTTP status or exit code, such as `HTTP 409`. */
   statuses: z.optional(z.array(z.string())),
 });
 
-/** A group of interleavings with the same ending. `orders` counts them. */
+/** A group of interleavings that end the same way. `orders` is the number of interleavings in the group. */
 const outcomeSchema = z.strictObject({
   ...endSchema.shape,
   orders: z.nullable(bigCountSchema),
-  /** The transaction of each step in the simplest interleaving: fewest switches, then fewest waits. */
-  clearest: z.array(listIndex),
+  /**
+   * The simplest interleaving in the group, as the transaction index of each step. The simplest one has the fewest
+   * switches between transactions, and then the fewest waits.
+   */
+  clearest: z.array(listIndexSchema),
 });
 
-/** The interleavings of one exploration. */
+/** The result of a pass, which is one exploration of the interleavings. */
 const passSchema = z.strictObject({
   /**
-   * The number of all interleavings, and of those that break a rule or leave a transaction waiting. `null` if
-   * undecided.
+   * The total number of interleavings. `broken` is the number that break a rule or leave a transaction waiting. Both
+   * are `null` if the pass is undecided.
    */
   orders: z.nullable(bigCountSchema),
   broken: z.nullable(bigCountSchema),
-  /** The reason that there are no counts. The nodes then hold only the interleavings that were run. */
+  /**
+   * The reason why the exploration stopped early, or `null` if it finished. After an early stop there are no counts,
+   * and the nodes contain only the interleavings that were run.
+   */
   undecided: z.nullable(z.string()),
-  /** If undecided: the nodes hold every interleaving with at most this many preemptions. */
+  /** For an undecided pass, the nodes contain every interleaving with at most this many preemptions. */
   preemptions: z.optional(z.int().check(z.nonnegative())),
-  /** The broken outcomes first, then sorted by their number of interleavings. */
+  /** The outcomes, with the broken ones first, and otherwise sorted by their number of interleavings. */
   outcomes: z.array(outcomeSchema),
-  start: listIndex,
+  start: listIndexSchema,
 });
 
 /**
- * Every interleaving of the statements of some transactions, with a PostgreSQL server's responses. In each step, one
- * transaction sends its next statement; a transaction that waits for a lock takes no step until it is unblocked. A
- * reader walks from a level's `start` from node to node. Transactions, rules, statements and so on are referred to by
- * their indexes in the lists.
+ * The result of a race: every interleaving of the statements of some transactions, with a PostgreSQL server's
+ * responses. In each step, one transaction sends its next statement. A transaction that waits for a lock takes no step
+ * until it is unblocked. The interleavings form a graph, and each one is a path through `nodes` that begins at a
+ * level's `start`. Transactions, rules, statements and so on are referred to by their indexes in the corresponding
+ * lists.
  */
 export const raceSchema = z.strictObject({
   schema: z.literal("yichus.race/1"),
@@ -94,10 +108,13 @@ export const raceSchema = z.strictObject({
   tables: z.array(z.strictObject({ name: z.string(), columns: z.array(z.string()) })),
   /** The distinct table contents, sorted. */
   contents: z.array(rowsSchema),
-  /** The distinct states of all tables, as an outside connection reads them: an index into `contents` for each table. */
-  committed: z.array(z.array(listIndex)),
-  /** The state before the first step. */
-  initial: listIndex,
+  /**
+   * The distinct database states, as seen by a connection outside the race. Each state has one index into `contents`
+   * per table.
+   */
+  committed: z.array(z.array(listIndexSchema)),
+  /** The index into `committed` of the state before the first step. */
+  initial: listIndexSchema,
   statements: z.array(
     z.strictObject({
       /** The statement that opened the transaction just before. It does not count as a step. */
@@ -106,9 +123,15 @@ export const raceSchema = z.strictObject({
       parameters: z.optional(z.array(valueSchema)),
     }),
   ),
-  /** A step's responses, each with its transaction: none if the statement waits, several if it unblocks others. */
-  answers: z.array(z.array(z.tuple([listIndex, responseSchema]))),
-  /** Distinct nodes, each listed after its successors. A node is either the possible steps or an ending. */
+  /**
+   * The distinct lists of responses that a step produces, each response paired with its transaction index. A list is
+   * empty if the statement waits, and has several entries if the statement unblocks other transactions.
+   */
+  answers: z.array(z.array(z.tuple([listIndexSchema, responseSchema]))),
+  /**
+   * The distinct nodes of the graph, each listed after its successors. A node is either a list of the possible next
+   * steps, or the end of an interleaving.
+   */
   nodes: z.array(z.union([z.array(stepSchema), endSchema])),
 });
 
@@ -121,7 +144,7 @@ export type RaceStatement = Race["statements"][number];
 export type RaceStep = z.infer<typeof stepSchema>;
 export type RaceEnd = z.infer<typeof endSchema>;
 
-/** Returns the canonical text, except that each list of scalars takes one line. */
+/** Encodes a race result as canonical JSON, except that each list of scalars is put on one line. */
 export function encodeRace(race: Race): string {
   return encodeWith(raceSchema, race).replace(scalarListPattern, (list) =>
     list.replace(/\n\s*/g, " ").replace("[ ", "[").replace(/ \]$/, "]"),
@@ -132,8 +155,11 @@ export function encodeRace(race: Race): string {
  * Matches one JSON scalar. JSON strings contain no raw line feeds, so `scalarListPattern`, which spans lines, never
  * matches inside a string.
  */
-const scalar = String.raw`(?:-?\d+|null|true|false|"(?:[^"\\\n]|\\.)*")`;
-const scalarListPattern = new RegExp(String.raw`\[\n\s*${scalar}(?:,\n\s*${scalar})*\n\s*\]`, "g");
+const scalarPattern = String.raw`(?:-?\d+|null|true|false|"(?:[^"\\\n]|\\.)*")`;
+const scalarListPattern = new RegExp(
+  String.raw`\[\n\s*${scalarPattern}(?:,\n\s*${scalarPattern})*\n\s*\]`,
+  "g",
+);
 
 /** Parses a race result. Throws a Zod error that names the invalid field. */
 export function decodeRace(text: string): Race {

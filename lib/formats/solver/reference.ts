@@ -3,16 +3,16 @@ import { encodeWith } from "../json/encode-with.ts";
 
 const typeSchema = z.strictObject({
   name: z.string(),
-  /** The declaration, showing as much as the package exports. */
+  /** The type's declaration. Parts that the package does not export are omitted. */
   declaration: z.string(),
-  /** The text of the comment above it, with its line breaks. */
+  /** The doc comment above the declaration, with its line breaks. */
   about: z.string(),
 });
 
 const valueSchema = z.strictObject({
   name: z.string(),
   type: z.string(),
-  /** Names of the parameters, where it is a function that names them. */
+  /** The parameter names, if the value is a function with named parameters. */
   parameters: z.array(z.string()),
   about: z.string(),
 });

@@ -1,6 +1,9 @@
 import type { AdmissionOperation } from "./admission.ts";
 
-/** Removes a deferred operation's admissible range if one of its bounds already states the same maximum. */
+/**
+ * Removes `admittedIff`, the range of amounts for which a deferred operation would be admitted, if the reasons for the
+ * deferral (`why`) already state the same maximum amount.
+ */
 export function withoutRepeatedRange(operation: AdmissionOperation): AdmissionOperation {
   if (operation.verdict !== "deferred") return operation;
   const { admittedIff: range, ...rest } = operation;
@@ -8,7 +11,9 @@ export function withoutRepeatedRange(operation: AdmissionOperation): AdmissionOp
   const isRepeated =
     BigInt(range.amountAtMost ?? 0) > 0n &&
     operation.why.every(
-      (why) => "bound" in why && why.admissibleIf.amountAtMost === range.amountAtMost,
+      (deferralReason) =>
+        "bound" in deferralReason &&
+        deferralReason.admissibleIf.amountAtMost === range.amountAtMost,
     );
   return isRepeated ? rest : operation;
 }

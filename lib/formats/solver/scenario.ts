@@ -7,9 +7,9 @@ import { type BatchOperation, decodeOperations } from "./batch.ts";
 import "../json/zod-messages.ts";
 
 /**
- * The SQL that runs a scenario's steps on a real PostgreSQL. `steps` maps each operation id to the statements of each
- * of its steps. `observe` maps each cell name to a query whose single value is the cell's value as JSON. Statements
- * run one at a time, so that a blocked statement can be detected.
+ * The SQL that runs a scenario's steps on a real PostgreSQL server. `steps` maps each operation id to the statements
+ * of each of its steps. `observe` maps the name of each cell (a variable that the operations share) to a query that
+ * returns the cell's value as JSON. Statements run one at a time, so that a blocked statement can be detected.
  */
 const databaseSchema = z.strictObject({
   /** Statements that create the tables, run before each schedule in a separate schema. */
@@ -20,7 +20,7 @@ const databaseSchema = z.strictObject({
 
 export type ScenarioDatabase = z.infer<typeof databaseSchema>;
 
-/** Operations that run at the same time, read without loss. */
+/** A set of concurrent operations to check. Numbers are parsed without losing precision. */
 export type Scenario = {
   readonly operations: readonly BatchOperation[];
   /** Initial cell values by name, which override those in the cells' definitions. */
@@ -32,7 +32,7 @@ export type Scenario = {
 type ScenarioProblem = {
   /** An RFC 6901 pointer into the scenario. */
   readonly pointer: string;
-  /** One-based, for a syntax error. */
+  /** The one-based position of a syntax error. It is undefined for other problems. */
   readonly position: { readonly line: number; readonly column: number } | undefined;
   readonly message: string;
 };
@@ -41,7 +41,7 @@ export type DecodedScenario = Result<Scenario, ScenarioProblem>;
 
 const fields = ["schema", "operations", "initial", "properties", "database"];
 
-/** Parses a scenario. The first problem rejects the whole scenario. */
+/** Parses a scenario. If anything in it is invalid, the whole scenario is rejected with the first problem. */
 export function decodeScenario(text: string): DecodedScenario {
   const parsed = readExactJson(text);
   if (!parsed.ok) {
@@ -49,26 +49,26 @@ export function decodeScenario(text: string): DecodedScenario {
     return { ok: false, error: { pointer: "", position: { line, column }, message } };
   }
   const json = parsed.value;
-  if (!(json instanceof Map)) return failure("", "expected an object with operations");
+  if (!(json instanceof Map)) return createFailure("", "expected an object with operations");
   for (const key of json.keys()) {
     if (!fields.includes(key)) {
       const pointer = `/${escapePointerToken(key)}`;
-      return failure(
+      return createFailure(
         pointer,
         `unknown field ${JSON.stringify(key)}; a scenario has ${fields.join(", ")}`,
       );
     }
   }
   if (json.get("schema") !== "yichus.scenario/1") {
-    return failure("/schema", 'expected "yichus.scenario/1"');
+    return createFailure("/schema", 'expected "yichus.scenario/1"');
   }
   const operations = decodeOperations(json.get("operations") ?? null, "/operations");
   if (!operations.ok) return { ok: false, error: operations.error };
   const initial = json.get("initial") ?? new Map();
   if (!(initial instanceof Map))
-    return failure("/initial", "expected an object that maps cell names to values");
+    return createFailure("/initial", "expected an object that maps cell names to values");
   const properties = parseNames(json.get("properties"));
-  if (properties === "no names") return failure("/properties", "expected an array of names");
+  if (properties === "invalid") return createFailure("/properties", "expected an array of names");
   return { ok: true, value: { operations: operations.value, initial, properties } };
 }
 
@@ -79,13 +79,13 @@ export function parseScenarioDatabase(text: string): ScenarioDatabase | undefine
   return database;
 }
 
-function parseNames(json: ExactJson | undefined): readonly string[] | undefined | "no names" {
+function parseNames(json: ExactJson | undefined): readonly string[] | undefined | "invalid" {
   if (json === undefined) return undefined;
-  if (!Array.isArray(json)) return "no names";
+  if (!Array.isArray(json)) return "invalid";
   const names = json.filter((name) => typeof name === "string");
-  return names.length === json.length ? names : "no names";
+  return names.length === json.length ? names : "invalid";
 }
 
-function failure(pointer: string, message: string): DecodedScenario {
+function createFailure(pointer: string, message: string): DecodedScenario {
   return { ok: false, error: { pointer, position: undefined, message } };
 }

@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
 
-/** A domain integer of any size. */
+/** An integer of any size, such as an amount, as a decimal string. */
 export const integerSchema = z
   .string()
   .check(z.regex(/^(0|-?[1-9]\d*)$/, "an integer as a decimal string"));

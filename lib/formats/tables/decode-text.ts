@@ -7,8 +7,8 @@ type DecodedText = {
 };
 
 /**
- * Decodes UTF-8, UTF-16 or Windows-1252, and removes a byte order mark. Rejects text that looks like another code
- * page, unless `encoding` names it. The error completes the message "cannot be read: ".
+ * Decodes UTF-8, UTF-16 or Windows-1252, and removes a byte order mark. Rejects text that appears to be in another
+ * code page, unless `encoding` names that code page. The error is a phrase that callers append to "cannot be read: ".
  */
 export function decodeText(bytes: Uint8Array, encoding?: string): Result<DecodedText, string> {
   if (encoding !== undefined) return decodeAs(bytes, encoding);
@@ -57,7 +57,10 @@ function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   return undefined;
 }
 
-/** What Windows-1252 has between 0x80 and 0x9F. Some releases of Node decode these as if it were Latin-1. */
+/**
+ * The characters that Windows-1252 assigns to the bytes 0x80 to 0x9F. Some releases of Node decode these bytes as
+ * Latin-1 instead.
+ */
 const windows1252Range = "€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ";
 
 function decodeWindows1252(bytes: Uint8Array): string {

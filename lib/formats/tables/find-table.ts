@@ -16,7 +16,7 @@ export type TableRow = { readonly row: number; readonly cells: readonly string[]
 
 export type TableProblem =
   | { readonly code: "empty" }
-  /** No row is a header. `found` is the row that was probably meant as one. */
+  /** No header was recognized. `found` holds the cells of the row that was probably meant to be the header. */
   | { readonly code: "heading"; readonly row: number; readonly found: readonly string[] }
   /** A quote is not closed, or appears in an unquoted cell. */
   | { readonly code: "quote"; readonly row: number }

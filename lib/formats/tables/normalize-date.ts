@@ -1,4 +1,4 @@
-/** The first field in dates such as 03/10/2026. */
+/** Which field comes first in a date such as 03/10/2026. */
 export type DayOrder = "day" | "month";
 
 /**

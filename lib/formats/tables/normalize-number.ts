@@ -69,7 +69,10 @@ function detectDecimalMark(digits: string): DecimalMark | undefined {
   return couldBeThousands ? undefined : last;
 }
 
-/** Digits are grouped in threes; Indian notation uses twos after the last three. */
+/**
+ * Matches the integer part of a number, for each decimal mark. Digits are grouped in threes, except that Indian
+ * notation groups them in twos to the left of the last three.
+ */
 const integerPatterns = {
   ".": /^\d+$|^\d{1,3}(?=([, '’]))(?:\1\d{2,3})*\1\d{3}$/,
   ",": /^\d+$|^\d{1,3}(?=([. '’]))(?:\1\d{2,3})*\1\d{3}$/,

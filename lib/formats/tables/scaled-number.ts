@@ -2,13 +2,13 @@ import { failure, type Result, success } from "../result.ts";
 import { type DecimalMark, normalizeNumber } from "./normalize-number.ts";
 
 export type NumberFormat = {
-  /** The number of decimal places in one unit: a declared scale, or a currency's exponent. */
+  /** The number of decimal places that the integer representation keeps: a declared scale, or a currency's exponent. */
   readonly scale: number;
   /** The decimal mark, if it was declared or inferred with `inferDecimalMark`. */
   readonly point?: DecimalMark | undefined;
 };
 
-/** The two readings of a number such as `1,200`, in plain form: `1.2` and `1200`. */
+/** The two possible interpretations of a number such as `1,200`, without separators: `1.2` and `1200`. */
 export type NumberReadings = readonly [decimal: string, grouped: string];
 
 type ScaledNumberError =
@@ -17,16 +17,16 @@ type ScaledNumberError =
   | { readonly code: "decimals"; readonly plain: string }
   | { readonly code: "ambiguous"; readonly readings: NumberReadings };
 
-/** The value is the number times 10 to the power of the scale. */
+/** On success, the value is the parsed number multiplied by 10 to the power of the scale. */
 export type ScaledNumberResult = Result<bigint, ScaledNumberError>;
 
 /**
- * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into an integer
- * number of units. It never rounds.
+ * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into an integer,
+ * scaled by 10 to the power of `scale`. It never rounds.
  *
- * A number has two readings only if it has a single separator followed by exactly three digits. `point`, the decimal
- * mark, resolves that case. Without `point`, the separator is read as a thousands separator if the scale is below 3.
- * At a scale of 3 or more, `1.200` is read as 1.2, and `1,200` is rejected as ambiguous.
+ * A number is ambiguous only if it has a single separator followed by exactly three digits. `point`, the decimal mark,
+ * resolves that case. Without `point`, the separator is read as a thousands separator if the scale is below 3. At a
+ * scale of 3 or more, `1.200` is read as 1.2, and `1,200` is rejected as ambiguous.
  */
 export function parseScaledNumber(
   text: string,
@@ -44,7 +44,10 @@ export function parseScaledNumber(
   return success(BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")));
 }
 
-/** Returns both readings if the number's value depends on the decimal mark. */
+/**
+ * Returns both interpretations of a number whose value depends on the decimal mark. Returns undefined for any other
+ * text.
+ */
 export function getAmbiguousReadings(text: string): NumberReadings | undefined {
   const [withDot, withComma] = [normalizeNumber(text, "."), normalizeNumber(text, ",")];
   if (withDot === undefined || withComma === undefined || withDot === withComma) return undefined;
@@ -52,7 +55,7 @@ export function getAmbiguousReadings(text: string): NumberReadings | undefined {
   return [decimal.replace(/\.?0+$/, ""), grouped];
 }
 
-/** Writes whole units with exactly `scale` decimal places and no grouping. */
+/** Formats a scaled integer as a decimal number with exactly `scale` decimal places and no thousands separators. */
 export function formatScaledNumber(units: bigint, { scale, point = "." }: NumberFormat): string {
   if (scale === 0) return String(units);
   const digits = String(units < 0n ? -units : units).padStart(scale + 1, "0");

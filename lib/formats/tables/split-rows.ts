@@ -52,12 +52,16 @@ function failure(code: "quote" | "length", row: number): SplitRowsResult {
   return { ok: false, error: { code, row } };
 }
 
-type CellPatterns = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };
+type CellPatterns = {
+  readonly end: RegExp;
+  readonly unquoted: RegExp;
+  readonly whitespace: RegExp;
+};
 
 const patternsBySeparator: Readonly<Record<CellSeparator, CellPatterns>> = {
-  ",": { end: /,|\r\n|\r|\n|$/y, bare: /[^",\r\n]*/y, blanks: /[ \t]*/y },
-  ";": { end: /;|\r\n|\r|\n|$/y, bare: /[^";\r\n]*/y, blanks: /[ \t]*/y },
-  "\t": { end: /\t|\r\n|\r|\n|$/y, bare: /[^"\t\r\n]*/y, blanks: / */y },
+  ",": { end: /,|\r\n|\r|\n|$/y, unquoted: /[^",\r\n]*/y, whitespace: /[ \t]*/y },
+  ";": { end: /;|\r\n|\r|\n|$/y, unquoted: /[^";\r\n]*/y, whitespace: /[ \t]*/y },
+  "\t": { end: /\t|\r\n|\r|\n|$/y, unquoted: /[^"\t\r\n]*/y, whitespace: / */y },
 };
 
 type Cell = {
@@ -72,24 +76,24 @@ type Cell = {
 function readCell(
   text: string,
   offset: number,
-  { end, bare, blanks }: CellPatterns,
+  { end, unquoted, whitespace }: CellPatterns,
 ): Cell | undefined {
-  const start = findMatchEnd(blanks, text, offset);
+  const start = findMatchEnd(whitespace, text, offset);
   const isQuoted = text[start] === '"';
-  const stop = isQuoted ? findQuotedEnd(text, start) : findMatchEnd(bare, text, offset);
-  if (stop > text.length) return undefined;
-  end.lastIndex = isQuoted ? findMatchEnd(blanks, text, stop) : stop;
+  const cellEnd = isQuoted ? findQuotedEnd(text, start) : findMatchEnd(unquoted, text, offset);
+  if (cellEnd > text.length) return undefined;
+  end.lastIndex = isQuoted ? findMatchEnd(whitespace, text, cellEnd) : cellEnd;
   const match = end.exec(text);
   if (match === null) return undefined;
   const cell = isQuoted
-    ? text.slice(start + 1, stop - 1).replaceAll('""', '"')
-    : text.slice(offset, stop);
+    ? text.slice(start + 1, cellEnd - 1).replaceAll('""', '"')
+    : text.slice(offset, cellEnd);
   return { cell, isQuoted, end: match[0], next: match.index + match[0].length };
 }
 
 /**
- * Returns the offset after the closing quote, or one past the end. A regular expression would overflow the
- * stack on a long cell.
+ * Returns the offset after the closing quote, or `text.length + 1` if the quote is never closed. It uses a loop,
+ * because a regular expression would overflow the stack on a long cell.
  */
 function findQuotedEnd(text: string, start: number): number {
   for (let offset = start + 1; ; offset += 2) {

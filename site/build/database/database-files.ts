@@ -11,49 +11,54 @@ import type { Plugin } from "vite";
 import type { DatabaseFile, DatabaseFiles } from "../../islands/database/files.ts";
 import { cached } from "../cache.ts";
 
-const moduleName = "receipts:database-files";
+const filesModuleName = "receipts:database-files";
 const eventsModuleName = "receipts:ledger-events";
 const resolveFromRoot = (name: string) =>
   fileURLToPath(new URL(`../../../${name}`, import.meta.url));
-const emptyCluster = resolveFromRoot("scripts/programs/print-empty-cluster.ts");
-const freezeClock = resolveFromRoot("scripts/programs/freeze-clock.ts");
-const ledgerCluster = resolveFromRoot("ledger/print-ledger-cluster.ts");
-const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
+const emptyClusterScript = resolveFromRoot("scripts/programs/print-empty-cluster.ts");
+const freezeClockScript = resolveFromRoot("scripts/programs/freeze-clock.ts");
+const ledgerClusterScript = resolveFromRoot("ledger/print-ledger-cluster.ts");
+const pglitePackageDirectory = path.resolve("node_modules/@electric-sql/pglite");
 
 /**
- * Publishes the files that run PostgreSQL (PGlite) in the browser: the engine, its data bundle, an empty cluster, and
- * a cluster with the ledger built from `events`. Each file is gzipped, since few hosts compress such files, and is
- * named after the digest of its content. The virtual module `receipts:database-files` lists their URLs and sizes.
- * PGlite's own references to its files are removed from the bundles, so that nothing is published twice.
+ * Returns an Astro integration that publishes the files needed to run PostgreSQL (PGlite) in the browser: the
+ * WebAssembly engine, its data bundle, an empty cluster, and a cluster that holds the ledger built from the `events`
+ * file. Each file is gzipped, since few hosts compress such files, and is named after the digest of its content. The
+ * virtual module `receipts:database-files` lists their URLs and sizes. PGlite's own references to its files are
+ * removed from the bundles, so that nothing is published twice.
  *
  * Building the clusters is slow, so the development server waits until a browser requests them. Pages import only
  * `receipts:ledger-events`, which does not need them.
  */
-export function databaseFiles({ events }: { readonly events: string }): AstroIntegration {
+export function databaseFiles({
+  events: eventsPath,
+}: {
+  readonly events: string;
+}): AstroIntegration {
   let buildPromise: Promise<BuiltFiles> | undefined;
   return {
     name: "database-files",
     hooks: {
       "astro:config:setup": async ({ command, config, addWatchFile, updateConfig }) => {
         if (command !== "build" && command !== "dev") return;
-        addWatchFile(path.resolve(events));
+        addWatchFile(path.resolve(eventsPath));
         const baseUrl = `${config.base.replace(/\/*$/, "/")}database/`;
         buildPromise = undefined;
         const buildOnce = () => {
-          buildPromise ??= buildFiles(events, baseUrl);
+          buildPromise ??= buildFiles(eventsPath, baseUrl);
           return buildPromise;
         };
         if (command === "build") await buildOnce();
-        const plugins = () => [
+        const createPlugins = () => [
           createFileListPlugin(buildOnce),
-          createEventsPlugin(events),
+          createEventsPlugin(eventsPath),
           stripEngineFileUrls(),
           serveInDev(buildOnce, baseUrl),
         ];
         updateConfig({
           vite: {
-            plugins: plugins(),
-            worker: { plugins },
+            plugins: createPlugins(),
+            worker: { plugins: createPlugins },
             optimizeDeps: { exclude: ["@electric-sql/pglite"] },
           },
         });
@@ -77,41 +82,48 @@ type CompressedFiles = ReadonlyMap<string, Buffer>;
 type BuiltFiles = { readonly files: PublishedDatabaseFiles; readonly contents: CompressedFiles };
 
 /**
- * Builds the files that pages load from `baseUrl`. Each is named after its uncompressed content, since gzip output may
- * differ between processors. The names avoid `.gz`: some hosts declare such files as encoded, and browsers then
- * inflate them.
+ * Builds the files that pages load from `baseUrl`. Each is named after the digest of its uncompressed content, since
+ * gzip output may differ between processors. The names do not end in `.gz`, because some hosts serve such files with a
+ * content encoding, and browsers then decompress them automatically.
  */
-async function buildFiles(events: string, baseUrl: string): Promise<BuiltFiles> {
+async function buildFiles(eventsPath: string, baseUrl: string): Promise<BuiltFiles> {
   const contents = new Map<string, Buffer>();
-  const pack = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
+  const compressFile = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
     const digest = createHash("sha256").update(bytes).digest("hex");
     const compressed = await cached(["gzip 7", digest], () => promisify(gzip)(bytes, { level: 7 }));
     const name = `${kind}-${digest.slice(0, 12)}.packed`;
     contents.set(name, compressed);
     return { address: `${baseUrl}${name}`, bytes: compressed.length, inflated: bytes.length };
   };
-  const cluster = await runNode([emptyCluster]);
-  const sources = [events, freezeClock, ...globSync("{ledger,lib/formats}/**/*.ts").sort()];
+  const cluster = await runNode([emptyClusterScript]);
+  const sources = [
+    eventsPath,
+    freezeClockScript,
+    ...globSync("{ledger,lib/formats}/**/*.ts").sort(),
+  ];
   const [engine, bundle, image, ledger] = await Promise.all([
-    readEngineFile("pglite.wasm").then((bytes) => pack("engine.wasm", bytes)),
-    readEngineFile("pglite.data").then((bytes) => pack("engine.data", bytes)),
-    pack("cluster.tar", cluster),
+    readEngineFile("pglite.wasm").then((bytes) => compressFile("engine.wasm", bytes)),
+    readEngineFile("pglite.data").then((bytes) => compressFile("engine.data", bytes)),
+    compressFile("cluster.tar", cluster),
     cached([cluster, ...sources.map((name) => readFileSync(name))], () =>
-      runNode(["--liftoff-only", "--import", freezeClock, ledgerCluster, events], cluster),
-    ).then((bytes) => pack("ledger.tar", bytes)),
+      runNode(
+        ["--liftoff-only", "--import", freezeClockScript, ledgerClusterScript, eventsPath],
+        cluster,
+      ),
+    ).then((bytes) => compressFile("ledger.tar", bytes)),
   ]);
   return { files: { engine, bundle, image, ledger }, contents };
 }
 
 function readEngineFile(name: string): Promise<Buffer> {
-  return readFile(path.join(enginePackage, "dist", name));
+  return readFile(path.join(pglitePackageDirectory, "dist", name));
 }
 
-/** Runs Node with these bytes as input, and returns its output. */
+/** Runs Node with `input` on its standard input, and returns its standard output. */
 async function runNode(args: readonly string[], input: Buffer = Buffer.of()): Promise<Buffer> {
   const childProcess = promisify(execFile)(process.execPath, args, {
     encoding: "buffer",
-    // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
+    // NODE_OPTIONS specifies the TypeScript loader on Node versions that need one.
     env: { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] },
     maxBuffer: 64 * 1024 * 1024,
   });
@@ -121,7 +133,7 @@ async function runNode(args: readonly string[], input: Buffer = Buffer.of()): Pr
 
 /** Provides the module `receipts:database-files`. */
 function createFileListPlugin(buildOnce: () => Promise<BuiltFiles>): Plugin {
-  return createVirtualModule(moduleName, async () => {
+  return createVirtualModule(filesModuleName, async () => {
     const { ledger, ...files } = (await buildOnce()).files;
     return `export const databaseFiles = ${JSON.stringify(files)};
       export const ledgerFiles = { ...databaseFiles, image: ${JSON.stringify(ledger)} };`;
@@ -129,8 +141,8 @@ function createFileListPlugin(buildOnce: () => Promise<BuiltFiles>): Plugin {
 }
 
 /** Provides the module `receipts:ledger-events`. */
-function createEventsPlugin(events: string): Plugin {
-  const code = `export const ledgerEvents = ${JSON.stringify(events)};`;
+function createEventsPlugin(eventsPath: string): Plugin {
+  const code = `export const ledgerEvents = ${JSON.stringify(eventsPath)};`;
   return createVirtualModule(eventsModuleName, () => code);
 }
 
@@ -143,6 +155,7 @@ function createVirtualModule(name: string, generate: () => string | Promise<stri
   };
 }
 
+/** Removes PGlite's references to its own binary files, so that Vite does not publish a second copy of them. */
 function stripEngineFileUrls(): Plugin {
   const reference = /new URL\("(?:\.\/)?(?:pglite|initdb)\.(?:wasm|data)",\s*import\.meta\.url\)/g;
   return {

@@ -13,8 +13,8 @@ export const messages = {
     "The theme follows your system setting, and you can override it. Animations respect the reduced-motion preference.",
     "Every page declares its language, as does every passage in another language.",
   ],
-  checkedTitle: "Automated checks",
-  checked:
+  automatedChecksTitle: "Automated checks",
+  automatedChecks:
     "Before each deploy, axe checks one page of each type in both languages and both themes. Any violation blocks the deploy. The latest report:",
   downloadReport: "Download the report",
   noReport: "No report was published with this build.",
@@ -33,8 +33,8 @@ export const messages = {
     fonts: "Fonts",
     requests: "Requests",
     budget: "budget",
-    part: "Component",
-    parts: "Loaded on demand",
+    component: "Component",
+    onDemandTitle: "Loaded on demand",
     partNames: {
       solver: "solver, for in-browser runs",
       "language for the editor": "compiler, for the editor",
@@ -45,8 +45,8 @@ export const messages = {
     },
   },
   weightUnavailable: "The table could not be loaded. It is also available as a file:",
-  limitsTitle: "Known gaps",
-  limits: [
+  knownGapsTitle: "Known gaps",
+  knownGaps: [
     "Automated tools find only some problems. No regular screen reader user has tested this site yet.",
     "axe runs in Chromium only.",
     "Source code is hard to follow with a screen reader. Each excerpt is also available as a plain file.",

@@ -7,8 +7,8 @@ import {
 import { emphasise, type RichText, strong } from "../rich-text.ts";
 
 /**
- * Explains why an operation was not admitted, in the messages that the command line prints. Returns none for an
- * admitted one.
+ * Explains why an operation was not admitted, using the same messages as the CLI. Returns an empty array for an
+ * admitted operation.
  */
 export function explainVerdict(
   operation: AdmissionOperation,
@@ -19,10 +19,10 @@ export function explainVerdict(
     case "admitted":
       return [];
     case "deferred": {
-      const parts = operation.why.flatMap((reason) =>
+      const boldParts = operation.why.flatMap((reason) =>
         "bound" in reason ? [reason.bound, `${reason.shortfall} short`] : [reason.property],
       );
-      return messages.map((message) => emphasise(message, [...new Set(parts)]));
+      return messages.map((message) => emphasise(message, [...new Set(boldParts)]));
     }
     case "refused":
       return [emphasise(messages.join(" "), [operation.rule])];
@@ -31,14 +31,17 @@ export function explainVerdict(
   }
 }
 
-/** Returns what the replay found, in the sentence that the command line prints. */
+/**
+ * Describes the result of replaying the admitted operations through the real handlers, using the same message as the
+ * CLI.
+ */
 export function describeReplay(replay: Admission["replay"]): RichText {
   const { drift } = replay;
-  const parts = drift === null ? [] : ["Model drift", drift.id ?? "", drift.key];
-  return emphasise(formatReplay(replay), parts);
+  const boldParts = drift === null ? [] : ["Model drift", drift.id ?? "", drift.key];
+  return emphasise(formatReplay(replay), boldParts);
 }
 
-/** Returns a sentence for each key on which the order of the batch matters. */
+/** Returns one sentence for each key whose outcome depends on the order of the operations in the batch. */
 export function describeIndependence({ keys }: Pick<Admission, "keys">): readonly RichText[] {
   return explainOrderDependence({ keys }).map((message) => [message]);
 }

@@ -3,7 +3,7 @@ import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts
 import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
 
 export const messages = {
-  /** Translates a name from the model. */
+  /** Translates a name that appears in the solver's result. English names need no translation. */
   translateName: (name: string): string => name,
   verdicts: {
     admitted: "admitted",
@@ -15,7 +15,7 @@ export const messages = {
   operation: "Operation",
   verdict: "Verdict",
   fields: { source: "from", target: "to", amount: "amount", input: "input" },
-  list: (ids: readonly string[]) => joinList(ids, ", ", " and "),
+  formatList: (ids: readonly string[]) => joinList(ids, ", ", " and "),
   explainVerdict: (operation: AdmissionOperation, admission: Pick<Admission, "replay">) =>
     explainVerdict(withoutRepeatedRange(operation), admission),
   independence: describeIndependence,
@@ -26,6 +26,8 @@ export const messages = {
       `${key} starts at ${initial} and stays between ${low} and ${high} in every order.`,
     floor: (limit: string) => `floor ${limit}`,
     cap: (limit: string) => `cap ${limit}`,
+    // The labels of a deferred operation that would fall below the lower bound (`short`) or exceed the upper bound
+    // (`over`).
     short: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
     over: (id: string, shortfall: string) => `${id}: ${shortfall} over`,
     more: (count: number) => `and ${count} more deferred`,
@@ -43,23 +45,24 @@ export const messages = {
     atLeast: (name: string, limit: string) => `${name}: at least ${limit}`,
     atMost: (name: string, limit: string) => `${name}: at most ${limit}`,
   },
+  // Each of these labels follows a number.
   rounds: {
     serial: "write rounds, one operation at a time",
     escrow: "write round for the admitted set",
     admitted: "admitted, safe in every order",
-    best: "in the largest set that is safe in every order",
-    bestAtMost: "is an upper bound for a set that is safe in every order",
-    arrival: "succeed serially, in arrival order",
-    fixed: "succeed in the best fixed order",
-    fixedAtMost: "is an upper bound for the best fixed order",
+    bestAnyOrder: "in the largest set that is safe in every order",
+    bestAnyOrderUpperBound: "is an upper bound for a set that is safe in every order",
+    arrivalOrder: "succeed serially, in arrival order",
+    bestFixedOrder: "succeed in the best fixed order",
+    bestFixedOrderUpperBound: "is an upper bound for the best fixed order",
   },
   witness: {
     property: "Invariant",
     reads: "reads",
     candidates: "Operations that affect it",
     admitted: "Admitted",
-    order: "Safe order",
-    orders: "Safe orders",
+    safeOrder: "Safe order",
+    safeOrders: "Safe orders",
     orderCount: (safe: string, all: string) => `${safe} of ${all}`,
     bound: "Search bound",
     none: "none",
@@ -69,7 +72,7 @@ export const messages = {
 
 export type AdmissionMessages = typeof messages;
 
-function joinList(ids: readonly string[], comma: string, last: string): string {
+function joinList(ids: readonly string[], separator: string, lastSeparator: string): string {
   if (ids.length < 2) return ids.join("");
-  return `${ids.slice(0, -1).join(comma)}${last}${ids.at(-1)}`;
+  return `${ids.slice(0, -1).join(separator)}${lastSeparator}${ids.at(-1)}`;
 }

@@ -4,8 +4,8 @@ export const messages = {
   start: "Audit the whole site",
   options: "Audit options",
   runAgain: "Run the audit again",
-  withPages: "Include pages, scripts and styles",
-  withDatabase: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
+  includePages: "Include pages, scripts and styles",
+  includeDatabaseRuns: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
   manifestDigest: "Expected SHA-256 of the manifest (optional; take it from a checkout)",
   executionDigest:
     "Expected SHA-256 of execution.json, which also covers the pages (optional; use a recorded or signed value)",
@@ -13,11 +13,11 @@ export const messages = {
   edit: "Edit an input first",
   editHelp:
     "Test the audit itself: edit one input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
-  editWhich: "Input to edit",
-  editText: "Your version",
-  editUnreachable: "The input could not be fetched.",
-  editedBy: (path: string) => `You edited ${path}, so this run has no verdict.`,
-  editedSame: "The output is still identical.",
+  editInputLabel: "Input to edit",
+  editTextLabel: "Your version",
+  inputFetchFailed: "The input could not be fetched.",
+  editedNotice: (path: string) => `You edited ${path}, so this run has no verdict.`,
+  editedOutputIdentical: "The output is still identical.",
   runsEdited: (count: number) =>
     count === 1
       ? "1 run used an input that you edited."
@@ -37,6 +37,7 @@ export const messages = {
     schemas: "Schemas",
     pages: "Pages, scripts and styles",
   } satisfies Record<FileGroup, string>,
+  // The verdict labels. "good" means that the bytes match the manifest, and "bad" that they differ.
   marks: {
     good: "good",
     bad: "bad",
@@ -44,7 +45,7 @@ export const messages = {
     unavailable: "unavailable",
     edited: "edited",
   } satisfies Record<AuditMark, string>,
-  kinds: {
+  problemLabels: {
     changed: "changed",
     "line endings": "line endings",
     missing: "missing",
@@ -56,6 +57,7 @@ export const messages = {
   files: (count: number) => (count === 1 ? "1 file" : `${count} files`),
   waiting: "…",
   noRun: "–",
+  // The reasons why a run cannot be repeated in the browser.
   needs: {
     server: "needs a PostgreSQL server",
     program: "its program does not run in a browser",
@@ -66,22 +68,23 @@ export const messages = {
     `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
   sentenceSeparator: " ",
   done: (mark: AuditMark) => `Result: ${mark}.`,
-  allFilesGood: (count: number) => `All ${count} files checked match their digests.`,
+  allFilesMatch: (count: number) => `All ${count} files checked match their digests.`,
   fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
-  runsGood: (good: number, total: number) =>
+  runsReproduced: (good: number, total: number) =>
     `${good} of ${total} runs were rerun here and match the manifest.`,
-  runsBad: (count: number) =>
+  runsDiffering: (count: number) =>
     count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
   runsUnknown: (count: number) =>
     count === 1 ? "1 run has no verdict." : `${count} runs have no verdict.`,
   runsUnavailable: (count: number) =>
     `${count === 1 ? "1 run" : `${count} runs`} cannot run in a browser.`,
   stopped: "You stopped the audit, so it is incomplete.",
-  noProgram: (reason: string) =>
+  programLoadFailed: (reason: string) =>
     `The audit program could not be loaded, so nothing was checked: ${reason}`,
   notChecked: "Not checked",
-  gaps: {
+  // What the audit did not check. The keys are the codes that the audit program reports.
+  uncheckedAspects: {
     origin: (manifest: string) =>
       `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
     signature: () => "The publisher: no signature was verified.",
@@ -101,9 +104,10 @@ export const messages = {
   copyText: "Copy the report as text",
   copyJson: "Copy as JSON",
   copied: "Copied.",
-  notCopied: "The browser blocked clipboard access. The report is selected below:",
+  clipboardBlocked: "The browser blocked clipboard access. The report is selected below:",
   durationNotice: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
-  runSkipped: (size: string) => `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
+  auditSkippedRuns: (size: string) =>
+    `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
     `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped to avoid downloading PostgreSQL.`,

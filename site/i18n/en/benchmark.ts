@@ -1,8 +1,8 @@
-import type { BenchmarkAbsence, BenchmarkSubject } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkSubject, UnavailableMeasurement } from "@receipts/formats/site/benchmark.ts";
 
 type SubjectLabels = Readonly<Record<BenchmarkSubject, string>>;
 
-type ReasonLabels = Readonly<Record<BenchmarkAbsence["why"], string>>;
+type ReasonLabels = Readonly<Record<UnavailableMeasurement["why"], string>>;
 
 export const messages = {
   title: "Benchmarks",
@@ -12,7 +12,7 @@ export const messages = {
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",
-  file: "Download the results",
+  downloadResults: "Download the results",
   targetSummary: (met: string, missed: string, absent: string) =>
     absent === "0"
       ? `Targets: ${met} met, ${missed} missed.`
@@ -28,7 +28,7 @@ export const messages = {
     load: "Load average",
     loadText: (before: string, after: string) => `${before} before, ${after} after`,
     commit: "Commit",
-    changed: (sha: string) => `${sha}, with uncommitted changes`,
+    commitWithChanges: (sha: string) => `${sha}, with uncommitted changes`,
   },
   headlineTitle: "Comparisons with other tools",
   models: "The Promela models for SPIN:",
@@ -55,7 +55,7 @@ export const messages = {
   met: "met",
   missed: "missed",
   unavailable: "not measured",
-  reasons: {
+  absenceReasons: {
     "no-pgledger": "PGLEDGER was not set to a pgledger checkout",
     "no-server": "PostgreSQL was not installed",
     "no-isolationtester": "isolationtester was not installed",
@@ -87,8 +87,8 @@ export const messages = {
     site: "Measured in a fresh clone. Sizes are compressed, as served.",
   } satisfies SubjectLabels,
   curve: {
-    describe: (along: string, lines: readonly string[]) =>
-      `Both axes are logarithmic. Horizontal axis: ${along}. ${lines.join(" ")}`,
+    describe: (xAxisLabel: string, lines: readonly string[]) =>
+      `Both axes are logarithmic. Horizontal axis: ${xAxisLabel}. ${lines.join(" ")}`,
     line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
     asTable: "View as a table",
     growthExponent: "growth exponent",

@@ -1,9 +1,10 @@
 type Caption = readonly [string, string];
 
+/** The messages of the social cards, which are the preview images of shared links. */
 export const messages = {
-  /** The fonts must be among those that `build/social-cards.ts` loads. */
+  /** The font family of the cards. `build/social-cards.ts` must load every font that is named here. */
   fontFamily: "Source Serif 4",
-  /** Splits a title where a line may break. */
+  /** Splits a title at the positions where a line may break. */
   splitAtBreaks: (text: string): readonly string[] => text.split(/(?<= )/),
   admission: (admitted: number, all: number): Caption => [
     `${admitted} of these ${all} transfers`,
@@ -16,7 +17,7 @@ export const messages = {
   ],
   ledger: ["The database calls this clean.", "Mika finds out anyway."] as Caption,
   audit: ["Change one character.", "This page finds it."] as Caption,
-  sees: (stock: string) => `sees ${stock}`,
+  stockSeen: (stock: string) => `sees ${stock}`,
   pays: "pays",
 };
 

@@ -7,11 +7,12 @@ export const messages = {
   summary: (changed: number, unchanged: number) =>
     `${changed === 1 ? "1 run" : `${changed} runs`} changed; ${unchanged} did not.`,
   changes: { added: "added", removed: "removed", changed: "changed" },
+  // The label for each kind of item that can change. The keys are the values of `part` in diff.json.
   parts: { row: "manifest entry", material: "input", product: "output", byproduct: "stream" },
   before: "before",
   after: "after",
   none: "none",
-  more: (count: number) => `and ${count} more differences`,
+  moreDifferences: (count: number) => `and ${count} more differences`,
   rawData: "Raw data",
   homeLink: "Changes since the last deploy",
   buildersTitle: "Independent builds",

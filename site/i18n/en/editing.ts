@@ -7,7 +7,7 @@ export const messages = {
   shortcuts:
     "Show type: Ctrl+I or hover. Go to definition: F12 or Ctrl+click. Rename: F2. Complete: Ctrl+Space. Format: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",
   noTypeInfo: "No type information at this position.",
-  names: {
+  symbols: {
     newName: "New name",
     rename: "Rename",
     noName: "There is no name at the cursor.",
@@ -16,7 +16,8 @@ export const messages = {
   },
   noProblems: "No problems.",
   problemCount: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
-  fragment: {
+  // The reasons why a share link was ignored.
+  shareLinkErrors: {
     version: "This link comes from another version of the page and was ignored.",
     "too long": "This link is too long and was ignored.",
     malformed: "This link is malformed and was ignored.",

@@ -1,6 +1,9 @@
-/** The messages for one forgery attempt. */
+/** The messages for one attempt to forge a bill in the ledger demo. */
 type AttemptMessages = {
-  /** The label of the button for the next attempt. `{forged}` and `{less}` are amounts from the runs. */
+  /**
+   * The label of the button that starts the next attempt. `{forged}` is replaced with the forged share, and `{less}`
+   * with its difference from the original.
+   */
   readonly next: string;
   readonly message: string;
   /** An optional verdict that precedes the message. */
@@ -18,10 +21,10 @@ export type ForgeryMessages = {
   readonly stopped: string;
   /** The name and description of each safeguard, in the order in which the reader meets them. */
   readonly safeguards: readonly (readonly [string, string])[];
-  /** Between a safeguard's name and its description. */
+  /** The separator between a safeguard's name and its description. */
   readonly colon: string;
   readonly startOver: string;
-  /** The initial state, followed by one entry for each run. */
+  /** The messages for the initial state, followed by those for each forgery attempt. */
   readonly attempts: readonly AttemptMessages[];
   readonly provenance: string;
   readonly commands: string;

@@ -1,4 +1,4 @@
-/** A link to a page, by its path without the language. */
+/** A link to a page. `path` excludes the language prefix. */
 type Link = { readonly path: string; readonly title: string };
 
 /** A link with a one-sentence description of its target. */
@@ -23,7 +23,7 @@ export const messages = {
     receipts,
     " recomputes every result on this site at build time.",
   ] as readonly (string | Link)[],
-  race: ["Two people buy the last ticket.", "You choose who goes next."],
+  raceHeadline: ["Two people buy the last ticket.", "You choose who goes next."],
   moreRaces: "More races, including one that no isolation level prevents",
   ownCode: {
     title: "Run this on your own code",
@@ -85,18 +85,20 @@ export const messages = {
     },
   ] as readonly LinkCard[],
   exampleTitle: "How an outbox loses an event",
+  // The page inserts a number between each two of these parts.
   example: [
     "Two transactions insert events into an outbox table, and a relay reads them in ID order. Of the ",
     " possible interleavings, ",
     " lose an event, with no error and nothing in the logs. Here is one, as PostgreSQL ran it.",
   ],
-  exampleMore: "Why it happens, and how to fix it",
+  exampleLink: "Why it happens, and how to fix it",
   allRuns: "List all runs",
-  allGood:
+  allReproduced:
     "Each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",
   someNotRun:
     "Some runs were not executed for this build, so their pages show the accepted results. No executed run differs from its accepted result.",
-  notAllGood: "Some runs did not reproduce the accepted result. The audit page has the details.",
+  someNotReproduced:
+    "Some runs did not reproduce the accepted result. The audit page has the details.",
   auditLink: "All runs, with digests",
   verifyTitle: "How to verify a number",
   verify: [

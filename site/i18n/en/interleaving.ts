@@ -4,7 +4,7 @@ import type { ConnectionConflict } from "@receipts/formats/solver/open-transacti
 type PropertyExpectation = Pick<InterleavingProperty, "expect" | "moment">;
 
 export const messages = {
-  /** Translates a name from the model. */
+  /** Translates a name that appears in the model. English names need no translation. */
   translateName: (name: string): string => name,
   verdicts: { holds: "holds", violated: "violated", inconclusive: "inconclusive" },
   properties: "Properties, and the number of interleavings that violate or reach each one",
@@ -23,6 +23,7 @@ export const messages = {
   stoppedAt: (bound: number) =>
     `The checker stopped after ${bound} steps, before exploring every interleaving.`,
   notExplored: "Nothing was explored, because a property is false in the initial state.",
+  // The caption of an interleaving, depending on whether it violates a property or shows that one is reachable.
   shows: {
     violation: (property: string, preemptions: number, steps: number) =>
       `This interleaving violates “${property}” with the fewest preemptions (${preemptions}) and steps (${steps}).`,
@@ -30,6 +31,7 @@ export const messages = {
       `This interleaving reaches “${property}” with the fewest preemptions (${preemptions}) and steps (${steps}).`,
   },
   lanes: "Timeline with one lane per operation",
+  // The labels of a step's box in the timeline. A cell is a shared variable of the model.
   box: {
     reads: (cell: string, value: string) => `reads ${cell}: ${value}`,
     changes: (cell: string, before: string, after: string) => `${cell} ${before} → ${after}`,
@@ -46,28 +48,28 @@ export const messages = {
   writes: (cells: readonly string[]) => `writes ${cells.join(", ")}`,
   cellValue: (cell: string, value: string) => `${cell} = ${value}`,
   noSharedState: "touches no shared state",
-  interrupts: (operation: string) => `preempts ${operation}`,
+  preempts: (operation: string) => `preempts ${operation}`,
   waits: (operation: string) => `${operation} is blocked`,
-  breaks: (property: string) => `violates “${property}”`,
+  violates: (property: string) => `violates “${property}”`,
   reaches: (property: string) => `reaches “${property}”`,
   separator: "; ",
   server: "PostgreSQL",
-  same: "same",
-  other: (cell: string, value: string) => `${cell}: ${value}`,
+  matchesModel: "same",
+  differingValue: (cell: string, value: string) => `${cell}: ${value}`,
   differs: "differs",
   compared: (cells: readonly string[]) =>
     `PostgreSQL ran the same interleaving, with one connection per operation. After each step, its tables (${cells.join(", ")}) were compared with the model.`,
   serverRun: "PostgreSQL run",
-  runInTab: (size: string) => `Run it on PostgreSQL in this tab (loads ${size} once)`,
-  tab: "PGlite",
-  sameInTab: (seen: number, all: number) =>
-    seen === all
+  runOnPglite: (size: string) => `Run it on PostgreSQL in this tab (loads ${size} once)`,
+  pgliteName: "PGlite",
+  pgliteMatches: (comparedSteps: number, all: number) =>
+    comparedSteps === all
       ? `PostgreSQL in this tab (PGlite) matched the model after all ${all} steps.`
-      : `PostgreSQL in this tab (PGlite) matched the model after ${seen} of ${all} steps. The other steps leave a transaction open, so they could not be compared.`,
-  differsInTab: (detail: string) =>
+      : `PostgreSQL in this tab (PGlite) matched the model after ${comparedSteps} of ${all} steps. The other steps leave a transaction open, so they could not be compared.`,
+  pgliteDiffers: (detail: string) =>
     `PostgreSQL in this tab (PGlite) differs from the model: ${detail}.`,
-  needsTwoConnections: ({ step, operation, open }: ConnectionConflict) =>
-    `This interleaving needs two connections, and PGlite has only one: at step ${step}, “${operation}” begins while the transaction of “${open}” is still open.`,
+  needsTwoConnections: ({ step, operation, openOperation }: ConnectionConflict) =>
+    `This interleaving needs two connections, and PGlite has only one: at step ${step}, “${operation}” begins while the transaction of “${openOperation}” is still open.`,
   withoutServer: "This scenario has no SQL, so it was not run on a database.",
   previous: "Previous",
   next: "Next",

@@ -3,7 +3,7 @@ import type { RunTally } from "../../data/run-tally.ts";
 export const messages = {
   siteName: "Receipts",
   tagline: "An engineering site whose numbers are computed at build time, never typed.",
-  skip: "Skip to content",
+  skipToContent: "Skip to content",
   siteNavigation: "Site",
   home: "Home",
   docs: "Docs",
@@ -22,6 +22,7 @@ export const messages = {
     light: "Theme: light. Switch to dark.",
     dark: "Theme: dark. Switch to system.",
   },
+  // `good` is the number of reproduced runs, and `mark` is the overall verdict.
   runSummary: ({ all, good, notRun, mark }: RunTally) =>
     [
       ...(mark === "unavailable" ? [] : [`${all} ${all === 1 ? "run" : "runs"}`]),
@@ -37,8 +38,8 @@ export const messages = {
     "Every number with a dotted underline is a program’s output. Some runs were not executed for this build, and show their accepted results.",
   footerRepository: "Source repository",
   footerManifest: "Manifest",
-  footerSums: "Checksums",
-  latest: "Latest posts",
+  footerChecksums: "Checksums",
+  latestPosts: "Latest posts",
   previousPost: "Previous",
   nextPost: "Next",
   notFound: "Page not found",

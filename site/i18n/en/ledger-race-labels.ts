@@ -1,8 +1,8 @@
 import type { RaceLabels } from "../race-label-types.ts";
 import type { StatementLabels } from "./race.ts";
 
-// Labels for the races between the ledger's own functions. Their statements read and write whole events, so each label
-// states a statement's purpose instead of its result.
+// Labels for the races between the ledger's own functions. Their SQL statements read and write whole events, which are
+// too long for a label, so each label gives the statement's purpose instead of its result.
 
 export const statementLabel = (prefix: string, next: string, noRows = next): StatementLabels => ({
   prefix,
@@ -24,37 +24,40 @@ const statements: readonly StatementLabels[] = [
 ];
 
 const earlyDelivery: RaceLabels = {
-  statements: statements,
-  failing: { one: "delivers a correction too early", many: "deliver a correction too early" },
-  broken: "Delivered too early.",
-  passed: "Delivered in order.",
+  statements,
+  failurePhrase: { one: "delivers a correction too early", many: "deliver a correction too early" },
+  failureVerdict: "Delivered too early.",
+  successVerdict: "Delivered in order.",
 };
 
 export const ledgerRaceLabels: Readonly<Record<string, RaceLabels>> = {
   "ledger-once": {
-    statements: statements,
-    failing: { one: "records the expense twice", many: "record the expense twice" },
-    broken: "Recorded twice.",
-    passed: "Recorded once.",
-    watched: [{ column: "expense_versions.version", label: "versions" }],
+    statements,
+    failurePhrase: { one: "records the expense twice", many: "record the expense twice" },
+    failureVerdict: "Recorded twice.",
+    successVerdict: "Recorded once.",
+    watchedColumns: [{ column: "expense_versions.version", label: "versions" }],
   },
   "ledger-delivered": {
-    statements: statements,
-    failing: { one: "applies the event twice", many: "apply the event twice" },
-    broken: "Applied twice.",
-    passed: "Applied once.",
-    watched: [{ column: "balances.amount_minor", label: "balances" }],
+    statements,
+    failurePhrase: { one: "applies the event twice", many: "apply the event twice" },
+    failureVerdict: "Applied twice.",
+    successVerdict: "Applied once.",
+    watchedColumns: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-corrected": {
-    statements: statements,
-    failing: { one: "exposes a partial correction", many: "expose a partial correction" },
-    broken: "The reader saw a partial correction.",
-    passed: "The reader saw consistent balances.",
-    watched: [{ column: "balances.amount_minor", label: "balances" }],
+    statements,
+    failurePhrase: { one: "exposes a partial correction", many: "expose a partial correction" },
+    failureVerdict: "The reader saw a partial correction.",
+    successVerdict: "The reader saw consistent balances.",
+    watchedColumns: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-ordered": {
     ...earlyDelivery,
-    watched: [{ column: "expense_versions.version", label: "versions" }],
+    watchedColumns: [{ column: "expense_versions.version", label: "versions" }],
   },
-  "ledger-overtaken": { ...earlyDelivery, watched: [{ column: "diary.line", label: "diary" }] },
+  "ledger-overtaken": {
+    ...earlyDelivery,
+    watchedColumns: [{ column: "diary.line", label: "diary" }],
+  },
 };

@@ -27,8 +27,8 @@ export const messages = {
   journalTable: (group: string) => `Journals for ${group}, oldest first`,
   journalsTitle: (group: string) => `Journals for ${group}`,
   balanceTable: (group: string) => `Balances for ${group}`,
-  unnamed: "an unnamed group",
-  line: "Type",
+  unnamedGroup: "an unnamed group",
+  postingType: "Type",
   member: "Member",
   credit: "Credit",
   debit: "Debit",
@@ -48,6 +48,7 @@ export const messages = {
     driftedBalances: "balances that differ from the sum of their postings",
     parkedEvents: "parked events",
   },
+  // The labels of the additional checks. The keys are those of the verification report's `deep` object.
   deep: {
     unsealedJournals: "journals with more or fewer postings than they declare",
     strayPostings: "postings without a journal, or in the wrong group",
@@ -79,11 +80,11 @@ export const messages = {
   rebuilt: (groups: number, rows: number, changed: number) =>
     `Groups: ${groups}. Balances: ${rows}. Corrected: ${changed}.`,
   rebuildTable: "Balances that differed from their postings",
-  refused: "rejected",
+  rejected: "rejected",
   rejectedAtCommit: "rejected at COMMIT",
   attempt: (number: number) => `step ${number} of the run`,
-  /** Translates the title of a sample journal. */
-  title: (text: string): string => text,
+  /** Translates the title of a sample journal. English titles need no translation. */
+  translateTitle: (text: string): string => text,
 };
 
 export type LedgerMessages = typeof messages;

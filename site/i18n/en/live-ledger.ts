@@ -3,20 +3,21 @@ import type { CorruptionName, TamperingName } from "../../islands/ledger-live/co
 import type { TourStepName } from "../../islands/ledger-live/steps.ts";
 
 export const messages = {
-  same: (bytes: number) =>
+  snapshotMatches: (bytes: number) =>
     `This tab’s ledger matches the published book.json byte for byte (${bytes} bytes).`,
-  other: "This tab’s ledger differs from the published book.json.",
-  unknown: "The published book.json could not be fetched, so nothing was compared.",
+  snapshotDiffers: "This tab’s ledger differs from the published book.json.",
+  snapshotUnavailable: "The published book.json could not be fetched, so nothing was compared.",
   replayFailed:
     "Your earlier steps could not be replayed, perhaps because the site has changed. The ledger has been reset.",
   truncated: (text: string, length: number) => `${text}… (${length} characters)`,
-  published: "While PostgreSQL starts, here is the published ledger:",
+  publishedPreview: "While PostgreSQL starts, here is the published ledger:",
   opened: "PostgreSQL is running in this tab.",
-  equal: "identical",
+  identical: "identical",
+  // The verdicts of a verification.
   good: "clean",
   bad: "problems found",
-  yes: "as predicted",
-  no: "not as predicted",
+  asPredicted: "as predicted",
+  notAsPredicted: "not as predicted",
   refused: "rejected",
   done: "done",
   working: "Working…",
@@ -35,6 +36,7 @@ export const messages = {
   tourIntro: "Run the steps in order. Each one predicts its outcome, then shows what happened.",
   runStepFirst: (step: number) => `Run step ${step} first.`,
 
+  // The steps of the guided tour.
   steps: {
     spend: {
       title: "Asha and Jonas pay for dinner together",
@@ -119,6 +121,7 @@ export const messages = {
     percent: "by percentage",
     adjustments: "equally, with adjustments",
   },
+  // The column heading for each way of splitting an expense.
   parts: {
     equal: "Included",
     exact: "Amount owed",
@@ -132,7 +135,7 @@ export const messages = {
   add: "Add the expense",
   amendTo: (version: number) => `Save as version ${version}`,
   newExpense: "Start a new expense",
-  correct: "Amend an expense",
+  amendTitle: "Amend an expense",
   expenseToChange: "Expense to change",
   load: "Edit in the form",
   delete: "Delete",
@@ -234,7 +237,7 @@ export const messages = {
   event: "Event",
   transaction: "Transaction",
   state: "State",
-  keys: "Journals",
+  journalsColumn: "Journals",
   states: {
     undelivered: "pending",
     delivered: "delivered",
@@ -246,7 +249,10 @@ export const messages = {
   watermark: (id: string) =>
     `The watermark is ${id}: every transaction with a lower ID has finished, so the relay can read its rows.`,
   feed: "Activity feed",
-  /** The language in which evenly describes the entries. It supports only some. */
+  /**
+   * The language in which the ledger library (evenly) describes the entries of the activity feed. The library supports
+   * only some of the site's languages.
+   */
   feedLanguage: "en" as Feed["language"],
 };
 

@@ -32,15 +32,21 @@ export const messages = {
   nativeName: "English",
   openGraphLocale: "en_GB",
   formatDate: (year: number, month: number, day: number) => `${day} ${months[month - 1]} ${year}`,
-  /** How a sentence spells zero, one and so on. A number without an entry keeps its digits. */
+  /** The spelled-out numbers, indexed by value. Larger numbers are written in digits. */
   numberWords,
-  /** Further digits that prose may contain without taking them from a run. Each pattern needs the `g` flag. */
+  /**
+   * Additional patterns for numbers that may be hard-coded in this language's prose. All other numbers must come from
+   * program output. Each pattern needs the `g` flag.
+   */
   allowedNumbers: [] as readonly RegExp[],
-  /** Between a post's subject and its title. */
+  /** The separator between a post's subject and its title. */
   subjectSeparator: ": ",
   fullStop: ".",
   wordsPerMinute: 240,
-  /** For writing without spaces: the letters that are counted one by one, and their reading speed. */
+  /**
+   * For languages written without spaces: a pattern for the characters that are counted individually, and how many of
+   * them are read per minute.
+   */
   unspacedReading: undefined as
     | { readonly letters: RegExp; readonly perMinute: number }
     | undefined,

@@ -10,10 +10,12 @@ export const messages = {
   chartLabel: "Each account’s lowest, highest and current balance",
   floorLabel: "0",
   capLabel: (limit: number) => `max ${limit}`,
-  count: (fit: number, all: number) =>
-    fit === all ? `All ${all} need no lock.` : `${fit} of ${all} need no lock.`,
+  summary: (admitted: number, all: number) =>
+    admitted === all ? `All ${all} need no lock.` : `${admitted} of ${all} need no lock.`,
+  // Explains a deferral because a balance could become negative.
   low: (id: string, account: string, shortfall: number, maxAmount: number) =>
     `${id} is deferred: ${account} could fall ${shortfall} below zero. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
+  // Explains a deferral because a balance could exceed its cap.
   high: (id: string, account: string, shortfall: number, maxAmount: number) =>
     `${id} is deferred: ${account} could exceed its cap by ${shortfall}. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
   violation: (order: string, account: string, balance: string): readonly [string, string] => [

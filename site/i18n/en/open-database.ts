@@ -12,8 +12,9 @@ export const messages = {
   stopped: "Stopped. Nothing is running in this tab.",
   stalled: (seconds: number) =>
     `The download stalled for ${seconds} seconds. Check your connection and try again; completed files are cached.`,
-  slow: (seconds: number) =>
+  startTimedOut: (seconds: number) =>
     `The database did not start within ${seconds} seconds. Close other tabs and try again, or use another device. The rest of the page works without it.`,
+  // Shown if the database fails to open.
   broken: (message: string) =>
     `The database could not be opened: ${message}. Reload the page. If that does not help, this browser may be too old or may have WebAssembly disabled.`,
 };

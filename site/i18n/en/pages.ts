@@ -1,6 +1,6 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 
-/** The number of runs, and of those that need each program. */
+/** The total number of runs, and how many of them need PostgreSQL or bubblewrap. */
 type RerunCounts = { readonly all: number; readonly postgres: number; readonly bubblewrap: number };
 
 export const messages = {

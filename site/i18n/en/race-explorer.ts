@@ -2,29 +2,34 @@ import type { StatementLabels } from "./race.ts";
 
 /** The labels that describe the interleavings of one race. */
 export type ExplorerLabels = {
-  /** The label of this variant's option, which says how it differs from the others. */
+  /**
+   * The label of the radio button that selects this variant of the race. It says how the variant differs from the
+   * others.
+   */
   readonly variant: string;
+  /** The display names of the race's transactions. */
   readonly names: readonly string[];
   readonly statements: readonly StatementLabels[];
   /** Display names for values in the tables. */
   readonly values?: Readonly<Record<string, string>>;
-  /** The verdict on a failing interleaving, and its explanation. `numbers` are the ids that the writers took. */
-  readonly broken: string;
-  readonly explainFailure: (numbers: readonly string[]) => string;
-  /** The label of the last commit in a failing interleaving, if that commit is the surprising step. */
-  readonly missed?: (number: string) => string;
+  /** The verdict on a failing interleaving. */
+  readonly failureVerdict: string;
+  /** Explains the failure, given the ids that the writers' events were assigned. */
+  readonly explainFailure: (eventIds: readonly string[]) => string;
+  /** The label of the last commit in a failing interleaving. Set it if that commit is the step that causes the failure. */
+  readonly missedCommit?: (eventId: string) => string;
 };
 
 export type ExplorerMessages = {
-  readonly failureCount: (broken: number, all: number) => string;
+  readonly failureCount: (failing: number, all: number) => string;
   readonly variants: string;
   readonly steps: string;
   readonly blocked: string;
-  readonly next: string;
+  readonly stepSeparator: string;
   readonly correct: string;
   /** The message for a passing interleaving, indexed by the number of delivered events. */
   readonly passed: readonly [string, string, string];
-  readonly drag: string;
+  readonly sliderLabel: string;
   readonly position: (index: number, all: number) => string;
   readonly positionAnnouncement: (index: number, all: number, isBroken: boolean) => string;
   readonly provenance: string;
@@ -33,6 +38,10 @@ export type ExplorerMessages = {
   readonly labelsByRace: Readonly<Record<string, ExplorerLabels>>;
 };
 
+/**
+ * Creates the labels for the statements that start with `prefix`. In a label, `#` stands for the values that the
+ * statement returned.
+ */
 export const statementLabel = (prefix: string, done: string, noRows = done): StatementLabels => ({
   prefix,
   next: done,
@@ -41,18 +50,18 @@ export const statementLabel = (prefix: string, done: string, noRows = done): Sta
 });
 
 export const messages: ExplorerMessages = {
-  failureCount: (broken, all) => `${broken} of ${all} fail`,
+  failureCount: (failing, all) => `${failing} of ${all} fail`,
   variants: "How the relay reads new rows",
   steps: "Steps, in execution order",
   blocked: "blocked",
-  next: ", then ",
+  stepSeparator: ", then ",
   correct: "Correct.",
   passed: [
     "Nothing is delivered yet, and nothing is lost: the next poll picks up the events.",
     "One event is delivered. The next poll picks up any later one.",
     "Both events are delivered, in order.",
   ],
-  drag: "Drag through all interleavings",
+  sliderLabel: "Drag through all interleavings",
   position: (index, all) => `${index} of ${all}`,
   positionAnnouncement: (index, all, isBroken) =>
     `interleaving ${index} of ${all}: ${isBroken ? "fails" : "passes"}`,
@@ -67,12 +76,12 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "delivers #", "finds nothing"),
         statementLabel("commit", "commits"),
       ],
-      broken: "An event is lost.",
-      explainFailure: (numbers) => {
-        const [low, high] = numbers.toSorted();
+      failureVerdict: "An event is lost.",
+      explainFailure: (eventIds) => {
+        const [low, high] = eventIds.toSorted();
         return `The relay has seen ID ${high}. ID ${low} commits later, and the relay never reads below ${high} again.`;
       },
-      missed: (number) => `commits ${number}, never read`,
+      missedCommit: (eventId) => `commits ${eventId}, never read`,
     },
     "relay-below-watermark": {
       variant: "The usual fix: read only rows below the xmin watermark",
@@ -83,7 +92,7 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "#", "nothing yet"),
         statementLabel("commit", "commits"),
       ],
-      broken: "The correction arrives first.",
+      failureVerdict: "The correction arrives first.",
       explainFailure: ([expense, correction]) =>
         `It took ID ${correction}, then blocked on the lock. Meanwhile the expense took ID ${expense} and committed. The relay delivers in ID order.`,
     },
@@ -96,7 +105,7 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "#", "nothing yet"),
         statementLabel("commit", "commits"),
       ],
-      broken: "The correction arrives first.",
+      failureVerdict: "The correction arrives first.",
       explainFailure: () => "",
     },
   },

@@ -1,15 +1,19 @@
 import type { RaceLabels, WatchedColumn } from "../race-label-types.ts";
 import { ledgerRaceLabels } from "./ledger-race-labels.ts";
 
+/**
+ * Labels for the SQL statements and outcomes of each demo race. In a label, `#` stands for the values that the
+ * statement read.
+ */
 const voucher: RaceLabels = {
   statements: [
     { prefix: "select", next: "checks", done: "sees # used", noRows: "sees none" },
     { prefix: "insert", next: "redeems it", done: "redeems it", noRows: "stops" },
   ],
-  failing: { one: "redeems the voucher twice", many: "redeem the voucher twice" },
-  broken: "Redeemed twice.",
-  passed: "Redeemed once.",
-  watched: [{ column: "uses.buyer", label: "used by" }],
+  failurePhrase: { one: "redeems the voucher twice", many: "redeem the voucher twice" },
+  failureVerdict: "Redeemed twice.",
+  successVerdict: "Redeemed once.",
+  watchedColumns: [{ column: "uses.buyer", label: "used by" }],
 };
 
 const lastTicket: RaceLabels = {
@@ -18,78 +22,78 @@ const lastTicket: RaceLabels = {
     { prefix: "update", next: "takes one", done: "takes one", noRows: "takes none" },
     { prefix: "insert", next: "pays", done: "pays", noRows: "leaves" },
   ],
-  failing: { one: "sells the ticket twice", many: "sell the ticket twice" },
-  broken: "Sold twice.",
-  passed: "Sold once.",
-  watched: [
+  failurePhrase: { one: "sells the ticket twice", many: "sell the ticket twice" },
+  failureVerdict: "Sold twice.",
+  successVerdict: "Sold once.",
+  watchedColumns: [
     { column: "products.stock", label: "tickets left" },
     { column: "orders.buyer", label: "sold to" },
   ],
 };
 
-const values: readonly WatchedColumn[] = [{ column: "test.value", label: "values" }];
+const watchedValues: readonly WatchedColumn[] = [{ column: "test.value", label: "values" }];
 
-/** The ten anomalies of the Hermitage test suite, under its names for them. */
+/** The ten isolation anomalies of the Hermitage test suite, keyed by the names that Hermitage uses. */
 const anomalies: Readonly<Record<string, RaceLabels>> = {
   g0: {
-    failing: { one: "mixes the two writes", many: "mix the two writes" },
-    broken: "The rows come from different transactions.",
-    passed: "Both rows come from one transaction.",
-    watched: values,
+    failurePhrase: { one: "mixes the two writes", many: "mix the two writes" },
+    failureVerdict: "The rows come from different transactions.",
+    successVerdict: "Both rows come from one transaction.",
+    watchedColumns: watchedValues,
   },
   g1a: {
-    failing: { one: "reads an aborted write", many: "read an aborted write" },
-    broken: "An aborted write was read.",
-    passed: "Only committed values were read.",
-    watched: values,
+    failurePhrase: { one: "reads an aborted write", many: "read an aborted write" },
+    failureVerdict: "An aborted write was read.",
+    successVerdict: "Only committed values were read.",
+    watchedColumns: watchedValues,
   },
   g1b: {
-    failing: { one: "reads an intermediate value", many: "read an intermediate value" },
-    broken: "An intermediate value was read.",
-    passed: "No intermediate value was read.",
-    watched: values,
+    failurePhrase: { one: "reads an intermediate value", many: "read an intermediate value" },
+    failureVerdict: "An intermediate value was read.",
+    successVerdict: "No intermediate value was read.",
+    watchedColumns: watchedValues,
   },
   g1c: {
-    failing: { one: "has circular information flow", many: "have circular information flow" },
-    broken: "Each transaction read the other’s write.",
-    passed: "No circular information flow.",
-    watched: values,
+    failurePhrase: { one: "has circular information flow", many: "have circular information flow" },
+    failureVerdict: "Each transaction read the other’s write.",
+    successVerdict: "No circular information flow.",
+    watchedColumns: watchedValues,
   },
   otv: {
-    failing: { one: "makes an observed write vanish", many: "make an observed write vanish" },
-    broken: "An observed transaction vanished.",
-    passed: "Every observed write stayed visible.",
-    watched: values,
+    failurePhrase: { one: "makes an observed write vanish", many: "make an observed write vanish" },
+    failureVerdict: "An observed transaction vanished.",
+    successVerdict: "Every observed write stayed visible.",
+    watchedColumns: watchedValues,
   },
   pmp: {
-    failing: { one: "returns a phantom row", many: "return a phantom row" },
-    broken: "The second query found a phantom row.",
-    passed: "Both queries saw the same rows.",
-    watched: values,
+    failurePhrase: { one: "returns a phantom row", many: "return a phantom row" },
+    failureVerdict: "The second query found a phantom row.",
+    successVerdict: "Both queries saw the same rows.",
+    watchedColumns: watchedValues,
   },
   p4: {
-    failing: { one: "loses an update", many: "lose an update" },
-    broken: "An update is lost.",
-    passed: "No update is lost.",
-    watched: values,
+    failurePhrase: { one: "loses an update", many: "lose an update" },
+    failureVerdict: "An update is lost.",
+    successVerdict: "No update is lost.",
+    watchedColumns: watchedValues,
   },
   "g-single": {
-    failing: { one: "reads an inconsistent total", many: "read an inconsistent total" },
-    broken: "The reader saw an inconsistent state.",
-    passed: "The reader saw a consistent state.",
-    watched: values,
+    failurePhrase: { one: "reads an inconsistent total", many: "read an inconsistent total" },
+    failureVerdict: "The reader saw an inconsistent state.",
+    successVerdict: "The reader saw a consistent state.",
+    watchedColumns: watchedValues,
   },
   "g2-item": {
-    failing: { one: "causes write skew", many: "cause write skew" },
-    broken: "Neither transaction saw the other’s update.",
-    passed: "The result matches a serial order.",
-    watched: values,
+    failurePhrase: { one: "causes write skew", many: "cause write skew" },
+    failureVerdict: "Neither transaction saw the other’s update.",
+    successVerdict: "The result matches a serial order.",
+    watchedColumns: watchedValues,
   },
   g2: {
-    failing: { one: "causes write skew", many: "cause write skew" },
-    broken: "Neither transaction saw the other’s insert.",
-    passed: "The result matches a serial order.",
-    watched: values,
+    failurePhrase: { one: "causes write skew", many: "cause write skew" },
+    failureVerdict: "Neither transaction saw the other’s insert.",
+    successVerdict: "The result matches a serial order.",
+    watchedColumns: watchedValues,
   },
 };
 
@@ -103,10 +107,10 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
       { prefix: "select", next: "checks", done: "sees # other", noRows: "sees nobody" },
       { prefix: "update", next: "goes home", done: "goes home", noRows: "stays" },
     ],
-    failing: { one: "leaves nobody on call", many: "leave nobody on call" },
-    broken: "Nobody is on call.",
-    passed: "A doctor is still on call.",
-    watched: [{ column: "doctors.name", label: "on call", where: "on_call" }],
+    failurePhrase: { one: "leaves nobody on call", many: "leave nobody on call" },
+    failureVerdict: "Nobody is on call.",
+    successVerdict: "A doctor is still on call.",
+    watchedColumns: [{ column: "doctors.name", label: "on call", where: "on_call" }],
   },
   "lost-update": {
     statements: [
@@ -114,10 +118,10 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
       { prefix: "update", next: "deposits", done: "deposits", noRows: "changes nothing" },
       { prefix: "rollback", next: "retries", done: "retries", noRows: "retries" },
     ],
-    failing: { one: "loses a deposit", many: "lose a deposit" },
-    broken: "A deposit is lost.",
-    passed: "Both deposits count.",
-    watched: [{ column: "accounts.balance", label: "balance" }],
+    failurePhrase: { one: "loses a deposit", many: "lose a deposit" },
+    failureVerdict: "A deposit is lost.",
+    successVerdict: "Both deposits count.",
+    watchedColumns: [{ column: "accounts.balance", label: "balance" }],
   },
   voucher,
   "voucher-key": voucher,
@@ -138,10 +142,10 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
         noRows: "saves cursor",
       },
     ],
-    failing: { one: "skips an event", many: "skip an event" },
-    broken: "An event is skipped.",
-    passed: "No event is skipped.",
-    watched: [
+    failurePhrase: { one: "skips an event", many: "skip an event" },
+    failureVerdict: "An event is skipped.",
+    successVerdict: "No event is skipped.",
+    watchedColumns: [
       { column: "events.id", label: "events" },
       { column: "delivered.id", label: "delivered" },
     ],
@@ -161,9 +165,9 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
         noRows: "no credit",
       },
     ],
-    failing: { one: "loses money", many: "lose money" },
-    broken: "Money is lost.",
-    passed: "No money is lost.",
-    watched: [{ column: "accounts.balance", label: "balances" }],
+    failurePhrase: { one: "loses money", many: "lose money" },
+    failureVerdict: "Money is lost.",
+    successVerdict: "No money is lost.",
+    watchedColumns: [{ column: "accounts.balance", label: "balances" }],
   },
 };

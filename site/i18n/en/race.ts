@@ -1,9 +1,10 @@
 /** Short labels for a statement's box in the player. `#` is a placeholder for the values that it read. */
 export type StatementLabels = {
-  /** The prefix of the statements that this describes. */
+  /** The labels apply to the SQL statements that start with this prefix. */
   readonly prefix: string;
   /** The label before the statement runs. */
   readonly next: string;
+  /** The label after the statement runs. */
   readonly done: string;
   /** The label after the statement runs, if it affected no rows. */
   readonly noRows: string;
@@ -17,14 +18,14 @@ export const statementLabel = (prefix: string, next: string, noRows = next): Sta
 });
 
 export const messages = {
-  /** Between two sentences. */
-  space: " ",
-  /** Between two words of a list. */
-  comma: ", ",
+  /** The separator between two sentences. */
+  sentenceSeparator: " ",
+  /** The separator between the items of a list. */
+  listSeparator: ", ",
   levels: "Isolation",
   fixes: "Fix",
   noFix: "none",
-  players: "Who goes next?",
+  choosePrompt: "Who goes next?",
   steps: "Steps so far",
   waits: "blocked",
   waiting: "is blocked on a lock",
@@ -32,12 +33,12 @@ export const messages = {
   wasAborted: "was aborted",
   isAborted: "is aborted",
   committed: "committed state",
-  late: "too late from here",
+  pointOfNoReturn: "too late from here",
   undo: "Undo",
   startOver: "Start over",
   showFailure: "Show a failure",
   example: "Show an example",
-  link: "Copy link",
+  copyLink: "Copy link",
   reveal: "Reveal all outcomes",
   untried: (all: string) => `All ${all} interleavings. Select one to replay it.`,
   tried: (tried: number, all: string) =>
@@ -51,8 +52,8 @@ export const messages = {
   nothingSent: "No statement has run yet.",
   provenance:
     "Nothing here is simulated: these responses were recorded from PostgreSQL when this site was built.",
-  someFail: <Piece>(broken: Piece, all: Piece, fail: string): readonly (Piece | string)[] => [
-    broken,
+  someFail: <Piece>(failing: Piece, all: Piece, fail: string): readonly (Piece | string)[] => [
+    failing,
     " of the ",
     all,
     ` interleavings ${fail}.`,
@@ -64,18 +65,18 @@ export const messages = {
   ],
   findPassing: (passing: bigint) =>
     passing === 1n ? "Find the one that doesn’t." : `Find the ${passing} that don’t.`,
-  someAborted: (orders: bigint) => `In ${orders} of them, PostgreSQL aborts a transaction instead.`,
+  someAborted: (count: bigint) => `In ${count} of them, PostgreSQL aborts a transaction instead.`,
   instructions: (names: readonly string[]) =>
     `Choose ${names.join(", ").replace(/, (\w+)$/, " or $1")}. Each click runs one SQL statement.`,
-  someLeftFail: (broken: bigint, all: bigint, { one, many }: FailurePhrase) =>
-    `${broken} of the ${all} remaining interleavings ${broken === 1n ? one : many}.`,
+  someRemainingFail: (failing: bigint, all: bigint, { one, many }: FailurePhrase) =>
+    `${failing} of the ${all} remaining interleavings ${failing === 1n ? one : many}.`,
   tooLate: "Too late.",
-  allLeftFail: (all: bigint, { one, many }: FailurePhrase) =>
+  allRemainingFail: (all: bigint, { one, many }: FailurePhrase) =>
     all === 1n
       ? `The only remaining interleaving ${one}.`
       : `All ${all} remaining interleavings ${many}.`,
   safe: "Safe.",
-  noneLeftFails: ({ one }: FailurePhrase) => `No remaining interleaving ${one}.`,
+  noRemainingFails: ({ one }: FailurePhrase) => `No remaining interleaving ${one}.`,
   waitsFor: (name: string) => `${name} is blocked on a lock.`,
   noError: "PostgreSQL reported no error.",
   aborted: (name: string, reason: string, code: string) =>
@@ -87,8 +88,8 @@ export const messages = {
     "23505": "unique violation",
   } as Readonly<Record<string, string>>,
   otherError: "PostgreSQL returned an error",
-  broken: (rule: string) => `Violated: ${rule}.`,
-  passed: (rule: string) => `Holds: ${rule}.`,
+  ruleViolated: (rule: string) => `Violated: ${rule}.`,
+  ruleHolds: (rule: string) => `Holds: ${rule}.`,
   failing: { one: "violates the rule", many: "violate the rule" } as FailurePhrase,
   statements: [
     { prefix: "select", next: "reads", done: "sees #", noRows: "sees no rows" },
@@ -102,11 +103,12 @@ export const messages = {
   table: "Number of interleavings that show each anomaly. Select a cell to replay it.",
   anomaly: "Anomaly",
   never: "never",
-  failureCount: (broken: string, all: string) => `${broken} of ${all}`,
-  notLoaded: "The recorded responses could not be fetched. Try again in a moment.",
-  badLink: "The steps in this link are not valid for this race, so it starts from the beginning.",
-  /** Between a transaction's name and its next step. */
-  afterName: " ",
+  failureCount: (failing: string, all: string) => `${failing} of ${all}`,
+  fetchFailed: "The recorded responses could not be fetched. Try again in a moment.",
+  invalidLink:
+    "The steps in this link are not valid for this race, so it starts from the beginning.",
+  /** The separator between a transaction's name and its next step. */
+  nameSeparator: " ",
 };
 
 /** The verb phrase that describes a failing interleaving, in singular and plural. */

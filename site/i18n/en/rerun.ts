@@ -20,24 +20,26 @@ export const messages = {
   runAgain: "Run it again",
   running: "Running the same program in this browser…",
   stage: stages,
+  // The verdicts: `good` if the rerun reproduces the published output, and `bad` if it differs.
   good: "reproduced",
   bad: "different",
   unknown: "unknown",
-  equal: (name: string, bytes: number) =>
+  outputMatches: (name: string, bytes: number) =>
     `The output matches the published ${name} byte for byte (${bytes} bytes).`,
-  differs: (name: string, offset: number) =>
+  outputDiffers: (name: string, offset: number) =>
     `The output differs from the published ${name}, starting at byte ${offset}.`,
-  pointer: (pointer: string, before: string, after: string) =>
+  differenceAt: (pointer: string, before: string, after: string) =>
     `At ${pointer === "" ? "the root" : pointer}: published ${before}, here ${after}.`,
   absent: "nothing",
-  deployed: "published",
-  here: "here",
+  published: "published",
+  local: "here",
   digest: "SHA-256",
-  saveDeployed: (name: string) => `Download the published ${name}`,
-  saveLocal: (name: string) => `Download this browser’s ${name}`,
-  served: (files: number) =>
+  downloadPublished: (name: string) => `Download the published ${name}`,
+  downloadLocal: (name: string) => `Download this browser’s ${name}`,
+  servedFilesMatch: (files: number) =>
     `All ${files} files that this host serves for the run match the build.`,
-  servedDiffers: (name: string) => `The ${name} that this host serves does not match the build.`,
+  servedFileDiffers: (name: string) =>
+    `The ${name} that this host serves does not match the build.`,
   built: "built",
   exitCodeDiffers: (expected: number, actual: number) =>
     `The exit code was ${actual} here, but ${expected} in the published run.`,
@@ -45,9 +47,10 @@ export const messages = {
   tookTooLong: (seconds: number) =>
     `Timed out after ${seconds} seconds, so there is no verdict. Try again, or run the command above on your machine.`,
   stopped: "Stopped before the run finished, so there is no verdict.",
+  // Shown if the program itself fails to run.
   broken: (message: string) =>
     `The program could not run in this browser, so there is no verdict: ${message}`,
-  unreachable: (message: string) =>
+  fetchFailed: (message: string) =>
     `The files could not be fetched, so there is no verdict: ${message}`,
   insecure: (reason: string) => `${reason} There is no verdict.`,
 };

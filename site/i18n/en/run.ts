@@ -54,20 +54,20 @@ export const messages = {
   digest: "SHA-256",
   size: (bytes: number) => `${bytes} bytes`,
   schema: "schema",
-  rows: (count: number) => (count === 1 ? "1 entry" : `${count} entries`),
+  entryCount: (count: number) => (count === 1 ? "1 entry" : `${count} entries`),
   shownOn: "Shown on",
   runYourself: "Run it yourself",
-  rerunAnywhere:
+  rerunHelp:
     "This command repeats the run and compares its output with the published result. It needs Node and npm.",
   rerunNeedsServer: "This run also needs PostgreSQL 15 or newer.",
   rerunNeedsBubblewrap: "It starts processes, inside bubblewrap where that works.",
   installPackages:
     "The inputs use npm packages, which the rerun includes. To install them beside your own copy of the inputs:",
   installProgram: (program: string) => `To install ${program}:`,
-  getPrograms:
+  installFromRepository:
     "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
-  copyRepository: "The inputs and the source code are in the repository:",
-  thenPaste: "Then run the command from the directory shown.",
+  cloneRepository: "The inputs and the source code are in the repository:",
+  thenRunCommand: "Then run the command from the directory shown.",
   howToGet: (program: string) => `How to get ${program}`,
   expectExit: (code: number) => `Expected exit code: ${code}.`,
   findings: "Findings",
@@ -86,7 +86,7 @@ export const messages = {
     value: "is the value of",
     length: "is the number of entries in",
     operation: (id: string) => `The batch defines ${id} at`,
-    row: (name: string) => `The spec declares the effects of ${name} at`,
+    declaration: (name: string) => `The spec declares the effects of ${name} at`,
     from: "Inputs:",
   },
   withoutRepository:

@@ -1,9 +1,15 @@
 export type SearchTerms = {
-  /** The letters that are written without spaces, as the contents of a character class. They are indexed in pairs. */
+  /**
+   * The characters of scripts that are written without spaces, as the contents of a regex character class. Search
+   * indexes them in pairs (bigrams).
+   */
   readonly unspacedLetters: string;
   /** Each group starts with the term that the pages use, followed by other translations, spellings and readings. */
   readonly synonyms: readonly (readonly string[])[];
-  /** Most manuals exist only in English, so a term that no page contains is looked up by its English name. */
+  /**
+   * Pairs of a term and its English translation. Most manuals exist only in English, so if no page contains a term,
+   * search tries the translation.
+   */
   readonly englishTerms: readonly (readonly [term: string, english: string])[];
 };
 

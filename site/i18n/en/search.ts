@@ -2,16 +2,16 @@ export const messages = {
   description: "Search the documentation, posts and demos, including their code.",
   label: "Search this site",
   needsScript: "Search needs JavaScript.",
-  // The script replaces # with a count or with words of the query.
-  none: "No results.",
-  one: "1 result.",
-  some: "# results.",
-  most: "Showing the best # results.",
-  dropped: "Left out of the search: #.",
-  approximate: "No page contains #, so similar words are shown.",
-  broken: "The search index could not be loaded. Try again in a moment.",
+  // The search script replaces `#` with a count or with words from the query.
+  noResults: "No results.",
+  oneResult: "1 result.",
+  severalResults: "# results.",
+  topResults: "Showing the best # results.",
+  droppedWords: "Left out of the search: #.",
+  approximateWords: "No page contains #, so similar words are shown.",
+  loadFailed: "The search index could not be loaded. Try again in a moment.",
   results: "Results",
-  everything: "All pages",
+  allPages: "All pages",
   quoteWords: (words: readonly string[]) => words.map((word) => `“${word}”`).join(", "),
 };
 

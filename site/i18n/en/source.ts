@@ -1,12 +1,12 @@
 export const messages = {
   description: (path: string) => `The source of ${path}, with its digest and the runs that use it.`,
-  readBy: "Used by",
-  notRead:
+  usedBy: "Used by",
+  notAnInput:
     "This file is not an input of any run. It is program source that an article quotes, shown as of this build.",
   lineCount: (count: number) => (count === 1 ? "1 line" : `${count} lines`),
   copy: "Copy the file",
   copied: "Copied.",
-  notCopied: "The browser blocked clipboard access.",
+  clipboardBlocked: "The browser blocked clipboard access.",
 };
 
 export type SourceMessages = typeof messages;

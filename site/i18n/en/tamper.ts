@@ -1,13 +1,14 @@
+/** The messages of the audit page's demo, in which the reader edits a published file and sees its digest change. */
 export const messages = {
   pageTitle: "Audit: verify every published result",
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
     "Change one character of a published result and watch your browser detect it. Then audit every file, and see how this page could still mislead you.",
-  fact: "Change one character in any file on this site, and this page detects it.",
+  claim: "Change one character in any file on this site, and this page detects it.",
   invitation: "Try it on this one.",
   label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
-  same: "Output matches",
-  sameDetail: "The accepted output of the program has exactly these bytes.",
+  unchanged: "Output matches",
+  unchangedDetail: "The accepted output of the program has exactly these bytes.",
   changed: (line: number) => `Changed on line ${line}`,
   changedDetail: (digits: number, all: number) =>
     `${digits} of ${all} digits now differ. No SHA-256 collision is known.`,

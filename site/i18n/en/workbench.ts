@@ -18,7 +18,7 @@ export const messages = {
   batch: "Batch",
   sample: "sample",
   generated: "generated",
-  ownBatch: "edited below",
+  customBatch: "edited below",
   generatorSettings: "Generator settings",
   count: "operations",
   hotShare: "hot-account share (D)",
@@ -51,25 +51,26 @@ export const messages = {
     result: "Writing the result…",
   },
   stopped: "Stopped before the solver finished, so there is no verdict.",
+  // Shown if the solver itself fails to run.
   broken: (reason: string) =>
     `The solver could not run in this browser, so there is no verdict: ${reason}`,
-  editorBroken: (reason: string) => `The editor could not be loaded: ${reason}`,
+  editorLoadFailed: (reason: string) => `The editor could not be loaded: ${reason}`,
   outOfRange: (name: string, min: number, max: number) =>
     `${name}: enter an integer from ${min} to ${max}.`,
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>
     `${admitted} admitted, ${deferred} deferred, ${inconclusive} inconclusive${refused > 0 ? `, ${refused} refused` : ""}.`,
   elapsed: (milliseconds: string) => `Decided in ${milliseconds} ms.`,
   couldNotRun: "could not run",
-  same: "same bytes as published",
-  sameText: (name: string, bytes: number) =>
+  matchesBadge: "same bytes as published",
+  matchesText: (name: string, bytes: number) =>
     `The output matches the published ${name} (${bytes} bytes).`,
-  other: "differs from published",
-  otherText: (name: string) =>
+  differsBadge: "differs from published",
+  differsText: (name: string) =>
     `The inputs are unchanged, but the output differs from the published ${name}.`,
   edited: "edited",
   changedInputs: (changes: readonly InputChange[]) =>
     `You changed: ${[...new Set(changes.map((it) => changeLabels[it]))].join(", ")}.`,
-  onlyDigests:
+  onlyDigestsDiffer:
     "Every verdict, interval and count matches the published result; only the input digests differ.",
   firstDifference: (pointer: string, before: string, after: string) =>
     `First difference at ${pointer}: published ${before}, here ${after}.`,
@@ -82,6 +83,7 @@ export const messages = {
     operations: "operations",
     admitted: "admitted",
     deferred: "deferred",
+    // The number of operations that were deferred because of this account.
     turnedAway: "deferred by this account",
     inconclusive: "inconclusive",
     band: "escrow interval",
@@ -95,8 +97,8 @@ export const messages = {
   certifying: "Verifying the certificate…",
   certificateHolds: (checked: number) =>
     `An independent checker verified the certificate: all ${checked} claims hold.`,
-  certificateFails: (pointer: string, found: string, expected: string) =>
-    `The certificate is invalid at ${pointer}: found ${found}, expected ${expected}.`,
+  certificateFails: (pointer: string, actual: string, expected: string) =>
+    `The certificate is invalid at ${pointer}: found ${actual}, expected ${expected}.`,
   rerunOnly: "Claims that only a rerun can verify",
   save: "Download the result",
 };

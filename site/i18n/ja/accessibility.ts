@@ -14,8 +14,8 @@ export const messages: AccessibilityMessages = {
     "配色はシステムの設定に従い、切り替えもできます。動きを減らす設定では、何も動きません。",
     "ページと、ほかの言語の部分には、言語を指定しています。",
   ],
-  checkedTitle: "検証の方法",
-  checked:
+  automatedChecksTitle: "検証の方法",
+  automatedChecks:
     "公開する前に、各種類のページを1つずつ、両方の言語と配色でaxeが検査します。違反が1つでもあれば公開しません。次が検査の結果です。",
   downloadReport: "報告のファイル",
   noReport: "このビルドには報告が付いていません。",
@@ -34,8 +34,8 @@ export const messages: AccessibilityMessages = {
     fonts: "フォント",
     requests: "通信の回数",
     budget: "上限",
-    part: "部品",
-    parts: "求められたときだけ",
+    component: "部品",
+    onDemandTitle: "求められたときだけ",
     partNames: {
       solver: "ソルバー。ここで何かを実行するとき",
       "language for the editor": "言語の処理系。エディターのため",
@@ -46,8 +46,8 @@ export const messages: AccessibilityMessages = {
     },
   },
   weightUnavailable: "表を取得できませんでした。ファイルはこちらです。",
-  limitsTitle: "検証していないこと",
-  limits: [
+  knownGapsTitle: "検証していないこと",
+  knownGaps: [
     "ツールで見つかる問題は一部です。スクリーンリーダーを日常的に使う人には、まだ試してもらっていません。",
     "axeでの検査は、Chromiumだけで行っています。",
     "ソースコードは、読み上げでは理解しにくいものです。抜粋は、テキストファイルでも入手できます。",

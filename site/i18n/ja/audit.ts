@@ -4,8 +4,8 @@ export const messages: AuditMessages = {
   start: "すべてのファイルを検証する",
   options: "検証する範囲を選ぶ",
   runAgain: "もう一度すべて検証する",
-  withPages: "ページとそのスクリプト、スタイルも",
-  withDatabase: (size) => `台帳の実行も（PostgreSQL を読み込みます。${size}）`,
+  includePages: "ページとそのスクリプト、スタイルも",
+  includeDatabaseRuns: (size) => `台帳の実行も（PostgreSQL を読み込みます。${size}）`,
   manifestDigest: "マニフェストのSHA-256の期待値（任意。クローンしたリポジトリの値）",
   executionDigest:
     "execution.jsonのSHA-256の期待値（任意。ページも検証対象になります。控えておいた値か署名済みの値）",
@@ -13,11 +13,11 @@ export const messages: AuditMessages = {
   edit: "先に入力を変える",
   editHelp:
     "入力を1つ変えると、その入力を読む実行を、変えた内容で再実行します。判定は「編集済み」になり、公開中の結果の判定には使いません。",
-  editWhich: "変える入力",
-  editText: "変更後の内容",
-  editUnreachable: "取得できませんでした。",
-  editedBy: (path) => `${path} を変えたので、判定できません。`,
-  editedSame: "それでも同じバイト列になりました。",
+  editInputLabel: "変える入力",
+  editTextLabel: "変更後の内容",
+  inputFetchFailed: "取得できませんでした。",
+  editedNotice: (path) => `${path} を変えたので、判定できません。`,
+  editedOutputIdentical: "それでも同じバイト列になりました。",
   runsEdited: (count) => `${count} 件は、あなたが変えた入力を読みました。`,
   starting: "監査プログラムとマニフェストを取得しています…",
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
@@ -41,7 +41,7 @@ export const messages: AuditMessages = {
     unavailable: "実行不可",
     edited: "編集済み",
   },
-  kinds: {
+  problemLabels: {
     changed: "変わっている",
     "line endings": "改行が違う",
     missing: "ない",
@@ -62,17 +62,17 @@ export const messages: AuditMessages = {
     `このサーバーが配る ${names} はマニフェストのものと違うので、プログラムについては判定できません。`,
   sentenceSeparator: "",
   done: (mark) => `結果：${messages.marks[mark]}。`,
-  allFilesGood: (count) => `読んだ ${count} ファイルは、すべて一覧のとおりでした。`,
+  allFilesMatch: (count) => `読んだ ${count} ファイルは、すべて一覧のとおりでした。`,
   fileProblems: (count) => `ファイルに ${count} 件の問題があります。`,
-  runsGood: (good, total) =>
+  runsReproduced: (good, total) =>
     `${total} 件の実行のうち ${good} 件をここで再実行し、マニフェストと一致しました。`,
-  runsBad: (count) => `${count} 件は違う結果になりました。`,
+  runsDiffering: (count) => `${count} 件は違う結果になりました。`,
   runsUnknown: (count) => `${count} 件は答えが出ませんでした。`,
   runsUnavailable: (count) => `${count} 件はブラウザーでは実行できません。`,
   stopped: "途中で止めました。表にないものは検証していません。",
-  noProgram: (reason) => `監査プログラムを読み込めなかったので、判定できません：${reason}`,
+  programLoadFailed: (reason) => `監査プログラムを読み込めなかったので、判定できません：${reason}`,
   notChecked: "検証していないこと",
-  gaps: {
+  uncheckedAspects: {
     origin: (manifest) =>
       `これがソースのマニフェストかどうか。すべてを書き換える者は、ダイジェストもすべて書き直せます。このマニフェストの SHA-256 は ${manifest} です。クローンしたリポジトリのものと、上の欄で比べてください。`,
     signature: () => "誰が公開したか。署名は検証していません。",
@@ -92,10 +92,11 @@ export const messages: AuditMessages = {
   copyText: "報告をテキストでコピー",
   copyJson: "JSON でコピー",
   copied: "コピーしました。",
-  notCopied: "ブラウザーがコピーを許可しませんでした。選択した状態で置いておきます。",
+  clipboardBlocked: "ブラウザーがコピーを許可しませんでした。選択した状態で置いておきます。",
   durationNotice:
     "公開中のファイルをすべてダウンロードし、このタブでプログラムを再実行します。1分以上かかることがあります。いつでも中止できます。",
-  runSkipped: (size) => `スキップした実行も含めて検証する（PostgreSQLを読み込みます。${size}）`,
+  auditSkippedRuns: (size) =>
+    `スキップした実行も含めて検証する（PostgreSQLを読み込みます。${size}）`,
   skipped: "スキップ",
   runsSkipped: (count) =>
     `台帳の実行${count}件は、PostgreSQLのダウンロードを避けるためスキップしました。`,

@@ -7,7 +7,7 @@ export const messages: BenchmarkMessages = {
   notAudited:
     "サイトのビルドより前に、下のコマンドで計測しました。時間は毎回変わるため、監査の対象ではありません。",
   auditLink: "監査の対象は、監査ページにあります",
-  file: "計測のファイル",
+  downloadResults: "計測のファイル",
   targetSummary: (met, missed, absent) =>
     absent === "0"
       ? `目標のうち ${met} 件に届き、${missed} 件に届いていません。`
@@ -24,7 +24,7 @@ export const messages: BenchmarkMessages = {
     loadText: (before, after) =>
       `計測前 ${before}、計測後 ${after}（実行を待つプロセスの一分間の平均）`,
     commit: "コミット",
-    changed: (sha) => `${sha}（変更あり）`,
+    commitWithChanges: (sha) => `${sha}（変更あり）`,
   },
   headlineTitle: "ほかのツールとの比較",
   models: "SPIN に渡すモデル（Promela）：",
@@ -51,7 +51,7 @@ export const messages: BenchmarkMessages = {
   met: "達成",
   missed: "未達",
   unavailable: "計測なし",
-  reasons: {
+  absenceReasons: {
     "no-pgledger": "PGLEDGER に pgledger のチェックアウトが指定されていなかった",
     "no-server": "マシンに PostgreSQL がなかった",
     "no-isolationtester": "マシンに isolationtester がなかった",

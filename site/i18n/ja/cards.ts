@@ -15,6 +15,6 @@ export const messages: CardMessages = {
   ],
   ledger: ["データベースの検証は通ります。", "それでもMikaは気づきます。"],
   audit: ["1文字変えてみてください。", "このページが見つけます。"],
-  sees: (stock) => `残り${stock}枚`,
+  stockSeen: (stock) => `残り${stock}枚`,
   pays: "購入",
 };

@@ -12,7 +12,7 @@ export const messages: DeployMessages = {
   before: "前回",
   after: "今回",
   none: "なし",
-  more: (count) => `ほか ${count} か所`,
+  moreDifferences: (count) => `ほか ${count} か所`,
   rawData: "同じ内容のデータ",
   homeLink: "前回の公開から変わったこと",
   buildersTitle: "実行したマシン",

@@ -44,28 +44,28 @@ export const messages: InterleavingMessages = {
   writes: (cells) => `${cells.join("、")} を書く`,
   cellValue: (cell, value) => `${cell} = ${value}`,
   noSharedState: "どのセルにも触れない",
-  interrupts: (operation) => `${toJapaneseName(operation)}に割り込む`,
+  preempts: (operation) => `${toJapaneseName(operation)}に割り込む`,
   waits: (operation) => `${toJapaneseName(operation)}は待たされる`,
-  breaks: (property) => `「${toJapaneseName(property)}」が破れる`,
+  violates: (property) => `「${toJapaneseName(property)}」が破れる`,
   reaches: (property) => `「${toJapaneseName(property)}」が起こる`,
   separator: "、",
   server: "PostgreSQL",
-  same: "同じ",
-  other: (cell, value) => `${cell}：${value}`,
+  matchesModel: "同じ",
+  differingValue: (cell, value) => `${cell}：${value}`,
   differs: "違う",
   compared: (cells) =>
     `PostgreSQLでも、操作ごとに接続を1つ使い、同じ順序を1ステップずつ実行しました。ステップのたびに、テーブル（${cells.join("、")}）をモデルと比べました。`,
   serverRun: "PostgreSQL での実行",
-  runInTab: (size) => `このタブの PostgreSQL でも実行する（${size}、読み込みは一度だけ）`,
-  tab: "PGlite",
-  sameInTab: (seen, all) =>
+  runOnPglite: (size) => `このタブの PostgreSQL でも実行する（${size}、読み込みは一度だけ）`,
+  pgliteName: "PGlite",
+  pgliteMatches: (seen, all) =>
     seen === all
       ? `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップすべての後でテーブルを比べています。`
       : `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップのうち ${seen} ステップの後でテーブルを比べています。残りではトランザクションが開いたままで、外からは見えません。`,
-  differsInTab: (detail) =>
+  pgliteDiffers: (detail) =>
     `このタブの PostgreSQL（PGlite）は、モデルとは違う動きをしました：${detail}`,
-  needsTwoConnections: ({ step, operation, open }) =>
-    `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${toJapaneseName(open)}」のトランザクションが終わる前に「${toJapaneseName(operation)}」が始まります。`,
+  needsTwoConnections: ({ step, operation, openOperation }) =>
+    `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${toJapaneseName(openOperation)}」のトランザクションが終わる前に「${toJapaneseName(operation)}」が始まります。`,
   withoutServer:
     "この実行順序はデータベースでは実行していません。シナリオに SQL 文がないためです。",
   previous: "戻る",

@@ -16,36 +16,39 @@ const statements: readonly StatementLabels[] = [
 
 const earlyDelivery: RaceLabels = {
   statements: statements,
-  failing: { one: "訂正が先に配信される", many: "訂正が先に配信されます" },
-  broken: "訂正が先に配信されます。",
-  passed: "正しい順序で配信されます。",
+  failurePhrase: { one: "訂正が先に配信される", many: "訂正が先に配信されます" },
+  failureVerdict: "訂正が先に配信されます。",
+  successVerdict: "正しい順序で配信されます。",
 };
 
 export const ledgerRaceLabels: Readonly<Record<string, RaceLabels>> = {
   "ledger-once": {
     statements: statements,
-    failing: { one: "2回記録される", many: "2回記録されます" },
-    broken: "2回記録されました。",
-    passed: "1回だけ記録されました。",
-    watched: [{ column: "expense_versions.version", label: "版" }],
+    failurePhrase: { one: "2回記録される", many: "2回記録されます" },
+    failureVerdict: "2回記録されました。",
+    successVerdict: "1回だけ記録されました。",
+    watchedColumns: [{ column: "expense_versions.version", label: "版" }],
   },
   "ledger-delivered": {
     statements: statements,
-    failing: { one: "残高が2回動く", many: "残高が2回動きます" },
-    broken: "残高が2回動きました。",
-    passed: "残高は1回だけ動きました。",
-    watched: [{ column: "balances.amount_minor", label: "残高" }],
+    failurePhrase: { one: "残高が2回動く", many: "残高が2回動きます" },
+    failureVerdict: "残高が2回動きました。",
+    successVerdict: "残高は1回だけ動きました。",
+    watchedColumns: [{ column: "balances.amount_minor", label: "残高" }],
   },
   "ledger-corrected": {
     statements: statements,
-    failing: { one: "訂正の途中が見える", many: "訂正の途中が見えます" },
-    broken: "訂正の途中の残高が見えました。",
-    passed: "1つの時点の残高だけが見えました。",
-    watched: [{ column: "balances.amount_minor", label: "残高" }],
+    failurePhrase: { one: "訂正の途中が見える", many: "訂正の途中が見えます" },
+    failureVerdict: "訂正の途中の残高が見えました。",
+    successVerdict: "1つの時点の残高だけが見えました。",
+    watchedColumns: [{ column: "balances.amount_minor", label: "残高" }],
   },
   "ledger-ordered": {
     ...earlyDelivery,
-    watched: [{ column: "expense_versions.version", label: "版" }],
+    watchedColumns: [{ column: "expense_versions.version", label: "版" }],
   },
-  "ledger-overtaken": { ...earlyDelivery, watched: [{ column: "diary.line", label: "日記" }] },
+  "ledger-overtaken": {
+    ...earlyDelivery,
+    watchedColumns: [{ column: "diary.line", label: "日記" }],
+  },
 };

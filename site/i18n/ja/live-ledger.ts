@@ -1,20 +1,20 @@
 import type { LiveLedgerMessages } from "../en/live-ledger.ts";
 
 export const messages: LiveLedgerMessages = {
-  same: (bytes) =>
+  snapshotMatches: (bytes) =>
     `このタブが書いた${bytes}バイトは、公開中のbook.jsonと一致しました。台帳は、このページの台帳と同じ状態から始まります。`,
-  other: "このタブの台帳は、公開中のbook.jsonと一致しません。",
-  unknown: "公開中のbook.jsonを取得できなかったため、比較していません。",
+  snapshotDiffers: "このタブの台帳は、公開中のbook.jsonと一致しません。",
+  snapshotUnavailable: "公開中のbook.jsonを取得できなかったため、比較していません。",
   replayFailed:
     "以前の操作を再現できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
   truncated: (text, length) => `${text}…（全 ${length} 文字）`,
-  published: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
+  publishedPreview: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
   opened: "このタブで PostgreSQL が動いています。",
-  equal: "一致",
+  identical: "一致",
   good: "異常なし",
   bad: "指摘あり",
-  yes: "予告どおり",
-  no: "予告と違う",
+  asPredicted: "予告どおり",
+  notAsPredicted: "予告と違う",
   refused: "拒否",
   done: "実行",
   working: "実行しています…",
@@ -128,7 +128,7 @@ export const messages: LiveLedgerMessages = {
   add: "支出を追加する",
   amendTo: (version) => `版${version}に訂正する`,
   newExpense: "新しい支出にする",
-  correct: "支出を訂正する",
+  amendTitle: "支出を訂正する",
   expenseToChange: "どの支出",
   load: "フォームに読み込む",
   delete: "削除する",
@@ -228,7 +228,7 @@ export const messages: LiveLedgerMessages = {
   event: "イベント",
   transaction: "トランザクション",
   state: "状態",
-  keys: "仕訳",
+  journalsColumn: "仕訳",
   states: {
     undelivered: "アウトボックスの中",
     delivered: "配信済み",

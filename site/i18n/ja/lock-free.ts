@@ -12,7 +12,7 @@ export const messages: LockFreeMessages = {
   chartLabel: "各口座の最小の残高、最大の残高、現在の残高",
   floorLabel: "0",
   capLabel: (limit) => `上限${limit}`,
-  count: (fit, all) =>
+  summary: (fit, all) =>
     fit === all ? `${all}件ともロックは不要です。` : `${all}件のうち${fit}件はロックが不要です。`,
   low: (id, account, shortfall, maxAmount) =>
     `${id}は見送ります。${account}の残高が${shortfall}不足する可能性があります。${maxAmount > 0 ? `${maxAmount}までなら実行できます。` : ""}`,

@@ -14,7 +14,7 @@ export const messages: OpenDatabaseMessages = {
   stopped: "止めました。このタブでは何も動いていません。",
   stalled: (seconds) =>
     `${seconds} 秒間、何も届きませんでした。接続を確かめて、もう一度ボタンを押してください。最後まで届いたファイルはブラウザーに残っています。`,
-  slow: (seconds) =>
+  startTimedOut: (seconds) =>
     `${seconds} 秒たってもデータベースが起動しませんでした。ほかのタブを閉じて試すか、別の端末をお使いください。このページは、起動しなくても最後まで読めます。`,
   broken: (message) =>
     `データベースを開けませんでした（${message}）。ページを読み込み直してみてください。それでもだめなら、ブラウザーが古いか、WebAssembly を動かす許可がないのかもしれません。`,

@@ -9,14 +9,14 @@ export const messages: ExplorerMessages = {
   variants: "リレーが新しい行を読む方法",
   steps: "この順に実行されます",
   blocked: "待機",
-  next: "→",
+  stepSeparator: "→",
   correct: "正常です。",
   passed: [
     "まだ何も配信されていませんが、失われてもいません。次に読むときに見つかります。",
     "1件が配信されました。あとから現れるイベントは、次に読むときに見つかります。",
     "2件とも正しい順に配信されました。",
   ],
-  drag: "すべての実行順序を動かして確認できます",
+  sliderLabel: "すべての実行順序を動かして確認できます",
   position: (index, all) => `${index}/${all}`,
   positionAnnouncement: (index, all, isBroken) =>
     `${all}通りの${index}番目：${isBroken ? "失敗" : "正常"}`,
@@ -31,12 +31,12 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "#を配信", "新しい行なし"),
         statementLabel("commit", "コミット"),
       ],
-      broken: "イベントが失われました。",
+      failureVerdict: "イベントが失われました。",
       explainFailure: (numbers) => {
         const [low, high] = numbers.toSorted();
         return `リレーは番号${high}まで読みました。番号${low}はそのあとで現れますが、リレーは${high}以下を二度と読みません。`;
       },
-      missed: (number) => `${number}は読まれない`,
+      missedCommit: (number) => `${number}は読まれない`,
     },
     "relay-below-watermark": {
       variant: "よくある対策。実行中のどのトランザクションよりも古い行だけを読む",
@@ -48,7 +48,7 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "#", "配信なし"),
         statementLabel("commit", "コミット"),
       ],
-      broken: "訂正が先に届きました。",
+      failureVerdict: "訂正が先に届きました。",
       explainFailure: ([expense, correction]) =>
         `訂正はID ${correction}を取ってからロックを待ちました。その間に支出がID ${expense}を取ってコミットしました。リレーはIDの順に配信します。`,
     },
@@ -62,7 +62,7 @@ export const messages: ExplorerMessages = {
         statementLabel("insert into delivered", "#", "配信なし"),
         statementLabel("commit", "コミット"),
       ],
-      broken: "訂正が先に届きました。",
+      failureVerdict: "訂正が先に届きました。",
       explainFailure: () => "",
     },
   },

@@ -22,21 +22,21 @@ export const messages: RerunMessages = {
   good: "一致",
   bad: "不一致",
   unknown: "不明",
-  equal: (name, bytes) =>
+  outputMatches: (name, bytes) =>
     `このブラウザーが書いた ${bytes} バイトは、公開中の ${name} と一致しました。`,
-  differs: (name, offset) =>
+  outputDiffers: (name, offset) =>
     `このブラウザーが書いたものは、公開中の ${name} と違います。最初に違うのは ${offset} バイト目です。`,
-  pointer: (pointer, before, after) =>
+  differenceAt: (pointer, before, after) =>
     `${pointer === "" ? "最上位" : pointer} では、公開中が ${before}、ここでは ${after}。`,
   absent: "なし",
-  deployed: "公開中",
-  here: "ここ",
+  published: "公開中",
+  local: "ここ",
   digest: "SHA-256",
-  saveDeployed: (name) => `公開中の ${name} を保存`,
-  saveLocal: (name) => `ここで書かれた ${name} を保存`,
-  served: (files) =>
+  downloadPublished: (name) => `公開中の ${name} を保存`,
+  downloadLocal: (name) => `ここで書かれた ${name} を保存`,
+  servedFilesMatch: (files) =>
     `この実行のためにサーバーが配る ${files} 個のファイルは、どれもビルドが作ったものと同じです。`,
-  servedDiffers: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
+  servedFileDiffers: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
   built: "ビルド時",
   exitCodeDiffers: (expected, actual) =>
     `ここでの終了コードは ${actual} でした。公開中の実行は ${expected} で終わっています。`,
@@ -46,6 +46,6 @@ export const messages: RerunMessages = {
   stopped: "答えが出る前に止めたので、判定できません。",
   broken: (message) =>
     `このブラウザーではプログラムを実行できなかったので、判定できません：${message}`,
-  unreachable: (message) => `ファイルを取得できなかったので、判定できません：${message}`,
+  fetchFailed: (message) => `ファイルを取得できなかったので、判定できません：${message}`,
   insecure: (reason) => `${reason}そのため、判定できません。`,
 };

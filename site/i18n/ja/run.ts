@@ -55,20 +55,20 @@ export const messages: RunMessages = {
   digest: "SHA-256",
   size: (bytes) => `${bytes} バイト`,
   schema: "スキーマ",
-  rows: (count) => `${count} 件`,
+  entryCount: (count) => `${count} 件`,
   shownOn: "使っているページ",
   runYourself: "手元で実行する",
-  rerunAnywhere:
+  rerunHelp:
     "Nodeとnpmがあれば、次の1行で再実行し、結果がバイト単位で一致するかどうかを確かめられます。",
   rerunNeedsServer: "PostgreSQL 15以降も必要です。",
   rerunNeedsBubblewrap: "プロセスを起動します。bubblewrapが使える環境では、その中で実行します。",
   installPackages:
     "入力が使うnpmパッケージは、再実行用のアーカイブに含まれています。ダウンロードした入力を使う場合は、同じディレクトリにインストールしてください。",
   installProgram: (program) => `次の1行で${program}をインストールします。`,
-  getPrograms:
+  installFromRepository:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
-  copyRepository: "入力とソースはリポジトリにあります。",
-  thenPaste: "コマンドは、添えてあるディレクトリで実行してください。",
+  cloneRepository: "入力とソースはリポジトリにあります。",
+  thenRunCommand: "コマンドは、添えてあるディレクトリで実行してください。",
   howToGet: (program) => `${program} の入手方法`,
   expectExit: (code) => `終了コードは ${code} になるはずです。`,
   findings: "見つかったこと",
@@ -86,7 +86,7 @@ export const messages: RunMessages = {
     value: "は次の値です：",
     length: "は次の項目の数です：",
     operation: (id) => `バッチの${id}の行：`,
-    row: (name) => `仕様の${name}の行：`,
+    declaration: (name) => `仕様の${name}の行：`,
     from: "入力：",
   },
   withoutRepository: "コマンド自体を実行するには、入力を同じ相対パスでダウンロードしてください。",

@@ -15,7 +15,7 @@ export function formatDate(date: string, language: Language): string {
   return locales[language].formatDate(year, month, day);
 }
 
-/** Formats a small number as it is written in a sentence. */
+/** Spells out a small number. Larger numbers are returned as digits. */
 export function spellNumber(number: number, language: Language): string {
   return locales[language].numberWords[number] ?? String(number);
 }

@@ -4,5 +4,5 @@ import { withFallback } from "../fallback.ts";
 
 export type { TamperMessages } from "../en/tamper.ts";
 
-/** The messages around the file that a reader edits on the audit page. */
+/** The messages of the audit page's demo, in which the reader edits a published file and sees its digest change. */
 export const tamperMessages = withFallback(messages, importTranslations("tamper"));

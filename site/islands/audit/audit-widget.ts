@@ -6,10 +6,10 @@ import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   button,
   buttonRow,
+  createStatusArea,
   element,
   setContent,
   showStatus,
-  statusArea,
   verdictLine,
 } from "../widget/elements.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
@@ -18,7 +18,7 @@ import type { AuditModule } from "./audit-module.ts";
 import { createInputEditor, type InputEditor } from "./input-editor.ts";
 import { createOptionsForm } from "./options-form.ts";
 import { createReportFooter } from "./report-footer.ts";
-import { type BrowserAuditOptions, checkAll } from "./run-checks.ts";
+import { type BrowserAuditOptions, runBrowserAudit } from "./run-checks.ts";
 import { summarizeAudit } from "./summary.ts";
 import { createAuditTable } from "./table.ts";
 import { getUnavailableVerdict, isSkipped } from "./verdicts.ts";
@@ -37,7 +37,7 @@ defineWidget("audit-here", (host) => {
   const state: AuditState = {
     base,
     titles: JSON.parse(host.dataset["titles"] ?? "{}"),
-    status: statusArea(),
+    status: createStatusArea(),
     meter: createProgressMeter(),
     resultsArea: element("div", "found"),
   };
@@ -52,7 +52,7 @@ defineWidget("audit-here", (host) => {
     startButton.textContent = messages.runAgain;
   });
   const runSkippedButton = button(
-    messages.runSkipped(form.databaseSize),
+    messages.auditSkippedRuns(form.databaseSize),
     { class: "skipped", hidden: true },
     () => {
       form.includeDatabase();
@@ -98,7 +98,7 @@ async function runAudit(
   try {
     const module = await loadAudit(base);
     const results = createAuditTable(titles);
-    const auditResult = await checkAll(options, {
+    const auditResult = await runBrowserAudit(options, {
       module,
       base,
       signal,
@@ -127,7 +127,11 @@ async function runAudit(
   } catch (error) {
     setContent(
       status,
-      verdictLine("unknown", messages.marks.unknown, messages.noProgram(getErrorMessage(error))),
+      verdictLine(
+        "unknown",
+        messages.marks.unknown,
+        messages.programLoadFailed(getErrorMessage(error)),
+      ),
     );
     return false;
   } finally {
@@ -139,17 +143,18 @@ async function runAudit(
 function createSourceEditor(base: string): InputEditor {
   const signal = new AbortController().signal;
   const readText = async (name: string) => {
-    const { addressPlace } = await loadAudit(base);
-    const bytes = await addressPlace(base, signal).read(name);
+    const { addressPlace: openPublishedSite } = await loadAudit(base);
+    const bytes = await openPublishedSite(base, signal).read(name);
     if (bytes === undefined) throw new Error(`${name} is missing`);
     return new TextDecoder().decode(bytes);
   };
   const listInputs = async () => {
-    const { manifestRows } = await loadAudit(base);
+    const { manifestRows: parseManifestRuns } = await loadAudit(base);
     const manifest = new TextEncoder().encode(await readText("deploy-manifest.json"));
-    const manifestRuns = manifestRows(manifest).filter(
+    const manifestRuns = parseManifestRuns(manifest).filter(
       (manifestRun) => getUnavailableVerdict(manifestRun, false) === undefined,
     );
+    // A manifest lists the input files of a run under the key `materials`.
     return [
       ...new Set(manifestRuns.flatMap(({ materials }) => materials.map(({ name }) => name))),
     ].sort();

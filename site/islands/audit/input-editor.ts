@@ -13,19 +13,22 @@ export type InputEditor = {
   readonly getEdit: () => InputEdit | undefined;
 };
 
-/** Creates a collapsed editor for one run input. Calls `list` and `read` only after the reader expands it. */
+/**
+ * Creates a collapsed editor for one input file of a run. Calls `listInputPaths` and `readInput` only after the reader
+ * expands it.
+ */
 export function createInputEditor(
-  list: () => Promise<readonly string[]>,
-  read: (path: string) => Promise<string>,
+  listInputPaths: () => Promise<readonly string[]>,
+  readInput: (path: string) => Promise<string>,
 ): InputEditor {
-  const fileSelect = element("select", { "aria-label": messages.editWhich });
-  const field = element("textarea", { rows: 12, "aria-label": messages.editText });
+  const fileSelect = element("select", { "aria-label": messages.editInputLabel });
+  const field = element("textarea", { rows: 12, "aria-label": messages.editTextLabel });
   const status = element("p", { role: "status" });
   let loadedFile = { path: "", text: "" };
   const loadSelectedFile = async () => {
     const path = fileSelect.value;
     try {
-      const text = await read(path);
+      const text = await readInput(path);
       // Another file may have been chosen meanwhile.
       if (path !== fileSelect.value) return;
       status.textContent = "";
@@ -34,7 +37,7 @@ export function createInputEditor(
       loadedFile = { path, text };
       field.value = loadedFile.text;
     } catch {
-      status.textContent = messages.editUnreachable;
+      status.textContent = messages.inputFetchFailed;
     }
   };
   fileSelect.addEventListener("change", () => void loadSelectedFile());
@@ -49,7 +52,7 @@ export function createInputEditor(
   );
   details.addEventListener("toggle", async () => {
     if (!details.open || fileSelect.options.length > 0) return;
-    const paths = await list().catch(() => []);
+    const paths = await listInputPaths().catch(() => []);
     fileSelect.append(...paths.map((path) => new Option(path, path)));
     await loadSelectedFile();
   });

@@ -12,32 +12,32 @@ const messages = auditMessages[pageLanguage];
 
 /** Creates the audit's collapsible options. If a digest is malformed, `read` shows the error and returns undefined. */
 export function createOptionsForm(inputEditor: InputEditor) {
-  const [pages, database] = [checkbox(true), checkbox(false)];
-  const [manifest, execution] = [textInput(), textInput()];
+  const [pagesCheckbox, databaseCheckbox] = [checkbox(true), checkbox(false)];
+  const [manifestDigestInput, executionDigestInput] = [textInput(), textInput()];
   const size = formatMegabytes(getDownloadSize(databaseFiles));
   const host = element(
     "details",
     { class: "options", spellcheck: "false" },
     element("summary", "", messages.options),
-    element("label", "choice", pages, ` ${messages.withPages}`),
-    element("label", "choice", database, ` ${messages.withDatabase(size)}`),
-    field(messages.manifestDigest, manifest),
-    field(messages.executionDigest, execution),
+    element("label", "choice", pagesCheckbox, ` ${messages.includePages}`),
+    element("label", "choice", databaseCheckbox, ` ${messages.includeDatabaseRuns(size)}`),
+    field(messages.manifestDigest, manifestDigestInput),
+    field(messages.executionDigest, executionDigestInput),
     inputEditor.element,
   );
   const read = (): BrowserAuditOptions | undefined => {
-    if (![manifest, execution].every(validateDigest)) return undefined;
+    if (![manifestDigestInput, executionDigestInput].every(validateDigest)) return undefined;
     return {
-      withPages: pages.checked,
-      withDatabase: database.checked,
-      manifest: readDigest(manifest),
-      execution: readDigest(execution),
+      withPages: pagesCheckbox.checked,
+      withDatabase: databaseCheckbox.checked,
+      manifest: readDigest(manifestDigestInput),
+      execution: readDigest(executionDigestInput),
       edit: inputEditor.getEdit(),
       tampered: getTamperedFile(),
     };
   };
   const includeDatabase = (): void => {
-    database.checked = true;
+    databaseCheckbox.checked = true;
   };
   return { host, read, includeDatabase, databaseSize: size };
 }

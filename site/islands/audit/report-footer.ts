@@ -14,16 +14,20 @@ export function createReportFooter(
   module: AuditModule,
 ): readonly HTMLElement[] {
   const { report } = result;
-  const gapFormatters: Readonly<Record<string, (manifest: string, execution: string) => string>> =
-    messages.gaps;
-  const gaps = report.notChecked.map(({ gap, sentence }) => {
-    const translated = gapFormatters[gap]?.(report.manifest ?? "–", report.execution ?? "–");
-    return element("li", { lang: translated === undefined && "en" }, translated ?? sentence);
+  const uncheckedItemFormatters: Readonly<
+    Record<string, (manifest: string, execution: string) => string>
+  > = messages.uncheckedAspects;
+  const uncheckedItems = report.notChecked.map(({ gap: itemId, sentence: englishMessage }) => {
+    const translated = uncheckedItemFormatters[itemId]?.(
+      report.manifest ?? "–",
+      report.execution ?? "–",
+    );
+    return element("li", { lang: translated === undefined && "en" }, translated ?? englishMessage);
   });
   const userAgent = navigator.userAgent;
   return [
     element("h2", "", messages.notChecked),
-    element("ul", "not-checked", ...gaps),
+    element("ul", "not-checked", ...uncheckedItems),
     createCopyButtons([
       [messages.copyText, () => formatReportText(result, module, userAgent)],
       [messages.copyJson, () => formatReportJson(result, userAgent)],
@@ -39,7 +43,7 @@ function createCopyButtons(
   const fallbackTextarea = element("textarea", {
     readonly: true,
     rows: 12,
-    "aria-label": messages.notCopied,
+    "aria-label": messages.clipboardBlocked,
   });
   fallbackTextarea.hidden = true;
   const copy = async (text: string) => {
@@ -51,7 +55,7 @@ function createCopyButtons(
       fallbackTextarea.value = text;
       fallbackTextarea.hidden = false;
       fallbackTextarea.select();
-      status.textContent = [getInsecureContextMessage() ?? "", messages.notCopied]
+      status.textContent = [getInsecureContextMessage() ?? "", messages.clipboardBlocked]
         .join(messages.sentenceSeparator)
         .trim();
     }

@@ -15,7 +15,10 @@ import {
   type ServedFilesResult,
 } from "./verdicts.ts";
 
-/** The result of an audit. `files` is keyed by file group and run id, and `runs` by run id in manifest order. */
+/**
+ * The result of an audit. `files` is keyed by table row, which is a file group or a run id. `runs` is keyed by run id,
+ * in manifest order.
+ */
 export type BrowserAuditResult = {
   readonly report: AuditModuleReport;
   readonly manifestRuns: readonly AuditedRun[];
@@ -51,17 +54,18 @@ export type BrowserAuditContext = {
   readonly onRun: (manifestRun: AuditedRun, verdict: RerunVerdict) => void;
 };
 
-const meterSteps = 50;
+const progressUpdatesMax = 50;
 
 /**
- * Checks every published file against the checksum lists, then repeats every run that a browser can repeat. Reports
- * unreachable files as problems instead of rejecting.
+ * Checks every published file against the checksum lists, then repeats every run that a browser can repeat. A file
+ * that cannot be fetched is reported as a problem, and does not reject the promise.
  */
-export async function checkAll(
+export async function runBrowserAudit(
   options: BrowserAuditOptions,
   context: BrowserAuditContext,
 ): Promise<BrowserAuditResult> {
   const { module, base, signal } = context;
+  // `addressPlace` opens the published site at a URL, and `manifestRows` parses the runs of a manifest.
   const site = withTamperedFile(module.addressPlace(base, signal), options.tampered);
   const manifest = await site.read("deploy-manifest.json").catch(() => undefined);
   const manifestRuns = manifest === undefined ? [] : module.manifestRows(manifest);
@@ -77,7 +81,8 @@ export async function checkAll(
       filesRead.push(name);
       // Redrawing the progress bar for each of a thousand files would slow down the audit.
       const shouldReport =
-        filesRead.length % Math.ceil(total / meterSteps) === 0 || filesRead.length === total;
+        filesRead.length % Math.ceil(total / progressUpdatesMax) === 0 ||
+        filesRead.length === total;
       if (shouldReport) context.onProgress("fileProgress", filesRead.length, total);
     },
   });
@@ -123,6 +128,7 @@ async function rerunAndCompare(
   context: BrowserAuditContext,
 ): Promise<RerunVerdict> {
   const plan = createRerunPlan(manifestRun, context.base);
+  // A manifest lists the input files of a run under the key `materials`.
   const editedIndex = manifestRun.materials.findIndex(({ name }) => name === edit?.path);
   const editedName = plan.inputs[editedIndex]?.name;
   const result = await rerun(plan, {

@@ -4,15 +4,18 @@ import type { AuditModule } from "./audit-module.ts";
 import type { BrowserAuditResult } from "./run-checks.ts";
 import { type AuditMark, getWorstMark, isSkipped, type RerunVerdict } from "./verdicts.ts";
 
-/** Returns the overall verdict and the messages that explain it. */
+/**
+ * Returns the overall verdict (`mark`) and the messages that explain it. The verdict "good" means that everything
+ * matches the published digests, and "bad" means that something differs.
+ */
 export function summarizeAudit(
   audit: BrowserAuditResult,
   isStopped: boolean,
   messages: AuditMessages,
 ): { readonly mark: AuditMark; readonly reasons: readonly string[] } {
   const { report, files, runs } = audit;
-  const marks = [
-    ...[...files.values()].filter(({ read, problems }) => read + problems.length > 0),
+  const checkResults = [
+    ...[...files.values()].filter(({ readCount, problems }) => readCount + problems.length > 0),
     ...runs.values(),
   ];
   const count = (mark: AuditMark) => [...runs.values()].filter((run) => run.mark === mark).length;
@@ -20,9 +23,9 @@ export function summarizeAudit(
   const unavailable = count("unavailable") - skipped;
   const problemCount = report.problems.length;
   const reasons = [
-    problemCount === 0 ? messages.allFilesGood(report.files) : messages.fileProblems(problemCount),
-    messages.runsGood(count("good"), runs.size),
-    ...(count("bad") > 0 ? [messages.runsBad(count("bad"))] : []),
+    problemCount === 0 ? messages.allFilesMatch(report.files) : messages.fileProblems(problemCount),
+    messages.runsReproduced(count("good"), runs.size),
+    ...(count("bad") > 0 ? [messages.runsDiffering(count("bad"))] : []),
     ...(count("unknown") > 0 ? [messages.runsUnknown(count("unknown"))] : []),
     ...(count("edited") > 0 ? [messages.runsEdited(count("edited"))] : []),
     ...(skipped > 0 ? [messages.runsSkipped(skipped)] : []),
@@ -30,8 +33,8 @@ export function summarizeAudit(
     ...(isStopped ? [messages.stopped] : []),
   ];
   const mark = isStopped
-    ? getWorstMark([...marks.map((entry) => entry.mark), "unknown"])
-    : getWorstMark(marks.map((entry) => entry.mark));
+    ? getWorstMark([...checkResults.map((entry) => entry.mark), "unknown"])
+    : getWorstMark(checkResults.map((entry) => entry.mark));
   return { mark, reasons };
 }
 
@@ -88,6 +91,7 @@ function formatRerunResult(result: RerunResult): string {
   const { comparisons, missing, exitCode } = result.value;
   const details = comparisons.map((comparison) => {
     const { name } = comparison;
+    // `here` is the digest of the rerun's output, and `deployed` is the digest of the published file.
     return comparison.verdict === "good"
       ? `${name} as served`
       : `${name} sha256 ${comparison.here}, served ${comparison.deployed}, first difference at byte ${comparison.offset}`;

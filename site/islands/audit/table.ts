@@ -18,11 +18,11 @@ const messages = auditMessages[pageLanguage];
 
 /** Creates a table with a row for each group of files and each run. The caller fills it in as results arrive. */
 export function createAuditTable(titles: Readonly<Record<string, string>>) {
-  const cells = new Map<string, Readonly<Record<"why" | "files" | "run", HTMLElement>>>();
+  const cells = new Map<string, Readonly<Record<"reasons" | "files" | "run", HTMLElement>>>();
   const addRow = (key: string, name: Content, runText: string) => {
     const reasonsCell = element("div", "why");
     const [files, run] = [element("td", "", messages.waiting), element("td", "", runText)];
-    cells.set(key, { why: reasonsCell, files, run });
+    cells.set(key, { reasons: reasonsCell, files, run });
     const head = element("th", { scope: "row" }, name, reasonsCell);
     return element("tr", { "data-row": key }, head, files, run);
   };
@@ -33,15 +33,15 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
         rows.map(({ id }) => addRow(id, createRunLabel(id, titles[id]), messages.waiting)),
       ]),
     showFiles(files: ReadonlyMap<string, ServedFilesResult>): void {
-      for (const [key, { mark: verdict, read, problems }] of files) {
+      for (const [key, { mark: verdict, readCount, problems }] of files) {
         const rowCells = cells.get(key);
         if (rowCells === undefined) continue;
         setContent(
           rowCells.files,
           createVerdictBadge(verdict, messages.marks[verdict]),
-          ` ${messages.files(read)}`,
+          ` ${messages.files(readCount)}`,
         );
-        rowCells.why.append(...problems.map(createProblemLine));
+        rowCells.reasons.append(...problems.map(createProblemLine));
       }
     },
     showRun(run: AuditedRun, verdict: RerunVerdict): void {
@@ -56,7 +56,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
       );
       if ("needs" in verdict)
         rowCells.run.append(element("span", "needs", messages.needs[verdict.needs]));
-      rowCells.why.append(...getReasons(run, verdict).map(line));
+      rowCells.reasons.append(...getReasons(run, verdict).map(line));
     },
   };
 }
@@ -65,8 +65,8 @@ function createScrollableTable(rows: Content): HTMLElement {
   const head = [messages.itemColumn, messages.publishedColumn, messages.rerunColumn].map(
     columnHead,
   );
-  const empty = table({ class: "runs checked", caption: messages.caption, head, rows: [] });
-  const frame = element("div", scrollAttributes(messages.caption, "scroll wide"), empty);
+  const emptyTable = table({ class: "runs checked", caption: messages.caption, head, rows: [] });
+  const frame = element("div", scrollAttributes(messages.caption, "scroll wide"), emptyTable);
   setContent(queryRequired(frame, "tbody"), rows);
   return frame;
 }
@@ -76,10 +76,10 @@ function createRunLabel(id: string, title = id): HTMLElement {
   return element("div", "", link, element("br", ""), element("code", "", id));
 }
 
-function createProblemLine({ kind, name, sentence }: AuditProblem): HTMLElement {
-  const kinds: Readonly<Record<string, string>> = messages.kinds;
+function createProblemLine({ kind, name, sentence: englishMessage }: AuditProblem): HTMLElement {
+  const kinds: Readonly<Record<string, string>> = messages.problemLabels;
   const heading = element("b", "", `${kinds[kind] ?? kind}: ${name}`);
-  return line([heading, " ", element("span", { lang: "en" }, sentence)]);
+  return line([heading, " ", element("span", { lang: "en" }, englishMessage)]);
 }
 
 function getReasons(run: AuditedRun, verdict: RerunVerdict): readonly Content[] {
@@ -89,7 +89,10 @@ function getReasons(run: AuditedRun, verdict: RerunVerdict): readonly Content[] 
   }
   const edits =
     verdict.mark === "edited"
-      ? [messages.editedBy(verdict.path), ...(verdict.isSame ? [messages.editedSame] : [])]
+      ? [
+          messages.editedNotice(verdict.path),
+          ...(verdict.isSame ? [messages.editedOutputIdentical] : []),
+        ]
       : [];
   const lines = describeRerunResult(createRerunPlan(run, ""), verdict.result).filter(
     (entry) => entry.verdict !== "good",

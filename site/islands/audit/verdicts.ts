@@ -2,7 +2,11 @@ import type { RerunResult } from "../rerun/rerun.ts";
 import type { RerunPlan } from "../rerun/rerun-plan.ts";
 import type { AuditedRun, AuditModuleReport, AuditProblem } from "./audit-module.ts";
 
-/** The verdict on the files or the rerun in one row of the audit table. */
+/**
+ * The verdict on the files or the rerun in one row of the audit table: "good" if they match the manifest, "bad" if
+ * they differ, "unknown" if the check was inconclusive, "unavailable" if the browser did not repeat the run, and
+ * "edited" if the reader changed an input.
+ */
 export type AuditMark = "good" | "bad" | "unknown" | "unavailable" | "edited";
 
 /**
@@ -16,7 +20,7 @@ export type FileGroup = (typeof fileGroups)[number];
 /** The result of checking the served files of one table row. */
 export type ServedFilesResult = {
   readonly mark: AuditMark;
-  readonly read: number;
+  readonly readCount: number;
   readonly problems: readonly AuditProblem[];
 };
 
@@ -39,29 +43,29 @@ export type RerunVerdict =
     }
   | { readonly mark: "unavailable"; readonly needs: "server" | "program" | "database" };
 
-/** Returns the verdict on the files of each group and run. `read` names the files that the audit read. */
+/** Returns the verdict on the files of each file group and each run. `filesRead` names the files that the audit read. */
 export function checkServedFiles(
   report: AuditModuleReport,
-  read: readonly string[],
-  ids: readonly string[],
+  filesRead: readonly string[],
+  runIds: readonly string[],
 ): ReadonlyMap<string, ServedFilesResult> {
-  const keys: readonly string[] = [...fileGroups, ...ids];
-  const byRow = Map.groupBy(read, (name) => getRowKey(name, ids));
+  const keys: readonly string[] = [...fileGroups, ...runIds];
+  const filesByRow = Map.groupBy(filesRead, (name) => getRowKey(name, runIds));
   return new Map(
     keys.map((key) => {
-      const problems = report.problems.filter(({ name }) => getRowKey(name, ids) === key);
-      const count = byRow.get(key)?.length ?? 0;
-      return [key, { mark: getFilesMark(problems, count), read: count, problems }];
+      const problems = report.problems.filter(({ name }) => getRowKey(name, runIds) === key);
+      const count = filesByRow.get(key)?.length ?? 0;
+      return [key, { mark: getFilesMark(problems, count), readCount: count, problems }];
     }),
   );
 }
 
 /** Returns the row that a published file belongs to: a run's id, or a group. */
-function getRowKey(name: string, ids: readonly string[]): string {
+function getRowKey(name: string, runIds: readonly string[]): string {
   if (name.startsWith("sources/")) return "sources";
   if (name.startsWith("schemas/")) return "schemas";
   if (name.startsWith("artifacts/")) {
-    const [owner] = ids
+    const [owner] = runIds
       .filter((id) => name.startsWith(`artifacts/${id}/`))
       .toSorted((left, right) => right.length - left.length);
     return owner ?? "lists";
@@ -78,12 +82,12 @@ export function isPageFile(name: string): boolean {
   );
 }
 
-/** The kinds of problem that do not show whether a file was changed. */
+/** The kinds of problem that leave it unknown whether a file was changed. */
 const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "could not check"]);
 
-function getFilesMark(problems: readonly AuditProblem[], read: number): AuditMark {
+function getFilesMark(problems: readonly AuditProblem[], readCount: number): AuditMark {
   if (problems.some(({ kind }) => !inconclusiveKinds.has(kind))) return "bad";
-  return problems.length > 0 || read === 0 ? "unknown" : "good";
+  return problems.length > 0 || readCount === 0 ? "unknown" : "good";
 }
 
 /**
@@ -108,14 +112,16 @@ export function checkRerun(plan: RerunPlan, result: RerunResult): RerunVerdict {
   if (!result.ok) return { mark: "unknown", result, mismatchedInputs: [] };
   const report = result.value;
   const inputs = new Set(plan.inputs.map(({ name }) => name));
+  // `servedOtherwise` lists the files whose served content differs from what the build produced.
   const mismatchedInputs = report.servedOtherwise
     .map(({ file }) => file.name)
     .filter((name) => inputs.has(name));
   if (mismatchedInputs.length > 0) return { mark: "unknown", result, mismatchedInputs };
-  const expected = new Map(plan.products.map(({ name, sha256 }) => [name, sha256]));
+  const expected = new Map(plan.outputs.map(({ name, sha256 }) => [name, sha256]));
   const isAsExpected =
     report.exitCode === plan.exitCode &&
     report.missing.length === 0 &&
+    // For a file that differs from the served one, `here` is the digest of the rerun's output.
     report.comparisons.every(
       (comparison) =>
         (comparison.verdict === "good" ? comparison.sha256 : comparison.here) ===

@@ -1,8 +1,10 @@
 /** A published database file, which is gzipped. */
 export type DatabaseFile = {
+  /** The URL of the file. */
   readonly address: string;
-  /** The gzipped size. */
+  /** The gzipped size in bytes. */
   readonly bytes: number;
+  /** The uncompressed size in bytes. */
   readonly inflated: number;
 };
 

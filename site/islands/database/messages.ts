@@ -1,12 +1,15 @@
 import type { DatabaseFiles, LoadedFiles } from "./files.ts";
 
-/** The first call to a worker. It returns the loaded files, which can be used to start another worker. */
+/**
+ * The first call to a database worker. The response contains the loaded files, which can be used to start another
+ * worker.
+ */
 export type OpenCall = { readonly tag: "open"; readonly from: DatabaseFiles | LoadedFiles };
 
 /** The protocol of a database worker. The worker has one session, so it handles calls one at a time. */
 export type DatabaseProtocol<Call extends { readonly tag: string }, Responses> = {
   readonly call: OpenCall | Call;
-  readonly answers: Responses & { readonly open: LoadedFiles };
+  readonly responses: Responses & { readonly open: LoadedFiles };
   readonly stage: DatabaseStage;
 };
 

@@ -21,7 +21,7 @@ export function toOpenCallOptions({ onStage }: OpenDatabaseOptions): CallOptions
   };
 }
 
-/** Returns whether the download is unfinished. */
+/** Returns whether the database files are still being downloaded. */
 export function isLoading(stage: DatabaseStage | undefined): boolean {
   return stage === undefined || stage.tag === "loading";
 }

@@ -42,7 +42,7 @@ export function createOpenPanel(
       await open({ onStage, signal });
       setContent(status);
     } catch (error) {
-      const tookTooLong = isLoading(lastStage) ? messages.stalled : messages.slow;
+      const tookTooLong = isLoading(lastStage) ? messages.stalled : messages.startTimedOut;
       setContent(status, formatFailure(toTaskFailure(error), { ...messages, tookTooLong }));
     }
     meter.host.hidden = true;

@@ -10,7 +10,7 @@ function applyChanges(text: string, changes: ReturnType<typeof diffLines>): stri
   );
 }
 
-test("leaves unchanged lines out of the changes", () => {
+test("diffLines returns no change for lines that are the same in both texts", () => {
   expect(diffLines("a\nb  c\nd", "a\nb c\nd")).toEqual([
     { region: { start: 2, end: 6 }, text: "b c" },
   ]);

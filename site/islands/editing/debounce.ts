@@ -1,11 +1,11 @@
 /** How long the reader must stop typing before the text is checked. */
-const pauseMilliseconds = 50;
+const debounceMilliseconds = 50;
 
 /**
- * Returns a function that runs `call` after a pause. Requests that arrive while it runs are merged into one
- * more call.
+ * Returns a debounced version of `callback`. Requests that arrive while the callback is running are merged into one
+ * further call.
  */
-export function debounce(call: () => Promise<void>): () => void {
+export function debounce(callback: () => Promise<void>): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isRunning = false;
   let isPending = false;
@@ -13,12 +13,12 @@ export function debounce(call: () => Promise<void>): () => void {
     isPending = isRunning;
     if (isRunning) return;
     isRunning = true;
-    await call().catch(() => undefined);
+    await callback().catch(() => undefined);
     isRunning = false;
     if (isPending) await run();
   };
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => void run(), pauseMilliseconds);
+    timer = setTimeout(() => void run(), debounceMilliseconds);
   };
 }

@@ -1,6 +1,6 @@
 import type { CodeEditor, EditorDiagnostic } from "../../editor/open-editor.ts";
 import { editingMessages } from "../../i18n/messages/editing.ts";
-import type { EditorFinding, EditorFindings } from "../../workers/editor-messages.ts";
+import type { CheckDiagnostics, SourceDiagnostic } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, type Content, element, line, setContent } from "../widget/elements.ts";
 import { lazy } from "../widget/load.ts";
@@ -20,7 +20,10 @@ export type EditorPanelOptions<Name extends string> = {
 
 export type EditorPanel<Name extends string> = ReturnType<typeof createEditorPanel<Name>>;
 
-/** Fills `host`, which needs an id, with tabs, an editor and a list of problems. The first `open` loads the editor. */
+/**
+ * Fills `host`, which must have an id, with file tabs, an editor and a list of diagnostics. The editor's code is
+ * loaded on the first call to `open`.
+ */
 export function createEditorPanel<Name extends string>(
   host: HTMLElement,
   options: EditorPanelOptions<Name>,
@@ -37,7 +40,7 @@ export function createEditorPanel<Name extends string>(
   setContent(host, tabs.host, tabPanel, element("p", "keys", messages.shortcuts), list);
   const findByName = (name: string) => files.find((file) => file.name === name);
   const getPath = (name: string) => findByName(name)?.path ?? "";
-  const goTo = ({ path, region }: Pick<EditorFinding, "path" | "region">): void => {
+  const goTo = ({ path, region }: Pick<SourceDiagnostic, "path" | "region">): void => {
     const name = findFile(path);
     if (name === undefined) return;
     tabs.select(name);
@@ -61,7 +64,7 @@ export function createEditorPanel<Name extends string>(
       messages,
     });
     const panel = { sources, getPath, getFileName: findFile, goTo };
-    void loadLanguageFeatures(editor, panel, messages.names).catch(() => undefined);
+    void loadLanguageFeatures(editor, panel, messages.symbols).catch(() => undefined);
   });
   return {
     open: async () => {
@@ -79,13 +82,13 @@ export function createEditorPanel<Name extends string>(
     refresh: (names: Iterable<Name>) => {
       for (const name of names) editor?.replace(name, getText(name));
     },
-    showFindings: (findings: EditorFindings) => {
-      const diagnostics = findings.located.flatMap((item): EditorDiagnostic[] => {
+    showDiagnostics: (checkResult: CheckDiagnostics) => {
+      const diagnostics = checkResult.located.flatMap((item): EditorDiagnostic[] => {
         const name = findFile(item.path);
         return name === undefined ? [] : [{ ...item, name }];
       });
       editor?.setDiagnostics(diagnostics);
-      replaceFindings(list, createFindingList(findings, goTo));
+      replaceDiagnosticList(list, createDiagnosticList(checkResult, goTo));
     },
     mark: (name: Name, position: { readonly line: number; readonly column: number }) => {
       tabs.select(name);
@@ -96,26 +99,29 @@ export function createEditorPanel<Name extends string>(
   };
 }
 
-/** Replaces the list of problems. If a problem has the focus, the focus moves to the one at the same position. */
-function replaceFindings(list: HTMLElement, content: Content): void {
+/**
+ * Replaces the list of diagnostics. If a diagnostic had the focus, the focus moves to the one at the same position in
+ * the new list.
+ */
+function replaceDiagnosticList(list: HTMLElement, content: Content): void {
   const buttons = () => [...list.querySelectorAll("button")];
   const focused = buttons().findIndex((item) => item.matches(":focus"));
   setContent(list, content);
   if (focused !== -1) (buttons()[focused] ?? buttons().at(-1))?.focus({ preventScroll: true });
 }
 
-function createFindingList(
-  { located, printed }: EditorFindings,
-  goTo: (finding: EditorFinding) => void,
+function createDiagnosticList(
+  { located, printed }: CheckDiagnostics,
+  goTo: (diagnostic: SourceDiagnostic) => void,
 ): Content {
   if (located.length === 0) return line(printed === "" ? messages.noProblems : printed.trim());
-  const items = located.map((finding) => {
-    const hint = finding.hint && element("span", "soft", ` ${finding.hint}`);
-    const label = [element("code", "", finding.path), ` ${finding.message}`, hint];
+  const items = located.map((diagnostic) => {
+    const hint = diagnostic.hint && element("span", "soft", ` ${diagnostic.hint}`);
+    const label = [element("code", "", diagnostic.path), ` ${diagnostic.message}`, hint];
     return element(
       "li",
       "",
-      button(label, "", () => goTo(finding)),
+      button(label, "", () => goTo(diagnostic)),
     );
   });
   return [line(messages.problemCount(located.length)), element("ol", { lang: "en" }, items)];

@@ -14,10 +14,10 @@ type FormatPrefix = `${string}:`;
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export function encodeFragmentFields(
-  format: FormatPrefix,
+  formatPrefix: FormatPrefix,
   fields: readonly (readonly [string, string])[],
 ): string | undefined {
-  const fragment = format + fields.map(([name, value]) => `${name}=${value}`).join("&");
+  const fragment = formatPrefix + fields.map(([name, value]) => `${name}=${value}`).join("&");
   return fragment.length > fragmentLengthMax ? undefined : fragment;
 }
 
@@ -27,24 +27,24 @@ export type ParsedFields =
   /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "fields"; readonly fields: ReadonlyMap<string, string> }
-  | { readonly tag: "refused"; readonly error: FragmentError };
+  | { readonly tag: "rejected"; readonly error: FragmentError };
 
 /** Parses an untrusted fragment. Rejects it if a field is unknown or repeated. */
 export function parseFragmentFields(
   fragment: string,
-  format: FormatPrefix,
+  formatPrefix: FormatPrefix,
   isKnown: (name: string) => boolean,
 ): ParsedFields {
-  const [name = ""] = /^[a-z]\d+:/.exec(fragment) ?? [];
-  if (name[0] !== format[0]) return { tag: "none" };
-  if (name !== format) return { tag: "refused", error: "version" };
-  if (fragment.length > fragmentLengthMax) return { tag: "refused", error: "too long" };
+  const [prefix = ""] = /^[a-z]\d+:/.exec(fragment) ?? [];
+  if (prefix[0] !== formatPrefix[0]) return { tag: "none" };
+  if (prefix !== formatPrefix) return { tag: "rejected", error: "version" };
+  if (fragment.length > fragmentLengthMax) return { tag: "rejected", error: "too long" };
   const fields = new Map<string, string>();
-  const text = fragment.slice(format.length);
+  const text = fragment.slice(formatPrefix.length);
   for (const field of text === "" ? [] : text.split("&")) {
     const separatorIndex = field.indexOf("=");
     const key = field.slice(0, Math.max(separatorIndex, 0));
-    if (!isKnown(key) || fields.has(key)) return { tag: "refused", error: "malformed" };
+    if (!isKnown(key) || fields.has(key)) return { tag: "rejected", error: "malformed" };
     fields.set(key, field.slice(separatorIndex + 1));
   }
   return { tag: "fields", fields };

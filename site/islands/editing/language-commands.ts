@@ -15,7 +15,7 @@ export type EditedSources = {
    * Returns the source files of each program that can be built from the editor's files, starting with the selected
    * program.
    */
-  readonly programs: () => readonly (readonly SourceText[])[];
+  readonly getPrograms: () => readonly (readonly SourceText[])[];
 };
 
 type PanelAccess = {
@@ -30,11 +30,11 @@ type PanelAccess = {
 export async function loadLanguageFeatures(
   editor: CodeEditor,
   panel: PanelAccess,
-  messages: EditingMessages["names"],
+  messages: EditingMessages["symbols"],
 ): Promise<void> {
-  const { languageFeatures } = await import("../../editor/language-features.ts");
+  const { createLanguageFeatures } = await import("../../editor/language-features.ts");
   editor.extend((name) =>
-    languageFeatures(
+    createLanguageFeatures(
       createLanguageCommands(panel.getPath(name), editor, panel, messages),
       messages,
     ),
@@ -52,8 +52,8 @@ export async function fetchTypeAt(
 }
 
 /** Returns the programs that include this file. */
-function findProgramsWithFile({ programs }: EditedSources, path: string) {
-  return programs().filter((sources) => sources.some((item) => item.path === path));
+function findProgramsWithFile({ getPrograms }: EditedSources, path: string) {
+  return getPrograms().filter((sources) => sources.some((item) => item.path === path));
 }
 
 /** Creates the editor's commands for one file. Each calls the solver and applies its response. */
@@ -61,10 +61,10 @@ function createLanguageCommands(
   path: string,
   { edit }: CodeEditor,
   { sources, goTo, getFileName }: PanelAccess,
-  messages: EditingMessages["names"],
+  messages: EditingMessages["symbols"],
 ): LanguageCommands {
   const { worker } = sources;
-  const program = (): readonly SourceText[] => findProgramsWithFile(sources, path)[0] ?? [];
+  const getProgram = (): readonly SourceText[] => findProgramsWithFile(sources, path)[0] ?? [];
   const applyEdits = (edits: readonly (TextChange & { readonly path: string })[]): void => {
     const files = Map.groupBy(edits, (item) => getFileName(item.path) ?? "");
     files.delete("");
@@ -72,12 +72,12 @@ function createLanguageCommands(
   };
   return {
     complete: (offset) =>
-      worker.send<"complete">({ tag: "complete", sources: program(), path, offset }),
+      worker.send<"complete">({ tag: "complete", sources: getProgram(), path, offset }),
     goToDefinition: async (offset) => {
-      const request = { tag: "definition", sources: program(), path, offset } as const;
+      const request = { tag: "definition", sources: getProgram(), path, offset } as const;
       const definition = await worker.send<"definition">(request);
       if (definition === undefined) return messages.noName;
-      if (definition.tag === "here") goTo(definition);
+      if (definition.tag === "source") goTo(definition);
       else showInLibrary(definition);
       return undefined;
     },
@@ -89,7 +89,7 @@ function createLanguageCommands(
       return undefined;
     },
     format: async () => {
-      const source = program().find((item) => item.path === path);
+      const source = getProgram().find((item) => item.path === path);
       if (source === undefined) return undefined;
       const text = await worker.send<"format">({ tag: "format", source });
       if (text === undefined) return messages.notParsed;

@@ -6,18 +6,18 @@ export type InterleavingDemo = {
   readonly id: string;
   readonly title: string;
   readonly plan: RerunPlan;
-  /** The URL of the result of running these schedules on a server, if there is one. */
-  readonly executed: string | undefined;
+  /** The URL of the result of running this scenario's schedules on a PostgreSQL server, if there is one. */
+  readonly serverResultUrl: string | undefined;
 };
 
 /** A demo's file contents by name: the published ones, and those that the reader has edited. */
-export type Drafts = {
-  readonly deployed: ReadonlyMap<string, string>;
+export type DemoDrafts = {
+  readonly published: ReadonlyMap<string, string>;
   readonly edited: Map<string, string>;
 };
 
-export function getDraftText({ deployed, edited }: Drafts, name: string): string {
-  return edited.get(name) ?? deployed.get(name) ?? "";
+export function getDraftText({ published, edited }: DemoDrafts, name: string): string {
+  return edited.get(name) ?? published.get(name) ?? "";
 }
 
 export function isScenario(name: string): boolean {
@@ -25,9 +25,9 @@ export function isScenario(name: string): boolean {
 }
 
 /** Fetches a demo's inputs. Rejects if any of them cannot be fetched. */
-export async function fetchDrafts({ plan }: InterleavingDemo): Promise<Drafts> {
+export async function fetchDrafts({ plan }: InterleavingDemo): Promise<DemoDrafts> {
   const texts = plan.inputs.map(async ({ name, url }): Promise<[string, string]> => {
     return [name, await fetchText(url, { cache: "no-cache" })];
   });
-  return { deployed: new Map(await Promise.all(texts)), edited: new Map() };
+  return { published: new Map(await Promise.all(texts)), edited: new Map() };
 }

@@ -4,25 +4,25 @@ import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   button,
   buttonRow,
+  createStatusArea,
   element,
   setContent,
   showStatus,
-  statusArea,
 } from "../widget/elements.ts";
 import { lazy } from "../widget/load.ts";
 import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";
 
 /**
- * `<interleave-here data-demos="…">` offers scenarios to edit and run. It loads the editor and runner (lab.ts) when
- * the reader opens the sources or follows a share link.
+ * `<interleave-here data-demos="…">` offers concurrency scenarios to edit and run. It loads the lab (the editor and
+ * runner in lab.ts) when the reader opens the sources or follows a share link.
  */
 defineWidget("interleave-here", (host) => {
   const demos: readonly InterleavingDemo[] = JSON.parse(host.dataset["demos"] ?? "[]");
   const messages = interleavingWidgetMessages[pageLanguage];
   const options = demos.map(({ id, title }) => new Option(title, id));
   const demoSelect = element("select", { "aria-label": messages.demo }, options);
-  const status = statusArea();
+  const status = createStatusArea();
   const container = element("div", "lab", status);
   const page = { host: container, status, demos, demoSelect };
   const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
@@ -33,10 +33,10 @@ defineWidget("interleave-here", (host) => {
   const followHash = (): void => {
     if (/^#i\d+:/.test(location.hash)) void runLabAction("followLink");
   };
-  const edit = button(messages.edit, "edit", () => runLabAction("openChosen"));
+  const editButton = button(messages.edit, "edit", () => runLabAction("openSelectedDemo"));
   setContent(
     host,
-    buttonRow(element("label", "", `${messages.demo} `, demoSelect), edit),
+    buttonRow(element("label", "", `${messages.demo} `, demoSelect), editButton),
     container,
   );
   addEventListener("hashchange", followHash);

@@ -3,37 +3,41 @@ import { debounce } from "../editing/debounce.ts";
 import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
 import { element } from "../widget/elements.ts";
-import { type Drafts, getDraftText, isScenario } from "./demo.ts";
+import { type DemoDrafts, getDraftText, isScenario } from "./demo.ts";
 
 /**
  * Creates an editor for a demo's files, with a tab for each. Edits are stored in the drafts, and checked when the
  * reader stops typing.
  */
 export function createLabEditor(
-  drafts: Drafts,
+  drafts: DemoDrafts,
   worker: EditorWorker,
 ): { readonly host: HTMLElement; readonly panel: EditorPanel<string> } {
-  const names = [...drafts.deployed.keys()];
+  const names = [...drafts.published.keys()];
   const host = element("div", { class: "editor-panel", id: "lab" });
   const getTexts = (predicate: (name: string) => boolean): readonly SourceText[] =>
     names.filter(predicate).map((path) => ({ path, text: getDraftText(drafts, path) }));
-  const sources = () => getTexts((name) => !isScenario(name));
+  const getSources = () => getTexts((name) => !isScenario(name));
   const check = debounce(async () => {
     const [scenario] = getTexts(isScenario);
     if (scenario === undefined) return;
-    panel.showFindings(
-      await worker.send<"check scenario">({ tag: "check scenario", sources: sources(), scenario }),
+    panel.showDiagnostics(
+      await worker.send<"check scenario">({
+        tag: "check scenario",
+        sources: getSources(),
+        scenario,
+      }),
     );
   });
   const panel = createEditorPanel<string>(host, {
     files: names.map((name) => ({ name, path: name })),
     getText: (name) => getDraftText(drafts, name),
     onEdit: (name, text) => {
-      if (text === drafts.deployed.get(name)) drafts.edited.delete(name);
+      if (text === drafts.published.get(name)) drafts.edited.delete(name);
       else drafts.edited.set(name, text);
       check();
     },
-    sources: { worker, programs: () => [sources()] },
+    sources: { worker, getPrograms: () => [getSources()] },
     findFile: (path) => names.find((name) => name === path),
   });
   check();

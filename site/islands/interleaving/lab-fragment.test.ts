@@ -21,7 +21,7 @@ const state = fc.constantFrom(...demos.entries()).chain(([demo, files]) =>
   }),
 );
 
-test("decoding an encoded lab state returns the same state", async () => {
+test("decoding the share link of an interleaving demo returns the state that was encoded", async () => {
   await fc.assert(
     fc.asyncProperty(state, async (original) => {
       const fragment = await encodeLab(original);
@@ -31,7 +31,7 @@ test("decoding an encoded lab state returns the same state", async () => {
   );
 });
 
-test("returns no fragment for a state that is too large", async () => {
+test("encodeLab returns no URL fragment if an edited file exceeds the size limit", async () => {
   const texts = new Map([["apart.json", "a".repeat(sharedTextLengthMax + 1)]]);
   expect(await encodeLab({ demo: "interleaving/lost-update", step: 0, texts })).toBeUndefined();
 });
@@ -58,14 +58,14 @@ test.each([
   [`i1:${demo}&step=0`, "state"],
 ])('decodes the fragment "%s" as %s', async (fragment, expected) => {
   const decoded = await decodeLab(fragment, demos);
-  expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(expected);
+  expect(decoded.tag === "rejected" ? decoded.error : decoded.tag).toBe(expected);
 });
 
-test("rejects a text that decompresses beyond the limit, and a file of another demo", async () => {
+test("decodeLab rejects a file that decompresses beyond the size limit or belongs to another demo", async () => {
   const valid = await compressText("{}");
   const bomb = await compressText("a".repeat(sharedTextLengthMax + 1));
-  const outcome = async (field: string) => (await decodeLab(`i1:${demo}&${field}`, demos)).tag;
-  expect(await outcome(`apart.json=${valid}`)).toBe("state");
-  expect(await outcome(`apart.json=${bomb}`)).toBe("refused");
-  expect(await outcome(`by-id.json=${valid}`)).toBe("refused");
+  const decodeTag = async (field: string) => (await decodeLab(`i1:${demo}&${field}`, demos)).tag;
+  expect(await decodeTag(`apart.json=${valid}`)).toBe("state");
+  expect(await decodeTag(`apart.json=${bomb}`)).toBe("rejected");
+  expect(await decodeTag(`by-id.json=${valid}`)).toBe("rejected");
 });

@@ -7,8 +7,9 @@ import {
 } from "../editing/fragment-fields.ts";
 
 /**
- * The state in a share link: `i1:demo=interleaving/lost-update&step=4&account.bosatsu=…`. Step 0 and unedited
- * files are omitted. Edited files are deflated, in base64url.
+ * The state of the lab (the in-browser scenario editor) in a share link:
+ * `i1:demo=interleaving/lost-update&step=4&account.bosatsu=…`. Step 0 and unedited files are omitted. Edited files are
+ * deflated and encoded as base64url.
  */
 export type LabLink = {
   readonly demo: string;
@@ -21,12 +22,12 @@ export type LabLink = {
 export type DecodedLab =
   | { readonly tag: "none" }
   | { readonly tag: "state"; readonly state: LabLink }
-  | { readonly tag: "refused"; readonly error: FragmentError };
+  | { readonly tag: "rejected"; readonly error: FragmentError };
 
 /** The available demos, each with its file names. */
 export type DemoFiles = ReadonlyMap<string, readonly string[]>;
 
-const format = "i1:";
+const formatPrefix = "i1:";
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export async function encodeLab({ demo, step, texts }: LabLink): Promise<string | undefined> {
@@ -36,27 +37,27 @@ export async function encodeLab({ demo, step, texts }: LabLink): Promise<string 
     if (text.length > sharedTextLengthMax) return undefined;
     fields.push([name, await compressText(text)]);
   }
-  return encodeFragmentFields(format, fields);
+  return encodeFragmentFields(formatPrefix, fields);
 }
 
 /** Parses an untrusted fragment. Rejects anything that `encodeLab` would not write for these demos. */
 export async function decodeLab(fragment: string, demos: DemoFiles): Promise<DecodedLab> {
   const names = new Set(["demo", "step", ...[...demos.values()].flat()]);
-  const parsed = parseFragmentFields(fragment, format, (name) => names.has(name));
+  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => names.has(name));
   if (parsed.tag !== "fields") return parsed;
   const state = await parseLabState(parsed.fields, demos);
-  return state === undefined ? { tag: "refused", error: "malformed" } : { tag: "state", state };
+  return state === undefined ? { tag: "rejected", error: "malformed" } : { tag: "state", state };
 }
 
 async function parseLabState(
   fields: ReadonlyMap<string, string>,
   demos: DemoFiles,
 ): Promise<LabLink | undefined> {
-  const { demo = "", step = "0", ...others } = Object.fromEntries(fields);
+  const { demo = "", step = "0", ...fileFields } = Object.fromEntries(fields);
   const files = demos.get(demo);
   if (files === undefined || !/^(?:0|[1-9]\d{0,3})$/.test(step)) return undefined;
   const texts = new Map<string, string>();
-  for (const [name, compressed] of Object.entries(others)) {
+  for (const [name, compressed] of Object.entries(fileFields)) {
     const text = files.includes(name)
       ? await decompressText(compressed, sharedTextLengthMax)
       : undefined;

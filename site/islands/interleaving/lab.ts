@@ -9,7 +9,7 @@ import { pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, setContent, showStatus } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { createTask, type Task } from "../widget/task.ts";
-import { type Drafts, fetchDrafts, type InterleavingDemo } from "./demo.ts";
+import { type DemoDrafts, fetchDrafts, type InterleavingDemo } from "./demo.ts";
 import { showStepEvent, stepChangedEvent } from "./events.ts";
 import { createLabEditor } from "./lab-editor.ts";
 import { decodeLab, encodeLab } from "./lab-fragment.ts";
@@ -20,9 +20,10 @@ const messages = interleavingWidgetMessages[pageLanguage];
 const editingText = editingMessages[pageLanguage];
 const limitMilliseconds = 60_000;
 
+/** The lab is the widget in which a reader edits a concurrency scenario and runs the model checker on it. */
 export type Lab = {
   /** Opens the sources of the selected demo. */
-  readonly openChosen: () => Promise<void>;
+  readonly openSelectedDemo: () => Promise<void>;
   /** Restores the state from the URL and runs it. */
   readonly followLink: () => Promise<void>;
 };
@@ -44,7 +45,7 @@ type LabState = LabPage & {
   readonly result: HTMLElement;
   currentDemo?: {
     readonly demo: InterleavingDemo;
-    readonly drafts: Drafts;
+    readonly drafts: DemoDrafts;
     readonly panel: EditorPanel<string>;
     /** The step that the schedule shows. */
     step: number;
@@ -68,22 +69,22 @@ export function mountLab(page: LabPage): Lab {
     event.preventDefault();
     if (event instanceof CustomEvent) void saveStep(lab, Number(event.detail));
   });
-  const openChosen = async (): Promise<void> => {
+  const openSelectedDemo = async (): Promise<void> => {
     // Keep the running demo selected.
     if (task.isRunning() && lab.currentDemo !== undefined)
       demoSelect.value = lab.currentDemo.demo.id;
     else await openDemo(lab, demoSelect.value, new Map());
   };
-  demoSelect.addEventListener("change", () => void openChosen());
-  return { openChosen, followLink: () => followLink(lab) };
+  demoSelect.addEventListener("change", () => void openSelectedDemo());
+  return { openSelectedDemo, followLink: () => followLink(lab) };
 }
 
 function discardEdits({ currentDemo, status }: LabState): void {
   if (currentDemo === undefined) return;
   const { drafts, panel } = currentDemo;
   drafts.edited.clear();
-  panel.refresh(drafts.deployed.keys());
-  panel.showFindings({ located: [], printed: "" });
+  panel.refresh(drafts.published.keys());
+  panel.showDiagnostics({ located: [], printed: "" });
   showStatus(status, messages.ready);
 }
 
@@ -118,7 +119,7 @@ async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, st
     await panel.open();
     lab.currentDemo = { demo, drafts, panel, step: 0 };
   } catch (error) {
-    showStatus(status, messages.unreachable(getErrorMessage(error)));
+    showStatus(status, messages.fetchFailed(getErrorMessage(error)));
     return false;
   }
   setContent(lab.result);
@@ -140,8 +141,8 @@ async function run(lab: LabState, signal: AbortSignal): Promise<void> {
       signal,
       onStage,
     });
-    // Load the renderer lazily, because together with the result schema it is larger than all the page's other scripts
-    // combined.
+    // Load the renderer lazily, because it and the result schema together are larger than all the page's other
+    // scripts.
     const { renderDraftsResult } = await import("./render-result.ts");
     await renderDraftsResult(response, { messages, status, result, demo, drafts });
     await saveStep(lab, 0);
@@ -156,7 +157,8 @@ async function followLink(lab: LabState): Promise<void> {
   const decoded = await decodeLab(location.hash.slice(1), files);
   if (decoded.tag === "none") return;
   host.scrollIntoView();
-  if (decoded.tag === "refused") return showStatus(status, editingText.fragment[decoded.error]);
+  if (decoded.tag === "rejected")
+    return showStatus(status, editingText.shareLinkErrors[decoded.error]);
   const { demo, step, texts } = decoded.state;
   if (!(await openDemo(lab, demo, texts))) return;
   await lab.task.run();

@@ -6,8 +6,8 @@ import type { RunnableSchedule } from "./runnable-schedule.ts";
 import type { ScheduleRunnerPlan } from "./schedule-runner-plan.ts";
 
 /**
- * Fetches the data behind a rendered schedule, which is the first one of a deployed run. Rejects if a file cannot be
- * fetched.
+ * Fetches the data of a schedule that the page shows, which is the first schedule of a published run. Rejects if a
+ * file cannot be fetched.
  */
 export async function fetchPublishedSchedule({
   figure,

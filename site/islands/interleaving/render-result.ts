@@ -20,7 +20,7 @@ import { renderPropertyTable } from "../../views/property-table.ts";
 import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element, line, setContent, verdictLine } from "../widget/elements.ts";
-import { type Drafts, getDraftText, type InterleavingDemo, isScenario } from "./demo.ts";
+import { type DemoDrafts, getDraftText, type InterleavingDemo, isScenario } from "./demo.ts";
 import type { DraftsResult } from "./run-drafts.ts";
 import { createSchedulePanel } from "./schedule-panel.ts";
 
@@ -30,7 +30,7 @@ export type ResultTarget = {
   readonly status: HTMLElement;
   readonly result: HTMLElement;
   readonly demo: InterleavingDemo;
-  readonly drafts: Drafts;
+  readonly drafts: DemoDrafts;
 };
 
 /** Shows the verdicts and the first schedule, using the same views as the build. */
@@ -41,7 +41,7 @@ export async function renderDraftsResult(
   const { messages, status, result, drafts } = target;
   if (response.result === undefined) {
     status.replaceChildren(
-      element("p", "", messages.refused),
+      element("p", "", messages.invalidInput),
       element("pre", "", response.problems),
     );
     result.replaceChildren();
@@ -50,7 +50,7 @@ export async function renderDraftsResult(
   const interleaving = decodeInterleaving(response.result);
   const scheduleMessages = interleavingMessages[pageLanguage];
   const [schedule] = interleaving.schedules;
-  const executed = response.isDeployed ? await fetchExecuted(target.demo) : undefined;
+  const executed = response.matchesPublished ? await fetchServerResult(target.demo) : undefined;
   setContent(
     result,
     renderPropertyTable(interleaving, scheduleMessages),
@@ -59,7 +59,7 @@ export async function renderDraftsResult(
         interleaving,
         schedule,
         messages: scheduleMessages,
-        name: figureName,
+        name: figureId,
         executions: getServerExecutions(schedule, executed, scheduleMessages.server),
         controls: markup("schedule-scrub", { hidden: true }),
       }),
@@ -73,13 +73,13 @@ export async function renderDraftsResult(
   );
 }
 
-const figureName = "schedule-here";
+const figureId = "schedule-here";
 
 /** Fetches the result of running the published schedules on a server, if there is one. */
-async function fetchExecuted({
-  executed,
+async function fetchServerResult({
+  serverResultUrl,
 }: InterleavingDemo): Promise<ExecutedSchedules | undefined> {
-  const response = executed === undefined ? undefined : await fetch(executed);
+  const response = serverResultUrl === undefined ? undefined : await fetch(serverResultUrl);
   return response?.ok === true ? decodeExecutedSchedules(await response.text()) : undefined;
 }
 
@@ -87,13 +87,13 @@ type RenderedSchedule = {
   readonly interleaving: InterleavingResult;
   readonly schedule: InterleavingSchedule;
   readonly executed: ExecutedSchedules | undefined;
-  readonly drafts: Drafts;
+  readonly drafts: DemoDrafts;
   readonly messages: InterleavingMessages;
 };
 
 /** Returns a button that runs the schedule on PostgreSQL in this tab, or the reason why it cannot run. */
 function createDatabasePanel({ drafts, messages, ...rendered }: RenderedSchedule): HTMLElement {
-  const scenario = [...drafts.deployed.keys()].find(isScenario) ?? "";
+  const scenario = [...drafts.published.keys()].find(isScenario) ?? "";
   try {
     const database = parseScenarioDatabase(getDraftText(drafts, scenario));
     if (database === undefined) return line(messages.withoutServer);
@@ -103,7 +103,7 @@ function createDatabasePanel({ drafts, messages, ...rendered }: RenderedSchedule
     return createSchedulePanel(async () => ({
       ...rendered,
       database,
-      figure: figureName,
+      figure: figureId,
       handlers: {},
     }));
   } catch (error) {
@@ -113,14 +113,14 @@ function createDatabasePanel({ drafts, messages, ...rendered }: RenderedSchedule
 }
 
 function createComparisonLine(
-  { isDeployed }: DraftsResult,
+  { matchesPublished }: DraftsResult,
   isEdited: boolean,
   messages: InterleavingWidgetMessages,
 ): HTMLElement {
   if (isEdited) return verdictLine("unknown", messages.edited, messages.editedDetail);
-  return isDeployed
-    ? verdictLine("good", messages.good, messages.same)
-    : verdictLine("bad", messages.bad, messages.other);
+  return matchesPublished
+    ? verdictLine("good", messages.reproduced, messages.outputMatches)
+    : verdictLine("bad", messages.different, messages.outputDiffers);
 }
 
 function formatVerdict(

@@ -2,22 +2,22 @@ import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { RerunOptions } from "../rerun/rerun.ts";
 import type { RerunPlan } from "../rerun/rerun-plan.ts";
 import { runInWorker } from "../rerun/run-in-worker.ts";
-import { type Drafts, getDraftText } from "./demo.ts";
+import { type DemoDrafts, getDraftText } from "./demo.ts";
 
-/** The model checker's result for the current drafts. */
+/** The model checker's result for the drafts, which are the demo's files with the reader's edits. */
 export type DraftsResult = {
   /** The JSON text of the result, or undefined if nothing could be run. */
   readonly result: string | undefined;
-  /** Whether the result is byte-identical to the deployed one. */
-  readonly isDeployed: boolean;
+  /** Whether the result is byte-identical to the published one. */
+  readonly matchesPublished: boolean;
   /** The errors or, if there are none, the lint warnings, each with its location. */
   readonly problems: string;
 };
 
 /** Runs the plan's command on the drafts. Rejects with `WorkerCallError`. */
 export async function runDrafts(
-  { args, inputs, products: outputs }: RerunPlan,
-  drafts: Drafts,
+  { args, inputs, outputs }: RerunPlan,
+  drafts: DemoDrafts,
   options: RerunOptions,
 ): Promise<DraftsResult> {
   // If the reader has edited the sources, report lints such as an unused import as warnings instead of errors.
@@ -27,6 +27,6 @@ export async function runDrafts(
   const { stderr, files: outputFiles } = await runInWorker("solver", request, options);
   const output = outputs.find(({ name }) => outputFiles.some((file) => file.name === name));
   const result = outputFiles.find(({ name }) => name === output?.name)?.text;
-  const isDeployed = result !== undefined && (await sha256OfText(result)) === output?.sha256;
-  return { result, isDeployed, problems: stderr };
+  const matchesPublished = result !== undefined && (await sha256OfText(result)) === output?.sha256;
+  return { result, matchesPublished, problems: stderr };
 }

@@ -8,6 +8,7 @@ import type { HandlerLocation } from "../../views/schedule.ts";
 
 /** A rendered schedule, with everything needed to run it on a database. */
 export type RunnableSchedule = {
+  /** The id of the figure element that shows the schedule. */
   readonly figure: string;
   readonly interleaving: InterleavingResult;
   readonly schedule: InterleavingSchedule;

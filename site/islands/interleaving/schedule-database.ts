@@ -22,12 +22,12 @@ let sharedDatabase: Promise<ScheduleDatabase> | undefined;
 export async function executeSteps(
   call: ScheduleCall,
   options: OpenDatabaseOptions,
-): Promise<ScheduleResponses["take"]> {
+): Promise<ScheduleResponses["execute"]> {
   if (options.signal.aborted) throw new WorkerCallError({ tag: "stopped" });
   sharedDatabase ??= openDatabase(options);
   try {
-    const database = await abortable(sharedDatabase, options.signal);
-    return await database.send<"take">(call, { limitMilliseconds: executeTimeoutMs });
+    const database = await raceWithAbort(sharedDatabase, options.signal);
+    return await database.send<"execute">(call, { limitMilliseconds: executeTimeoutMs });
   } catch (error) {
     sharedDatabase = undefined;
     throw error;
@@ -43,8 +43,8 @@ async function openDatabase(options: OpenDatabaseOptions): Promise<ScheduleDatab
   return database;
 }
 
-/** Stops waiting for `work` without cancelling it, because another panel may be waiting too. */
-function abortable<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
+/** Rejects when `signal` aborts, but does not cancel `work`, because another panel may be waiting for it too. */
+function raceWithAbort<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
   const abort = Promise.withResolvers<never>();
   signal.addEventListener("abort", () => abort.reject(new WorkerCallError({ tag: "stopped" })));
   return Promise.race([work, abort.promise]);

@@ -2,7 +2,7 @@ import { databaseFiles } from "receipts:database-files";
 import { interleavingMessages } from "../../i18n/messages/interleaving.ts";
 import { createOpenPanel } from "../database/open-panel.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { element, setContent, statusArea } from "../widget/elements.ts";
+import { createStatusArea, element, setContent } from "../widget/elements.ts";
 import type { RunnableSchedule } from "./runnable-schedule.ts";
 
 /**
@@ -10,10 +10,10 @@ import type { RunnableSchedule } from "./runnable-schedule.ts";
  * database, which loads on the first press.
  */
 export function createSchedulePanel(loadSchedule: () => Promise<RunnableSchedule>): HTMLElement {
-  const result = statusArea("told");
+  const result = createStatusArea("told");
   const panel = createOpenPanel(
     databaseFiles,
-    interleavingMessages[pageLanguage].runInTab,
+    interleavingMessages[pageLanguage].runOnPglite,
     async (options) => {
       const [schedule, { executeInBrowser }] = await Promise.all([
         loadSchedule(),

@@ -1,8 +1,8 @@
 import type { HandlerLocation } from "../../views/schedule.ts";
 
-/** The data that the page embeds for a rendered schedule. */
+/** The data that the page embeds so that the browser can run a schedule that it shows. */
 export type ScheduleRunnerPlan = {
-  /** The id of its figure. */
+  /** The id of the figure element that shows the schedule. */
   readonly figure: string;
   /** The URLs of the scenario, the model's result (`model`) and the server's execution (`executed`). */
   readonly scenario: string;

@@ -5,8 +5,8 @@ import { scheduleRedrawnEvent, showStepEvent, stepChangedEvent } from "./events.
 import { formatStepFragment, parseStepFragment } from "./step-fragment.ts";
 
 /**
- * `<schedule-scrub>` steps through the schedule of its figure. It announces each step and marks it in the
- * lanes, the table and the sources.
+ * `<schedule-scrub>` is a slider that steps through the schedule in its enclosing figure. It announces each step to
+ * screen readers, and highlights it in the diagram, the table and the source code.
  */
 defineWidget("schedule-scrub", (host) => {
   const figure = host.closest<HTMLElement>("figure.schedule");

@@ -4,6 +4,7 @@ export type LedgerAction =
   | { readonly tag: "record"; readonly events: string }
   /** `at` fixes the clock, and `seed` determines the journal ids. */
   | { readonly tag: "relay"; readonly at: string; readonly seed: string }
+  // Runs SQL statements with the database role `as`.
   | { readonly tag: "statements"; readonly as: "owner"; readonly sql: string }
   | { readonly tag: "rebuild" };
 
@@ -33,7 +34,7 @@ export function saveActions(actions: readonly LedgerAction[]): void {
   }
 }
 
-/** Parses saved actions. Returns none if any of them is malformed. */
+/** Parses saved actions. Returns an empty list if any of them is malformed. */
 export function decodeActions(text: string): readonly LedgerAction[] {
   let document: unknown;
   try {

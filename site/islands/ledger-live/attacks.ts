@@ -5,7 +5,7 @@ import {
   tamperingNames,
   tamperingStatements,
 } from "./corruptions.ts";
-import { collapsibleSection } from "./layout.ts";
+import { createCollapsibleSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
@@ -13,7 +13,7 @@ import { rebuildBalances, verifyLedger } from "./verification.ts";
 
 /** Creates the buttons that run statements which the database rejects. */
 export function createTamperSection(page: LedgerState): HTMLElement {
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   const items = tamperingNames.map((name) => {
     const attempt = async () => {
       const { as, sql } = tamperingStatements[name];
@@ -21,9 +21,13 @@ export function createTamperSection(page: LedgerState): HTMLElement {
       await page.refresh();
       return [renderStatementResult(response), createSqlBox(sql)];
     };
-    return element("li", "", action(messages.tamperings[name], attempt, { "data-name": name }));
+    return element(
+      "li",
+      "",
+      createActionButton(messages.tamperings[name], attempt, { "data-name": name }),
+    );
   });
-  return collapsibleSection(
+  return createCollapsibleSection(
     messages.tamper,
     line(messages.tamperIntro),
     element("ul", "buttons", items),
@@ -33,7 +37,7 @@ export function createTamperSection(page: LedgerState): HTMLElement {
 
 /** Creates the buttons that damage the ledger as its owner, verify it and rebuild its balances. */
 export function createCorruptionSection(page: LedgerState): HTMLElement {
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   const items = corruptionNames.map((name) => {
     const corrupt = async () => {
       const { sql } = corruptions[name];
@@ -44,14 +48,22 @@ export function createCorruptionSection(page: LedgerState): HTMLElement {
         createSqlBox(sql),
       ];
     };
-    return element("li", "", action(messages.corruptions[name], corrupt, { "data-name": name }));
+    return element(
+      "li",
+      "",
+      createActionButton(messages.corruptions[name], corrupt, { "data-name": name }),
+    );
   });
   const checks = buttonRow(
-    action(messages.verify, async () => (await verifyLedger(page)).lines, { class: "go" }),
-    action(messages.rebuild, async () => (await rebuildBalances(page)).lines, { class: "go" }),
+    createActionButton(messages.verify, async () => (await verifyLedger(page)).lines, {
+      class: "go",
+    }),
+    createActionButton(messages.rebuild, async () => (await rebuildBalances(page)).lines, {
+      class: "go",
+    }),
   );
   const list = element("ul", "buttons", items);
-  return collapsibleSection(
+  return createCollapsibleSection(
     messages.corruptTitle,
     line(messages.corruptIntro),
     list,

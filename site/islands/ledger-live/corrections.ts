@@ -1,26 +1,27 @@
 import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
-import { button, buttonRow, statusArea } from "../widget/elements.ts";
+import { button, buttonRow, createStatusArea } from "../widget/elements.ts";
 import { field, type SelectOption, select, setOptions } from "../widget/fields.ts";
 import type { ExpenseForm } from "./expense-form.ts";
-import { fieldRow, formSection } from "./layout.ts";
+import { createFieldRow, createFormSection } from "./layout.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 import type { LedgerState } from "./state.ts";
 
 /** Creates the form that amends or deletes an expense, or reverses a payment. */
 export function createCorrectionsForm(page: LedgerState, form: ExpenseForm): HTMLElement {
-  const result = statusArea();
+  const result = createStatusArea();
   const expenses = select();
   const payments = select();
+  // The view's `present` holds the current version of each expense and payment.
   const getSelectedExpense = () =>
-    page.view().present.expenses.find((candidate) => candidate.expense === expenses.value);
-  page.onView(({ book: snapshot, present: current }) => {
-    const amount = (minor: bigint, currency: string) =>
+    page.view().currentState.expenses.find((candidate) => candidate.expense === expenses.value);
+  page.onView(({ snapshot, currentState: current }) => {
+    const formatAmount = (minor: bigint, currency: string) =>
       `${formatLedgerAmount(snapshot, currency, minor)} ${currency}`;
     const versions = current.expenses.map(({ expense: value, title, total, version }) => ({
       value,
       text: messages.version(
-        ledgerTerms.title(title),
-        amount(total.minor, total.currency),
+        ledgerTerms.translateTitle(title),
+        formatAmount(total.minor, total.currency),
         version,
       ),
     }));
@@ -30,7 +31,11 @@ export function createCorrectionsForm(page: LedgerState, form: ExpenseForm): HTM
     const paymentOptions = unreversed.map(
       ({ settlement: value, from, to, amount: { minor, currency } }) => ({
         value,
-        text: messages.paymentLabel(resolveName(from), resolveName(to), amount(minor, currency)),
+        text: messages.paymentLabel(
+          resolveName(from),
+          resolveName(to),
+          formatAmount(minor, currency),
+        ),
       }),
     );
     setOptions(payments, withPlaceholder(paymentOptions));
@@ -52,11 +57,11 @@ export function createCorrectionsForm(page: LedgerState, form: ExpenseForm): HTM
     if (settlement === "") return;
     void send({ type: "settlement.reversed", settlement });
   });
-  return formSection(
-    messages.correct,
-    fieldRow(field(messages.expenseToChange, expenses)),
+  return createFormSection(
+    messages.amendTitle,
+    createFieldRow(field(messages.expenseToChange, expenses)),
     buttonRow(loadButton, deleteButton),
-    fieldRow(field(messages.payment, payments)),
+    createFieldRow(field(messages.payment, payments)),
     buttonRow(reverseButton),
     result,
   );

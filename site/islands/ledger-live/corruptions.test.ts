@@ -28,13 +28,13 @@ async function createTripLedger() {
 }
 
 test.each(corruptionNames)(
-  'the corruption "%s" fails exactly the expected verification checks',
+  'the corruption "%s" of the ledger fails exactly the expected verification checks',
   async (name) => {
     const { sql, failingChecks, isFixedByRebuild } = corruptions[name];
     const ledger = await createTripLedger();
     expect(await ledger.tamper(sql)).toEqual({ ok: true, rows: [] });
-    const { schema, scanned, deep, ...main } = (await ledger.verify()).verification;
-    const failedChecks = Object.entries({ ...main, ...deep }).filter(
+    const { schema, scanned, deep, ...basicChecks } = (await ledger.verify()).verification;
+    const failedChecks = Object.entries({ ...basicChecks, ...deep }).filter(
       ([, findings]) => Array.isArray(findings) && findings.length > 0,
     );
     expect(failedChecks.map(([check]) => check)).toEqual(failingChecks);
@@ -43,7 +43,7 @@ test.each(corruptionNames)(
   },
 );
 
-test("rejects every tampering statement and leaves the ledger clean", async () => {
+test("the database rejects every tampering statement, and the ledger still passes verification", async () => {
   const ledger = await createTripLedger();
   for (const name of tamperingNames) {
     const { as, sql, state } = tamperingStatements[name];

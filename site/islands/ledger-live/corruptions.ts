@@ -5,6 +5,7 @@ type VerificationCheck =
   | keyof Omit<Verification, "schema" | "deep" | "scanned">
   | keyof DeepFindings;
 
+/** The ids of the corruptions. Each has its SQL in `corruptions` below. */
 export const corruptionNames = [
   "balance",
   "balances",
@@ -35,13 +36,16 @@ const withoutAppendOnlyGuard = (
 ${sql}
 alter table ${table} enable always trigger ${table}_append_only;`;
 
-/** Selects the newest unreversed expense. Changing a reversed one would also break its reversal. */
-const newestExpense = `select journal_id from journals as j
+/**
+ * SQL that selects the newest expense that has not been reversed. Changing a reversed expense would also invalidate
+ * its reversal.
+ */
+const newestExpenseSql = `select journal_id from journals as j
   where kind = 'EXPENSE' and not exists (select from journals where reverses = j.journal_id)
   order by sequence desc limit 1`;
 
-/** Returns SQL that inserts a journal whose two lines do not cancel out, with made-up digests. */
-const unbalancedJournal = (digestInput: string) => `insert into journals (
+/** Returns SQL that inserts a journal whose two postings do not sum to zero, with made-up digests. */
+const buildUnbalancedJournalSql = (digestInput: string) => `insert into journals (
   journal_id, group_id, sequence, kind, idempotency_key, event_id, event_date, recorded_at,
   line_count, payload_digest, chain_digest
 )
@@ -85,7 +89,7 @@ where (group_id, member_id, currency) = (
     sql: withoutAppendOnlyGuard(
       "postings",
       `update postings set amount_minor = amount_minor * 2
-where line = 1 and journal_id = (${newestExpense});`,
+where line = 1 and journal_id = (${newestExpenseSql});`,
     ),
     failingChecks: ["unbalancedJournals", "unbalancedGroups", "driftedBalances", "brokenChains"],
     isFixedByRebuild: false,
@@ -93,7 +97,7 @@ where line = 1 and journal_id = (${newestExpense});`,
   posting: {
     sql: withoutAppendOnlyGuard(
       "postings",
-      `delete from postings where line = line_count and journal_id = (${newestExpense});`,
+      `delete from postings where line = line_count and journal_id = (${newestExpenseSql});`,
     ),
     failingChecks: [
       "unbalancedJournals",
@@ -106,7 +110,7 @@ where line = 1 and journal_id = (${newestExpense});`,
   },
   forged: {
     sql: `alter table journals disable trigger journals_sealed;
-${unbalancedJournal("forged")}
+${buildUnbalancedJournalSql("forged")}
 alter table journals enable always trigger journals_sealed;`,
     failingChecks: [
       "unbalancedJournals",
@@ -135,7 +139,7 @@ delete from journals where sequence = 2;`,
       `with share as (
   select journal_id, group_id, currency, min(line) as one, max(line) as other
   from postings
-  where posting_kind = 'EXPENSE_SHARE' and journal_id = (${newestExpense})
+  where posting_kind = 'EXPENSE_SHARE' and journal_id = (${newestExpenseSql})
   group by journal_id, group_id, currency
 ), moved as (
   update postings as p
@@ -183,7 +187,10 @@ export const tamperingNames = [
 
 export type TamperingName = (typeof tamperingNames)[number];
 
-/** Statements that are rejected by a guard or for a missing privilege, with the expected SQLSTATE. */
+/**
+ * Statements that a guard (a trigger or a constraint) or a missing privilege rejects. `as` is the database role that
+ * runs the statement, and `state` is the expected SQLSTATE.
+ */
 export const tamperingStatements: Readonly<
   Record<
     TamperingName,
@@ -200,7 +207,7 @@ export const tamperingStatements: Readonly<
   },
   unbalanced: {
     as: "application",
-    sql: unbalancedJournal("x"),
+    sql: buildUnbalancedJournalSql("x"),
     state: "23514",
   },
   late: {

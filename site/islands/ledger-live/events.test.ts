@@ -2,9 +2,9 @@ import { eventsV1Schema } from "@receipts/formats/ledger/events.ts";
 import { expect, test } from "vitest";
 import { decodeActions } from "./actions.ts";
 import {
+  createUuid,
   type ExpenseDraft,
   formatEventsFile,
-  newId,
   parseExpense,
   parseMinorUnits,
 } from "./events.ts";
@@ -27,15 +27,15 @@ test.each([
   expect(parseMinorUnits(text, exponent)).toBe(minor);
 });
 
-const [asha, jonas] = [newId(), newId()];
+const [asha, jonas] = [createUuid(), createUuid()];
 const draft: ExpenseDraft = {
   title: " Dinner ",
   date: "2026-10-06",
   currency: "JPY",
   mode: "equal",
   entries: [
-    { member: asha, name: "Asha", paid: "7000", shares: true, part: "2" },
-    { member: jonas, name: "Jonas", paid: "5000", shares: true, part: "1" },
+    { member: asha, name: "Asha", paid: "7000", isIncluded: true, splitValue: "2" },
+    { member: jonas, name: "Jonas", paid: "5000", isIncluded: true, splitValue: "1" },
   ],
 };
 
@@ -43,12 +43,12 @@ test.each(["equal", "exact", "shares", "percent", "adjustments"] as const)(
   "a form with the split mode %s produces an event that matches the ledger's schema",
   (mode) => {
     const expense = parseExpense({ ...draft, mode }, currencies);
-    const group = { id: newId(), name: "Trip", members: [{ id: asha, name: "Asha" }] };
+    const group = { id: createUuid(), name: "Trip", members: [{ id: asha, name: "Asha" }] };
     const envelope = {
-      id: newId(),
+      id: createUuid(),
       at: "2026-10-06T09:00:00.000Z",
       group: group.id,
-      expense: newId(),
+      expense: createUuid(),
     };
     const event = { type: "expense.created", ...envelope, version: 1, ...expense };
     const parsed = eventsV1Schema.parse(JSON.parse(formatEventsFile(group, [event])));
@@ -56,7 +56,7 @@ test.each(["equal", "exact", "shares", "percent", "adjustments"] as const)(
   },
 );
 
-test("reports an invalid amount together with the member's name", () => {
+test("parseExpense reports an invalid amount together with the member's name", () => {
   const [first, ...others] = draft.entries;
   const entries = first === undefined ? [] : [{ ...first, paid: "1.5" }, ...others];
   expect(parseExpense({ ...draft, entries }, currencies)).toEqual({
@@ -77,6 +77,9 @@ test.each([
     '[{"tag":"rebuild"},{"tag":"statements","as":"owner","sql":"select 1"}]',
     2,
   ],
-])("decodes saved actions, or none if any is malformed, given %s", (_, text, count) => {
-  expect(decodeActions(text)).toHaveLength(count);
-});
+])(
+  "decodes the saved ledger actions, or returns an empty list if any is malformed, given %s",
+  (_, text, count) => {
+    expect(decodeActions(text)).toHaveLength(count);
+  },
+);

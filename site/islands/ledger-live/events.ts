@@ -2,15 +2,15 @@ import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 
 /**
- * One member's row of the form. `shares` is whether the member takes part in an equal split. `part` is the member's
- * amount, weight, percentage or adjustment, depending on the split mode.
+ * The values in one member's row of the expense form. `isIncluded` is whether the member takes part in an equal split.
+ * `splitValue` is the member's amount, weight, percentage or adjustment, depending on the split mode.
  */
 export type MemberEntry = {
   readonly member: string;
   readonly name: string;
   readonly paid: string;
-  readonly shares: boolean;
-  readonly part: string;
+  readonly isIncluded: boolean;
+  readonly splitValue: string;
 };
 
 export type ExpenseDraft = {
@@ -22,7 +22,7 @@ export type ExpenseDraft = {
 };
 
 /** A text that is not a valid amount in its currency. */
-export type AmountProblem = {
+export type InvalidAmount = {
   readonly name: string;
   readonly text: string;
   readonly currency: string;
@@ -44,7 +44,7 @@ type Currencies = LedgerSnapshot["currencies"];
 export function parseExpense(
   draft: ExpenseDraft,
   currencies: Currencies,
-): ParsedExpense | AmountProblem {
+): ParsedExpense | InvalidAmount {
   const { currency, entries } = draft;
   const parseAmount = createAmountParser(currency, currencies);
   const paidBy: { member: string; minor: string }[] = [];
@@ -62,35 +62,41 @@ export function parseExpense(
   return { date, title: title.trim(), total: { currency, minor: total.toString() }, paidBy, split };
 }
 
-type AmountParser = (name: string, text: string) => bigint | AmountProblem;
+type AmountParser = (name: string, text: string) => bigint | InvalidAmount;
 
 function parseSplit(
   { mode, entries }: ExpenseDraft,
   parseAmount: AmountParser,
-): object | AmountProblem {
-  const participants = entries.filter(({ shares }) => shares).map(({ member }) => member);
-  const filledEntries = entries.filter(({ part }) => part.trim() !== "");
+): object | InvalidAmount {
+  const participants = entries.filter(({ isIncluded }) => isIncluded).map(({ member }) => member);
+  const filledEntries = entries.filter(({ splitValue }) => splitValue.trim() !== "");
   switch (mode) {
     case "equal":
       return { mode, among: participants };
     case "shares":
       return {
         mode,
-        shares: filledEntries.map(({ member, part }) => ({ member, weight: part.trim() })),
+        shares: filledEntries.map(({ member, splitValue }) => ({
+          member,
+          weight: splitValue.trim(),
+        })),
       };
     case "percent":
       return {
         mode,
-        percents: filledEntries.map(({ member, part }) => ({ member, percent: part.trim() })),
+        percents: filledEntries.map(({ member, splitValue }) => ({
+          member,
+          percent: splitValue.trim(),
+        })),
       };
     case "exact":
     case "adjustments": {
-      const minors = filledEntries.map(({ member, name, part }) => ({
+      const parsedAmounts = filledEntries.map(({ member, name, splitValue }) => ({
         member,
-        minor: parseAmount(name, part),
+        minor: parseAmount(name, splitValue),
       }));
       const memberAmounts: { member: string; minor: string }[] = [];
-      for (const { member, minor } of minors) {
+      for (const { member, minor } of parsedAmounts) {
         if (typeof minor !== "bigint") return minor;
         memberAmounts.push({ member, minor: minor.toString() });
       }
@@ -122,7 +128,7 @@ export function formatEventsFile(group: object, events: readonly object[]): stri
 }
 
 /** Returns a random UUID. `crypto.randomUUID` exists only on secure pages. */
-export function newId(): string {
+export function createUuid(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;

@@ -5,12 +5,13 @@ import { columnHead, rowHead, table } from "../../views/table.ts";
 import { queryRequired } from "../widget/define.ts";
 import { button, buttonRow, element, setContent, verdictLine } from "../widget/elements.ts";
 import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
-import { type AmountProblem, type MemberEntry, newId, parseExpense } from "./events.ts";
-import { fieldRow, formSection } from "./layout.ts";
+import { createUuid, type InvalidAmount, type MemberEntry, parseExpense } from "./events.ts";
+import { createFieldRow, createFormSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState, type LiveLedgerView } from "./state.ts";
 
-type CurrentExpense = LiveLedgerView["present"]["expenses"][number];
+/** The latest version of an expense that has not been deleted. */
+type CurrentExpense = LiveLedgerView["currentState"]["expenses"][number];
 
 export type ExpenseForm = {
   readonly host: HTMLElement;
@@ -21,15 +22,15 @@ export type ExpenseForm = {
 const modes = ["equal", "exact", "shares", "percent", "adjustments"] as const;
 
 /**
- * The inputs in one member's row of the form. `shares` selects whether the member takes part in an equal split. `part`
- * is the member's amount, weight, percentage or adjustment, depending on the split mode.
+ * The inputs in one member's row of the form. `isIncluded` selects whether the member takes part in an equal split.
+ * `splitValue` is the member's amount, weight, percentage or adjustment, depending on the split mode.
  */
 type MemberRow = {
   readonly member: string;
   readonly name: string;
   readonly paid: HTMLInputElement;
-  readonly shares: HTMLInputElement;
-  readonly part: HTMLInputElement;
+  readonly isIncluded: HTMLInputElement;
+  readonly splitValue: HTMLInputElement;
 };
 
 /** Creates the form that adds or amends an expense. */
@@ -38,31 +39,31 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
   const date = dateInput();
   const currency = createCurrencySelect(page);
   const mode = select(modes.map((value) => ({ value, text: messages.modes[value] })));
-  const entries = element("div", "scroll");
-  const { result, action } = createActionArea(page);
+  const rowsContainer = element("div", "scroll");
+  const { result, createActionButton } = createActionArea(page);
   let rows: readonly MemberRow[] = [];
   let amendedExpense: CurrentExpense | undefined;
 
   const getMode = (): Split["mode"] => modes.find((item) => item === mode.value) ?? "equal";
-  const draw = () => drawRows(entries, rows, getMode());
+  const draw = () => drawRows(rowsContainer, rows, getMode());
   mode.addEventListener("change", draw);
   page.onView(() => {
     rows = syncMemberRows(page.group(), rows);
     draw();
   });
 
-  const submitButton = action(messages.add, () => submit());
+  const submitButton = createActionButton(messages.add, () => submit());
   const cancelAmendButton = button(messages.newExpense, "", () => {
-    amend(undefined);
+    setAmendedExpense(undefined);
     title.focus();
   });
-  const amend = (expense: CurrentExpense | undefined) => {
+  const setAmendedExpense = (expense: CurrentExpense | undefined) => {
     amendedExpense = expense;
     submitButton.textContent =
       expense === undefined ? messages.add : messages.amendTo(expense.version + 1);
     cancelAmendButton.hidden = expense === undefined;
   };
-  amend(undefined);
+  setAmendedExpense(undefined);
 
   const submit = async () => {
     const draft = {
@@ -76,26 +77,26 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
     if ("exponent" in parsed) return [createAmountErrorLine(parsed)];
     const eventHeader =
       amendedExpense === undefined
-        ? { type: "expense.created", expense: newId(), version: 1 }
+        ? { type: "expense.created", expense: createUuid(), version: 1 }
         : {
             type: "expense.amended",
             expense: amendedExpense.expense,
             version: amendedExpense.version + 1,
           };
     const { lines, journals } = await page.record({ ...eventHeader, ...parsed });
-    if (journals.length > 0) amend(undefined);
+    if (journals.length > 0) setAmendedExpense(undefined);
     return lines;
   };
 
-  const host = formSection(
+  const host = createFormSection(
     messages.expense,
-    fieldRow(
+    createFieldRow(
       field(messages.description, title),
       field(messages.date, date),
       field(messages.currency, currency),
       field(messages.mode, mode),
     ),
-    entries,
+    rowsContainer,
     buttonRow(submitButton, cancelAmendButton),
     result,
   );
@@ -106,7 +107,7 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
     mode.value = expense.split.mode;
     loadRows(rows, expense, getExponent(page, expense.total.currency));
     draw();
-    amend(expense);
+    setAmendedExpense(expense);
     title.focus();
   };
   return { host, load };
@@ -119,15 +120,21 @@ function syncMemberRows(
   return group.members.map(({ member, name }) => {
     const existing = previousRows.find((row) => row.member === member);
     if (existing !== undefined) return existing;
-    const shares = checkbox(true);
-    return { member, name, paid: textInput("decimal"), shares, part: textInput("decimal") };
+    const includeCheckbox = checkbox(true);
+    return {
+      member,
+      name,
+      paid: textInput("decimal"),
+      isIncluded: includeCheckbox,
+      splitValue: textInput("decimal"),
+    };
   });
 }
 
 function drawRows(container: HTMLElement, rows: readonly MemberRow[], mode: Split["mode"]): void {
-  const columns = new Map<"paid" | "shares" | "part", string>([["paid", messages.paid]]);
-  if (mode === "equal" || mode === "adjustments") columns.set("shares", messages.parts.equal);
-  if (mode !== "equal") columns.set("part", messages.parts[mode]);
+  const columns = new Map<"paid" | "isIncluded" | "splitValue", string>([["paid", messages.paid]]);
+  if (mode === "equal" || mode === "adjustments") columns.set("isIncluded", messages.parts.equal);
+  if (mode !== "equal") columns.set("splitValue", messages.parts[mode]);
   const head = [messages.member, ...columns.values()].map(columnHead);
   const body = rows.map((member) => {
     const cells = [...columns].map(([input, title]) => {
@@ -151,8 +158,14 @@ export function createCurrencySelect(page: LedgerState): HTMLSelectElement {
   return list;
 }
 
-function toMemberEntry({ member, name, paid, shares, part }: MemberRow): MemberEntry {
-  return { member, name, paid: paid.value, shares: shares.checked, part: part.value };
+function toMemberEntry({ member, name, paid, isIncluded, splitValue }: MemberRow): MemberEntry {
+  return {
+    member,
+    name,
+    paid: paid.value,
+    isIncluded: isIncluded.checked,
+    splitValue: splitValue.value,
+  };
 }
 
 function loadRows(
@@ -162,14 +175,14 @@ function loadRows(
 ): void {
   const formatMinor = (minor: bigint | undefined) =>
     minor === undefined ? "" : formatDecimal(minor, exponent);
-  for (const { member, paid, shares, part } of rows) {
+  for (const { member, paid, isIncluded, splitValue } of rows) {
     paid.value = formatMinor(paidBy.find((item) => item.member === member)?.minor);
-    shares.checked = "among" in split ? split.among.includes(member) : true;
-    part.value = formatSplitPart(split, member, formatMinor);
+    isIncluded.checked = "among" in split ? split.among.includes(member) : true;
+    splitValue.value = formatSplitValue(split, member, formatMinor);
   }
 }
 
-function formatSplitPart(
+function formatSplitValue(
   split: Split,
   member: string,
   formatMinor: (minor: bigint | undefined) => string,
@@ -198,7 +211,7 @@ export function createAmountErrorLine({
   text,
   currency,
   exponent,
-}: AmountProblem): HTMLElement {
+}: InvalidAmount): HTMLElement {
   return verdictLine(
     "bad",
     messages.refused,

@@ -8,32 +8,41 @@ import {
   type TamperingName,
   tamperingStatements,
 } from "./corruptions.ts";
-import { newId } from "./events.ts";
+import { createUuid } from "./events.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState, type RecordResult } from "./state.ts";
 import { createSqlBox, renderStatementResult } from "./statement-result.ts";
 import { type TourStepName, tourStepNames } from "./steps.ts";
 import { rebuildBalances, verifyLedger } from "./verification.ts";
 
-/** The outcome of a step, and whether it matches the prediction. */
-type StepOutcome = { readonly lines: Content; readonly asPredicted: boolean };
+/** The outcome of a step of the guided tour, and whether it matches the step's prediction. */
+type StepOutcome = { readonly lines: Content; readonly matchesPrediction: boolean };
 
 type TourStep = (page: LedgerState) => Promise<StepOutcome>;
 
-/** Creates the guided steps. Each predicts its outcome and then checks the prediction. */
+/**
+ * Creates the guided tour. Each step shows a prediction, performs an action on the ledger, and reports whether the
+ * prediction came true.
+ */
 export function createTourSection(page: LedgerState): HTMLElement {
   const steps = tourStepNames.map((name) => {
     const { title, action: label, prediction } = messages.steps[name];
-    const { result, action } = createActionArea(page);
+    const { result, createActionButton } = createActionArea(page);
     const perform = async () => {
-      const { lines, asPredicted } = await tourSteps[name](page);
-      const verdict = asPredicted
-        ? createVerdictBadge("good", messages.yes)
-        : createVerdictBadge("bad", messages.no);
+      const { lines, matchesPrediction } = await tourSteps[name](page);
+      const verdict = matchesPrediction
+        ? createVerdictBadge("good", messages.asPredicted)
+        : createVerdictBadge("bad", messages.notAsPredicted);
       return [element("p", "verdict", verdict), lines];
     };
     const text = [line(element("b", "", title)), element("p", "soft", prediction)];
-    return element("li", "", text, action(label, perform, { "data-step": name }), result);
+    return element(
+      "li",
+      "",
+      text,
+      createActionButton(label, perform, { "data-step": name }),
+      result,
+    );
   });
   const heading = element("h3", "", messages.tourTitle);
   return element("section", "story", heading, line(messages.tourIntro), element("ol", "", steps));
@@ -52,10 +61,10 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
     const { jonas, mika } = getMemberIds(page);
     const recordResult = await page.record({
       type: "settlement.recorded",
-      settlement: newId(),
+      settlement: createUuid(),
       from: jonas,
       to: mika,
-      ...yen("1000"),
+      ...createYenFields("1000"),
     });
     return expectJournals(recordResult, ["SETTLEMENT"]);
   },
@@ -63,7 +72,7 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
     const { jonas, mika } = getMemberIds(page);
     const payment = page
       .view()
-      .present.settlements.find(
+      .currentState.settlements.find(
         (entry) => entry.from === jonas && entry.to === mika && !entry.reversed,
       );
     if (payment === undefined) return reportMissingStep("settle");
@@ -76,10 +85,10 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
     const { jonas: debtor, mika: creditor } = getMemberIds(page);
     const recordResult = await page.record({
       type: "write_off.recorded",
-      writeOff: newId(),
+      writeOff: createUuid(),
       debtor,
       creditor,
-      ...yen("500"),
+      ...createYenFields("500"),
     });
     return expectJournals(recordResult, ["WRITE_OFF"]);
   },
@@ -88,19 +97,19 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
   drift: (page) => expectCorruptionDetected(page, "balance"),
   heal: async (page) => {
     const { lines, changed, isClean } = await rebuildBalances(page);
-    return { lines, asPredicted: changed > 0 && isClean };
+    return { lines, matchesPrediction: changed > 0 && isClean };
   },
   forge: (page) => expectCorruptionDetected(page, "moved"),
   remains: async (page) => {
     const { lines, changed, isClean } = await rebuildBalances(page);
-    return { lines, asPredicted: changed === 0 && !isClean };
+    return { lines, matchesPrediction: changed === 0 && !isClean };
   },
 };
 
 const dinnerTitle = "Dinner at the station";
-const day = "2026-10-22";
+const tourDate = "2026-10-22";
 
-const yen = (minor: string) => ({ date: day, amount: { currency: "JPY", minor } });
+const createYenFields = (minor: string) => ({ date: tourDate, amount: { currency: "JPY", minor } });
 
 /** Returns the ids of the group's first three members. */
 function getMemberIds(page: LedgerState) {
@@ -111,7 +120,7 @@ function getMemberIds(page: LedgerState) {
 function findDinner(page: LedgerState, version: number): string | undefined {
   return page
     .view()
-    .present.expenses.find((entry) => entry.title === dinnerTitle && entry.version === version)
+    .currentState.expenses.find((entry) => entry.title === dinnerTitle && entry.version === version)
     ?.expense;
 }
 
@@ -122,14 +131,14 @@ async function recordDinner(
   paidByAsha: string,
 ): Promise<StepOutcome> {
   const isFirst = eventHeader.version === 1;
-  const expense = isFirst ? newId() : findDinner(page, eventHeader.version - 1);
+  const expense = isFirst ? createUuid() : findDinner(page, eventHeader.version - 1);
   if (expense === undefined) return reportMissingStep("spend");
   const { asha, jonas, mika } = getMemberIds(page);
   const total = (BigInt(paidByAsha) + 5000n).toString();
   const recordResult = await page.record({
     ...eventHeader,
     expense,
-    date: day,
+    date: tourDate,
     title: dinnerTitle,
     total: { currency: "JPY", minor: total },
     paidBy: [
@@ -153,7 +162,10 @@ function expectJournals(
   kinds: readonly JournalKind[],
 ): StepOutcome {
   const actualKinds = journals.map(({ kind }) => kind);
-  return { lines, asPredicted: actualKinds.join() === kinds.join() && journals.every(isBalanced) };
+  return {
+    lines,
+    matchesPrediction: actualKinds.join() === kinds.join() && journals.every(isBalanced),
+  };
 }
 
 function isBalanced({ postings }: SnapshotJournal): boolean {
@@ -163,7 +175,7 @@ function isBalanced({ postings }: SnapshotJournal): boolean {
 async function reportMissingStep(requiredStep: TourStepName): Promise<StepOutcome> {
   return {
     lines: [line(messages.runStepFirst(tourStepNames.indexOf(requiredStep) + 1))],
-    asPredicted: false,
+    matchesPrediction: false,
   };
 }
 
@@ -172,7 +184,7 @@ async function expectRejection(page: LedgerState, name: TamperingName): Promise<
   const response = await page.session.send({ tag: "statements", as, sql });
   return {
     lines: [...renderStatementResult(response), createSqlBox(sql)],
-    asPredicted: !response.ok && response.sqlstate === state,
+    matchesPrediction: !response.ok && response.sqlstate === state,
   };
 }
 
@@ -186,6 +198,6 @@ async function expectCorruptionDetected(
   const { lines, failedChecks } = await verifyLedger(page);
   return {
     lines: [lines, createSqlBox(sql)],
-    asPredicted: failedChecks.join() === failingChecks.join(),
+    matchesPrediction: failedChecks.join() === failingChecks.join(),
   };
 }

@@ -1,22 +1,23 @@
 import { type Markup, element as markup } from "../../markup/markup.ts";
 import { cell, columnHead, numberCell, row, table } from "../../views/table.ts";
 import { element, setContent } from "../widget/elements.ts";
-import { scrollBox, tableSection } from "./layout.ts";
+import { createScrollBox, createTableSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { renderBalanceTable, renderLinkedJournals } from "./snapshot-tables.ts";
 import type { LedgerState, LiveLedgerView } from "./state.ts";
 
-/** Creates the balances, journals, outbox and feed, which redraw after each change. */
+/** Creates the views of the balances, journals, outbox and activity feed, which are redrawn after each change. */
 export function createLedgerView(page: LedgerState): HTMLElement {
   const balances = element("div", "scroll");
-  const journals = scrollBox(messages.journals, "journal-list");
-  const outbox = scrollBox(messages.outbox, "outbox-list");
+  const journals = createScrollBox(messages.journals, "journal-list");
+  const outbox = createScrollBox(messages.outbox, "outbox-list");
   const relayStatus = element("p", "soft");
-  const feed = scrollBox(messages.feed, "feed-list");
+  const feed = createScrollBox(messages.feed, "feed-list");
   page.onView((view, newJournals) => {
+    // `view.book` is the snapshot of the ledger.
     const group = page.group();
-    setContent(balances, renderBalanceTable(view.book, group));
-    setContent(journals, renderLinkedJournals(view.book, group, newJournals));
+    setContent(balances, renderBalanceTable(view.snapshot, group));
+    setContent(journals, renderLinkedJournals(view.snapshot, group, newJournals));
     setContent(outbox, renderOutboxTable(view));
     const { undelivered, waiting, parked, oldestRunning } = view.status;
     relayStatus.textContent = `${messages.backlog(undelivered, waiting, parked)} ${messages.watermark(oldestRunning)}`;
@@ -27,15 +28,15 @@ export function createLedgerView(page: LedgerState): HTMLElement {
     "div",
     "ledger-now",
     element("h3", "", messages.ledger),
-    tableSection(messages.balances, balances),
-    tableSection(messages.journals, journals),
-    tableSection(messages.feed, feed),
-    tableSection(messages.outbox, relayStatus, outbox),
+    createTableSection(messages.balances, balances),
+    createTableSection(messages.journals, journals),
+    createTableSection(messages.feed, feed),
+    createTableSection(messages.outbox, relayStatus, outbox),
   );
 }
 
 function renderOutboxTable({ outbox }: LiveLedgerView): Markup {
-  const head = [messages.event, messages.transaction, messages.state, messages.keys].map(
+  const head = [messages.event, messages.transaction, messages.state, messages.journalsColumn].map(
     columnHead,
   );
   const code = (text: string) => markup("code", {}, text);

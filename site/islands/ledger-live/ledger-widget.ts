@@ -7,8 +7,9 @@ import { fetchText } from "../widget/load.ts";
 import { loadActions } from "./actions.ts";
 
 /**
- * `<ledger-live data-book="…">` opens the ledger of that snapshot on PostgreSQL in this tab. It loads nothing until
- * the reader presses the button, and shows the published snapshot while it loads.
+ * `<ledger-live data-book="…">` opens a ledger on PostgreSQL in this browser tab. `data-book` is the URL of the
+ * ledger's published snapshot. The widget loads nothing until the reader presses its button, and shows that snapshot
+ * while the database loads.
  */
 defineWidget("ledger-live", (host) => {
   const messages = openDatabaseMessages[pageLanguage];

@@ -3,7 +3,7 @@ import { createCorruptionSection, createTamperSection } from "./attacks.ts";
 import { createCorrectionsForm } from "./corrections.ts";
 import { createExpenseForm } from "./expense-form.ts";
 import { createTourSection } from "./guided-tour.ts";
-import { collapsibleSection } from "./layout.ts";
+import { createCollapsibleSection } from "./layout.ts";
 import { createLedgerView } from "./ledger-view.ts";
 import { messages } from "./messages.ts";
 import type { LedgerSession } from "./session.ts";
@@ -28,7 +28,7 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
   const actions = element("div", "doing", ...sections.map((createSection) => createSection(page)));
   setContent(
     host,
-    element("div", "opened", openedNotice, createStartLine(session), replayFailedNotice),
+    element("div", "opened", openedNotice, createInitialStateLine(session), replayFailedNotice),
     element("div", "ledger-page", actions, createLedgerView(page)),
   );
   // The button that had the focus has been removed.
@@ -37,7 +37,7 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
 
 function createRecordSection(page: LedgerState): HTMLElement {
   const form = createExpenseForm(page);
-  return collapsibleSection(
+  return createCollapsibleSection(
     messages.record,
     form.host,
     createCorrectionsForm(page, form),
@@ -48,13 +48,13 @@ function createRecordSection(page: LedgerState): HTMLElement {
 }
 
 /** Reports whether the ledger's initial state is byte-identical to the published snapshot. */
-function createStartLine({ initialState }: LedgerSession): HTMLElement {
+function createInitialStateLine({ initialState }: LedgerSession): HTMLElement {
   switch (initialState.tag) {
     case "same":
-      return verdictLine("good", messages.equal, messages.same(initialState.bytes));
-    case "other":
-      return verdictLine("bad", messages.bad, messages.other);
+      return verdictLine("good", messages.identical, messages.snapshotMatches(initialState.bytes));
+    case "different":
+      return verdictLine("bad", messages.bad, messages.snapshotDiffers);
     case "unknown":
-      return line(messages.unknown);
+      return line(messages.snapshotUnavailable);
   }
 }

@@ -1,6 +1,6 @@
 import { decodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import { element } from "../widget/elements.ts";
-import { scrollBox, tableSection } from "./layout.ts";
+import { createScrollBox, createTableSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { renderBalanceTable, renderLinkedJournals } from "./snapshot-tables.ts";
 
@@ -12,11 +12,14 @@ export function renderPublishedSnapshot(text: string): HTMLElement {
   return element(
     "div",
     "published-book",
-    element("p", "soft", messages.published),
-    tableSection(messages.balances, element("div", "scroll", renderBalanceTable(snapshot, group))),
-    tableSection(
+    element("p", "soft", messages.publishedPreview),
+    createTableSection(
+      messages.balances,
+      element("div", "scroll", renderBalanceTable(snapshot, group)),
+    ),
+    createTableSection(
       messages.journals,
-      scrollBox(messages.journals, "journal-list", renderLinkedJournals(snapshot, group)),
+      createScrollBox(messages.journals, "journal-list", renderLinkedJournals(snapshot, group)),
     ),
   );
 }

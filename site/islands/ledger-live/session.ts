@@ -10,12 +10,12 @@ type LedgerClient = WorkerClient<LedgerProtocol>;
 /** The time limit for one console statement, after which the database is terminated. */
 export const QUERY_TIMEOUT_MS = 10_000;
 
-/** A ledger in this tab, with the actions performed on it since it started. */
+/** A ledger that runs in this browser tab, with the actions performed on it since it started. */
 export type LedgerSession = {
-  /** Whether the initial state is byte-identical to the deployed snapshot. */
+  /** Whether the initial state is byte-identical to the published snapshot. */
   readonly initialState:
     | { readonly tag: "same"; readonly bytes: number }
-    | { readonly tag: "other" }
+    | { readonly tag: "different" }
     | { readonly tag: "unknown" };
   /** Whether saved actions failed to replay and were discarded. */
   readonly hasDroppedActions: boolean;
@@ -33,21 +33,24 @@ export type LedgerSession = {
 };
 
 /**
- * Opens the published ledger in a worker and replays this tab's saved actions. `deployed` is the published snapshot,
- * if it could be fetched. Rejects with `WorkerCallError`.
+ * Opens the published ledger in a worker and replays this tab's saved actions. `publishedSnapshot` resolves to the
+ * text of the published snapshot, or to undefined if it could not be fetched. Rejects with `WorkerCallError`.
  */
 export async function openSession(
-  deployed: Promise<string | undefined>,
+  publishedSnapshot: Promise<string | undefined>,
   options: OpenDatabaseOptions,
 ): Promise<LedgerSession> {
   let actions = loadActions();
   let { ledger, files } = await startLedger(ledgerFiles, options);
-  const initialState = compareWithDeployed(await ledger.send({ tag: "book" }), await deployed);
+  const initialState = compareWithPublished(
+    await ledger.send({ tag: "snapshot" }),
+    await publishedSnapshot,
+  );
   let hasDroppedActions = false;
   try {
     for (const action of actions) await ledger.send(action);
     // Saved actions that make the ledger unreadable would otherwise lock the reader out permanently.
-    await ledger.send({ tag: "book" });
+    await ledger.send({ tag: "snapshot" });
   } catch (error) {
     if (options.signal.aborted) throw error;
     ledger.end();
@@ -82,23 +85,26 @@ export async function openSession(
 }
 
 async function startLedger(
-  from: DatabaseFiles | LoadedFiles,
+  sourceFiles: DatabaseFiles | LoadedFiles,
   options: OpenDatabaseOptions,
 ): Promise<{ readonly ledger: LedgerClient; readonly files: LoadedFiles }> {
   const worker = new Worker(new URL("../../workers/live-ledger.worker.ts", import.meta.url), {
     type: "module",
   });
   const ledger = createWorkerClient<LedgerProtocol>(worker, options.signal);
-  const files = await ledger.send<"open">({ tag: "open", from }, toOpenCallOptions(options));
+  const files = await ledger.send<"open">(
+    { tag: "open", from: sourceFiles },
+    toOpenCallOptions(options),
+  );
   return { ledger, files };
 }
 
-function compareWithDeployed(
+function compareWithPublished(
   snapshot: string,
-  deployed: string | undefined,
+  publishedSnapshot: string | undefined,
 ): LedgerSession["initialState"] {
-  if (deployed === undefined) return { tag: "unknown" };
-  if (deployed !== snapshot) return { tag: "other" };
+  if (publishedSnapshot === undefined) return { tag: "unknown" };
+  if (publishedSnapshot !== snapshot) return { tag: "different" };
   return { tag: "same", bytes: new TextEncoder().encode(snapshot).length };
 }
 

@@ -6,7 +6,7 @@ import { columnHead, numberCell, numberHead, row, rowHead, table } from "../../v
 import { pageLanguage } from "../widget/define.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 
-/** Returns each member's balance by currency, with the sums, which should be zero. */
+/** Renders each member's balance in each currency, and the sum for each currency, which should be zero. */
 export function renderBalanceTable(
   snapshot: LedgerSnapshot,
   { members, balances }: SnapshotGroup,
@@ -44,7 +44,7 @@ export function renderLinkedJournals(
     language: pageLanguage,
     caption: element("caption", { class: "visually-hidden" }, messages.journals),
     attributes: (entry) => ({
-      id: journalId(entry.sequence),
+      id: getJournalAnchor(entry.sequence),
       class: newJournals?.has(entry.journal) && "fresh",
     }),
     remarks: (current) =>
@@ -59,9 +59,9 @@ export function renderLinkedJournals(
 }
 
 export function renderJournalLink(sequence: number, text: string): Markup {
-  return element("a", { href: `#${journalId(sequence)}` }, text);
+  return element("a", { href: `#${getJournalAnchor(sequence)}` }, text);
 }
 
-function journalId(sequence: number): string {
+function getJournalAnchor(sequence: number): string {
   return `live-journal-${sequence}`;
 }

@@ -1,10 +1,10 @@
 import { type Markup, element as markup } from "../../markup/markup.ts";
 import { cell, columnHead, row, table } from "../../views/table.ts";
 import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
-import { buttonRow, element, line, setContent, statusArea } from "../widget/elements.ts";
+import { buttonRow, createStatusArea, element, line, setContent } from "../widget/elements.ts";
 import { field, select } from "../widget/fields.ts";
 import { createTask } from "../widget/task.ts";
-import { collapsibleSection, fieldRow, scrollBox } from "./layout.ts";
+import { createCollapsibleSection, createFieldRow, createScrollBox } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { QUERY_TIMEOUT_MS } from "./session.ts";
 import type { LedgerState } from "./state.ts";
@@ -37,7 +37,7 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
   example.addEventListener("change", () => {
     sql.value = example.value;
   });
-  const result = statusArea();
+  const result = createStatusArea();
   const rows = element("div", "");
   const query = async () => {
     const call = { tag: "query", sql: sql.value } as const;
@@ -45,7 +45,7 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
     if (!response.ok) return renderStatementResult(response);
     const visibleRows = response.rows.slice(0, MAX_ROWS);
     if (visibleRows.length === 0) return line(messages.noRows);
-    setContent(rows, scrollBox(messages.statement, "", renderRows(visibleRows)));
+    setContent(rows, createScrollBox(messages.statement, "", renderRows(visibleRows)));
     return line(messages.rows(visibleRows.length, response.rows.length));
   };
   const { startButton, stopButton, run } = createTask(messages.runQuery, (signal) => {
@@ -61,10 +61,10 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
     }
   });
 
-  return collapsibleSection(
+  return createCollapsibleSection(
     messages.console,
     line(messages.consoleIntro(QUERY_TIMEOUT_MS / 1000)),
-    fieldRow(field(messages.examples, example)),
+    createFieldRow(field(messages.examples, example)),
     field(messages.statement, sql),
     buttonRow(startButton, stopButton),
     result,

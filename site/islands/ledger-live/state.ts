@@ -5,35 +5,37 @@ import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import {
   button,
   type Content,
+  createStatusArea,
   line,
   setContent,
   showStatus,
-  statusArea,
   verdictLine,
 } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure, WorkerCallError } from "../widget/failure.ts";
-import { formatEventsFile, newId } from "./events.ts";
-import { quotedMessage } from "./layout.ts";
+import { createUuid, formatEventsFile } from "./events.ts";
+import { createQuotedMessage } from "./layout.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 import type { LedgerSession } from "./session.ts";
 import { renderJournalLink } from "./snapshot-tables.ts";
 
+/** The data that the page displays. Its `book` is the snapshot of the ledger. */
 export type LiveLedgerView = LedgerResponses["view"];
 
-/** The state that all parts of the live ledger share. */
+/** The state that all sections of the in-browser ledger share. */
 export type LedgerState = {
   readonly session: LedgerSession;
   readonly view: () => LiveLedgerView;
   readonly group: () => SnapshotGroup;
   /**
-   * Runs `work` and shows its outcome in `result`. Does nothing while other work is running. If the database
-   * stops, reopens it and reports that.
+   * Runs `work` and shows its outcome in `result`. Does nothing while other work is running. If the database is
+   * terminated, restarts it and tells the reader.
    */
   readonly runAction: (result: HTMLElement, work: () => Promise<Content>) => Promise<void>;
   /** Reloads and redraws the ledger. Returns the new journals. */
   readonly refresh: () => Promise<readonly SnapshotJournal[]>;
   /** Adds an id, a time and the group to an event, records it and returns the outcome. */
   readonly record: (event: object) => Promise<RecordResult>;
+  /** Delivers the pending outbox events to the ledger. Returns the new journals. */
   readonly relay: () => Promise<readonly SnapshotJournal[]>;
   /** Whether the relay delivers each event as soon as it is recorded. */
   readonly autoRelay: { value: boolean };
@@ -54,18 +56,18 @@ export async function createLedgerState(
 ): Promise<LedgerState> {
   const listeners: ((view: LiveLedgerView, newJournals: ReadonlySet<string>) => void)[] = [];
   const fetchView = async (): Promise<LiveLedgerView> => {
-    const { book: snapshot, ...rest } = await session.send({
+    const { snapshot, ...rest } = await session.send({
       tag: "view",
       language: messages.feedLanguage,
     });
     // Keep all currencies, because a verification report may mention one that no row uses any more.
-    return { ...rest, book: { ...snapshot, currencies: rest.currencies } };
+    return { ...rest, snapshot: { ...snapshot, currencies: rest.currencies } };
   };
   let view = await fetchView();
   let busy = false;
 
   const group = (): SnapshotGroup => {
-    const [firstGroup] = view.book.groups;
+    const [firstGroup] = view.snapshot.groups;
     if (firstGroup === undefined) throw new Error("the ledger has no group");
     return firstGroup;
   };
@@ -78,7 +80,7 @@ export async function createLedgerState(
     return newJournals;
   };
   const relay = async () => {
-    await session.perform({ tag: "relay", at: new Date().toISOString(), seed: newId() });
+    await session.perform({ tag: "relay", at: new Date().toISOString(), seed: createUuid() });
     return refresh();
   };
   const autoRelay = { value: true };
@@ -142,7 +144,7 @@ async function record(page: RecordContext, event: object): Promise<RecordResult>
     name,
     members: members.map(({ member, name: memberName }) => ({ id: member, name: memberName })),
   };
-  const fullEvent = { id: newId(), at: new Date().toISOString(), group, ...event };
+  const fullEvent = { id: createUuid(), at: new Date().toISOString(), group, ...event };
   const response = await session.perform({
     tag: "record",
     events: formatEventsFile(groupDeclaration, [fullEvent]),
@@ -163,23 +165,29 @@ async function record(page: RecordContext, event: object): Promise<RecordResult>
 }
 
 function createRejectionLines(message: string): readonly HTMLElement[] {
-  return [verdictLine("bad", messages.refused, `${messages.program} `), quotedMessage(message)];
+  return [
+    verdictLine("bad", messages.refused, `${messages.program} `),
+    createQuotedMessage(message),
+  ];
 }
 
 function createAppendedLine({ sequence, kind, title, postings }: SnapshotJournal): HTMLElement {
   const text = messages.appended(
     sequence,
     ledgerTerms.journals[kind],
-    ledgerTerms.title(title ?? ""),
+    ledgerTerms.translateTitle(title ?? ""),
     postings.length,
   );
   return line([text, " ", renderJournalLink(sequence, messages.show)]);
 }
 
-/** Creates a status area, and a function that makes buttons whose outcome appears in it. */
+/** Creates a status area (`result`), and a function that creates buttons whose outcome appears in that area. */
 export function createActionArea({ runAction }: LedgerState) {
-  const result = statusArea();
-  const action = (label: string, work: () => Promise<Content>, attributes: Attributes = {}) =>
-    button(label, attributes, () => runAction(result, work));
-  return { result, action };
+  const result = createStatusArea();
+  const createActionButton = (
+    label: string,
+    work: () => Promise<Content>,
+    attributes: Attributes = {},
+  ) => button(label, attributes, () => runAction(result, work));
+  return { result, createActionButton };
 }

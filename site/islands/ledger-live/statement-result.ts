@@ -1,6 +1,6 @@
 import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import { element, verdictLine } from "../widget/elements.ts";
-import { quotedMessage } from "./layout.ts";
+import { createQuotedMessage } from "./layout.ts";
 import { messages } from "./messages.ts";
 
 type StatementResult = LedgerResponses["statements"];
@@ -17,7 +17,7 @@ export function renderStatementResult(result: StatementResult): readonly HTMLEle
   const { sqlstate, message, hint } = result;
   return [
     verdictLine("bad", messages.refused, messages.database),
-    quotedMessage(`${sqlstate}: ${message}`),
-    ...(hint === undefined ? [] : [quotedMessage(`${messages.hint} ${hint}`)]),
+    createQuotedMessage(`${sqlstate}: ${message}`),
+    ...(hint === undefined ? [] : [createQuotedMessage(`${messages.hint} ${hint}`)]),
   ];
 }

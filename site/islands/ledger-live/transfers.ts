@@ -1,8 +1,8 @@
 import { buttonRow, element, line, verdictLine } from "../widget/elements.ts";
 import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
-import { formatEventsFile, newId, parseMinorUnits } from "./events.ts";
+import { createUuid, formatEventsFile, parseMinorUnits } from "./events.ts";
 import { createAmountErrorLine, createCurrencySelect, getExponent } from "./expense-form.ts";
-import { fieldRow, formSection } from "./layout.ts";
+import { createFieldRow, createFormSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 
@@ -11,7 +11,7 @@ export function createTransferForm(page: LedgerState): HTMLElement {
   const [from, to, currency] = [select(), select(), createCurrencySelect(page)];
   const amount = textInput("decimal");
   const date = dateInput();
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   page.onView(() => {
     const members = page.group().members.map(({ member, name }) => ({ value: member, text: name }));
     setOptions(from, members);
@@ -28,26 +28,29 @@ export function createTransferForm(page: LedgerState): HTMLElement {
   };
   const pay = createSubmitHandler(() => ({
     type: "settlement.recorded",
-    settlement: newId(),
+    settlement: createUuid(),
     from: from.value,
     to: to.value,
   }));
   const writeOff = createSubmitHandler(() => ({
     type: "write_off.recorded",
-    writeOff: newId(),
+    writeOff: createUuid(),
     debtor: from.value,
     creditor: to.value,
   }));
-  return formSection(
+  return createFormSection(
     messages.transfer,
-    fieldRow(
+    createFieldRow(
       field(messages.from, from),
       field(messages.to, to),
       field(messages.amount, amount),
       field(messages.currency, currency),
       field(messages.date, date),
     ),
-    buttonRow(action(messages.pay, pay), action(messages.writeOff, writeOff)),
+    buttonRow(
+      createActionButton(messages.pay, pay),
+      createActionButton(messages.writeOff, writeOff),
+    ),
     result,
   );
 }
@@ -56,10 +59,10 @@ export function createTransferForm(page: LedgerState): HTMLElement {
 export function createMemberForm(page: LedgerState): HTMLElement {
   const { session } = page;
   const name = textInput();
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   const join = async () => {
     const { group, name: groupName } = page.group();
-    const member = { id: newId(), name: name.value.trim() };
+    const member = { id: createUuid(), name: name.value.trim() };
     const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
     const response = await session.perform({ tag: "record", events });
     if (!response.ok) return [verdictLine("bad", messages.refused, response.error)];
@@ -67,18 +70,21 @@ export function createMemberForm(page: LedgerState): HTMLElement {
     await page.refresh();
     return [line(messages.joined(member.name))];
   };
-  return formSection(
+  return createFormSection(
     messages.newMember,
-    fieldRow(field(messages.name, name)),
-    buttonRow(action(messages.join, join)),
+    createFieldRow(field(messages.name, name)),
+    buttonRow(createActionButton(messages.join, join)),
     result,
   );
 }
 
-/** Creates the switch for automatic delivery, and a button that delivers once. */
+/**
+ * Creates a checkbox that makes the relay deliver outbox events automatically, and a button that delivers the pending
+ * events once.
+ */
 export function createRelayForm(page: LedgerState): HTMLElement {
   const { autoRelay } = page;
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   const box = checkbox(autoRelay.value);
   const label = element("label", "check", box, " ", messages.autoRelay);
   box.addEventListener("change", () => {
@@ -89,10 +95,10 @@ export function createRelayForm(page: LedgerState): HTMLElement {
     await page.relay();
     return [line(messages.deliveredCount(undelivered))];
   };
-  return formSection(
+  return createFormSection(
     messages.relay,
     line(label),
-    buttonRow(action(messages.deliver, deliver)),
+    buttonRow(createActionButton(messages.deliver, deliver)),
     result,
   );
 }

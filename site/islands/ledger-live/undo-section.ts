@@ -1,13 +1,13 @@
 import { buttonRow, element, line } from "../widget/elements.ts";
 import type { LedgerAction } from "./actions.ts";
-import { collapsibleSection } from "./layout.ts";
+import { createCollapsibleSection } from "./layout.ts";
 import { messages } from "./messages.ts";
 import { createActionArea, type LedgerState } from "./state.ts";
 
 /** Creates the buttons that undo the last step or start over. */
 export function createUndoSection(page: LedgerState): HTMLElement {
   const { session } = page;
-  const { result, action } = createActionArea(page);
+  const { result, createActionButton } = createActionArea(page);
   const savedCountLine = element("p", "soft");
   page.onView(() => {
     savedCountLine.textContent = messages.savedSteps(session.actions().length);
@@ -24,16 +24,19 @@ export function createUndoSection(page: LedgerState): HTMLElement {
     await page.refresh();
     return [line(messages.resetDone)];
   };
-  return collapsibleSection(
+  return createCollapsibleSection(
     messages.undoTitle,
     line(messages.undoIntro),
     savedCountLine,
-    buttonRow(action(messages.undo, undo), action(messages.reset, reset)),
+    buttonRow(createActionButton(messages.undo, undo), createActionButton(messages.reset, reset)),
     result,
   );
 }
 
-/** Drops the last action. A delivery is dropped together with the event recorded just before it. */
+/**
+ * Drops the last action. If it is a delivery by the outbox relay, also drops the event that was recorded just before
+ * it.
+ */
 function dropLastAction(actions: readonly LedgerAction[]): readonly LedgerAction[] {
   const remaining = actions.slice(0, -1);
   const endsWithDelivery = actions.at(-1)?.tag === "relay";

@@ -9,7 +9,7 @@ import type { LedgerState } from "./state.ts";
 export async function verifyLedger({ session, view }: LedgerState) {
   const { verification } = await session.send({ tag: "verify" });
   const { journals, postings, balances } = verification.scanned;
-  const rows = buildVerificationRows(verification, ledgerTerms, view().book).filter(
+  const rows = buildVerificationRows(verification, ledgerTerms, view().snapshot).filter(
     (item) => item.findings.length > 0,
   );
   const isClean = countFindings(verification) === 0;
@@ -18,7 +18,7 @@ export async function verifyLedger({ session, view }: LedgerState) {
     : verdictLine("bad", messages.bad, messages.failedChecks(rows.length));
   const lines = [
     verdict,
-    rows.map(renderFindings),
+    rows.map(renderFailedCheck),
     line(ledgerTerms.scanned(journals, postings, balances)),
   ];
   return { lines, isClean, failedChecks: getFailedChecks(verification) };
@@ -26,14 +26,14 @@ export async function verifyLedger({ session, view }: LedgerState) {
 
 /** Rebuilds the balances, then verifies. Returns the lines to show and how many balances changed. */
 export async function rebuildBalances(page: LedgerState) {
-  const { groups, rows, changed } = (await page.session.perform({ tag: "rebuild" })).rebuilt;
+  const { groups, rows, changed } = (await page.session.perform({ tag: "rebuild" })).report;
   await page.refresh();
   const { lines, isClean } = await verifyLedger(page);
   const items = changed.map(({ member, currency, before, after }) => {
     const amounts = [before, after].map((minor) =>
       minor === null
         ? ledgerTerms.noRow
-        : `${formatLedgerAmount(page.view().book, currency, minor)} ${currency}`,
+        : `${formatLedgerAmount(page.view().snapshot, currency, minor)} ${currency}`,
     );
     return element("li", "", `${getMemberName(page.group(), member)}: ${amounts.join(" → ")}`);
   });
@@ -45,7 +45,7 @@ export async function rebuildBalances(page: LedgerState) {
   return { lines: [report, outcome, lines], isClean, changed: changed.length };
 }
 
-function renderFindings({ label, findings }: VerificationRow): HTMLElement {
+function renderFailedCheck({ label, findings }: VerificationRow): HTMLElement {
   const items = findings.map((finding) => {
     const fields = finding.map(({ name, text }) => [element("span", "soft", name), ` ${text}`]);
     return element("li", "", ...fields.map((item, index) => (index === 0 ? item : [", ", item])));
@@ -55,8 +55,8 @@ function renderFindings({ label, findings }: VerificationRow): HTMLElement {
 
 function getFailedChecks({ deep, ...verification }: Verification): readonly string[] {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
-  const main = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
-  return Object.entries({ ...main, ...deep })
+  const basicChecks = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
+  return Object.entries({ ...basicChecks, ...deep })
     .filter(([, findings]) => findings.length > 0)
     .map(([name]) => name);
 }

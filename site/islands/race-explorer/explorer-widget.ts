@@ -2,8 +2,8 @@ import { defineWidget } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
 
 /**
- * `<orders-here>` makes the rendered interleavings of a race interactive. Its code and data load when the reader first
- * points at it.
+ * `<orders-here>` lets the reader browse the interleavings of a race between transactions. Its code and data load when
+ * the reader first points at it.
  */
 defineWidget("orders-here", (host) => {
   const load = lazy(async () =>

@@ -25,7 +25,7 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
   const first = variants.find(({ radio }) => radio.defaultChecked) ?? variants[0];
   if (first === undefined) throw new Error("a race without a level");
   const player = createPlayer(host, first, (playerState) =>
-    racePartNames.map((part) => [part, renderRacePart(part, playerState, "played")]),
+    racePartNames.map((part) => [part, renderRacePart(part, playerState, "interactive")]),
   );
   let current = first;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -54,7 +54,7 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
         getLevel(candidate.view.race, candidate.level).level === link.level,
     );
     if (!link || !variant || !areChoicesValid(variant.view, variant.level, link.choices)) {
-      setContent(status, current.view.messages.badLink);
+      setContent(status, current.view.messages.invalidLink);
       return;
     }
     selectVariant(variant, link.choices);
@@ -69,6 +69,7 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
   const handlers: CommandHandlers = {
     ...player.handlers,
     level: (index) => selectVariant(variants[Number(index)]),
+    // Plays the example interleaving, which is a failing one if there is any.
     clearest: () => {
       const choices = getExampleInterleaving(current.view, current.level);
       const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;

@@ -10,7 +10,10 @@ import {
 import { queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
 
-/** The handlers of controls, by the first word of `data-does`. The second word is the argument. */
+/**
+ * The command handlers, keyed by the first word of a control's `data-does` attribute. The second word is passed as the
+ * argument.
+ */
 export type CommandHandlers = Readonly<Record<string, (value: string) => void>>;
 
 /**
@@ -34,14 +37,14 @@ export type PartRenderer = (
 export function createPlayer(
   host: HTMLElement,
   initial: { readonly view: RaceView; readonly level: number },
-  parts: PartRenderer,
+  renderParts: PartRenderer,
 ): PlayerCore {
   let { view } = initial;
   let state: RaceState = { level: initial.level, choices: [], tried: new Set(), isRevealed: false };
   const getState = (): PlayerState => getPlayerState(view, state);
   const show = (next: Partial<RaceState>): void => {
     state = markTried(view, { ...state, ...next });
-    draw(host, parts(getState()));
+    draw(host, renderParts(getState()));
   };
   return {
     getState,

@@ -6,6 +6,7 @@ test("a share link round-trips the run, the isolation level and the steps", () =
   const fragment = encodeRaceLink(link);
   expect(fragment).toBe("r1:run=race/last-ticket&level=read-committed&turns=01b0");
   expect(decodeRaceLink(fragment ?? "")).toEqual({ tag: "link", link });
+  // The second column is the expected error, or "none" if the fragment is not a race link.
 });
 
 test.each([
@@ -19,5 +20,5 @@ test.each([
   [`r1:run=a&level=b&turns=${"0".repeat(9000)}`, "too long"],
 ])('decodes the fragment "%.40s" as %s', (fragment, outcome) => {
   const decoded = decodeRaceLink(fragment);
-  expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(outcome);
+  expect(decoded.tag === "rejected" ? decoded.error : decoded.tag).toBe(outcome);
 });

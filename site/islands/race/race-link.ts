@@ -18,9 +18,9 @@ export type RaceLink = {
 export type DecodedRaceLink =
   | { readonly tag: "none" }
   | { readonly tag: "link"; readonly link: RaceLink }
-  | { readonly tag: "refused"; readonly error: FragmentError };
+  | { readonly tag: "rejected"; readonly error: FragmentError };
 
-const format = "r1:";
+const formatPrefix = "r1:";
 const fieldNames: ReadonlySet<string> = new Set(["run", "level", "turns"]);
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
@@ -30,16 +30,16 @@ export function encodeRaceLink({ run, level, choices }: RaceLink): string | unde
     ["level", level.replaceAll(" ", "-")],
     ["turns", choices.map((participantIndex) => participantIndex.toString(36)).join("")],
   ] as const;
-  return encodeFragmentFields(format, fields);
+  return encodeFragmentFields(formatPrefix, fields);
 }
 
 /** Parses an untrusted fragment. The caller checks that the race allows the steps. */
 export function decodeRaceLink(fragment: string): DecodedRaceLink {
-  const parsed = parseFragmentFields(fragment, format, (name) => fieldNames.has(name));
+  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => fieldNames.has(name));
   if (parsed.tag !== "fields") return parsed;
   const { run, level, turns = "" } = Object.fromEntries(parsed.fields);
   if (run === undefined || level === undefined || !/^[0-9a-z]*$/.test(turns)) {
-    return { tag: "refused", error: "malformed" };
+    return { tag: "rejected", error: "malformed" };
   }
   const choices = [...turns].map((participantIndex) => Number.parseInt(participantIndex, 36));
   return { tag: "link", link: { run, level: level.replaceAll("-", " "), choices } };

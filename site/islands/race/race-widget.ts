@@ -41,7 +41,7 @@ defineWidget("race-here", (host) => {
   followHash();
 });
 
-/** Shows the `.race-case` that contains the player, if there is one, and hides the other cases. */
+/** Shows the `.race-case` section that contains the player, if there is one, and hides the other such sections. */
 function showCase(host: HTMLElement): void {
   const ownCase = host.closest(".race-case");
   if (ownCase === null) return;

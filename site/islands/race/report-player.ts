@@ -19,7 +19,7 @@ playReport(
 );
 
 function playReport(host: HTMLElement, report: RaceReport): void {
-  const { race, passes, opening: initialLevel } = report;
+  const { race, passes, initialPassIndex: initialLevel } = report;
   const view = createReportRaceView(race);
   setContent(host, renderReportFrame(report));
   host.hidden = false;
@@ -33,29 +33,31 @@ function playReport(host: HTMLElement, report: RaceReport): void {
     return pass === undefined ? [] : renderReportParts(playerState, pass);
   });
   const getExample = (level: number) =>
-    passes[level]?.failure ?? getExampleInterleaving(view, level);
+    passes[level]?.failingInterleaving ?? getExampleInterleaving(view, level);
   /** The interleaving that "Next step" follows. Stepping back does not shorten it. */
-  let route: StepChoices = [];
+  let followedInterleaving: StepChoices = [];
   const handlers: CommandHandlers = {
     ...player.handlers,
     level: (index) => {
       const level = Number(index);
-      route = getExample(level);
-      player.open(view, level, route);
+      followedInterleaving = getExample(level);
+      player.open(view, level, followedInterleaving);
     },
+    // Shows the example interleaving, which is a failing one if there is any.
     clearest: () => player.show({ choices: getExample(player.getState().state.level) }),
-    step: (count) => player.show({ choices: route.slice(0, Number(count)) }),
+    step: (count) => player.show({ choices: followedInterleaving.slice(0, Number(count)) }),
     next: () => {
       const playerState = player.getState();
       const participantIndex =
-        route[playerState.steps.length] ?? pickFailingParticipant(playerState);
+        followedInterleaving[playerState.steps.length] ?? pickFailingParticipant(playerState);
       if (participantIndex !== undefined) dispatchCommand(handlers, `go ${participantIndex}`);
     },
   };
   const dispatch = (command: string): void => {
     dispatchCommand(handlers, command);
     const { choices } = player.getState().state;
-    if (choices.some((participantIndex, step) => route[step] !== participantIndex)) route = choices;
+    if (choices.some((participantIndex, step) => followedInterleaving[step] !== participantIndex))
+      followedInterleaving = choices;
     for (const [index, step] of board.querySelectorAll(".turn:not(.ahead)").entries()) {
       step.setAttribute("data-does", `step ${index + 1}`);
     }
@@ -71,10 +73,12 @@ function playReport(host: HTMLElement, report: RaceReport): void {
  * take a step.
  */
 function pickFailingParticipant({ view, next }: PlayerState): number | undefined {
-  return (next.find((step) => getRemainingCounts(view, step.next).broken > 0n) ?? next[0])?.who;
+  // A step's `who` is the index of the transaction that takes it.
+  return (next.find((step) => getRemainingCounts(view, step.nextNode).broken > 0n) ?? next[0])
+    ?.participantIndex;
 }
 
-/** Scrolls a long board, and not the page, so that the last step is centred. */
+/** Scrolls the list of steps, but not the page, so that the last step is centred. */
 function scrollToLastStep(stepList: HTMLElement): void {
   stepList.tabIndex = 0;
   const last = stepList.querySelector<HTMLElement>(".now");

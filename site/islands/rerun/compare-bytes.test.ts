@@ -4,8 +4,8 @@ import { compareBytes } from "./compare-bytes.ts";
 const encode = (text: string) => new TextEncoder().encode(text);
 
 const cases = [
-  ["reports identical files as good", "abc", "abc", "good 3"],
-  ["reports two empty files as good", "", "", "good 0"],
+  ["compareBytes reports identical files as matching", "abc", "abc", "good 3"],
+  ["compareBytes reports two empty files as matching", "", "", "good 0"],
   ["reports the offset of a changed byte", "abc", "abd", "bad 2"],
   ["reports the offset of an extra byte", "abc", "abcd", "bad 3"],
   ["reports the offset of a missing byte", "abc", "ab", "bad 2"],

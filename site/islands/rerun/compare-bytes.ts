@@ -4,7 +4,10 @@ import {
 } from "@receipts/formats/json/json-difference.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
 
-/** How one file of a rerun compares with the published file. */
+/**
+ * The comparison of one output file of a rerun with the published file. The verdict is "good" if they are identical
+ * and "bad" if they differ.
+ */
 export type FileComparison =
   | {
       readonly verdict: "good";
@@ -19,7 +22,7 @@ export type FileComparison =
       readonly offset: number;
       /** The first differing value, if both files are JSON. */
       readonly difference: JsonDifference | undefined;
-      /** The digests of the published file and of the rerun's file (`here`). */
+      /** The digests of the published file (`deployed`) and of the file that the rerun wrote in this browser (`here`). */
       readonly deployed: string;
       readonly here: string;
       /** Both files, for the reader to download. */

@@ -5,7 +5,7 @@ export type RerunPlan = {
   readonly exitCode: number;
   readonly inputs: readonly PlannedFile[];
   /** The output files, including `stdout.txt` and `stderr.txt`. */
-  readonly products: readonly PlannedFile[];
+  readonly outputs: readonly PlannedFile[];
 };
 
 export type PlannedFile = {
@@ -22,7 +22,9 @@ export type RerunnableRun = {
   readonly directory: string;
   readonly command: readonly string[];
   readonly exitCode: number;
+  /** The input files. */
   readonly materials: readonly NamedDigest[];
+  /** The output files. */
   readonly products: readonly NamedDigest[];
   /** The output streams: `stdout`, `stderr`. */
   readonly byproducts: readonly NamedDigest[];
@@ -44,7 +46,7 @@ export function createRerunPlan(run: RerunnableRun, base: string): RerunPlan {
       url: `${base}sources/${name}`,
       sha256,
     })),
-    products: [...run.products, ...streams].map(({ name, sha256 }) => ({
+    outputs: [...run.products, ...streams].map(({ name, sha256 }) => ({
       name,
       url: `${base}artifacts/${run.id}/${name}`,
       sha256,

@@ -2,10 +2,10 @@ import { rerunMessages } from "../../i18n/messages/rerun.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   buttonRow,
+  createStatusArea,
   line,
   setContent,
   showStatus,
-  statusArea,
   verdictLine,
 } from "../widget/elements.ts";
 import { createTask } from "../widget/task.ts";
@@ -19,7 +19,7 @@ const limitMilliseconds = 60_000;
 /** `<rerun-here data-plan="…">` repeats a run in this browser and compares the result with the published bytes. */
 defineWidget("rerun-here", (host) => {
   const plan: RerunPlan = JSON.parse(host.dataset["plan"] ?? "");
-  const status = statusArea();
+  const status = createStatusArea();
   const onStage = (stage: string) => showStatus(status, messages.stage[stage] ?? messages.running);
   const { startButton, stopButton } = createTask(messages.run, async (signal) => {
     const result = await rerun(plan, { limitMilliseconds, onStage, signal });

@@ -8,7 +8,7 @@ import { compareBytes, type FileComparison } from "./compare-bytes.ts";
 import type { PlannedFile, RerunPlan } from "./rerun-plan.ts";
 import { runInWorker } from "./run-in-worker.ts";
 
-/** The findings of a rerun that finished. */
+/** The report of a rerun that finished. */
 export type RerunReport = {
   /** The files whose served content differs from what the build produced. */
   readonly servedOtherwise: readonly { readonly file: PlannedFile; readonly sha256: string }[];
@@ -19,9 +19,9 @@ export type RerunReport = {
   readonly missing: readonly string[];
 };
 
-export type RerunResult = Result<RerunReport, UnknownReason>;
+export type RerunResult = Result<RerunReport, RerunFailure>;
 
-export type UnknownReason =
+export type RerunFailure =
   | TaskFailure
   | { readonly tag: "insecure" }
   | { readonly tag: "unreachable"; readonly message: string };
@@ -36,11 +36,14 @@ export type RerunOptions = {
   readonly run?: typeof runInWorker;
 };
 
-/** Runs the plan in a worker and compares the outputs. Returns a failure instead of rejecting. */
+/**
+ * Runs the plan's command in a worker and compares its outputs with the published ones. Errors are returned as a
+ * failed result, so the promise never rejects.
+ */
 export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<RerunResult> {
   if (!globalThis.isSecureContext) return failure({ tag: "insecure" });
   options.onStage("fetching");
-  const fetched = await fetchAll([...plan.inputs, ...plan.products], options.signal);
+  const fetched = await fetchAll([...plan.inputs, ...plan.outputs], options.signal);
   if (!fetched.ok) return fetched;
   const inputs = fetched.value.slice(0, plan.inputs.length);
   const outputs = fetched.value.slice(plan.inputs.length);
@@ -66,7 +69,7 @@ type FetchedFile = { readonly file: PlannedFile; readonly bytes: Uint8Array<Arra
 async function fetchAll(
   files: readonly PlannedFile[],
   signal: AbortSignal,
-): Promise<Result<readonly FetchedFile[], UnknownReason>> {
+): Promise<Result<readonly FetchedFile[], RerunFailure>> {
   try {
     return success(await Promise.all(files.map((file) => fetchOne(file, signal))));
   } catch (error) {

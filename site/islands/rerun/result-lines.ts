@@ -4,7 +4,7 @@ import { type Content, downloadLink, element } from "../widget/elements.ts";
 import { formatFailure } from "../widget/failure.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 import type { FileComparison } from "./compare-bytes.ts";
-import type { RerunReport, RerunResult, UnknownReason } from "./rerun.ts";
+import type { RerunFailure, RerunReport, RerunResult } from "./rerun.ts";
 import type { RerunPlan } from "./rerun-plan.ts";
 
 const messages = rerunMessages[pageLanguage];
@@ -16,13 +16,16 @@ export type ResultLine = {
 
 /** Describes the result of a rerun, for the button on a run's page and for a row of the audit. */
 export function describeRerunResult(plan: RerunPlan, result: RerunResult): readonly ResultLine[] {
-  if (!result.ok) return [{ verdict: "unknown", content: formatUnknownReason(result.error) }];
+  if (!result.ok) return [{ verdict: "unknown", content: formatRerunFailure(result.error) }];
   const { exitCode, stderr, missing, comparisons } = result.value;
   const stderrLines = stderr === "" ? [] : [{ content: stderr }];
-  const wrongExit = [bad(messages.exitCodeDiffers(plan.exitCode, exitCode)), ...stderrLines];
+  const exitCodeLines = [
+    createMismatchLine(messages.exitCodeDiffers(plan.exitCode, exitCode)),
+    ...stderrLines,
+  ];
   return [
-    ...(exitCode === plan.exitCode ? [] : wrongExit),
-    ...missing.map((name) => bad(messages.notWritten(name))),
+    ...(exitCode === plan.exitCode ? [] : exitCodeLines),
+    ...missing.map((name) => createMismatchLine(messages.notWritten(name))),
     ...comparisons.flatMap(describeComparison),
     ...describeServedFiles(plan, result.value),
   ];
@@ -31,7 +34,14 @@ export function describeRerunResult(plan: RerunPlan, result: RerunResult): reado
 function describeComparison(comparison: FileComparison): readonly ResultLine[] {
   if (comparison.verdict === "good") {
     const { name, bytes, sha256 } = comparison;
-    return bytes === 0 ? [] : [good(messages.equal(name, bytes), digest(messages.digest, sha256))];
+    return bytes === 0
+      ? []
+      : [
+          createMatchLine(
+            messages.outputMatches(name, bytes),
+            renderDigest(messages.digest, sha256),
+          ),
+        ];
   }
   const { name, offset, difference, deployed, here: actual, files } = comparison;
   const { pointer, before = messages.absent, after = messages.absent } = difference ?? {};
@@ -39,16 +49,16 @@ function describeComparison(comparison: FileComparison): readonly ResultLine[] {
     onNewLine(downloadLink(label, `${side}-${name}`, new Blob([files[side]])));
   const digests = [
     messages.digest,
-    digest(messages.deployed, deployed),
-    digest(messages.here, actual),
+    renderDigest(messages.published, deployed),
+    renderDigest(messages.local, actual),
   ];
   const links = [
-    createDownloadLink(messages.saveDeployed(name), "deployed"),
-    createDownloadLink(messages.saveLocal(name), "here"),
+    createDownloadLink(messages.downloadPublished(name), "deployed"),
+    createDownloadLink(messages.downloadLocal(name), "here"),
   ];
   return [
-    bad(messages.differs(name, offset)),
-    ...(pointer === undefined ? [] : [{ content: messages.pointer(pointer, before, after) }]),
+    createMismatchLine(messages.outputDiffers(name, offset)),
+    ...(pointer === undefined ? [] : [{ content: messages.differenceAt(pointer, before, after) }]),
     { content: [digests, links] },
   ];
 }
@@ -58,25 +68,31 @@ function describeServedFiles(
   plan: RerunPlan,
   { servedOtherwise: mismatchedFiles }: RerunReport,
 ): readonly ResultLine[] {
-  const files = plan.inputs.length + plan.products.length;
-  if (mismatchedFiles.length === 0) return [good(messages.served(files))];
-  return mismatchedFiles.map(({ file: { name, sha256: built }, sha256 }) =>
-    bad(
-      messages.servedDiffers(name),
-      digest(messages.built, built),
-      digest(messages.deployed, sha256),
+  const files = plan.inputs.length + plan.outputs.length;
+  if (mismatchedFiles.length === 0) return [createMatchLine(messages.servedFilesMatch(files))];
+  return mismatchedFiles.map(({ file: { name, sha256: builtDigest }, sha256 }) =>
+    createMismatchLine(
+      messages.servedFileDiffers(name),
+      renderDigest(messages.built, builtDigest),
+      renderDigest(messages.published, sha256),
     ),
   );
 }
 
-function formatUnknownReason(reason: UnknownReason): string {
+function formatRerunFailure(reason: RerunFailure): string {
   if (reason.tag === "insecure") return messages.insecure(getInsecureContextMessage() ?? "");
   if (reason.tag !== "unreachable") return formatFailure(reason, messages);
-  return formatFailure({ ...reason, tag: "broken" }, { ...messages, broken: messages.unreachable });
+  return formatFailure({ ...reason, tag: "broken" }, { ...messages, broken: messages.fetchFailed });
 }
 
-const good = (...content: readonly Content[]): ResultLine => ({ verdict: "good", content });
-const bad = (...content: readonly Content[]): ResultLine => ({ verdict: "bad", content });
+const createMatchLine = (...content: readonly Content[]): ResultLine => ({
+  verdict: "good",
+  content,
+});
+const createMismatchLine = (...content: readonly Content[]): ResultLine => ({
+  verdict: "bad",
+  content,
+});
 const onNewLine = (...content: readonly Content[]): Content => [element("br", ""), content];
-const digest = (label: string, hex: string) =>
+const renderDigest = (label: string, hex: string) =>
   onNewLine(`${label} `, element("span", "digest", hex));

@@ -18,8 +18,9 @@ export function runInWorker(
 }
 
 /**
- * Returns a `runInWorker` for a series of commands. It reuses the solver's worker and its compiled library until a
- * command fails to respond. The ledger gets a new worker each time, which frees its database.
+ * Returns a variant of `runInWorker` for a series of commands. It reuses the solver's worker, with its compiled
+ * library, until a command fails to respond. Each ledger command gets a new worker, so that its database is freed
+ * afterwards.
  */
 export function createCommandRunner(): {
   readonly run: typeof runInWorker;

@@ -39,8 +39,8 @@ export function buttonRow(...buttons: readonly Content[]): HTMLElement {
   return element("div", "controls", buttons);
 }
 
-/** Creates the area for progress, results and failures. Screen readers announce each change of it. */
-export function statusArea(className = "result"): HTMLElement {
+/** Creates the area for progress, results and failures. Screen readers announce every change to its content. */
+export function createStatusArea(className = "result"): HTMLElement {
   return element("div", { class: className, role: "status" });
 }
 
@@ -49,10 +49,12 @@ export function showStatus(status: Element, ...lines: readonly Content[]): void 
   setContent(status, lines.map(line));
 }
 
+/** Creates a paragraph. */
 export function line(content: Content): HTMLElement {
   return element("p", "", content);
 }
 
+/** Creates a paragraph that starts with a verdict badge. */
 export function verdictLine(verdict: string, label: string, content: Content): HTMLElement {
   return line([createVerdictBadge(verdict, label), " ", content]);
 }

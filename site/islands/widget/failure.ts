@@ -2,7 +2,10 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { taskMessages } from "../../i18n/messages/task.ts";
 import { pageLanguage } from "./define.ts";
 
-/** The reason why a task produced no result. */
+/**
+ * The reason why a task produced no result: the reader stopped it ("stopped"), it timed out ("time"), or it failed
+ * with an error ("broken").
+ */
 export type TaskFailure =
   | { readonly tag: "stopped" }
   | { readonly tag: "time"; readonly seconds: number }

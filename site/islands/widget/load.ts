@@ -1,4 +1,4 @@
-/** Returns a function that loads on its first call and reuses the result. After a failure it loads again. */
+/** Returns a function that calls `load` once and caches the result. If loading fails, the next call tries again. */
 export function lazy<Loaded>(load: () => Promise<Loaded>): () => Promise<Loaded> {
   let loading: Promise<Loaded> | undefined;
   return () => {

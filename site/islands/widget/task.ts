@@ -55,7 +55,10 @@ export function bindTask(
   return { startButton, stopButton, run, isRunning: () => running !== undefined };
 }
 
-/** Creates a progress bar with a count beside it, hidden at first. A total of 0 means "unknown". */
+/**
+ * Creates a progress bar with a count beside it, which is hidden at first. If the total is 0, the bar is
+ * indeterminate.
+ */
 export function createProgressMeter(label?: string) {
   const bar = element("progress", "");
   const count = element("span", "count");

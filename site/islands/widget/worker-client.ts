@@ -20,10 +20,10 @@ export type WorkerClient<WorkerMessages extends WorkerProtocol> = {
    * Calls the worker. Rejects with `WorkerCallError`. A timeout terminates the worker, which is the only way to
    * interrupt it, so all pending calls reject too.
    */
-  readonly send: <Tag extends keyof WorkerMessages["answers"]>(
+  readonly send: <Tag extends keyof WorkerMessages["responses"]>(
     call: WorkerCall<WorkerMessages, Tag>,
     options?: CallOptions<WorkerMessages["stage"]>,
-  ) => Promise<WorkerMessages["answers"][Tag]>;
+  ) => Promise<WorkerMessages["responses"][Tag]>;
   /** Terminates the worker, even in the middle of a call. */
   readonly end: () => void;
   /** Returns whether the worker has ended, for any reason. */
@@ -57,7 +57,7 @@ export function createWorkerClient<WorkerMessages extends WorkerProtocol>(
     end(new WorkerCallError({ tag: "broken", message: "its answer could not be read" })),
   );
   return {
-    send: createCaller(worker, end, lifetime.signal),
+    send: createSendFunction(worker, end, lifetime.signal),
     end: stop,
     hasEnded: () => lifetime.signal.aborted,
   };
@@ -78,26 +78,26 @@ export function createRestartingClient<WorkerMessages extends WorkerProtocol>(
   };
 }
 
-function createCaller<WorkerMessages extends WorkerProtocol>(
+function createSendFunction<WorkerMessages extends WorkerProtocol>(
   worker: Worker,
   end: (error: WorkerCallError) => void,
   lifetimeSignal: AbortSignal,
 ): WorkerClient<WorkerMessages>["send"] {
   let lastId = 0;
-  return async <Tag extends keyof WorkerMessages["answers"]>(
+  return async <Tag extends keyof WorkerMessages["responses"]>(
     call: WorkerCall<WorkerMessages, Tag>,
     options: CallOptions<WorkerMessages["stage"]> = {},
   ) => {
     lifetimeSignal.throwIfAborted();
     lastId += 1;
     const id = lastId;
-    const { promise, resolve, reject } = Promise.withResolvers<WorkerMessages["answers"][Tag]>();
+    const { promise, resolve, reject } = Promise.withResolvers<WorkerMessages["responses"][Tag]>();
     const timeouts = startTimeouts(options, end);
-    const done = new AbortController();
-    const { signal } = done;
+    const listenerController = new AbortController();
+    const { signal } = listenerController;
     const onMessage = ({ data }: MessageEvent<ResponseMessage<WorkerMessages, Tag>>): void => {
       if (data.id !== id) return;
-      if (data.tag === "answer") resolve(data.answer);
+      if (data.tag === "response") resolve(data.response);
       if (data.tag === "broken")
         reject(new WorkerCallError({ tag: "broken", message: data.message }));
       if (data.tag !== "stage") return;
@@ -108,7 +108,7 @@ function createCaller<WorkerMessages extends WorkerProtocol>(
     lifetimeSignal.addEventListener("abort", () => reject(lifetimeSignal.reason), { signal });
     worker.postMessage({ id, call } satisfies RequestMessage<WorkerMessages>);
     return promise.finally(() => {
-      done.abort();
+      listenerController.abort();
       timeouts.stop();
     });
   };

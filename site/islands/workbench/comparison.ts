@@ -16,27 +16,30 @@ const messages = workbenchMessages[pageLanguage];
 export async function renderComparison(
   bytes: Uint8Array<ArrayBuffer>,
   changes: readonly InputChange[],
-  { product: { path, url } }: WorkbenchRun,
+  { output: { path, url } }: WorkbenchRun,
 ): Promise<Markup> {
-  const edited = [
+  const editedNotice = [
     createVerdictBadge("edited", messages.edited),
     ` ${messages.changedInputs(changes)} `,
   ];
-  if (changes.includes("batch") || changes.includes("generated")) return edited;
-  const deployed = await fetchBytes(url, { cache: "no-cache" });
-  if (changes.length > 0) return [edited, describeFirstDifference(deployed, bytes)];
-  const { verdict } = await compareBytes(path, deployed, bytes);
+  if (changes.includes("batch") || changes.includes("generated")) return editedNotice;
+  const published = await fetchBytes(url, { cache: "no-cache" });
+  if (changes.length > 0) return [editedNotice, describeFirstDifference(published, bytes)];
+  const { verdict } = await compareBytes(path, published, bytes);
   return verdict === "good"
-    ? [createVerdictBadge("good", messages.same), ` ${messages.sameText(path, bytes.length)}`]
-    : [createVerdictBadge("bad", messages.other), ` ${messages.otherText(path)}`];
+    ? [
+        createVerdictBadge("good", messages.matchesBadge),
+        ` ${messages.matchesText(path, bytes.length)}`,
+      ]
+    : [createVerdictBadge("bad", messages.differsBadge), ` ${messages.differsText(path)}`];
 }
 
-/** Describes the first difference, apart from the digests of the inputs. */
-function describeFirstDifference(deployed: Uint8Array, actual: Uint8Array): string {
-  const first = findJsonDifferences(parseJson(deployed), parseJson(actual)).find(
+/** Describes the first difference between two results, ignoring the digests of their inputs. */
+function describeFirstDifference(published: Uint8Array, actual: Uint8Array): string {
+  const first = findJsonDifferences(parseJson(published), parseJson(actual)).find(
     ({ pointer }) => !/^\/(?:sources\/\d+|batch)\/sha256$/.test(pointer),
   );
-  if (first === undefined) return messages.onlyDigests;
+  if (first === undefined) return messages.onlyDigestsDiffer;
   const truncate = (text = messages.absent) => (text.length <= 60 ? text : `${text.slice(0, 60)}…`);
   return messages.firstDifference(first.pointer, truncate(first.before), truncate(first.after));
 }

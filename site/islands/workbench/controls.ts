@@ -1,7 +1,7 @@
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
-import { updateRecipeFields } from "./recipe-fields.ts";
+import { updateGeneratorFields } from "./generator-fields.ts";
 import { parseIntegerInRange, settingRanges, type WorkbenchSettings } from "./settings.ts";
 
 /** Reads and writes the workbench's settings form. The form's inputs are the only place where the settings are stored. */
@@ -12,37 +12,41 @@ export type WorkbenchControls = {
   readonly explainInvalid: () => string;
   readonly write: (settings: WorkbenchSettings) => void;
   /** Shows or hides the note that the reader has edited the batch. */
-  readonly showOwnBatch: (isOwn: boolean) => void;
+  readonly showBatchEditedNote: (isEdited: boolean) => void;
   readonly onBatchChange: (listener: () => void) => void;
 };
 
-const recipeNames = ["count", "hotShare", "seed"] as const;
-const numberNames = [...recipeNames, "searchBound"] as const;
+const generatorFieldNames = ["count", "hotShare", "seed"] as const;
+const numericFieldNames = [...generatorFieldNames, "searchBound"] as const;
 
 export function bindControls(host: HTMLElement): WorkbenchControls {
   const input = (name: string): HTMLInputElement => queryRequired(host, `input[name="${name}"]`);
-  const parity = input("parity");
+  const parityCheckbox = input("parity");
   const batchRadio = (value: string) =>
     queryRequired<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
-  const updateRecipeDisplay = () => {
-    updateRecipeFields(host);
+  const updateGeneratorDisplay = () => {
+    updateGeneratorFields(host);
     setContent(queryRequired(host, "output"), `${input("hotShare").value} %`);
   };
   const findInvalidField = () =>
-    numberNames.find(
+    numericFieldNames.find(
       (fieldName) =>
         input(fieldName).matches(":enabled") &&
         parseIntegerInRange(input(fieldName).value, settingRanges[fieldName]) === undefined,
     );
-  updateRecipeDisplay();
+  updateGeneratorDisplay();
   return {
     read: () => {
       if (findInvalidField() !== undefined) return undefined;
       const value = (name: string) => Number(input(name).value);
-      const recipe = { count: value("count"), hotShare: value("hotShare"), seed: value("seed") };
+      const generatorParams = {
+        count: value("count"),
+        hotShare: value("hotShare"),
+        seed: value("seed"),
+      };
       return {
-        recipe: batchRadio("generated").checked ? recipe : undefined,
-        parity: parity.checked,
+        generatorParams: batchRadio("generated").checked ? generatorParams : undefined,
+        parity: parityCheckbox.checked,
         searchBound: value("searchBound"),
       };
     },
@@ -53,24 +57,24 @@ export function bindControls(host: HTMLElement): WorkbenchControls {
       const messages = workbenchMessages[pageLanguage];
       return messages.outOfRange(messages[name], settingRanges[name].min, settingRanges[name].max);
     },
-    write: ({ recipe, parity: isParity, searchBound }) => {
-      batchRadio(recipe === undefined ? "sample" : "generated").checked = true;
-      for (const name of recipeNames) {
-        if (recipe !== undefined) input(name).value = String(recipe[name]);
+    write: ({ generatorParams, parity: usesParityPolicy, searchBound }) => {
+      batchRadio(generatorParams === undefined ? "sample" : "generated").checked = true;
+      for (const name of generatorFieldNames) {
+        if (generatorParams !== undefined) input(name).value = String(generatorParams[name]);
       }
-      parity.checked = isParity;
+      parityCheckbox.checked = usesParityPolicy;
       input("searchBound").value = String(searchBound);
-      updateRecipeDisplay();
+      updateGeneratorDisplay();
     },
-    showOwnBatch: (isOwn) => {
-      queryRequired(host, ".own-batch").hidden = !isOwn;
+    showBatchEditedNote: (isEdited) => {
+      queryRequired(host, ".own-batch").hidden = !isEdited;
     },
     onBatchChange: (listener) => {
       const onChange = () => {
-        updateRecipeDisplay();
+        updateGeneratorDisplay();
         listener();
       };
-      for (const name of recipeNames) input(name).addEventListener("input", onChange);
+      for (const name of generatorFieldNames) input(name).addEventListener("input", onChange);
       for (const value of ["sample", "generated"]) {
         batchRadio(value).addEventListener("change", onChange);
       }

@@ -12,24 +12,28 @@ import {
 } from "./settings.ts";
 
 const defaultState: SharedWorkbenchState = {
-  settings: { recipe: undefined, parity: false, searchBound: 8 },
+  settings: { generatorParams: undefined, parity: false, searchBound: 8 },
   edit: undefined,
   texts: new Map(),
 };
 
-test("encodes the default state as a bare prefix, and decodes a hand-written fragment", async () => {
+test("encodes the default workbench state as the format prefix alone, and decodes a hand-written URL fragment", async () => {
   expect(await encodeFragment(defaultState)).toBe("w1:");
   expect(await decodeFragment("w1:")).toEqual({ tag: "shared", shared: defaultState });
   expect(await decodeFragment("w1:n=24&hot=100&seed=7&parity=1")).toEqual({
     tag: "shared",
     shared: {
       ...defaultState,
-      settings: { recipe: { count: 24, hotShare: 100, seed: 7 }, parity: true, searchBound: 8 },
+      settings: {
+        generatorParams: { count: 24, hotShare: 100, seed: 7 },
+        parity: true,
+        searchBound: 8,
+      },
     },
   });
 });
 
-const integerIn = ({ min, max }: { min: number; max: number }) => fc.integer({ min, max });
+const integerInRange = ({ min, max }: { min: number; max: number }) => fc.integer({ min, max });
 
 const texts = fc
   .uniqueArray(fc.tuple(fc.constantFrom(...workbenchTabs), fc.string({ unit: "grapheme" })), {
@@ -38,17 +42,17 @@ const texts = fc
   })
   .map((pairs) => new Map<WorkbenchTab, string>(pairs));
 
-const recipe = fc.record({
-  count: integerIn(settingRanges.count),
-  hotShare: integerIn(settingRanges.hotShare),
-  seed: integerIn(settingRanges.seed),
+const generatorParamsArbitrary = fc.record({
+  count: integerInRange(settingRanges.count),
+  hotShare: integerInRange(settingRanges.hotShare),
+  seed: integerInRange(settingRanges.seed),
 });
 
 const sharedState = fc.record({
   settings: fc.record({
-    recipe: fc.option(recipe, { nil: undefined }),
+    generatorParams: fc.option(generatorParamsArbitrary, { nil: undefined }),
     parity: fc.boolean(),
-    searchBound: integerIn(settingRanges.searchBound),
+    searchBound: integerInRange(settingRanges.searchBound),
   }),
   edit: fc.option(fc.constantFrom(...preparedEdits), { nil: undefined }),
   texts,
@@ -59,8 +63,10 @@ test("decoding an encoded workbench state returns the same state", async () => {
     fc.asyncProperty(sharedState, async (original) => {
       fc.pre(original.edit === undefined || !original.texts.has("handlers"));
       const fragment = await encodeFragment(original);
-      const isOwnBatch = original.texts.has("batch");
-      const settings = isOwnBatch ? { ...original.settings, recipe: undefined } : original.settings;
+      const isBatchEdited = original.texts.has("batch");
+      const settings = isBatchEdited
+        ? { ...original.settings, generatorParams: undefined }
+        : original.settings;
       expect(await decodeFragment(fragment ?? "")).toEqual({
         tag: "shared",
         shared: { ...original, settings },
@@ -110,7 +116,7 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
   ];
   test.each(cases)('classifies the fragment "%s" as %s', async (fragment, expected) => {
     const decoded = await decodeFragment(fragment);
-    expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(expected);
+    expect(decoded.tag === "rejected" ? decoded.error : decoded.tag).toBe(expected);
   });
 
   test("rejects a text that decompresses beyond the limit, is truncated or is not UTF-8", async () => {
@@ -119,7 +125,7 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
     const valid = await compressText("package A/B");
     for (const text of [bomb, valid.slice(0, -4), "AQEA_v__"]) {
       expect(await decodeFragment(`w1:spec=${text}`)).toEqual({
-        tag: "refused",
+        tag: "rejected",
         error: "malformed",
       });
     }
@@ -130,7 +136,7 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: "binary" }), async (noise) => {
         const decoded = await decodeFragment(`w1:${noise}`);
-        expect(["shared", "refused"]).toContain(decoded.tag);
+        expect(["shared", "rejected"]).toContain(decoded.tag);
       }),
     );
   });

@@ -7,7 +7,7 @@ import {
 } from "../editing/fragment-fields.ts";
 import { isPreparedEdit } from "./prepared-edits.ts";
 import {
-  defaultRecipe,
+  defaultGeneratorParams,
   defaultSearchBound,
   parseIntegerInRange,
   type SharedWorkbenchState,
@@ -23,13 +23,13 @@ import {
  * Edited texts are deflated and encoded as base64url.
  */
 
-const format = "w1:";
+const formatPrefix = "w1:";
 
 export type DecodedWorkbenchLink =
   /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "shared"; readonly shared: SharedWorkbenchState }
-  | { readonly tag: "refused"; readonly error: FragmentError };
+  | { readonly tag: "rejected"; readonly error: FragmentError };
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export async function encodeFragment({
@@ -37,10 +37,10 @@ export async function encodeFragment({
   edit,
   texts,
 }: SharedWorkbenchState): Promise<string | undefined> {
-  const { recipe, parity, searchBound } = settings;
+  const { generatorParams, parity, searchBound } = settings;
   const fields: (readonly [string, string])[] = [];
-  if (recipe !== undefined && !texts.has("batch")) {
-    const { count, hotShare, seed } = recipe;
+  if (generatorParams !== undefined && !texts.has("batch")) {
+    const { count, hotShare, seed } = generatorParams;
     fields.push(["n", `${count}`], ["hot", `${hotShare}`], ["seed", `${seed}`]);
   }
   if (parity) fields.push(["parity", "1"]);
@@ -52,15 +52,15 @@ export async function encodeFragment({
     if (text.length > sharedTextLengthMax) return undefined;
     fields.push([tab, await compressText(text)]);
   }
-  return encodeFragmentFields(format, fields);
+  return encodeFragmentFields(formatPrefix, fields);
 }
 
 /** Parses an untrusted fragment. Rejects anything that `encodeFragment` would not write. */
 export async function decodeFragment(fragment: string): Promise<DecodedWorkbenchLink> {
-  const parsed = parseFragmentFields(fragment, format, (name) => knownFields.has(name));
+  const parsed = parseFragmentFields(fragment, formatPrefix, (name) => knownFields.has(name));
   if (parsed.tag !== "fields") return parsed;
   const shared = await parseSharedState(parsed.fields);
-  return shared === undefined ? { tag: "refused", error: "malformed" } : { tag: "shared", shared };
+  return shared === undefined ? { tag: "rejected", error: "malformed" } : { tag: "shared", shared };
 }
 
 const knownFields: ReadonlySet<string> = new Set([
@@ -101,15 +101,15 @@ function parseSettings(fields: ReadonlyMap<string, string>): WorkbenchSettings |
     return text === undefined ? fallback : parseIntegerInRange(text, range);
   };
   const parity = fields.get("parity");
-  const count = readInteger("n", settingRanges.count, defaultRecipe.count);
-  const hotShare = readInteger("hot", settingRanges.hotShare, defaultRecipe.hotShare);
-  const seed = readInteger("seed", settingRanges.seed, defaultRecipe.seed);
+  const count = readInteger("n", settingRanges.count, defaultGeneratorParams.count);
+  const hotShare = readInteger("hot", settingRanges.hotShare, defaultGeneratorParams.hotShare);
+  const seed = readInteger("seed", settingRanges.seed, defaultGeneratorParams.seed);
   const searchBound = readInteger("bound", settingRanges.searchBound, defaultSearchBound);
   if (count === undefined || hotShare === undefined || seed === undefined) return undefined;
   if (searchBound === undefined || (parity !== undefined && parity !== "1")) return undefined;
   const isGenerated = ["n", "hot", "seed"].some((name) => fields.has(name));
   return {
-    recipe: isGenerated ? { count, hotShare, seed } : undefined,
+    generatorParams: isGenerated ? { count, hotShare, seed } : undefined,
     parity: parity === "1",
     searchBound,
   };

@@ -5,9 +5,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { admit } from "yichus";
 import { countMax, generateBatch, seedMax } from "./generate-batch.ts";
-import { defaultRecipe } from "./settings.ts";
+import { defaultGeneratorParams } from "./settings.ts";
 
-const recipe = fc.record({
+const generatorParamsArbitrary = fc.record({
   count: fc.integer({ min: 0, max: 60 }),
   hotShare: fc.integer({ min: 0, max: 100 }),
   seed: fc.integer({ min: 0, max: seedMax }),
@@ -17,9 +17,9 @@ const getTransferLines = (text: string) =>
   text.split("\n").flatMap((line) => (line.startsWith("  ") ? [line.replace(/,$/, "")] : []));
 const touchesHotAccount = (line: string) => line.includes('"D"');
 
-test("the same generator parameters always produce the same batch, with the requested number of transfers between distinct accounts", () => {
+test("generateBatch deterministically produces the requested number of transfers, each between two different accounts", () => {
   fc.assert(
-    fc.property(recipe, (params) => {
+    fc.property(generatorParamsArbitrary, (params) => {
       const text = generateBatch(params);
       expect(generateBatch({ ...params })).toBe(text);
       const decoded = decodeBatch(text);
@@ -33,31 +33,35 @@ test("the same generator parameters always produce the same batch, with the requ
   );
 });
 
-test("a larger count only appends transfers, and a larger hot-account percentage only reroutes transfers through that account", () => {
+test("raising the transfer count or the share of the most contended account leaves the other generated transfers unchanged", () => {
   fc.assert(
-    fc.property(recipe, fc.integer({ min: 0, max: 100 }), (params, otherShare) => {
-      const baseline = getTransferLines(generateBatch(params));
-      expect(
-        getTransferLines(generateBatch({ ...params, count: params.count + 5 })).slice(
-          0,
-          params.count,
-        ),
-      ).toEqual(baseline);
-      const withLargerShare = getTransferLines(
-        generateBatch({ ...params, hotShare: Math.max(params.hotShare, otherShare) }),
-      );
-      for (const [index, line] of baseline.entries()) {
-        if (touchesHotAccount(line)) expect(withLargerShare[index]).toBe(line);
-        else
-          expect(
-            withLargerShare[index] === line || touchesHotAccount(withLargerShare[index] ?? ""),
-          ).toBe(true);
-      }
-    }),
+    fc.property(
+      generatorParamsArbitrary,
+      fc.integer({ min: 0, max: 100 }),
+      (params, otherShare) => {
+        const baseline = getTransferLines(generateBatch(params));
+        expect(
+          getTransferLines(generateBatch({ ...params, count: params.count + 5 })).slice(
+            0,
+            params.count,
+          ),
+        ).toEqual(baseline);
+        const withLargerShare = getTransferLines(
+          generateBatch({ ...params, hotShare: Math.max(params.hotShare, otherShare) }),
+        );
+        for (const [index, line] of baseline.entries()) {
+          if (touchesHotAccount(line)) expect(withLargerShare[index]).toBe(line);
+          else
+            expect(
+              withLargerShare[index] === line || touchesHotAccount(withLargerShare[index] ?? ""),
+            ).toBe(true);
+        }
+      },
+    ),
   );
 });
 
-test("a hot-account percentage of 0, 50 or 100 routes none, about half or all of the transfers through that account", () => {
+test("generateBatch routes none, about half or all of the transfers through the most contended account when its share is 0, 50 or 100 percent", () => {
   const generateWithHotShare = (hotShare: number) =>
     getTransferLines(generateBatch({ count: 200, hotShare, seed: 3 }));
   expect(generateWithHotShare(0).filter(touchesHotAccount)).toEqual([]);
@@ -67,7 +71,7 @@ test("a hot-account percentage of 0, 50 or 100 routes none, about half or all of
   expect(hotTransferCount).toBeLessThan(130);
 });
 
-test("a fixed seed generates fixed transfers, so that shared links stay valid", () => {
+test("generateBatch produces the same transfers as before for a fixed seed, so that share links stay valid", () => {
   expect(
     getTransferLines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map(
       (entry) => JSON.parse(entry).input,
@@ -94,14 +98,17 @@ test("a fixed seed generates fixed transfers, so that shared links stay valid", 
   expect(generateBatch({ count: countMax, hotShare: 50, seed: 1 }).length).toBeLessThan(1_000_000);
 });
 
-test("raising the percentage of transfers through the hot account D never reduces how many are deferred by its bounds", async () => {
+test("routing more transfers through one account never reduces how many are deferred because of that account's limits", async () => {
   const demo = new URL("../../../content/demos/admission/", import.meta.url);
   const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
     (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),
   );
   const deferredCounts: number[] = [];
   for (let hotShare = 0; hotShare <= 100; hotShare += 5) {
-    const batch = { path: "batch.json", text: generateBatch({ ...defaultRecipe, hotShare }) };
+    const batch = {
+      path: "batch.json",
+      text: generateBatch({ ...defaultGeneratorParams, hotShare }),
+    };
     const result = await admit({ sources, batch });
     if (!result.ok) throw new Error(result.printed);
     const { operations } = decodeAdmission(result.document);

@@ -1,5 +1,5 @@
 /** The parameters of a generated batch. The same parameters always produce the same text. */
-export type BatchRecipe = {
+export type BatchGeneratorParams = {
   readonly count: number;
   /** The average percentage of transfers that touch the hot (most contended) account. */
   readonly hotShare: number;
@@ -7,8 +7,8 @@ export type BatchRecipe = {
 };
 
 /**
- * The maximum batch size: the number of transfers that fit into one write in the other ledgers that the solver is
- * compared with.
+ * The maximum batch size. It is the number of transfers that fit into one write in the other ledger systems that the
+ * solver is compared with.
  */
 export const countMax = 8190;
 export const seedMax = 0xffff_ffff;
@@ -18,10 +18,10 @@ const coldAccounts = ["A", "B", "C"] as const;
 const amountMax = 40;
 
 /**
- * Returns a batch with one transfer on each line. A larger count only appends lines. A larger share reroutes
- * more transfers through the hot account and leaves the rest unchanged.
+ * Returns a batch as JSON, with one transfer on each line. A larger `count` only appends lines. A larger `hotShare`
+ * reroutes more transfers through the hot account and leaves the rest unchanged.
  */
-export function generateBatch({ count, hotShare, seed }: BatchRecipe): string {
+export function generateBatch({ count, hotShare, seed }: BatchGeneratorParams): string {
   const lines = Array.from({ length: count }, (_, index) => formatTransfer(index, hotShare, seed));
   return count === 0 ? "[]\n" : `[\n${lines.join(",\n")}\n]\n`;
 }

@@ -1,8 +1,9 @@
 import type { WorkbenchTab } from "./settings.ts";
 
 /**
- * The data that the page embeds for the two published runs that the workbench starts from: `limits` uses the spec with
- * limits only, and `parity` uses the spec with the parity policy.
+ * The data that the page embeds for the workbench, the in-browser demo of batch admission. It starts from two
+ * published runs: `limits` uses the specification that only limits balances, and `parity` uses the one that adds the
+ * parity policy.
  */
 export type WorkbenchPlan = {
   readonly files: Readonly<Record<WorkbenchTab, FileReference>>;
@@ -19,6 +20,6 @@ type FileReference = {
 export type WorkbenchRun = {
   /** The sources in command-line order, which is also their order in the result. */
   readonly sources: readonly WorkbenchTab[];
-  /** The location of the deployed result. */
-  readonly product: FileReference;
+  /** The location of the published result. */
+  readonly output: FileReference;
 };

@@ -20,18 +20,21 @@ async function admitWithEdit(edit: PreparedEdit | undefined) {
 test.each([
   ["credit-twice", { id: "t1", key: "D", expected: "180", got: "210" }],
   ["drop-the-debit", { id: "t1", key: "A", expected: "170", got: "200" }],
-] as const)("the edit %s causes model drift at the first operation", async (edit, drift) => {
-  const { replay } = await admitWithEdit(edit);
-  expect(replay.drift).toMatchObject({ ...drift, step: 1 });
-  expect(replay.drift.position).toMatchObject({ path: handlers.path, line: 19 });
-});
+] as const)(
+  "the predefined handler edit %s is reported as a mismatch with the specification at the first operation",
+  async (edit, drift) => {
+    const { replay } = await admitWithEdit(edit);
+    expect(replay.drift).toMatchObject({ ...drift, step: 1 });
+    expect(replay.drift.position).toMatchObject({ path: handlers.path, line: 19 });
+  },
+);
 
-test("deleting the handler's guard does not change the result, because the guard rejects none of the admitted operations", async () => {
+test("deleting the handler's precondition check does not change the result, because every admitted operation satisfies it", async () => {
   const { sources: _, ...published } = await admitWithEdit(undefined);
   const { sources: __, ...edited } = await admitWithEdit("delete-the-guard");
   expect(edited).toEqual(published);
 });
 
-test("throws if the handlers do not contain the text to replace", () => {
+test("applyPreparedEdit throws if the handler source does not contain the text to replace", () => {
   expect(() => applyPreparedEdit("package A", "credit-twice")).toThrow("does not stand once");
 });

@@ -3,7 +3,7 @@ import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import {
   type FigureRenderer,
-  renderPriceFigures,
+  renderAnyOrderCost,
   renderWitnesses,
   renderWriteRounds,
 } from "../../views/admission-figures.ts";
@@ -26,7 +26,7 @@ import { pageLanguage } from "../widget/define.ts";
 const messages = workbenchMessages[pageLanguage];
 const admissionText = admissionMessages[pageLanguage];
 
-type AdmitDecision = NonNullable<AdmitResponse["decided"]>;
+type AdmitDecision = NonNullable<AdmitResponse["decision"]>;
 
 /** Renders a result with the same views as the published one. */
 export function renderResult({ view }: AdmitDecision): Markup {
@@ -52,7 +52,7 @@ export function renderResult({ view }: AdmitDecision): Markup {
       renderWriteRounds(admissionText.rounds, renderFigure),
       admission.price === null
         ? undefined
-        : renderPriceFigures(admission.price, admissionText.rounds, renderFigure),
+        : renderAnyOrderCost(admission.price, admissionText.rounds, renderFigure),
     ),
     admission.components.length === 0
       ? undefined
@@ -67,14 +67,14 @@ function renderTruncationNote({ admission, counts }: AdmissionView): Markup {
     : element("p", {}, messages.truncatedList(length, counts.operations));
 }
 
-/** Shows whether the certificate checker confirmed the result, and which claims only a rerun can check. */
+/** Renders whether the certificate checker confirmed the result, and which claims only a rerun can check. */
 export function renderCertificate(certificate: CertificateCheck): Markup {
   if (!certificate.ok) {
-    const { pointer, found, expected } = certificate;
+    const { pointer, found: actual, expected } = certificate;
     return element(
       "p",
       {},
-      createVerdictBadge("bad", messages.certificateFails(pointer, found, expected)),
+      createVerdictBadge("bad", messages.certificateFails(pointer, actual, expected)),
     );
   }
   const claims = certificate.rerun.map((claim) => element("li", {}, claim));
@@ -89,10 +89,10 @@ function renderAccountTable({ accounts, admission }: AdmissionView): Markup {
   const { key, ...columns } = messages.accountColumns;
   const rows = accounts.map((account) => {
     const interval = admission.keys.find((entry) => entry.key === account.key)?.interval;
-    const band = interval === undefined ? "" : `${interval.low}–${interval.high}`;
-    const { operations, admitted, deferred, turnedAway, inconclusive } = account;
-    const cells = [operations, admitted, deferred, turnedAway, inconclusive].map(String);
-    return row(rowHead(element("code", {}, account.key)), [...cells, band].map(numberCell));
+    const intervalText = interval === undefined ? "" : `${interval.low}–${interval.high}`;
+    const { operations, admitted, deferred, deferredByAccount, inconclusive } = account;
+    const cells = [operations, admitted, deferred, deferredByAccount, inconclusive].map(String);
+    return row(rowHead(element("code", {}, account.key)), [...cells, intervalText].map(numberCell));
   });
   const head = [columnHead(key), Object.values(columns).map(numberHead)];
   return scrollable(messages.accounts, table({ class: "accounts", head, rows }));

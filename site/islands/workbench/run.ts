@@ -23,7 +23,7 @@ import { buildInputs, findTabForPath } from "./texts.ts";
 const messages = workbenchMessages[pageLanguage];
 const admissionText = admissionMessages[pageLanguage];
 
-/** Decides the batch and shows the result or the failure. Returns whether the solver responded. */
+/** Runs batch admission in the worker, and shows the result or the failure. Returns whether the solver responded. */
 export async function runAdmission(
   state: WorkbenchState,
   settings: WorkbenchSettings,
@@ -37,20 +37,16 @@ export async function runAdmission(
     panel.unmark();
     signal.throwIfAborted();
     signal.addEventListener("abort", runner.end);
-    const {
-      findings,
-      decided: decision,
-      milliseconds,
-    } = await runner.send<"admit">(
+    const { diagnostics, decision, milliseconds } = await runner.send<"admit">(
       { tag: "admit", sources, batch, searchBound: settings.searchBound },
       { onStage: (stage) => showStatus(status, messages.stages[stage]) },
     );
-    panel.showFindings(findings);
+    panel.showDiagnostics(diagnostics);
     if (decision === undefined) {
       showStatus(status, createVerdictBadge("fail", messages.couldNotRun));
       setContent(
         results,
-        element("pre", { class: "typed", lang: "en", tabindex: 0 }, findings.printed),
+        element("pre", { class: "typed", lang: "en", tabindex: 0 }, diagnostics.printed),
       );
       return true;
     }
@@ -84,7 +80,10 @@ async function showCertificate({ runner, results }: WorkbenchState): Promise<voi
   setContent(container, certificate && renderCertificate(certificate));
 }
 
-/** Explains the model drift if there is one, and otherwise why the first inconclusive operation could not be decided. */
+/**
+ * Explains why a result is inconclusive. Describes the model drift (a handler's effect that differs from the
+ * specification) if there is any, and otherwise why the first inconclusive operation could not be decided.
+ */
 function describeInconclusive({ admission }: AdmissionView): Content {
   const { replay, operations } = admission;
   const first = operations.find(({ verdict }) => verdict === "inconclusive");

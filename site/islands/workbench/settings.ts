@@ -1,10 +1,10 @@
-import { type BatchRecipe, countMax, seedMax } from "./generate-batch.ts";
+import { type BatchGeneratorParams, countMax, seedMax } from "./generate-batch.ts";
 import type { PreparedEdit } from "./prepared-edits.ts";
 
 /** The values of the controls: every input of a run except the edited texts. */
 export type WorkbenchSettings = {
-  /** The recipe of a generated batch, or undefined for the published sample. */
-  readonly recipe: BatchRecipe | undefined;
+  /** The parameters of a generated batch, or undefined to use the published sample batch. */
+  readonly generatorParams: BatchGeneratorParams | undefined;
   /** Whether to use the specification with the parity policy. */
   readonly parity: boolean;
   readonly searchBound: number;
@@ -18,9 +18,9 @@ export type WorkbenchTab = (typeof workbenchTabs)[number];
 /** The state that a share link carries. */
 export type SharedWorkbenchState = {
   readonly settings: WorkbenchSettings;
-  /** The prepared edit that produced the handlers, if any. The handlers are then omitted from `texts`. */
+  /** The predefined edit that produced the handlers' source, if any. That source is then omitted from `texts`. */
   readonly edit: PreparedEdit | undefined;
-  /** The edited texts, by tab. An edited batch overrides any recipe. */
+  /** The edited texts, by tab. An edited batch takes precedence over the generator parameters. */
   readonly texts: ReadonlyMap<WorkbenchTab, string>;
 };
 
@@ -28,7 +28,7 @@ export const defaultSearchBound = 8;
 /** The solver rejects a larger search bound. */
 const searchBoundMax = 20;
 
-export const defaultRecipe: BatchRecipe = { count: 24, hotShare: 50, seed: 1 };
+export const defaultGeneratorParams: BatchGeneratorParams = { count: 24, hotShare: 50, seed: 1 };
 
 /** The allowed integer range of each control and share link field. */
 export const settingRanges = {

@@ -20,13 +20,13 @@ export type WorkbenchState = {
   readonly panel: EditorPanel<WorkbenchTab>;
   readonly status: HTMLElement;
   readonly results: HTMLElement;
-  /** The worker that decides batches. Stopping a run ends it. */
+  /** The worker that runs batch admission. Stopping a run terminates it. */
   readonly runner: EditorWorker;
   /** The worker that checks what the reader types. */
   readonly checker: EditorWorker;
   readonly editedTexts: Map<WorkbenchTab, string>;
   readonly loadPublishedTexts: () => Promise<TabTexts>;
-  readonly button: (name: string) => HTMLButtonElement;
+  readonly getButton: (name: string) => HTMLButtonElement;
 };
 
 /** Creates the state of the workbench in `host`. Calls `onEdit` when the reader types in the editor. */
@@ -38,10 +38,13 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
   const checker = createEditorWorker();
   let texts: TabTexts | undefined;
   const readSettings = () =>
-    controls.read() ?? { recipe: undefined, parity: false, searchBound: 0 };
+    controls.read() ?? { generatorParams: undefined, parity: false, searchBound: 0 };
   const getUneditedText = (tab: WorkbenchTab) =>
     texts && getOriginalText(tab, readSettings(), texts);
-  /** Returns the sources with the chosen specification, then those with the other one. */
+  /**
+   * Returns the source files of two programs: first the one with the selected specification, then the one with the
+   * other specification.
+   */
   const getPrograms = () =>
     [readSettings().parity, !readSettings().parity].flatMap((parity) =>
       texts === undefined
@@ -58,10 +61,10 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
     onEdit: (tab, text) => {
       if (text === getUneditedText(tab)) editedTexts.delete(tab);
       else editedTexts.set(tab, text);
-      controls.showOwnBatch(editedTexts.has("batch"));
+      controls.showBatchEditedNote(editedTexts.has("batch"));
       onEdit();
     },
-    sources: { worker: checker, programs: getPrograms },
+    sources: { worker: checker, getPrograms },
     findFile: (path) => findTabForPath(path, plan),
   });
   return {
@@ -77,6 +80,6 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
       texts = await fetchTexts(plan);
       return texts;
     }),
-    button: (name) => queryRequired(host, `button[data-does="${name}"]`),
+    getButton: (name) => queryRequired(host, `button[data-does="${name}"]`),
   };
 }

@@ -30,13 +30,15 @@ export async function fetchTexts({ files }: WorkbenchPlan): Promise<TabTexts> {
   return { batch, spec, policy, handlers, ledger };
 }
 
-/** Returns a tab's text before any edit: the published text, or the batch that the recipe generates. */
+/** Returns a tab's text before any edit: the published text, or the generated batch if the generator is selected. */
 export function getOriginalText(
   tab: WorkbenchTab,
-  { recipe }: WorkbenchSettings,
+  { generatorParams }: WorkbenchSettings,
   publishedTexts: TabTexts,
 ): string {
-  return tab === "batch" && recipe !== undefined ? generateBatch(recipe) : publishedTexts[tab];
+  return tab === "batch" && generatorParams !== undefined
+    ? generateBatch(generatorParams)
+    : publishedTexts[tab];
 }
 
 /** Returns the inputs of a run, and how they differ from the published ones. */
@@ -47,7 +49,7 @@ export function buildInputs(
   editedTexts: ReadonlyMap<WorkbenchTab, string>,
 ): WorkbenchInputs {
   const { sources } = settings.parity ? plan.parity : plan.limits;
-  const isGenerated = settings.recipe !== undefined && !editedTexts.has("batch");
+  const isGenerated = settings.generatorParams !== undefined && !editedTexts.has("batch");
   const getFile = (tab: WorkbenchTab): SourceText => ({
     path: tab === "batch" && isGenerated ? generatedPath : plan.files[tab].path,
     text: editedTexts.get(tab) ?? getOriginalText(tab, settings, publishedTexts),
@@ -71,7 +73,7 @@ export function findTabForPath(path: string, plan: WorkbenchPlan): WorkbenchTab 
     : workbenchTabs.find((tab) => plan.files[tab].path === path);
 }
 
-/** Returns the prepared edit that produces these handlers, if there is one. */
+/** Returns the predefined edit that turns the published handlers into this source text, if there is one. */
 export function findPreparedEdit(
   handlers: string | undefined,
   publishedTexts: TabTexts,

@@ -1,17 +1,17 @@
 import { defineWidget } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
-import { updateRecipeFields } from "./recipe-fields.ts";
+import { updateGeneratorFields } from "./generator-fields.ts";
 
 /**
  * `<admission-workbench data-plan="…">` contains the controls of the admission demo. Their code loads when they scroll
  * into view, so that the solver is ready by the time the reader first presses a button.
  */
 defineWidget("admission-workbench", (host) => {
-  const untilLoaded = new AbortController();
+  const earlyListenerController = new AbortController();
   const load = lazy(async () => {
     observer.disconnect();
     const { mountWorkbench } = await import("./workbench.ts");
-    untilLoaded.abort();
+    earlyListenerController.abort();
     mountWorkbench(host);
   });
   const observer = new IntersectionObserver((entries) => {
@@ -19,13 +19,13 @@ defineWidget("admission-workbench", (host) => {
   });
   observer.observe(host);
   preload(host, load);
-  const { signal } = untilLoaded;
+  const { signal } = earlyListenerController;
   for (const type of ["input", "change", "click"]) {
     host.addEventListener(type, (event) => void load().then(() => redispatch(event)), { signal });
   }
   // Enable the generator's fields immediately, so that the next Tab key press reaches them even if the workbench has
   // not loaded yet.
-  host.addEventListener("change", () => updateRecipeFields(host), { signal });
+  host.addEventListener("change", () => updateGeneratorFields(host), { signal });
   if (/^#w\d+:/.test(location.hash)) void load();
 });
 

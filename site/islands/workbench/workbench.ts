@@ -23,15 +23,15 @@ const warmUpRuns = 4;
 export function mountWorkbench(host: HTMLElement): void {
   const check = debounce(async () => {
     const findings = panel.isOpen() ? await checkInputs(state, state.checker) : undefined;
-    if (findings !== undefined) panel.showFindings(findings);
+    if (findings !== undefined) panel.showDiagnostics(findings);
   });
   const state = createWorkbenchState(host, check);
-  const { controls, panel, status, button, editedTexts } = state;
+  const { controls, panel, status, getButton, editedTexts } = state;
   const reportFailure = (error: unknown) =>
     showStatus(status, formatFailure(toTaskFailure(error), messages));
   const onPress = (name: string, work: () => Promise<void>) =>
-    button(name).addEventListener("click", () => void work().catch(reportFailure));
-  const { run } = bindTask(button("run"), button("cancel"), async (signal) => {
+    getButton(name).addEventListener("click", () => void work().catch(reportFailure));
+  const { run } = bindTask(getButton("run"), getButton("cancel"), async (signal) => {
     const settings = controls.read();
     if (settings === undefined) showStatus(status, controls.explainInvalid());
     else if (await runAdmission(state, settings, signal)) void encodeLink(state).then(saveToUrl);
@@ -74,7 +74,8 @@ export function mountWorkbench(host: HTMLElement): void {
   const followLink = async (): Promise<void> => {
     const decoded = await decodeFragment(location.hash.slice(1));
     if (decoded.tag === "none") return;
-    if (decoded.tag === "refused") return showStatus(status, messages.fragment[decoded.error]);
+    if (decoded.tag === "rejected")
+      return showStatus(status, messages.shareLinkErrors[decoded.error]);
     await restore(state, decoded.shared);
     host.scrollIntoView({ block: "start" });
     await run();
@@ -136,7 +137,7 @@ function refresh(
   changedTabs: readonly WorkbenchTab[],
 ): void {
   const settings = controls.read();
-  controls.showOwnBatch(editedTexts.has("batch"));
+  controls.showBatchEditedNote(editedTexts.has("batch"));
   // Skip the batch tab while a number field is invalid, because the batch cannot be generated then.
   panel.refresh(new Set(changedTabs.filter((tab) => tab !== "batch" || settings !== undefined)));
   if (settings === undefined) return;
@@ -145,17 +146,17 @@ function refresh(
 }
 
 async function showEditor(
-  { panel, status, button, loadPublishedTexts }: WorkbenchState,
+  { panel, status, getButton, loadPublishedTexts }: WorkbenchState,
   isShown: boolean,
 ) {
   try {
     if (isShown) await loadPublishedTexts().then(panel.open);
     else panel.close();
-    button("editor").setAttribute("aria-expanded", String(isShown));
-    button("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
+    getButton("editor").setAttribute("aria-expanded", String(isShown));
+    getButton("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
     // Scroll to the container of the buttons, the verdict and the editor, which fit on one screen together.
     if (isShown) status.parentElement?.scrollIntoView({ block: "start" });
   } catch (error) {
-    showStatus(status, messages.editorBroken(getErrorMessage(error)));
+    showStatus(status, messages.editorLoadFailed(getErrorMessage(error)));
   }
 }

@@ -2,6 +2,10 @@ import { languages } from "@receipts/formats/site/languages.ts";
 import type { APIRoute } from "astro";
 import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
 
+/**
+ * Returns one route for each documentation page. The `twin` parameter is the path of the page that the Markdown file
+ * mirrors.
+ */
 export async function getStaticPaths() {
   const routes = languages.map(async (language) =>
     (await listMarkdownVersions(language)).map(({ path, text }) => ({

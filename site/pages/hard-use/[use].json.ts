@@ -1,6 +1,7 @@
 import type { APIContext } from "astro";
 import { readStressTestText, stressTestKinds } from "../../data/stress-tests.ts";
 
+/** Returns one route for each kind of stress test. The `use` parameter is the kind. */
 export function getStaticPaths() {
   return stressTestKinds.map((kind) => ({ params: { use: kind } }));
 }

@@ -1,15 +1,12 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 
-/**
- * An account with its balance before the batch, and the lower (`least`) and upper (`most`) limits that the balance
- * must always stay within.
- */
+/** An account with its balance before the batch, and the limits that the balance must always stay within. */
 export type EscrowAccount = {
   readonly name: string;
   readonly initial: number;
-  readonly least: number;
+  readonly minBalance: number;
   /** Undefined if there is no upper limit. */
-  readonly most: number | undefined;
+  readonly maxBalance: number | undefined;
 };
 
 export type Transfer = {
@@ -21,11 +18,11 @@ export type Transfer = {
 
 /** A transfer, and whether it is safe in any order with the transfers admitted before it. */
 export type TransferDecision = Transfer & {
-  /** The limit that the transfer could violate: on which side, and by how much. */
+  /** The limit that the transfer could violate, and by how much. Absent if the transfer is safe. */
   readonly violation?: {
     readonly account: string;
     readonly side: "low" | "high";
-    readonly by: number;
+    readonly overshoot: number;
   };
 };
 
@@ -39,8 +36,8 @@ export function extractBatch({ keys, operations }: Pick<Admission, "keys" | "ope
     return {
       name: key,
       initial: Number(initial),
-      least: Number(limit("at_least") ?? Number.NEGATIVE_INFINITY),
-      most: max === undefined ? undefined : Number(max),
+      minBalance: Number(limit("at_least") ?? Number.NEGATIVE_INFINITY),
+      maxBalance: max === undefined ? undefined : Number(max),
     };
   });
   const transfers = operations.map(({ id, effects }): Transfer => {
@@ -53,8 +50,8 @@ export function extractBatch({ keys, operations }: Pick<Admission, "keys" | "ope
 }
 
 /**
- * Admits each transfer in turn if the limits hold in the worst-case order. The build checks this simplified version
- * against the solver.
+ * Considers the transfers in order, and admits each one if the account limits hold even in the worst-case execution
+ * order. This is a simplified version of the solver's algorithm, and the build checks it against the solver.
  */
 export function decideTransfers(
   accounts: readonly EscrowAccount[],
@@ -71,11 +68,12 @@ export function decideTransfers(
       throw new Error(`no account ${from} or ${to}`);
     const sent = (debits.get(from) ?? 0) + amount;
     const received = (credits.get(to) ?? 0) + amount;
-    const shortfall = source.least - (source.initial - sent);
+    const shortfall = source.minBalance - (source.initial - sent);
     if (shortfall > 0)
-      return { ...transfer, violation: { account: from, side: "low", by: shortfall } };
-    const excess = target.initial + received - (target.most ?? Number.POSITIVE_INFINITY);
-    if (excess > 0) return { ...transfer, violation: { account: to, side: "high", by: excess } };
+      return { ...transfer, violation: { account: from, side: "low", overshoot: shortfall } };
+    const excess = target.initial + received - (target.maxBalance ?? Number.POSITIVE_INFINITY);
+    if (excess > 0)
+      return { ...transfer, violation: { account: to, side: "high", overshoot: excess } };
     debits.set(from, sent);
     credits.set(to, received);
     return transfer;
@@ -83,8 +81,8 @@ export function decideTransfers(
 }
 
 /**
- * Returns an order in which a deferred transfer violates its limit: after the admitted transfers that move the balance
- * in the same direction.
+ * Returns an order in which a deferred transfer violates its limit. In that order, it runs after all the admitted
+ * transfers that move the same balance in the same direction.
  */
 export function findViolatingOrder(
   decisions: readonly TransferDecision[],

@@ -31,7 +31,7 @@ const variedBatches: readonly (readonly Transfer[])[] = Array.from({ length: 12 
   })),
 );
 
-test("the page's simplified algorithm admits the same transfers as the solver", async () => {
+test("decideTransfers, the page's simplified admission algorithm, admits the same transfers as the solver", async () => {
   for (const batch of [transfers, ...variedBatches]) {
     const operations = batch.map(({ id, from, to, amount }) => ({
       id,
@@ -47,7 +47,7 @@ test("the page's simplified algorithm admits the same transfers as the solver", 
   }
 });
 
-test("forcing a deferred transfer violates its limit in the order that the page shows", () => {
+test("a deferred transfer violates its account's limit when run in the order that findViolatingOrder returns", () => {
   expect.hasAssertions();
   for (const batch of [transfers, ...variedBatches]) {
     const decisions = decideTransfers(accounts, batch);
@@ -59,8 +59,9 @@ test("forcing a deferred transfer violates its limit in the order that the page 
       }
       const account = accounts.find(({ name }) => name === forced.violation?.account);
       const balance = balances.get(account?.name ?? "") ?? 0;
-      const isBroken = balance < (account?.least ?? 0) || balance > (account?.most ?? balance);
-      expect(isBroken, `${forced.id} leaves ${balance}`).toBe(true);
+      const isLimitViolated =
+        balance < (account?.minBalance ?? 0) || balance > (account?.maxBalance ?? balance);
+      expect(isLimitViolated, `${forced.id} leaves ${balance}`).toBe(true);
     }
   }
 });

@@ -9,11 +9,15 @@ import {
   type TransferDecision,
 } from "./decide.ts";
 
-/** The transfers with the reader's amounts, and the deferred transfer that the reader has forced in, if any. */
+/**
+ * The state of the figure that illustrates lock-free batch admission. The transfers have the amounts that the reader
+ * chose.
+ */
 export type EscrowFigureState = {
   readonly language: Language;
   readonly accounts: readonly EscrowAccount[];
   readonly transfers: readonly Transfer[];
+  /** The id of the deferred transfer that the reader has forced into the batch, if any. */
   readonly forced: string | undefined;
 };
 
@@ -76,17 +80,17 @@ function renderAccountRow(
   account: EscrowAccount,
   { decisions, balance, row, messages }: AccountRowOptions,
 ): Markup {
-  const { name, initial, most } = account;
+  const { name, initial, maxBalance } = account;
   const admitted = decisions.filter(({ violation }) => violation === undefined);
-  const sum = (side: "from" | "to") =>
+  const sumTransfers = (side: "from" | "to") =>
     admitted
       .filter((transfer) => transfer[side] === name)
       .reduce((total, { amount }) => total + amount, 0);
-  const [low, high] = [initial - sum("from"), initial + sum("to")];
+  const [low, high] = [initial - sumTransfers("from"), initial + sumTransfers("to")];
   const y = row * rowHeight + 32;
-  const isBroken = balance < account.least || balance > (most ?? axisMax * 9);
+  const isLimitViolated = balance < account.minBalance || balance > (maxBalance ?? axisMax * 9);
   const deferredTransfer = decisions.find(({ violation }) => violation?.account === name);
-  const limit = (value: number, text: string, anchor: string) => [
+  const renderLimit = (value: number, text: string, anchor: string) => [
     element("path", { class: "limit", d: `M${toX(value)} ${y - 15}v30` }),
     element(
       "text",
@@ -118,16 +122,23 @@ function renderAccountRow(
           class: "beyond",
           d:
             overrun.side === "low"
-              ? `M${toX(low)} ${y}H${toX(account.least - overrun.by)}`
-              : `M${toX(high)} ${y}H${toX((most ?? 0) + overrun.by)}`,
+              ? `M${toX(low)} ${y}H${toX(account.minBalance - overrun.overshoot)}`
+              : `M${toX(high)} ${y}H${toX((maxBalance ?? 0) + overrun.overshoot)}`,
         }),
-    limit(account.least, messages.floorLabel, "start"),
-    most === undefined ? undefined : limit(most, messages.capLabel(most), "start"),
-    element("circle", { class: isBroken ? "now bad" : "now", cx: toX(balance), cy: y, r: 7 }),
+    renderLimit(account.minBalance, messages.floorLabel, "start"),
+    maxBalance === undefined
+      ? undefined
+      : renderLimit(maxBalance, messages.capLabel(maxBalance), "start"),
+    element("circle", {
+      class: isLimitViolated ? "now bad" : "now",
+      cx: toX(balance),
+      cy: y,
+      r: 7,
+    }),
     element(
       "text",
       {
-        class: isBroken ? "value bad" : "value",
+        class: isLimitViolated ? "value bad" : "value",
         x: toX(balance),
         y: y - 12,
         "text-anchor": "middle",
@@ -142,7 +153,10 @@ function toX(value: number): number {
   return Math.round(left + ((clamped - axisMin) / (axisMax - axisMin)) * (width - left - 10));
 }
 
-/** Returns the balances after the forced transfer has broken its limit, or the initial ones if none is forced. */
+/**
+ * Returns the balances after the forced transfer has violated its limit, or the initial balances if no transfer is
+ * forced.
+ */
 function computeBalances(
   figureState: EscrowFigureState,
   decisions: readonly TransferDecision[],
@@ -185,15 +199,15 @@ export function renderEscrowStatus(figureState: EscrowFigureState): Markup {
   const deferredTransfer = decisions.find(({ violation }) => violation !== undefined);
   const violation = deferredTransfer?.violation;
   return [
-    element("strong", { class: "mark good" }, messages.count(admitted, decisions.length)),
+    element("strong", { class: "mark good" }, messages.summary(admitted, decisions.length)),
     " ",
     deferredTransfer === undefined || violation === undefined
       ? undefined
       : messages[violation.side](
           deferredTransfer.id,
           violation.account,
-          violation.by,
-          deferredTransfer.amount - violation.by,
+          violation.overshoot,
+          deferredTransfer.amount - violation.overshoot,
         ),
   ];
 }

@@ -1,5 +1,9 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { getStepsAt, isBroken, type ResolvedStep } from "@receipts/formats/solver/race-walk.ts";
+import {
+  getOutgoingSteps,
+  isBroken,
+  type ResolvedStep,
+} from "@receipts/formats/solver/race-graph.ts";
 
 /** A statement that has completed. */
 export type CompletedStep = ResolvedStep & {
@@ -9,12 +13,13 @@ export type CompletedStep = ResolvedStep & {
 
 export type CompletedInterleaving = {
   readonly steps: readonly CompletedStep[];
+  /** Whether the interleaving violates a rule of the race. */
   readonly isBroken: boolean;
 };
 
 /**
- * Returns every order in which the statements can complete at the race's first isolation level. Skips steps that only
- * start a wait, since they change nothing.
+ * Returns every interleaving in which the statements can complete at the race's first isolation level. Skips the steps
+ * in which a statement only starts to wait for a lock, since they change nothing.
  */
 export function listCompletedInterleavings(race: Race): readonly CompletedInterleaving[] {
   const interleavings: CompletedInterleaving[] = [];
@@ -24,12 +29,12 @@ export function listCompletedInterleavings(race: Race): readonly CompletedInterl
       interleavings.push({ steps, isBroken: isBroken(currentNode) });
       return;
     }
-    const moves = getStepsAt(race, node);
-    const waiting = moves
-      .filter(({ waits }) => waits)
-      .map(({ who: participantIndex }) => participantIndex);
-    for (const move of moves) {
-      if (!move.waits) visit(move.next, [...steps, { ...move, waiting }]);
+    const possibleSteps = getOutgoingSteps(race, node);
+    const waiting = possibleSteps
+      .filter(({ isWaiting }) => isWaiting)
+      .map(({ participantIndex }) => participantIndex);
+    for (const step of possibleSteps) {
+      if (!step.isWaiting) visit(step.nextNode, [...steps, { ...step, waiting }]);
     }
   };
   visit(getStartNode(race), []);
@@ -40,7 +45,7 @@ export function listCompletedInterleavings(race: Race): readonly CompletedInterl
 export function isIndependentOfWaitTiming(race: Race): boolean {
   const verdicts = new Map(
     listCompletedInterleavings(race).map((interleaving) => [
-      interleaving.steps.map(({ who: participantIndex }) => participantIndex).join(" "),
+      interleaving.steps.map(({ participantIndex }) => participantIndex).join(" "),
       interleaving.isBroken,
     ]),
   );
@@ -49,10 +54,10 @@ export function isIndependentOfWaitTiming(race: Race): boolean {
     if (currentNode !== undefined && !Array.isArray(currentNode)) {
       return verdicts.get(finished.join(" ")) === isBroken(currentNode);
     }
-    return getStepsAt(race, node).every(({ answers, next }) =>
-      matchesVerdicts(next, [
+    return getOutgoingSteps(race, node).every(({ responses, nextNode }) =>
+      matchesVerdicts(nextNode, [
         ...finished,
-        ...answers.map(({ who: participantIndex }) => participantIndex),
+        ...responses.map(({ participantIndex }) => participantIndex),
       ]),
     );
   };
@@ -66,13 +71,15 @@ function getStartNode({ levels }: Race): number {
 }
 
 /**
- * Returns the index of the best example. Prefers failing interleavings, then more rows, then fewer switches between
- * transactions.
+ * Returns the index of the best example. Prefers failing interleavings, then those that commit more rows, then those
+ * with fewer switches between transactions.
  */
 export function findBestExampleIndex(interleavings: readonly CompletedInterleaving[]): number {
   const scores = interleavings.map(({ steps, isBroken }) => {
+    // A step's `who` is the index of the transaction that takes it.
     const switches = steps.filter(
-      ({ who: participantIndex }, index) => index > 0 && participantIndex !== steps[index - 1]?.who,
+      ({ participantIndex }, index) =>
+        index > 0 && participantIndex !== steps[index - 1]?.participantIndex,
     ).length;
     const rows = steps.at(-1)?.committed.reduce((sum, table) => sum + table.rows.length, 0) ?? 0;
     return (isBroken ? 1e6 : 0) + rows * 1e3 - switches;

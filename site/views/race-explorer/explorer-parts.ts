@@ -51,8 +51,8 @@ function renderBoard(view: InterleavingView): Markup {
   const messages = explorerMessages[language];
   const labels = getExplorerLabels(language, run);
   const { steps, isBroken } = getSelected(view);
-  const faultyStep = isBroken ? findFaultyStep(labels, steps) : undefined;
-  const counts = labels.names.map(() => 0);
+  const highlightedStep = isBroken ? findStepToHighlight(labels, steps) : undefined;
+  const stepCounts = labels.names.map(() => 0);
   return [
     element(
       "p",
@@ -63,17 +63,18 @@ function renderBoard(view: InterleavingView): Markup {
       "ol",
       { class: "steps", "aria-label": messages.steps },
       steps.map((step) => {
-        const count = counts[step.who] ?? 0;
-        counts[step.who] = count + 1;
-        const kind = step === faultyStep ? "wrong" : getStepKind(step);
+        // A step's `who` is the index of the transaction that takes it.
+        const count = stepCounts[step.participantIndex] ?? 0;
+        stepCounts[step.participantIndex] = count + 1;
+        const kind = step === highlightedStep ? "wrong" : getStepKind(step);
         const text =
-          step === faultyStep && labels.missed !== undefined
-            ? labels.missed(getSerialIds(labels, steps)[step.who] ?? "")
-            : describeStep(labels, step, messages.next);
+          step === highlightedStep && labels.missedCommit !== undefined
+            ? labels.missedCommit(getSerialIds(labels, steps)[step.participantIndex] ?? "")
+            : describeStep(labels, step, messages.stepSeparator);
         const box = element(
           "span",
-          { class: `box ${kind}`, "data-step": `${step.who}-${count}` },
-          element("span", { class: "visually-hidden" }, `${labels.names[step.who]}: `),
+          { class: `box ${kind}`, "data-step": `${step.participantIndex}-${count}` },
+          element("span", { class: "visually-hidden" }, `${labels.names[step.participantIndex]}: `),
           text,
         );
         const waits = element(
@@ -85,11 +86,11 @@ function renderBoard(view: InterleavingView): Markup {
           "li",
           {},
           labels.names.map((_, lane) => {
-            const isWaiting = lane !== step.who && step.waiting.includes(lane);
+            const isWaiting = lane !== step.participantIndex && step.waiting.includes(lane);
             return element(
               "span",
               { class: "lane" },
-              lane === step.who ? box : undefined,
+              lane === step.participantIndex ? box : undefined,
               isWaiting ? waits : undefined,
             );
           }),
@@ -103,12 +104,12 @@ function renderBoard(view: InterleavingView): Markup {
  * Returns the step to highlight in a failing interleaving: the outbox relay's delivery, or the commit that the relay
  * misses.
  */
-function findFaultyStep(
+function findStepToHighlight(
   labels: ExplorerLabels,
   steps: readonly CompletedStep[],
 ): CompletedStep | undefined {
   const isCommit = ({ statement }: CompletedStep) => /^commit/i.test(statement.text);
-  return steps.findLast((step) => isCommit(step) === (labels.missed !== undefined));
+  return steps.findLast((step) => isCommit(step) === (labels.missedCommit !== undefined));
 }
 
 function getStepKind({ statement: { text } }: CompletedStep): string {
@@ -126,9 +127,9 @@ function describeStep(labels: ExplorerLabels, step: CompletedStep, separator: st
 }
 
 function getResultValues(step: CompletedStep): readonly string[] {
-  const answer = step.answers.find(
-    ({ who: participantIndex }) => participantIndex === step.who,
-  )?.answer;
+  const answer = step.responses.find(
+    ({ participantIndex }) => participantIndex === step.participantIndex,
+  )?.response;
   const rows = answer !== undefined && "done" in answer ? (answer.rows ?? []) : [];
   return rows.flat().filter((value) => typeof value === "string");
 }
@@ -137,7 +138,7 @@ function getResultValues(step: CompletedStep): readonly string[] {
 function getSerialIds(labels: ExplorerLabels, steps: readonly CompletedStep[]): readonly string[] {
   return labels.names.map((_, lane) => {
     const values = steps
-      .filter(({ who: participantIndex }) => participantIndex === lane)
+      .filter(({ participantIndex }) => participantIndex === lane)
       .flatMap(getResultValues);
     return values.find((value) => /^\d+$/.test(value)) ?? "";
   });
@@ -148,13 +149,13 @@ function renderStatus(view: InterleavingView): Markup {
   const messages = explorerMessages[language];
   const labels = getExplorerLabels(language, run);
   const { steps, isBroken } = getSelected(view);
-  const space = messages.sentenceSeparator;
+  const separator = messages.sentenceSeparator;
   if (isBroken) {
     // Omit the last transaction, which is the relay, because only the writers' IDs explain the failure.
     const writerIds = getSerialIds(labels, steps).slice(0, -1);
     return [
-      element("strong", { class: "mark bad" }, labels.broken),
-      space,
+      element("strong", { class: "mark bad" }, labels.failureVerdict),
+      separator,
       labels.explainFailure(writerIds),
     ];
   }
@@ -162,7 +163,7 @@ function renderStatus(view: InterleavingView): Markup {
   const count = Math.min(2, delivered?.rows.length ?? 0);
   return [
     element("strong", { class: "mark good" }, messages.correct),
-    space,
+    separator,
     messages.passed[count],
   ];
 }
@@ -172,7 +173,7 @@ function renderStrip(
   interleavings: readonly CompletedInterleaving[],
   selectedIndex: number,
 ): Markup {
-  const squares = (isBroken: boolean) =>
+  const getSquarePaths = (isBroken: boolean) =>
     interleavings.flatMap((interleaving, index) =>
       interleaving.isBroken === isBroken ? [`M${index * 10 + 1} 3h8v14h-8z`] : [],
     );
@@ -183,8 +184,8 @@ function renderStrip(
       preserveAspectRatio: "none",
       "aria-hidden": "true",
     },
-    element("path", { class: "all", d: squares(false).join("") }),
-    element("path", { class: "bad", d: squares(true).join("") }),
+    element("path", { class: "all", d: getSquarePaths(false).join("") }),
+    element("path", { class: "bad", d: getSquarePaths(true).join("") }),
     element("path", {
       class: interleavings[selectedIndex]?.isBroken === true ? "now bad" : "now",
       d: `M${selectedIndex * 10 + 1} 0h8v20h-8z`,

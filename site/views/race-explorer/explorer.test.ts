@@ -14,7 +14,10 @@ const accepted = new URL("../../../accepted/", import.meta.url);
 const readAccepted = (name: string) => readFileSync(new URL(name, accepted), "utf8");
 const loadRace = (run: string) => decodeRace(readAccepted(`race/${run}/race.json`));
 
-/** Pairs of a race and the model that counts the same interleavings independently. */
+/**
+ * Pairs of a race recorded on PostgreSQL and the model-checked scenario that counts the same interleavings
+ * independently.
+ */
 const racesWithModels = [
   ["relay-by-number", "outbox-by-id"],
   ["relay-below-watermark", "overtaking"],
@@ -25,7 +28,7 @@ describe.each(racesWithModels)("the race %s", (run, model) => {
   const race = loadRace(run);
   const interleavings = listCompletedInterleavings(race);
 
-  test("has as many interleavings and failures as its model", () => {
+  test("has as many interleavings and failures on PostgreSQL as the model checker finds", () => {
     const { explored, properties } = JSON.parse(
       readAccepted(`interleaving/${model}/interleaving.json`),
     );
@@ -36,7 +39,7 @@ describe.each(racesWithModels)("the race %s", (run, model) => {
     expect(
       new Set(
         interleavings.map(({ steps }) =>
-          steps.map(({ who: participantIndex }) => participantIndex).join(),
+          steps.map(({ participantIndex }) => participantIndex).join(),
         ),
       ).size,
     ).toBe(interleavings.length);
@@ -54,7 +57,7 @@ describe.each(racesWithModels)("the race %s", (run, model) => {
   });
 });
 
-test("a failing interleaving shows the blocked transaction and the relay's delivery order", () => {
+test("the race explorer shows the blocked transaction and the order of event delivery in a failing interleaving", () => {
   const interleavings = listCompletedInterleavings(loadRace("relay-below-watermark"));
   const selectedIndex = findBestExampleIndex(interleavings);
   expect(interleavings[selectedIndex]?.isBroken).toBe(true);
@@ -76,7 +79,7 @@ test.each([
   ["the same", 0, true],
   ["a different", 1, false],
 ] as const)(
-  "detects whether wait timing matters when waiting leads to %s outcome",
+  "isIndependentOfWaitTiming detects that blocking on a lock leads to %s outcome",
   (_, endNode, isIndependent) => {
     const done = { done: "SELECT 1" };
     const race = decodeRace(

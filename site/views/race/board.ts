@@ -1,4 +1,4 @@
-import { getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
+import { getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import { getMaxStepsFrom, type PlayerState, type RaceView } from "./race-view.ts";
 import {
@@ -11,15 +11,16 @@ import {
   type TimelineStep,
 } from "./timeline.ts";
 
-/** Whether the player is interactive ("played") or static ("read"). */
-export type RenderMode = "played" | "read";
+/** Whether the player responds to the reader or is rendered for reading only. */
+export type RenderMode = "interactive" | "static";
 
 /** With more columns than this, the font must shrink so that words do not break. */
 const fullSizeColumnsMax = 12;
 
 /**
- * Renders the participants and, beside them, a column for each step: what each participant did, and below it the
- * committed values. Future steps are empty columns, so that the layout does not shift as they fill.
+ * Renders the board: the participants (the racing transactions) and, beside them, a column for each step. A column
+ * shows what each participant did, and below that the committed values. Future steps are empty columns, so that the
+ * layout does not shift as they are filled.
  */
 export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup {
   const { view } = playerState;
@@ -34,7 +35,7 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
       {
         class: "players",
         role: "group",
-        "aria-label": mode === "played" ? messages.players : undefined,
+        "aria-label": mode === "interactive" ? messages.choosePrompt : undefined,
       },
       statuses.map((participantStatus, participantIndex) =>
         renderParticipant(playerState, participantStatus, participantIndex, mode),
@@ -44,7 +45,7 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
         { class: "watched" },
         element("b", {}, messages.committed),
         " ",
-        watchedColumns.map(({ label }) => label).join(messages.comma),
+        watchedColumns.map(({ label }) => label).join(messages.listSeparator),
       ),
     ),
     element(
@@ -59,7 +60,7 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
       Array.from({ length: remaining }, (_, index) =>
         renderFutureColumn(
           playerState,
-          index === 0 && mode === "played" ? statuses : [],
+          index === 0 && mode === "interactive" ? statuses : [],
           steps.length + index === 0,
         ),
       ),
@@ -80,22 +81,22 @@ function renderParticipant(
     const { statement } = status.step;
     const content = [
       name,
-      `${messages.afterName}${getStatementLabel(view, statement).next}`,
+      `${messages.nameSeparator}${getStatementLabel(view, statement).next}`,
       " ",
       element("code", {}, statement.text),
     ];
-    return mode === "played"
+    return mode === "interactive"
       ? element("button", { type: "button", class: "go", "data-does": command }, content)
       : element("p", { class: "go" }, content);
   }
   const statusLabels = {
-    waits: messages.waiting,
-    refused: messages.wasAborted,
+    blocked: messages.waiting,
+    aborted: messages.wasAborted,
     done: messages.isDone,
   };
-  const content = [name, `${messages.afterName}${statusLabels[status.tag]}`];
+  const content = [name, `${messages.nameSeparator}${statusLabels[status.tag]}`];
   // A disabled button stays in place, so that it keeps the focus.
-  return mode === "played" && state.choices.length > 0
+  return mode === "interactive" && state.choices.length > 0
     ? element(
         "button",
         { type: "button", class: "go", "data-does": command, "aria-disabled": "true" },
@@ -115,7 +116,9 @@ function renderStepColumn(
       class: ["turn", ...(isLast ? ["now"] : []), ...(isPointOfNoReturn ? ["late"] : [])].join(" "),
     },
     boxes.map((box, participantIndex) => renderLaneBox(box, names[participantIndex] ?? "")),
-    isPointOfNoReturn ? element("span", { class: "too-late" }, messages.late) : undefined,
+    isPointOfNoReturn
+      ? element("span", { class: "too-late" }, messages.pointOfNoReturn)
+      : undefined,
     renderWatchedValues(values, isChanged),
   );
 }

@@ -6,11 +6,12 @@ export function renderControls({ view, state, start }: PlayerState): Markup {
   const { messages } = view;
   const canFail = getRemainingCounts(view, start).broken > 0n;
   const isStart = state.choices.length === 0;
+  // The first argument of each button is its command: "clearest" shows the example interleaving, and "again" restarts.
   return [
     renderControl("clearest", canFail ? messages.showFailure : messages.example),
     renderControl("undo", messages.undo, isStart),
     renderControl("again", messages.startOver, isStart),
-    renderControl("link", messages.link),
+    renderControl("link", messages.copyLink),
   ];
 }
 

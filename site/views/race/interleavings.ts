@@ -1,11 +1,11 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import {
-  getStepsAt,
+  getOutgoingSteps,
   type InterleavingCounts,
   type ResolvedStep,
-} from "@receipts/formats/solver/race-walk.ts";
+} from "@receipts/formats/solver/race-graph.ts";
 
-/** The index of the transaction that runs in each step. */
+/** For each step of an interleaving, the index of the transaction that takes it. */
 export type StepChoices = readonly number[];
 
 /** Returns the steps for these choices, or undefined if a chosen transaction cannot run. */
@@ -16,8 +16,9 @@ export function resolveSteps(
 ): readonly ResolvedStep[] | undefined {
   const steps: ResolvedStep[] = [];
   for (const participantIndex of choices) {
-    const step = getStepsAt(race, steps.at(-1)?.next ?? start).find(
-      (candidate) => candidate.who === participantIndex,
+    // A step's `who` is the index of the transaction that takes it.
+    const step = getOutgoingSteps(race, steps.at(-1)?.nextNode ?? start).find(
+      (candidate) => candidate.participantIndex === participantIndex,
     );
     if (step === undefined) return undefined;
     steps.push(step);
@@ -38,34 +39,41 @@ export type InterleavingIndex = {
 export function indexInterleavings(
   race: Race,
   start: number,
-  remaining: readonly InterleavingCounts[],
+  remainingCounts: readonly InterleavingCounts[],
 ): InterleavingIndex {
-  const countFrom = (node: number) => remaining[node]?.all ?? 0n;
+  const countFrom = (node: number) => remainingCounts[node]?.total ?? 0n;
   return {
     getAt: (number) => {
       const choices: number[] = [];
       let [node, offset] = [start, number];
-      for (let steps = getStepsAt(race, node); steps.length > 0; steps = getStepsAt(race, node)) {
-        const step = steps.find(({ next }) => {
-          if (offset < countFrom(next)) return true;
-          offset -= countFrom(next);
+      for (
+        let steps = getOutgoingSteps(race, node);
+        steps.length > 0;
+        steps = getOutgoingSteps(race, node)
+      ) {
+        const step = steps.find(({ nextNode }) => {
+          if (offset < countFrom(nextNode)) return true;
+          offset -= countFrom(nextNode);
           return false;
         });
         if (step === undefined) throw new Error(`there is no order ${number}`);
-        choices.push(step.who);
-        node = step.next;
+        choices.push(step.participantIndex);
+        node = step.nextNode;
       }
       return choices;
     },
     findFirstWithPrefix: (choices) => {
       let [node, number] = [start, 0n];
       for (const participantIndex of choices) {
-        for (const { who: other, next } of getStepsAt(race, node)) {
-          if (other === participantIndex) {
-            node = next;
+        for (const { participantIndex: stepParticipantIndex, nextNode } of getOutgoingSteps(
+          race,
+          node,
+        )) {
+          if (stepParticipantIndex === participantIndex) {
+            node = nextNode;
             break;
           }
-          number += countFrom(next);
+          number += countFrom(nextNode);
         }
       }
       return number;

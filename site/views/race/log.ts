@@ -10,17 +10,17 @@ export function renderLog({ view, steps }: PlayerState, placeholder = "…"): Ma
   return element(
     "ol",
     {},
-    steps.map(({ who: participantIndex, statement, answers, waits }) =>
+    steps.map(({ participantIndex, statement, responses, isWaiting }) =>
       element(
         "li",
         {},
         element("kbd", {}, `${name(participantIndex)}> ${formatStatement(statement, placeholder)}`),
-        waits ? element("i", {}, messages.waits) : undefined,
-        answers.map((entry) =>
+        isWaiting ? element("i", {}, messages.waits) : undefined,
+        responses.map((entry) =>
           element(
             "samp",
             {},
-            `${entry.who === participantIndex ? "" : `${name(entry.who)}: `}${formatResponse(entry.answer, placeholder)}`,
+            `${entry.participantIndex === participantIndex ? "" : `${name(entry.participantIndex)}: `}${formatResponse(entry.response, placeholder)}`,
           ),
         ),
       ),
@@ -40,16 +40,17 @@ function formatStatement(
 }
 
 function formatResponse(response: RaceResponse, placeholder: string): string {
+  // `refused` is the SQLSTATE of an error, and `done` is the command tag of a statement that succeeded.
   if ("refused" in response) {
-    const { refused, constraint } = response;
-    return `ERROR ${refused}${constraint === undefined ? "" : ` (${constraint})`}`;
+    const { refused: sqlState, constraint } = response;
+    return `ERROR ${sqlState}${constraint === undefined ? "" : ` (${constraint})`}`;
   }
-  const { done, columns = [], rows } = response;
-  if (rows === undefined) return done;
+  const { done: commandTag, columns = [], rows } = response;
+  if (rows === undefined) return commandTag;
   const rowTexts = rows.map((row) =>
     columns.map((column, index) => `${column} = ${formatRaceValue(row[index], placeholder)}`),
   );
-  return [done, ...rowTexts.map((row) => row.join(", "))].join("; ");
+  return [commandTag, ...rowTexts.map((row) => row.join(", "))].join("; ");
 }
 
 export function formatRaceValue(value: RaceValue | undefined, placeholder: string): string {

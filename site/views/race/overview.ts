@@ -1,5 +1,5 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { RenderMode } from "./board.ts";
 import type { StepChoices } from "./interleavings.ts";
@@ -15,9 +15,12 @@ const thumbnailsMax = 40n;
 /** The maximum number of interleavings in the strip. Above it, no overview is drawn. */
 const stripLengthMax = 5000n;
 
-/** Renders all interleavings of the level: a thumbnail for each, or a strip with a slider. */
+/**
+ * Renders an overview of all interleavings at the selected isolation level: a thumbnail for each, or one strip with a
+ * slider.
+ */
 export function renderOverview(playerState: PlayerState, mode: RenderMode): Markup {
-  const { all: total } = getRemainingCounts(playerState.view, playerState.start);
+  const { total } = getRemainingCounts(playerState.view, playerState.start);
   if (total > stripLengthMax) return undefined;
   return total > thumbnailsMax
     ? renderStrip(playerState, total, mode)
@@ -26,18 +29,18 @@ export function renderOverview(playerState: PlayerState, mode: RenderMode): Mark
 
 function renderThumbnails(playerState: PlayerState, total: bigint, mode: RenderMode): Markup {
   const { view, state, start } = playerState;
-  const showsOutcomes = mode === "read" || state.isRevealed;
+  const showsOutcomes = mode === "static" || state.isRevealed;
   const reveal = element(
     "button",
     { type: "button", class: "plain", "data-does": "reveal" },
     view.messages.reveal,
   );
-  const thumbnails = listOutcomes(view.race, start).map((isBroken, number) => {
+  const thumbnails = listOutcomes(view.race, start).map((isFailing, number) => {
     const isOutcomeVisible = showsOutcomes || state.tried.has(BigInt(number));
     return renderThumbnail(playerState, {
       number,
       mode,
-      isBroken: isOutcomeVisible ? isBroken : undefined,
+      isFailing: isOutcomeVisible ? isFailing : undefined,
     });
   });
   return [
@@ -65,20 +68,21 @@ type ThumbnailOptions = {
   readonly number: number;
   readonly mode: RenderMode;
   /** Whether the interleaving breaks a rule, or `undefined` if the reader has not seen its outcome. */
-  readonly isBroken: boolean | undefined;
+  readonly isFailing: boolean | undefined;
 };
 
 function renderThumbnail(
   playerState: PlayerState,
-  { number, mode, isBroken }: ThumbnailOptions,
+  { number, mode, isFailing }: ThumbnailOptions,
 ): Markup {
   const { view, state, start, interleavings, next } = playerState;
   const interleaving = interleavings.getAt(BigInt(number));
-  const [kind, sign, outcomeLabel] = getOutcomeLabels(view, isBroken);
+  const [kind, sign, outcomeLabel] = getOutcomeLabels(view, isFailing);
   const size = { rows: view.names.length, columns: getMaxStepsFrom(view, start) };
   const content = [renderMiniature(interleaving, size), element("span", {}, sign)];
   const label = view.messages.interleavingLabel(String(number + 1), outcomeLabel);
-  if (mode === "read") return element("li", { class: `way ${kind}`, "aria-label": label }, content);
+  if (mode === "static")
+    return element("li", { class: `way ${kind}`, "aria-label": label }, content);
   const matchesChoices = state.choices.every(
     (participantIndex, step) => interleaving[step] === participantIndex,
   );
@@ -98,7 +102,7 @@ function getOutcomeLabels(
   isFailing: boolean | undefined,
 ): readonly [string, string, string] {
   if (isFailing === undefined) return ["untried", "?", messages.notTried];
-  return isFailing ? ["bad", "✕", labels.broken] : ["good", "●", labels.passed];
+  return isFailing ? ["bad", "✕", labels.failureVerdict] : ["good", "●", labels.successVerdict];
 }
 
 type Size = { readonly rows: number; readonly columns: number };
@@ -120,7 +124,7 @@ function renderStrip(playerState: PlayerState, total: bigint, mode: RenderMode):
   const { messages } = view;
   const outcomes = listOutcomes(view.race, start);
   const bars = outcomes
-    .flatMap((broken, index) => (broken ? [`M${index} 0h1v10h-1z`] : []))
+    .flatMap((isFailing, index) => (isFailing ? [`M${index} 0h1v10h-1z`] : []))
     .join("");
   const title = messages.slider(String(total), outcomes.includes(true));
   const currentIndex = Number(interleavings.findFirstWithPrefix(state.choices));
@@ -137,7 +141,7 @@ function renderStrip(playerState: PlayerState, total: bigint, mode: RenderMode):
       element("path", { class: "all", d: `M0 0h${outcomes.length}v10h-${outcomes.length}z` }),
       element("path", { class: "bad", d: bars }),
     ),
-    mode === "read"
+    mode === "static"
       ? undefined
       : element("input", {
           type: "range",

@@ -1,9 +1,9 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import {
-  getStepsAt,
+  getOutgoingSteps,
   type InterleavingCounts,
   type ResolvedStep,
-} from "@receipts/formats/solver/race-walk.ts";
+} from "@receipts/formats/solver/race-graph.ts";
 import type { RaceMessages } from "../../i18n/messages/race.ts";
 import type { RaceLabels, WatchedColumn } from "../../i18n/race-label-types.ts";
 import {
@@ -60,10 +60,11 @@ export type PlayerState = {
   readonly view: RaceView;
   readonly state: RaceState;
   readonly steps: readonly ResolvedStep[];
-  /** The node that the steps lead to. */
+  /** The index of the node in the race's state graph that the steps lead to. */
   readonly node: number;
-  /** The steps that are possible now. Empty at the end. */
+  /** The steps that are possible now. The list is empty when the interleaving is complete. */
   readonly next: readonly ResolvedStep[];
+  /** The index of the node at which the selected isolation level starts. */
   readonly start: number;
   readonly interleavings: InterleavingIndex;
 };
@@ -74,9 +75,9 @@ export function getPlayerState(view: RaceView, state: RaceState): PlayerState {
   const start = getLevel(race, state.level).start;
   const steps = resolveSteps(race, start, state.choices);
   if (steps === undefined) throw new Error(`no order begins with ${state.choices.join(" ")}`);
-  const node = steps.at(-1)?.next ?? start;
+  const node = steps.at(-1)?.nextNode ?? start;
   const interleavings = indexInterleavings(race, start, remainingCounts);
-  return { view, state, steps, node, next: getStepsAt(race, node), start, interleavings };
+  return { view, state, steps, node, next: getOutgoingSteps(race, node), start, interleavings };
 }
 
 export function getLevel(race: Race, index: number): Race["levels"][number] {
@@ -111,8 +112,9 @@ export function getMaxStepsFrom({ race }: RaceView, start: number): number {
 }
 
 /**
- * Returns the best example interleaving: one that breaks a rule, else one with an error, else one with a wait. An
- * outcome's `clearest` field is its simplest interleaving.
+ * Returns the best example interleaving. Prefers one that violates a rule, then one in which a transaction fails with
+ * an error, then one in which a transaction waits for a lock. An outcome's `clearest` field is its simplest
+ * interleaving.
  */
 export function getExampleInterleaving({ race }: RaceView, level: number): StepChoices {
   const { outcomes, start } = getLevel(race, level);
@@ -129,18 +131,20 @@ function findWaitingInterleaving(race: Race, start: number): StepChoices | undef
     { node: start, choices: [] },
   ];
   for (const { node, choices } of paths) {
-    for (const { who: participantIndex, answers, next } of getStepsAt(race, node)) {
+    for (const { participantIndex, responses, nextNode } of getOutgoingSteps(race, node)) {
       const path = [...choices, participantIndex];
-      if (answers.every((response) => response.who !== participantIndex))
-        return [...path, ...getFirstInterleaving(race, next)];
-      if (!visited.has(next)) paths.push({ node: next, choices: path });
-      visited.add(next);
+      if (responses.every((response) => response.participantIndex !== participantIndex))
+        return [...path, ...getFirstInterleaving(race, nextNode)];
+      if (!visited.has(nextNode)) paths.push({ node: nextNode, choices: path });
+      visited.add(nextNode);
     }
   }
   return undefined;
 }
 
 function getFirstInterleaving(race: Race, from: number): StepChoices {
-  const [step] = getStepsAt(race, from);
-  return step === undefined ? [] : [step.who, ...getFirstInterleaving(race, step.next)];
+  const [step] = getOutgoingSteps(race, from);
+  return step === undefined
+    ? []
+    : [step.participantIndex, ...getFirstInterleaving(race, step.nextNode)];
 }

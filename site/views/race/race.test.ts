@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { languages } from "@receipts/formats/site/languages.ts";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
-import { getStepsAt } from "@receipts/formats/solver/race-walk.ts";
+import { getOutgoingSteps } from "@receipts/formats/solver/race-graph.ts";
 import { describe, expect, test } from "vitest";
 import { renderHtml } from "../../markup/html.ts";
 import { resolveSteps, type StepChoices } from "./interleavings.ts";
@@ -22,7 +22,7 @@ function getRace(name: string): Race {
   return match.race;
 }
 
-function play(name: string, choices: StepChoices, level = 0): PlayerState {
+function createPlayerState(name: string, choices: StepChoices, level = 0): PlayerState {
   const view = createRaceView(getRace(name), {
     language: "en",
     run: `race/${name}`,
@@ -32,17 +32,17 @@ function play(name: string, choices: StepChoices, level = 0): PlayerState {
 }
 
 function renderText(playerState: PlayerState, part: (typeof racePartNames)[number]): string {
-  return renderHtml(renderRacePart(part, playerState, "played"))
+  return renderHtml(renderRacePart(part, playerState, "interactive"))
     .replace(/<[^>]*>/g, "")
     .trim();
 }
 
 /** Lists every complete interleaving by trying each possible step. */
 function enumerateInterleavings(race: Race, node: number): readonly StepChoices[] {
-  const steps = getStepsAt(race, node);
+  const steps = getOutgoingSteps(race, node);
   if (steps.length === 0) return [[]];
-  return steps.flatMap(({ who: participantIndex, next }) =>
-    enumerateInterleavings(race, next).map((rest) => [participantIndex, ...rest]),
+  return steps.flatMap(({ participantIndex, nextNode }) =>
+    enumerateInterleavings(race, nextNode).map((rest) => [participantIndex, ...rest]),
   );
 }
 
@@ -62,7 +62,7 @@ test.for(races)("$run: interleaving numbers match a depth-first enumeration", ({
   }
 });
 
-test("rejects choosing a transaction that is blocked, finished or nonexistent", () => {
+test("resolveSteps returns undefined if a chosen transaction is blocked, finished or nonexistent", () => {
   const race = getRace("last-ticket");
   const start = race.levels[0]?.start ?? 0;
   expect(resolveSteps(race, start, [0, 0, 1, 1])).toHaveLength(4);
@@ -71,9 +71,9 @@ test("rejects choosing a transaction that is blocked, finished or nonexistent", 
   expect(resolveSteps(race, start, [2])).toBeUndefined();
 });
 
-describe("the last-ticket race", () => {
+describe("the player for a race in which two buyers compete for the last ticket", () => {
   test("marks the second read as the point after which every interleaving fails", () => {
-    const playerState = play("last-ticket", [0, 1]);
+    const playerState = createPlayerState("last-ticket", [0, 1]);
     expect(buildTimeline(playerState).map(({ isPointOfNoReturn }) => isPointOfNoReturn)).toEqual([
       false,
       true,
@@ -84,9 +84,9 @@ describe("the last-ticket race", () => {
   });
 
   test("shows a blocked statement's result in the step that unblocks it", () => {
-    const playerState = play("last-ticket", [0, 1, 0, 1, 0]);
-    expect(getParticipantStatuses(playerState).map(({ tag }) => tag)).toEqual(["next", "waits"]);
-    const boxes = buildTimeline(play("last-ticket", [0, 1, 0, 1, 0, 0])).map(
+    const playerState = createPlayerState("last-ticket", [0, 1, 0, 1, 0]);
+    expect(getParticipantStatuses(playerState).map(({ tag }) => tag)).toEqual(["next", "blocked"]);
+    const boxes = buildTimeline(createPlayerState("last-ticket", [0, 1, 0, 1, 0, 0])).map(
       ({ boxes: stepBoxes }) => stepBoxes.map((box) => box?.text),
     );
     expect(boxes).toEqual([
@@ -99,8 +99,8 @@ describe("the last-ticket race", () => {
     ]);
   });
 
-  test("changes the committed values only on a commit", () => {
-    const rendered = buildTimeline(play("last-ticket", [0, 0, 0, 0, 1, 1, 1, 1]));
+  test("shows new committed values only in a step that commits", () => {
+    const rendered = buildTimeline(createPlayerState("last-ticket", [0, 0, 0, 0, 1, 1, 1, 1]));
     expect(rendered.map(({ values }) => values.join(" "))).toEqual([
       ...["1 –", "1 –", "1 –"],
       ...["0 ana", "0 ana", "0 ana", "0 ana", "0 ana"],
@@ -108,23 +108,23 @@ describe("the last-ticket race", () => {
     expect(rendered.filter(({ isChanged }) => isChanged)).toHaveLength(1);
   });
 
-  test("reports the outcome at the end, and which transaction was aborted", () => {
-    const [committed, repeatable] = getRace("last-ticket").levels;
-    const simplest = committed?.outcomes[0]?.clearest ?? [];
-    expect(renderText(play("last-ticket", simplest), "says")).toBe(
+  test("reports the outcome of a complete interleaving, including which transaction was aborted", () => {
+    const [readCommitted, repeatableRead] = getRace("last-ticket").levels;
+    const simplest = readCommitted?.outcomes[0]?.clearest ?? [];
+    expect(renderText(createPlayerState("last-ticket", simplest), "says")).toBe(
       "Sold twice. PostgreSQL reported no error.",
     );
-    const aborted = repeatable?.outcomes[0]?.clearest ?? [];
-    expect(renderText(play("last-ticket", aborted, 1), "says")).toMatch(
+    const aborted = repeatableRead?.outcomes[0]?.clearest ?? [];
+    expect(renderText(createPlayerState("last-ticket", aborted, 1), "says")).toMatch(
       /^Sold once\. Ana was aborted: serialization failure \(40001\)\.$/,
     );
   });
 
   test("the headline counts the failing interleavings of the selected isolation level", () => {
-    expect(renderText(play("last-ticket", []), "fact")).toBe(
+    expect(renderText(createPlayerState("last-ticket", []), "fact")).toBe(
       "22 of the 24 interleavings sell the ticket twice. Find the 2 that don’t.",
     );
-    expect(renderText(play("last-ticket", [], 1), "fact")).toBe(
+    expect(renderText(createPlayerState("last-ticket", [], 1), "fact")).toBe(
       "None of the 24 interleavings sells the ticket twice. In 22 of them, PostgreSQL aborts a transaction instead.",
     );
   });
@@ -145,8 +145,10 @@ test('a step box shows a value such as "$&" literally, not as a replacement patt
 });
 
 test("when a lock fixes the race, the example interleaving has a transaction wait for that lock", () => {
-  const { view } = play("last-ticket-for-update", []);
-  const waiting = buildTimeline(play("last-ticket-for-update", getExampleInterleaving(view, 0)));
+  const { view } = createPlayerState("last-ticket-for-update", []);
+  const waiting = buildTimeline(
+    createPlayerState("last-ticket-for-update", getExampleInterleaving(view, 0)),
+  );
   expect(waiting.map(({ boxes }) => boxes.map((box) => box?.text)).slice(0, 4)).toEqual([
     ["sees 1", undefined],
     [undefined, "blocked"],
@@ -156,15 +158,15 @@ test("when a lock fixes the race, the example interleaving has a transaction wai
 });
 
 test.for(races)(
-  "$run renders without missing text in each language, with or without its own labels",
+  "the race $run renders without missing text in each language, with custom or generic labels",
   ({ race, run }) => {
     for (const language of languages) {
       for (const name of [run, "race/nobody-wrote-of-this"]) {
         const view = createRaceView(race, { language, run: name, document: "#" });
         for (const [level, { outcomes }] of race.levels.entries()) {
           for (const { clearest: simplest } of outcomes) {
-            for (const upTo of [0, 1, simplest.length]) {
-              const choices = simplest.slice(0, upTo);
+            for (const stepCount of [0, 1, simplest.length]) {
+              const choices = simplest.slice(0, stepCount);
               const playerState = getPlayerState(view, {
                 level,
                 choices,

@@ -1,6 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { countInterleavings } from "@receipts/formats/solver/race-walk.ts";
+import { countInterleavings } from "@receipts/formats/solver/race-graph.ts";
 import { raceMessages } from "../../i18n/messages/race.ts";
 import { getRaceLabels } from "../../i18n/messages/race-labels.ts";
 import { findChangingColumns, type RaceView } from "./race-view.ts";
@@ -8,6 +8,7 @@ import { findChangingColumns, type RaceView } from "./race-view.ts";
 export type RaceViewOptions = {
   readonly language: Language;
   readonly run: string;
+  /** The URL of the race's result on the run's page. */
   readonly document: string;
 };
 
@@ -19,16 +20,16 @@ export function createRaceView(
   const messages = raceMessages[language];
   const rule = race.rules.map(({ name }) => name).join("; ");
   const labels = getRaceLabels(language, run) ?? {
-    failing: messages.failing,
-    broken: messages.broken(rule),
-    passed: messages.passed(rule),
+    failurePhrase: messages.failing,
+    failureVerdict: messages.ruleViolated(rule),
+    successVerdict: messages.ruleHolds(rule),
   };
   return {
     race,
     messages,
     labels,
     names: race.transactions.map((name) => name.slice(0, 1).toUpperCase() + name.slice(1)),
-    watchedColumns: labels.watched ?? findChangingColumns(race),
+    watchedColumns: labels.watchedColumns ?? findChangingColumns(race),
     remainingCounts: countInterleavings(race),
     documentUrl,
   };

@@ -6,26 +6,29 @@ import { getParticipantStatuses } from "./timeline.ts";
 /** Renders how many interleavings break the rule, with links to those numbers in the result. */
 export function renderHeadline({ view, state }: PlayerState, mode: RenderMode): Markup {
   const { messages, race, labels } = view;
-  const { orders, broken, outcomes } = getLevel(race, state.level);
-  if (orders === null || broken === null) return undefined;
-  const totalFigure = renderFigureLink(view, `/levels/${state.level}/orders`, orders);
-  const [failing, passing] = [BigInt(broken), BigInt(orders) - BigInt(broken)];
+  // The counts are null if the search was incomplete.
+  const { orders: totalCount, broken: failingCount, outcomes } = getLevel(race, state.level);
+  if (totalCount === null || failingCount === null) return undefined;
+  const totalFigure = renderFigureLink(view, `/levels/${state.level}/orders`, totalCount);
+  const [failing, passing] = [BigInt(failingCount), BigInt(totalCount) - BigInt(failingCount)];
   const strong = (parts: readonly Markup[]) => element("b", {}, ...parts);
   if (failing > 0n) {
-    const failingFigure = renderFigureLink(view, `/levels/${state.level}/broken`, broken);
-    const { one, many } = labels.failing;
-    const hasFewPassing = mode === "played" && passing > 0n && passing < 10n;
+    const failingFigure = renderFigureLink(view, `/levels/${state.level}/broken`, failingCount);
+    const { one, many } = labels.failurePhrase;
+    const hasFewPassing = mode === "interactive" && passing > 0n && passing < 10n;
     return [
       strong(messages.someFail<Markup>(failingFigure, totalFigure, failing === 1n ? one : many)),
-      hasFewPassing ? [messages.space, messages.findPassing(passing)] : undefined,
+      hasFewPassing ? [messages.sentenceSeparator, messages.findPassing(passing)] : undefined,
     ];
   }
   const abortedCount = outcomes
-    .filter(({ ends }) => ends.some((end) => end !== "ok"))
+    .filter(({ ends: finalStatuses }) => finalStatuses.some((end) => end !== "ok"))
     .reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   return [
-    strong(messages.noneFails<Markup>(totalFigure, labels.failing.one)),
-    abortedCount > 0n ? [messages.space, messages.someAborted(abortedCount)] : undefined,
+    strong(messages.noneFails<Markup>(totalFigure, labels.failurePhrase.one)),
+    abortedCount > 0n
+      ? [messages.sentenceSeparator, messages.someAborted(abortedCount)]
+      : undefined,
   ];
 }
 
@@ -39,65 +42,67 @@ export function renderRaceStatus(playerState: PlayerState): Markup {
   if (next.length === 0) return renderOutcome(playerState);
   const { messages, names, labels } = view;
   if (steps.length === 0)
-    return messages.instructions(
-      next.map(({ who: participantIndex }) => names[participantIndex] ?? ""),
-    );
+    return messages.instructions(next.map(({ participantIndex }) => names[participantIndex] ?? ""));
   const waitingIndexes = getParticipantStatuses(playerState).flatMap(({ tag }, participantIndex) =>
-    tag === "waits" ? [participantIndex] : [],
+    tag === "blocked" ? [participantIndex] : [],
   );
   const waitMessages = waitingIndexes.map(
-    (participantIndex) => `${messages.waitsFor(names[participantIndex] ?? "")}${messages.space}`,
+    (participantIndex) =>
+      `${messages.waitsFor(names[participantIndex] ?? "")}${messages.sentenceSeparator}`,
   );
-  const { all, broken } = getRemainingCounts(view, playerState.node);
-  if (broken === all) {
+  const { total, broken } = getRemainingCounts(view, playerState.node);
+  if (broken === total) {
     return [
-      mark("bad", messages.tooLate),
-      messages.space,
+      renderVerdict("bad", messages.tooLate),
+      messages.sentenceSeparator,
       ...waitMessages,
-      messages.allLeftFail(all, labels.failing),
+      messages.allRemainingFail(total, labels.failurePhrase),
     ];
   }
   if (broken === 0n) {
     return [
-      mark("good", messages.safe),
-      messages.space,
+      renderVerdict("good", messages.safe),
+      messages.sentenceSeparator,
       ...waitMessages,
-      messages.noneLeftFails(labels.failing),
+      messages.noRemainingFails(labels.failurePhrase),
     ];
   }
-  return [...waitMessages, messages.someLeftFail(broken, all, labels.failing)];
+  return [...waitMessages, messages.someRemainingFail(broken, total, labels.failurePhrase)];
 }
 
 function renderOutcome(playerState: PlayerState): Markup {
   const { view, steps, node } = playerState;
   const { messages, names, labels, race } = view;
-  const isBroken = getRemainingCounts(view, node).broken > 0n;
-  const errors = steps.flatMap(({ answers }) =>
-    answers.flatMap(({ who: participantIndex, answer }) =>
-      "refused" in answer
+  const isFailing = getRemainingCounts(view, node).broken > 0n;
+  // An error response has its SQLSTATE in `refused`.
+  const errors = steps.flatMap(({ responses }) =>
+    responses.flatMap(({ participantIndex, response }) =>
+      "refused" in response
         ? [
             messages.aborted(
               names[participantIndex] ?? "",
-              messages.errorNames[answer.refused] ?? messages.otherError,
-              answer.refused,
+              messages.errorNames[response.refused] ?? messages.otherError,
+              response.refused,
             ),
           ]
         : [],
     ),
   );
   const end = race.nodes[node];
-  const ends = end === undefined || Array.isArray(end) ? [] : end.ends;
-  const stuckMessages = ends.flatMap((outcome, participantIndex) =>
+  const finalStatuses = end === undefined || Array.isArray(end) ? [] : end.ends;
+  const stuckMessages = finalStatuses.flatMap((outcome, participantIndex) =>
     outcome === "waits" ? [messages.stuck(names[participantIndex] ?? "")] : [],
   );
   const details = [...errors, ...stuckMessages];
   return [
-    isBroken ? mark("bad", labels.broken) : mark("good", labels.passed),
-    messages.space,
-    (details.length === 0 ? [messages.noError] : details).join(messages.space),
+    isFailing
+      ? renderVerdict("bad", labels.failureVerdict)
+      : renderVerdict("good", labels.successVerdict),
+    messages.sentenceSeparator,
+    (details.length === 0 ? [messages.noError] : details).join(messages.sentenceSeparator),
   ];
 }
 
-function mark(verdict: "good" | "bad", text: string): Markup {
+function renderVerdict(verdict: "good" | "bad", text: string): Markup {
   return element("strong", { class: `mark ${verdict}` }, text);
 }

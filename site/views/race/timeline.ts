@@ -3,7 +3,7 @@ import {
   type CommittedTable,
   getCommittedTables,
   type ResolvedStep,
-} from "@receipts/formats/solver/race-walk.ts";
+} from "@receipts/formats/solver/race-graph.ts";
 import type { StatementLabels } from "../../i18n/messages/race.ts";
 import type { WatchedColumn } from "../../i18n/race-label-types.ts";
 import { getLevel, getRemainingCounts, type PlayerState, type RaceView } from "./race-view.ts";
@@ -28,20 +28,24 @@ export type TimelineStep = {
 /** The status of one transaction. */
 export type ParticipantStatus =
   | { readonly tag: "next"; readonly step: ResolvedStep }
-  | { readonly tag: "waits" | "done" | "refused" };
+  | { readonly tag: "blocked" | "done" | "aborted" };
 
 /** Returns the boxes and values of each step. A blocked statement's result appears in the step that unblocks it. */
 export function buildTimeline({ view, state, steps, start }: PlayerState): readonly TimelineStep[] {
   const { messages, race, watchedColumns } = view;
   const pendingStatements: (RaceStatement | undefined)[] = race.transactions.map(() => undefined);
-  // A level without counts was searched incompletely, so its nodes omit interleavings that may satisfy the rule. In
-  // that case no step is marked as the point of no return.
-  let isDoomed = getLevel(race, state.level).orders === null || alwaysFails(view, start);
+  // An isolation level whose interleaving count (`orders`) is null was searched incompletely, so its state graph omits
+  // interleavings that may satisfy the rule. In that case no step is marked as the point of no return.
+  let isPastPointOfNoReturn =
+    getLevel(race, state.level).orders === null || alwaysFails(view, start);
   let previousValues = formatWatchedValues(watchedColumns, getCommittedTables(race, race.initial));
   return steps.map((step) => {
-    pendingStatements[step.who] = step.statement;
+    // `who` is the index of a transaction, and `answers` lists PostgreSQL's responses in this step.
+    pendingStatements[step.participantIndex] = step.statement;
     const boxes = race.transactions.map((_, participantIndex): StepBox | undefined => {
-      const answer = step.answers.find((entry) => entry.who === participantIndex)?.answer;
+      const answer = step.responses.find(
+        (entry) => entry.participantIndex === participantIndex,
+      )?.response;
       const statement = pendingStatements[participantIndex];
       if (statement === undefined) return undefined;
       if (answer === undefined) return { kind: "waits", text: messages.waits };
@@ -51,15 +55,15 @@ export function buildTimeline({ view, state, steps, start }: PlayerState): reado
     const values = formatWatchedValues(watchedColumns, step.committed);
     const isChanged = values.some((value, index) => value !== previousValues[index]);
     previousValues = values;
-    const isPointOfNoReturn = !isDoomed && alwaysFails(view, step.next);
-    isDoomed ||= isPointOfNoReturn;
+    const isPointOfNoReturn = !isPastPointOfNoReturn && alwaysFails(view, step.nextNode);
+    isPastPointOfNoReturn ||= isPointOfNoReturn;
     return { boxes, values, isChanged, isPointOfNoReturn };
   });
 }
 
 function alwaysFails(view: RaceView, node: number): boolean {
-  const { all, broken } = getRemainingCounts(view, node);
-  return all === broken;
+  const { total, broken } = getRemainingCounts(view, node);
+  return total === broken;
 }
 
 /** Returns each transaction's next step, or the reason why it has none. */
@@ -69,27 +73,28 @@ export function getParticipantStatuses({
   next,
 }: PlayerState): readonly ParticipantStatus[] {
   return view.race.transactions.map((_, participantIndex) => {
-    const step = next.find((entry) => entry.who === participantIndex);
+    const step = next.find((entry) => entry.participantIndex === participantIndex);
     if (step !== undefined) return { tag: "next", step };
-    const last = steps.findLast((entry) => entry.who === participantIndex);
+    const last = steps.findLast((entry) => entry.participantIndex === participantIndex);
     const answers = steps.flatMap((entry) =>
-      entry.answers.filter((response) => response.who === participantIndex),
+      entry.responses.filter((response) => response.participantIndex === participantIndex),
     );
-    const sentCount = steps.filter((entry) => entry.who === participantIndex).length;
-    if (last !== undefined && answers.length < sentCount) return { tag: "waits" };
+    const sentCount = steps.filter((entry) => entry.participantIndex === participantIndex).length;
+    if (last !== undefined && answers.length < sentCount) return { tag: "blocked" };
     const lastCommitIndex = answers.findLastIndex(
-      ({ answer }) => "done" in answer && /^commit/i.test(answer.done),
+      ({ response }) => "done" in response && /^commit/i.test(response.done),
     );
-    const lastErrorIndex = answers.findLastIndex(({ answer }) => "refused" in answer);
-    return { tag: lastErrorIndex > lastCommitIndex ? "refused" : "done" };
+    const lastErrorIndex = answers.findLastIndex(({ response }) => "refused" in response);
+    return { tag: lastErrorIndex > lastCommitIndex ? "aborted" : "done" };
   });
 }
 
-function createStepBox(view: RaceView, statement: RaceStatement, answer: RaceResponse): StepBox {
-  if ("refused" in answer) return { kind: "refused", text: view.messages.isAborted };
+function createStepBox(view: RaceView, statement: RaceStatement, response: RaceResponse): StepBox {
+  // An error response has its SQLSTATE in `refused`. A successful one has its command tag in `done`.
+  if ("refused" in response) return { kind: "refused", text: view.messages.isAborted };
   const label = getStatementLabel(view, statement);
-  const values = answer.rows?.flat().map(formatValue);
-  const isEmptyResult = values === undefined ? / 0$/.test(answer.done) : values.length === 0;
+  const values = response.rows?.flat().map(formatValue);
+  const isEmptyResult = values === undefined ? / 0$/.test(response.done) : values.length === 0;
   const template = isEmptyResult ? label.noRows : label.done;
   return {
     kind: getStatementKind(statement),
@@ -114,7 +119,7 @@ function getStatementKind({ text }: RaceStatement): StepBox["kind"] {
   return /^\s*(select|with|show|table|values)\b/i.test(text) ? "reads" : "writes";
 }
 
-/** Returns the content of each watched column as a short text. */
+/** Formats the committed values of each watched column (a table column that the player displays) as a short text. */
 export function formatWatchedValues(
   watched: readonly WatchedColumn[],
   tables: readonly CommittedTable[],

@@ -5,7 +5,7 @@ import { getDownloadSize } from "../../islands/database/files.ts";
 /** The download progress of the database, in published (gzipped) bytes. */
 export type DownloadProgress = { readonly received: number; readonly total: number };
 
-/** The raw files for the next worker, and the compiled form for this one. */
+/** The uncompiled files, which can be passed to another worker, and the compiled files for this worker. */
 type ReadyFiles = { readonly files: LoadedFiles; readonly engineFiles: EngineFiles };
 
 /**

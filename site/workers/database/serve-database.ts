@@ -6,8 +6,11 @@ import { compileEngineFiles, loadDatabaseFiles } from "./load-files.ts";
 
 export type DatabaseHandlers<Database, Call, Result> = {
   /** Starts the database and reports its progress. */
-  readonly open: (from: EngineFiles, onStage: (stage: DatabaseStage) => void) => Promise<Database>;
-  readonly handleCall: (opened: Database, call: Call) => Promise<Result>;
+  readonly open: (
+    engineFiles: EngineFiles,
+    onStage: (stage: DatabaseStage) => void,
+  ) => Promise<Database>;
+  readonly handleCall: (database: Database, call: Call) => Promise<Result>;
 };
 
 /** Runs a database in this worker. The `open` call loads and starts it, and later calls go to `handleCall`. */
@@ -18,12 +21,12 @@ export function serveDatabase<Database, Call extends { readonly tag: string }, R
   let opened: { readonly database: Database } | undefined;
 
   const start = async (
-    from: DatabaseFiles | LoadedFiles,
+    sourceFiles: DatabaseFiles | LoadedFiles,
     onStage: (stage: DatabaseStage) => void,
   ): Promise<LoadedFiles> => {
-    const { files, engineFiles } = isPublished(from)
-      ? await loadDatabaseFiles(from, (loaded) => onStage({ tag: "loading", ...loaded }))
-      : { files: from, engineFiles: await compileEngineFiles(from) };
+    const { files, engineFiles } = needsDownload(sourceFiles)
+      ? await loadDatabaseFiles(sourceFiles, (loaded) => onStage({ tag: "loading", ...loaded }))
+      : { files: sourceFiles, engineFiles: await compileEngineFiles(sourceFiles) };
     opened = { database: await open(engineFiles, onStage) };
     return files;
   };
@@ -39,6 +42,6 @@ function isOpenCall(call: OpenCall | { readonly tag: string }): call is OpenCall
   return call.tag === "open";
 }
 
-function isPublished(from: DatabaseFiles | LoadedFiles): from is DatabaseFiles {
-  return "address" in from.engine;
+function needsDownload(sourceFiles: DatabaseFiles | LoadedFiles): sourceFiles is DatabaseFiles {
+  return "address" in sourceFiles.engine;
 }

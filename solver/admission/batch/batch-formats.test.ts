@@ -67,7 +67,7 @@ test.each([
   expect(result.ok ? "" : result.printed).toContain(message);
 });
 
-test("an amount of 0 or less fails the ledger's requirement and is not queued for the next batch", async () => {
+test("an operation that fails an input rule (amount above 0) is rejected and is not queued for the next batch", async () => {
   const result = await admit({
     sources,
     batch: { path: "batch", text: "id,source,target,amount\na,A,C,-40\nb,A,C,0\nc,A,C,500\n" },

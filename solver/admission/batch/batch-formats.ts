@@ -17,12 +17,12 @@ export function createBatchReader(
 ): BatchReader {
   return (text, onOperation) => {
     const content = stripByteOrderMark(text);
-    const start = content.trimStart();
-    if (start.startsWith("["))
+    const trimmedText = content.trimStart();
+    if (trimmedText.startsWith("["))
       return readJsonBatch(text, withScaledAmounts(program, options, onOperation));
-    if (start === "" || /^\s*["\d-]*$/.test(content.slice(0, 100)))
+    if (trimmedText === "" || /^\s*["\d-]*$/.test(content.slice(0, 100)))
       return readBatch(text, () => {});
-    if (!start.startsWith("{"))
+    if (!trimmedText.startsWith("{"))
       return readTableBatch(program, { path, text }, onOperation, options);
     if (isOtherJsonDocument(content)) return readBatch(text, () => {});
     return readJsonLines({ path, text: content }, withScaledAmounts(program, options, onOperation));
@@ -39,24 +39,27 @@ function withScaledAmounts(
 ): OperationCallback {
   const { scale = 0 } = options;
   if (scale === 0) return onOperation;
-  const byOperation = findAmountFieldsByOperation(program, options);
-  return (operation, errorAt) => {
-    const amounts = byOperation.get(operation.operation) ?? new Set();
+  const amountFieldsByOperation = findAmountFieldsByOperation(program, options);
+  return (operation, createError) => {
+    const amounts = amountFieldsByOperation.get(operation.operation) ?? new Set();
     const input = toMinorUnits(operation.input, { amounts, scale }, (pointer, reason) =>
-      errorAt(`/input${pointer}`, reason),
+      createError(`/input${pointer}`, reason),
     );
-    onOperation({ ...operation, input }, errorAt);
+    onOperation({ ...operation, input }, createError);
   };
 }
 
 /** Returns whether the text is some other JSON document rather than JSON Lines of operations. */
 function isOtherJsonDocument(text: string): boolean {
   const end = text.indexOf("\n");
-  const first = readExactJson(end === -1 ? text : text.slice(0, end));
-  return !first.ok || !(first.value instanceof Map) || !first.value.has("operation");
+  const firstLine = readExactJson(end === -1 ? text : text.slice(0, end));
+  return !firstLine.ok || !(firstLine.value instanceof Map) || !firstLine.value.has("operation");
 }
 
-/** Reads JSON Lines. Each line is parsed as a batch of one, so errors are worded as for arrays. */
+/**
+ * Reads JSON Lines. Each line is parsed as an array with one operation, so that its error messages match those for a
+ * JSON array.
+ */
 function readJsonLines(
   { path, text }: Source,
   onOperation: OperationCallback,

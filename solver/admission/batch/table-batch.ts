@@ -64,7 +64,7 @@ export function readTableBatch(
   const header = findHeader(text, (cells) => isHeaderRow(cells, inputs));
   if (!("heading" in header)) throw createHeaderError(path, header, inputs);
   const names = normalizeColumnNames(path, header, { inputs, ignored: options.ignoreColumn ?? [] });
-  const rows = createRowIterator(source, header);
+  const forEachRow = createRowIterator(source, header);
   const fields = [...inputs.values()].flatMap((struct) => struct.fields);
   const findColumnsOfType = (tags: readonly string[]): readonly number[] =>
     names.flatMap((name, index) =>
@@ -76,38 +76,48 @@ export function readTableBatch(
         : [],
     );
   const numericColumns = findColumnsOfType(["Int", "Float64"]);
-  const style = inferNumberStyle(rows, numericColumns, { ...options, separator: header.separator });
+  const style = inferNumberStyle(forEachRow, numericColumns, {
+    ...options,
+    separator: header.separator,
+  });
   const columns = mapColumnsByOperation(program, { header, names, inputs, style, options });
   const [idColumn, operationColumn] = [names.indexOf("id"), names.indexOf("operation")];
-  const totals = createTotalRowDetector(path, rows, {
+  const totalRowDetector = createTotalRowDetector(path, forEachRow, {
     numeric: numericColumns,
     textual: findColumnsOfType(["String"]),
     style,
   });
   const rowById = new Map<string, number>();
-  rows((cells, row) => {
-    const rowError: RowErrorFactory = (reason, hint) =>
+  forEachRow((cells, row) => {
+    const createRowError: RowErrorFactory = (reason, hint) =>
       createInputError(`${path}: row ${row}: ${reason}.`, hint);
-    totals.check(cells, row);
-    const id = cells[idColumn]?.trim() || getDefaultId(row, options, rowError);
+    totalRowDetector.checkRow(cells, row);
+    const id = cells[idColumn]?.trim() || getDefaultId(row, options, createRowError);
     const earlierRow = rowById.get(id);
     if (earlierRow !== undefined) {
-      throw rowError(`the id ${quoteInput(id)} is already used in row ${earlierRow}`);
+      throw createRowError(`the id ${quoteInput(id)} is already used in row ${earlierRow}`);
     }
     rowById.set(id, row);
-    const operation = resolveOperation(cells[operationColumn]?.trim() ?? "", inputs, rowError);
-    const { input, blank } = buildInput(cells, columns.get(operation) ?? [], {
+    const operation = resolveOperation(
+      cells[operationColumn]?.trim() ?? "",
+      inputs,
+      createRowError,
+    );
+    const { input, blankColumn } = buildInput(cells, columns.get(operation) ?? [], {
       types,
-      rowError,
+      rowError: createRowError,
     });
-    if (blank !== undefined && hasEmptyKey(program, { operation, input, types })) {
-      throw rowError(`the column ${quoteInput(blank)} is empty`, "A key must not be empty.");
+    if (blankColumn !== undefined && hasEmptyKey(program, { operation, input, types })) {
+      throw createRowError(
+        `the column ${quoteInput(blankColumn)} is empty`,
+        "A key must not be empty.",
+      );
     }
     onOperation({ id, operation, input }, (pointer, message, hint) =>
-      rowError(`${pointer.replace(/^\/(?:input\/?)?/, "") || "input"}: ${message}`, hint),
+      createRowError(`${pointer.replace(/^\/(?:input\/?)?/, "") || "input"}: ${message}`, hint),
     );
   });
-  totals.checkLast();
+  totalRowDetector.checkLastRow();
   return undefined;
 }
 
@@ -131,8 +141,8 @@ function isHeaderRow(cells: readonly string[], inputs: InputStructs): boolean {
 
 function createHeaderError(path: string, problem: TableProblem, inputs: InputStructs): InputError {
   if (problem.code === "quote") return createQuoteError(path, problem.row);
-  const { row = 1, found = [] } = problem.code === "heading" ? problem : {};
-  const quotedCells = found.map((cell) => quoteInput(cell.slice(0, 60))).join(", ");
+  const { row = 1, found: firstRowCells = [] } = problem.code === "heading" ? problem : {};
+  const quotedCells = firstRowCells.map((cell) => quoteInput(cell.slice(0, 60))).join(", ");
   return createInputError(
     `${path}: row ${row}: the file looks like CSV, but no header row matches the fields of an operation; it starts with ${quotedCells}.`,
     `A batch is a JSON array, or CSV with one column per field: ${formatFields(inputs)}.`,
@@ -215,60 +225,67 @@ function mapColumnsByOperation(
 function getDefaultId(
   row: number,
   { batchNumber = 1, requiresIds }: BatchOptions,
-  rowError: RowErrorFactory,
+  createRowError: RowErrorFactory,
 ): string {
   if (requiresIds !== true) {
     return batchNumber === 1 ? `row ${row}` : `row ${row} of batch ${batchNumber}`;
   }
-  throw rowError(
+  throw createRowError(
     "the operation has no id",
     'Add an "id" column. Ids keep a retried batch from being applied twice.',
   );
 }
 
-function resolveOperation(cell: string, inputs: InputStructs, rowError: RowErrorFactory): string {
+function resolveOperation(
+  cell: string,
+  inputs: InputStructs,
+  createRowError: RowErrorFactory,
+): string {
   if (inputs.has(cell)) return cell;
   const names = [...inputs.keys()];
-  const [only, other] = names;
-  if (cell === "" && only !== undefined && other === undefined) return only;
+  const [firstName, secondName] = names;
+  if (cell === "" && firstName !== undefined && secondName === undefined) return firstName;
   if (cell === "")
-    throw rowError(
+    throw createRowError(
       `the operation is missing; add an "operation" column with one of: ${names.join(", ")}`,
     );
   return names.find((name) => normalizeName(name) === normalizeName(cell)) ?? cell;
 }
 
-/** Builds an operation's input. `blank` is the first required text column that is blank. */
+/** Builds an operation's input from a row. `blankColumn` is the name of the first required text column that is blank. */
 function buildInput(
   cells: readonly string[],
   columns: readonly Column[],
-  { types, rowError }: { readonly types: ValueTypes; readonly rowError: RowErrorFactory },
-): { readonly input: ExactJson; readonly blank: string | undefined } {
+  {
+    types,
+    rowError: createRowError,
+  }: { readonly types: ValueTypes; readonly rowError: RowErrorFactory },
+): { readonly input: ExactJson; readonly blankColumn: string | undefined } {
   const input = new Map<string, ExactJson>();
-  let blank: string | undefined;
+  let blankColumn: string | undefined;
   for (const { index, name, field, style } of columns) {
     const cell = cells[index] ?? "";
     if (isBlank(cell) && (field === undefined || field.default !== undefined)) continue;
-    if (field === undefined) throw createUnknownFieldError(name, index, rowError);
+    if (field === undefined) throw createUnknownFieldError(name, index, createRowError);
     const parsed = readCell(cell, field.type, types, style);
-    if (!parsed.ok) throw rowError(`column ${quoteInput(name)}: ${parsed.error}`);
+    if (!parsed.ok) throw createRowError(`column ${quoteInput(name)}: ${parsed.error}`);
     if (parsed.value !== undefined) input.set(field.name, parsed.value);
-    if (parsed.value === cell && isBlank(cell)) blank ??= name;
+    if (parsed.value === cell && isBlank(cell)) blankColumn ??= name;
   }
-  return { input, blank };
+  return { input, blankColumn };
 }
 
 function createUnknownFieldError(
   name: string,
   index: number,
-  rowError: RowErrorFactory,
+  createRowError: RowErrorFactory,
 ): InputError {
   return name === ""
-    ? rowError(
+    ? createRowError(
         `column ${index + 1} has a value but no name`,
         'Pass --ignore-column "" to ignore it.',
       )
-    : rowError(`this operation has no field ${quoteInput(name)}`);
+    : createRowError(`this operation has no field ${quoteInput(name)}`);
 }
 
 /**
@@ -282,6 +299,8 @@ function hasEmptyKey(
   const handler = handlers.get(operation);
   const parsed = handler && valueFromJson(input, handler.input, types);
   if (parsed?.ok !== true) return false;
-  const rows = specification.operations.get(operation)?.rows ?? [];
-  return rows.some(({ key }) => isBlank(asKeyString(evaluation.call(key, parsed.value))));
+  const declaredEffects = specification.operations.get(operation)?.declaredEffects ?? [];
+  return declaredEffects.some(({ key }) =>
+    isBlank(asKeyString(evaluation.call(key, parsed.value))),
+  );
 }

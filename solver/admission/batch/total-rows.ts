@@ -11,22 +11,26 @@ type ColumnKinds = {
   readonly style: Omit<NumberStyle, "scale">;
 };
 
-/** Enough decimal places to add the cells of any accepted scale exactly. */
+/**
+ * The number of decimal places used for summing. It is large enough that the sum is exact for every supported
+ * `--scale`.
+ */
 const sumScale = 18;
 
 /**
- * Detects a spreadsheet's row of sums, which would repeat the whole batch as one operation. The label alone
- * is no proof, because "total" can be an id or a key. Both checks throw an `InputError`.
+ * Detects a spreadsheet's totals row, which would otherwise be read as one operation that repeats the whole batch. A
+ * label such as "total" is not enough to identify that row, because it can also be an id or a key. Both checks throw
+ * an `InputError`.
  */
 export function createTotalRowDetector(
   path: string,
-  rows: RowIterator,
+  forEachRow: RowIterator,
   { numeric, textual, style }: ColumnKinds,
 ): {
-  /** Rejects a row whose only text is a label outside the input fields. */
-  readonly check: (cells: readonly string[], row: number) => void;
-  /** Rejects a labelled last row that contains the sum of the rows above it. */
-  readonly checkLast: () => void;
+  /** Rejects a row whose only non-numeric cell is a totals label, in a column that is not a text field of the input. */
+  readonly checkRow: (cells: readonly string[], row: number) => void;
+  /** Rejects the last row if it has a totals label and contains the sum of the rows above it. */
+  readonly checkLastRow: () => void;
 } {
   let lastTotalRow: { readonly label: string; readonly row: number } | undefined;
   const createTotalRowError = (label: string, row: number): InputError =>
@@ -34,10 +38,10 @@ export function createTotalRowDetector(
       `${path}: row ${row}: ${quoteInput(label)} looks like a row of totals, not an operation.`,
       "Delete the row.",
     );
-  const isSum = (column: number, lastRow: number): boolean => {
-    const decimalMark = style.mark() ?? style.usualMark;
+  const isSumOfRowsAbove = (column: number, lastRow: number): boolean => {
+    const decimalMark = style.mark() ?? style.defaultMark;
     let [sumAbove, lastRowValue] = [0n, 0n];
-    rows((cells, row) => {
+    forEachRow((cells, row) => {
       const parsed = parseScaledNumber(cells[column] ?? "", {
         scale: sumScale,
         point: decimalMark,
@@ -48,21 +52,21 @@ export function createTotalRowDetector(
     return lastRowValue !== 0n && lastRowValue === sumAbove;
   };
   return {
-    check: (cells, row) => {
+    checkRow: (cells, row) => {
       const labelColumn = cells.findIndex((cell) => !isBlank(cell));
       const label = cells[labelColumn] ?? "";
       lastTotalRow = isTotalLabel(label) ? { label, row } : undefined;
       if (lastTotalRow === undefined) return;
-      const isOnlyText = cells.every(
+      const isLabelTheOnlyText = cells.every(
         (cell, column) => column === labelColumn || numeric.includes(column) || isBlank(cell),
       );
-      if (isOnlyText && textual.length > 0 && !textual.includes(labelColumn))
+      if (isLabelTheOnlyText && textual.length > 0 && !textual.includes(labelColumn))
         throw createTotalRowError(label, row);
     },
-    checkLast: () => {
+    checkLastRow: () => {
       const row = lastTotalRow?.row;
       if (lastTotalRow === undefined || row === undefined) return;
-      if (numeric.some((column) => isSum(column, row)))
+      if (numeric.some((column) => isSumOfRowsAbove(column, row)))
         throw createTotalRowError(lastTotalRow.label, row);
     },
   };

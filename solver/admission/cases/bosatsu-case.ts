@@ -2,8 +2,9 @@ import type { Source } from "../../bosatsu/tree/source.ts";
 import type { CaseProperty, KnownAnswer } from "./known-answers.ts";
 
 /**
- * Returns a case as a Bosatsu program: the ledger with its limits, the specification, and a handler whose guard checks
- * the same limits. `name` prefixes the packages, so that several cases can be compiled together.
+ * Generates the Bosatsu sources for a known-answer test case: the ledger with its limits, the specification, and a
+ * handler whose guard checks the same limits. `name` prefixes the packages, so that several cases can be compiled
+ * together.
  */
 export function generateCaseSources(name: string, { problem }: KnownAnswer): readonly Source[] {
   const { bounds, properties } = problem;
@@ -17,10 +18,10 @@ export function generateCaseSources(name: string, { problem }: KnownAnswer): rea
       kind === "at_least" ? `limit_${index}(key) <= balance` : `balance <= limit_${index}(key)`;
     return key === undefined ? check : `not(key.eq_String(${quote(key)})).or(${check})`;
   });
-  const names = bounds.map((_, index) => `, limit_${index}`).join("");
+  const limitNameList = bounds.map((_, index) => `, limit_${index}`).join("");
   const ledger = `package ${name}/Ledger
 
-export (Transfer(), opening, balance_of, permits${names})
+export (Transfer(), opening, balance_of, permits${limitNameList})
 
 struct Transfer(source: String, target: String, amount: Int)
 
@@ -37,7 +38,7 @@ def operator <=(left: Int, right: Int) -> Bool:
 ${limits.join("\n\n")}
 
 def keeps_limits(key: String, balance: Int) -> Bool:
-  ${["key.eq_String(key)", "balance <= balance", ...limitChecks].reduce((all, one) => `${all}.and(${one})`)}
+  ${["key.eq_String(key)", "balance <= balance", ...limitChecks].reduce((conjunction, condition) => `${conjunction}.and(${condition})`)}
 
 def permits(state: Dict[String, Int], Transfer(source, target, amount): Transfer) -> Bool:
   if source.eq_String(target): True
@@ -68,7 +69,7 @@ def permits(state: Dict[String, Int], Transfer(source, target, amount): Transfer
   const specification = `package ${name}/Spec
 
 from Yichus/Spec import ${["Spec", "Operation", "Dec", "Inc", "Entries", ...usedImports].join(", ")}
-from ${name}/Ledger import Transfer, opening${names}
+from ${name}/Ledger import Transfer, opening${limitNameList}
 
 export spec
 exposes Yichus/Spec
@@ -151,7 +152,7 @@ function formatPredicate(property: CaseProperty): string {
     case "mod": {
       const remainder = `${sum}.mod_Int(${property.m})`;
       const comparisons = property.in.map((allowed) => `${remainder}.eq_Int(${allowed})`);
-      return `balances -> ${comparisons.reduce((any, comparison) => `${any}.or(${comparison})`, "False")}`;
+      return `balances -> ${comparisons.reduce((disjunction, comparison) => `${disjunction}.or(${comparison})`, "False")}`;
     }
   }
 }

@@ -8,7 +8,10 @@ import { type BatchDecision, type CompiledSources, withUserPackages } from "../d
 import { formatAdmissionLines } from "../result/format-report.ts";
 import { buildLazyResult } from "../result/result.ts";
 
-/** The demo's files by name, so that a test can edit one line and check the effect. */
+/**
+ * The files of the demo ledger in `content/demos/admission/`, by name, so that a test can edit one line and check the
+ * effect.
+ */
 export type DemoFiles = ReadonlyMap<string, string>;
 
 export const domainFileName = "ledger.bosatsu";
@@ -81,7 +84,10 @@ export function withFile(files: DemoFiles, name: string, text: string): DemoFile
   return new Map(files).set(name, text);
 }
 
-/** Admits the batch file against all Bosatsu files in `files`. By default, lints are only warnings. */
+/**
+ * Runs admission on the batch file, with all Bosatsu files in `files` as the program. By default, lints are only
+ * warnings.
+ */
 export function admitFiles(
   files: DemoFiles,
   lints: "error" | "warn" = "warn",
@@ -99,7 +105,7 @@ export function admitFiles(
   });
 }
 
-/** Runs `admit`, and adds the texts that `yichus admit --explain` writes and prints. */
+/** Runs `admit`, and adds the result file (`result`) and the report (`text`) that `yichus admit --explain` produces. */
 export async function admitWithText(submission: AdmissionSubmission) {
   const outcome = await admit(submission);
   const { admission } = outcome;

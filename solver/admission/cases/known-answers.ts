@@ -1,7 +1,9 @@
 import * as z from "zod";
 
 /** An integer in a case: a JSON number if it is a safe integer, otherwise a decimal string. */
-const integer = z.union([z.int(), z.string().regex(/^-?\d+$/)]).transform((raw) => BigInt(raw));
+const integerSchema = z
+  .union([z.int(), z.string().regex(/^-?\d+$/)])
+  .transform((raw) => BigInt(raw));
 
 const propertyFields = { name: z.string(), scope: z.enum(["step", "commit"]) };
 
@@ -11,14 +13,14 @@ const propertySchema = z.discriminatedUnion("kind", [
     ...propertyFields,
     kind: z.literal("mod"),
     key: z.string(),
-    m: integer,
-    in: z.array(integer),
+    m: integerSchema,
+    in: z.array(integerSchema),
   }),
   z.strictObject({
     ...propertyFields,
     kind: z.literal("notEqual"),
     key: z.string(),
-    value: integer,
+    value: integerSchema,
   }),
   z.strictObject({ ...propertyFields, kind: z.literal("sumEven"), keys: z.array(z.string()) }),
 ]);
@@ -31,12 +33,12 @@ const explanationSchema = z.discriminatedUnion("kind", [
       z.strictObject({
         bound: z.string(),
         key: z.string(),
-        initial: integer,
-        limit: integer,
-        headroom: integer,
-        need: integer,
-        shortfall: integer,
-        consumers: z.array(z.strictObject({ id: z.string(), amount: integer })),
+        initial: integerSchema,
+        limit: integerSchema,
+        headroom: integerSchema,
+        need: integerSchema,
+        shortfall: integerSchema,
+        consumers: z.array(z.strictObject({ id: z.string(), amount: integerSchema })),
       }),
     ),
   }),
@@ -73,19 +75,21 @@ const answerSchema = z.strictObject({
     z.strictObject({
       component: z.array(z.string()),
       order: z.array(z.string()),
-      safeOrders: integer,
-      orders: integer,
+      safeOrders: integerSchema,
+      orders: integerSchema,
     }),
   ),
   intervals: z.array(
     z.strictObject({
       key: z.string(),
-      initial: integer,
-      low: integer,
-      high: integer,
-      final: integer,
+      initial: integerSchema,
+      low: integerSchema,
+      high: integerSchema,
+      final: integerSchema,
     }),
   ),
+  // Statistics about the case. `maximum` is the largest set that is safe in any order, and `withSomeOrder` is the size
+  // of the largest set that is safe in at least one order.
   measured: z.strictObject({
     rounds: z.int(),
     readmitted: z.array(z.string()),
@@ -103,6 +107,7 @@ const errorSchema = z.strictObject({
   exit: z.literal(2),
 });
 
+/** One line of `cases.jsonl`: an admission problem and its expected answer or error. */
 const knownAnswerSchema = z.strictObject({
   name: z.string(),
   category: z.string(),
@@ -111,18 +116,18 @@ const knownAnswerSchema = z.strictObject({
   expect: z.record(z.string(), z.string()).optional(),
   sensitive: z.array(z.string()).optional(),
   problem: z.strictObject({
-    accounts: z.array(z.strictObject({ key: z.string(), balance: integer })),
+    accounts: z.array(z.strictObject({ key: z.string(), balance: integerSchema })),
     bounds: z.array(
       z.strictObject({
         name: z.string(),
         kind: z.enum(["at_least", "at_most"]),
         key: z.string().optional(),
         all: z.literal(true).optional(),
-        limit: integer,
+        limit: integerSchema,
       }),
     ),
     properties: z.array(propertySchema).default([]),
-    /** Not validated, because some are malformed on purpose. */
+    /** The operations of the batch. They are not validated, because some are malformed on purpose. */
     ops: z.array(z.record(z.string(), z.unknown())),
     searchBound: z.int(),
   }),
@@ -141,9 +146,10 @@ export function readKnownAnswers(text: string): readonly KnownAnswer[] {
     .map((line) => knownAnswerSchema.parse(JSON.parse(line)));
 }
 
-/** Evaluates a case's property on the balances of its keys. */
+/** Converts a case's property to a predicate over the balances of its keys. */
 export function toCasePredicate(property: CaseProperty): (balances: readonly bigint[]) => boolean {
-  const remainder = (value: bigint, m: bigint): bigint => ((value % m) + m) % m;
+  const remainder = (value: bigint, modulus: bigint): bigint =>
+    ((value % modulus) + modulus) % modulus;
   return (balances) => {
     const [balance = 0n] = balances;
     switch (property.kind) {

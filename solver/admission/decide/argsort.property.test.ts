@@ -9,11 +9,12 @@ function selectionArgsort(amounts: readonly Int[]): readonly number[] {
   const remaining = new Map(amounts.entries());
   const indices: number[] = [];
   while (remaining.size > 0) {
-    let first: [number, Int] | undefined;
-    for (const each of remaining) if (first === undefined || each[1] < first[1]) first = each;
-    if (first === undefined) break;
-    indices.push(first[0]);
-    remaining.delete(first[0]);
+    let smallest: [number, Int] | undefined;
+    for (const entry of remaining)
+      if (smallest === undefined || entry[1] < smallest[1]) smallest = entry;
+    if (smallest === undefined) break;
+    indices.push(smallest[0]);
+    remaining.delete(smallest[0]);
   }
   return indices;
 }

@@ -41,11 +41,11 @@ function createProblem(
   return {
     keys: initial.map((balance, index) => ({ key: `k${index}`, initial: balance, limits: [] })),
     properties,
-    operations: deltas.map((all, index) => ({
+    operations: deltas.map((operationDeltas, index) => ({
       id: `t${index}`,
       footprint: [],
       touches: [],
-      effects: all.flatMap((delta, key) => (delta === 0 ? [] : [{ key, delta }])),
+      effects: operationDeltas.flatMap((delta, key) => (delta === 0 ? [] : [{ key, delta }])),
       blockedBy: undefined,
     })),
     searchBound: 8,
@@ -64,7 +64,7 @@ function satisfiesProperties(problem: AdmissionProblem, subset: number): boolean
   );
 }
 
-test("property: the table marks a subset exactly when its balances satisfy all properties", () => {
+test("property: buildBalanceTable marks a subset of operations exactly when the resulting balances satisfy all properties", () => {
   assertProperty(
     fc.property(scenario, ({ initial, deltas, properties }) => {
       const problem = createProblem(initial, deltas, properties);
@@ -79,7 +79,7 @@ test("property: the table marks a subset exactly when its balances satisfy all p
 });
 
 test.for([2n ** 53n, 2n ** 53n - 1n, -(2n ** 53n), -(2n ** 53n) + 1n])(
-  "stays exact when a balance of %s changes by one",
+  "buildBalanceTable stays exact when a balance of %s, at the edge of the safe integers, changes by one",
   (initial) => {
     const isEven: BalanceProperty = {
       name: "even",

@@ -2,7 +2,10 @@ import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { type SubsetTable, type SubsetTracker, tabulate } from "../../orders/subset-table.ts";
 import type { AdmissionProblem, BalanceProperty } from "./question.ts";
 
-/** Marks the subsets of operations whose balances satisfy all the properties. Bit i is the i-th operation. */
+/**
+ * Builds a table that marks each subset of the operations after which the balances satisfy all the properties. A
+ * subset is a bit mask in which bit i stands for the i-th operation.
+ */
 export function buildBalanceTable(
   problem: AdmissionProblem,
   operations: readonly number[],
@@ -13,7 +16,7 @@ export function buildBalanceTable(
   const predicates = properties.map((property) => createCachedPredicate(property, readSet));
   const cachedPredicates = predicates.flatMap((predicate) => predicate ?? []);
   return cachedPredicates.length === predicates.length
-    ? tabulateNumbers(readSet, cachedPredicates)
+    ? tabulateWithCachedPredicates(readSet, cachedPredicates)
     : tabulate(operations.length, trackBalances(readSet, properties));
 }
 
@@ -85,7 +88,7 @@ function createCachedPredicate(
 }
 
 /** Visits the subsets in Gray code order, so that each differs from the previous one by one operation. */
-function tabulateNumbers(
+function tabulateWithCachedPredicates(
   { initial, changes }: ReadSet,
   predicates: readonly BalancePredicate[],
 ): SubsetTable {

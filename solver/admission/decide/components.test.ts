@@ -28,7 +28,7 @@ function createProblem(
   };
 }
 
-describe("grouping operations into components", () => {
+describe("findComponents, which groups the operations that affect the same properties", () => {
   const alwaysDecidable = () => true;
   const component = (
     operations: readonly number[],

@@ -3,9 +3,9 @@ import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./ques
 
 /** Operations that must be searched together, because a property reads keys that they change. */
 export type SearchComponent = {
-  /** Positions of operations, in arrival order. */
+  /** The indices of the operations, in arrival order. */
   readonly operations: readonly number[];
-  /** Properties that read a key which one of the operations changes, in declaration order. */
+  /** The indices of the properties that read a key which one of the operations changes, in declaration order. */
   readonly properties: readonly number[];
   /** The keys that those properties read, ascending. */
   readonly keys: readonly number[];

@@ -11,10 +11,14 @@ import type { AdmissionProblem, BalanceSide, BlockingReason, KeyEffect } from ".
 import { getMagnitude, getSide } from "./question.ts";
 import type { SearchTables } from "./search.ts";
 
-/** The search results that `findMaximumSet` needs. */
+/**
+ * The parts of the search for safe orders that `findMaximumSet` needs. A component is a group of operations that
+ * affect the same properties and are searched together.
+ */
 export type SearchResults = {
+  /** For each operation, why it is rejected or inconclusive, or `undefined` if it can be decided. */
   readonly reasons: readonly (BlockingReason | undefined)[];
-  readonly componentOf: ReadonlyMap<number, number>;
+  readonly componentByOperation: ReadonlyMap<number, number>;
   readonly components: readonly {
     readonly operations: readonly number[];
     readonly searchTables: SearchTables | undefined;
@@ -61,7 +65,10 @@ export function isContested(contested: ContestedKeys, { key, delta }: KeyEffect)
   return contested[getSide(delta)][key] === 1;
 }
 
-/** Summarises all operations in one pass, which is faster than visiting each group's scattered members. */
+/**
+ * Summarizes the contested effects of all operations in one pass. That is faster than doing so per conflict group,
+ * whose members are scattered across the batch.
+ */
 function summarizeContestedDemand(
   { operations }: AdmissionProblem,
   contested: ContestedKeys,

@@ -14,8 +14,8 @@ import type {
 } from "./question.ts";
 
 /**
- * Returns every order of the items. The oracle in this file walks these orders balance by balance, and knows nothing
- * about headroom, tables or components.
+ * Returns every order of the items. The reference checks in this file apply each order step by step, and use none of
+ * the solver's own data structures.
  */
 function permutations<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   if (items.length === 0) return [[]];
@@ -101,11 +101,12 @@ const property = fc
     avoided: fc.integer({ min: 0, max: 5 }),
   })
   .map(
-    ({ scope, keys, modulus, avoided }): BalanceProperty => ({
-      name: `${scope} ${keys.join()} mod ${modulus} not ${avoided}`,
+    ({ scope, keys, modulus, avoided: forbiddenRemainder }): BalanceProperty => ({
+      name: `${scope} ${keys.join()} mod ${modulus} not ${forbiddenRemainder}`,
       scope,
       keys,
-      holds: (balances) => modulo(balances.reduce(add, 0), modulus) !== avoided % modulus,
+      holds: (balances) =>
+        modulo(balances.reduce(add, 0), modulus) !== forbiddenRemainder % modulus,
     }),
   );
 
@@ -161,7 +162,7 @@ test("property: the admitted set satisfies every bound at every step of every or
   );
 });
 
-test("property: the witness order satisfies each component's properties, whatever else is admitted", () => {
+test("property: the order that the search returns satisfies all properties, whatever else is admitted", () => {
   assertProperty(
     fc.property(problemArbitrary, (problem) => {
       const decision = decide(problem);
@@ -185,7 +186,7 @@ test("property: no deferred operation can be added to the admitted set on its ow
       for (const index of problem.operations.keys()) {
         if (decision.admitted[index] === true || decision.reasons[index] !== undefined) continue;
         const withCandidate = [...admitted, index];
-        const component = decision.components[decision.componentOf.get(index) ?? -1];
+        const component = decision.components[decision.componentByOperation.get(index) ?? -1];
         const componentWithCandidate = [...(component?.admitted ?? []), index];
         expect(
           boundsHoldInEveryOrder(problem, withCandidate) &&
@@ -229,9 +230,9 @@ test("property: the explanation of a deferral names only admitted operations", (
       for (const { deferral } of explainDeferrals(problem)) {
         const blamedOperations =
           deferral.tag === "property"
-            ? deferral.with
-            : deferral.violations.flatMap(({ side, key, upTo }) =>
-                getBlamedOperations(holders, side, key, upTo),
+            ? deferral.admittedOperations
+            : deferral.violations.flatMap(({ side, key, holderCount }) =>
+                getBlamedOperations(holders, side, key, holderCount),
               );
         expect(blamedOperations.every((index) => admitted[index] === true)).toBe(true);
       }
@@ -261,10 +262,11 @@ test("property: for a deferral by a bound, the blamed set violates the bound and
             holders,
             violation.side,
             violation.key,
-            violation.upTo,
+            violation.holderCount,
           );
           const smallest =
-            violation.smallest.members?.map((member) => blamedOperations[member] ?? -1) ?? [];
+            violation.minimalConflict.members?.map((member) => blamedOperations[member] ?? -1) ??
+            [];
           expect(add(violation.headroom, violation.shortfall)).toBe(violation.need);
           expect(violatesBound(problem, violation, [...smallest, index])).toBe(true);
           if (violation.repair === undefined) {
@@ -344,7 +346,7 @@ test("the generated problems produce each kind of outcome at least 20 times", ()
   const problems = fc.sample(problemArbitrary, { numRuns: 1000, seed: 1986 });
   const counts = Map.groupBy(problems.flatMap(listOutcomes), (outcome) => outcome);
   const frequent = [...counts]
-    .filter(([, times]) => times.length >= 20)
+    .filter(([, occurrences]) => occurrences.length >= 20)
     .map(([outcome]) => outcome);
   expect(frequent.toSorted()).toEqual([
     "admitted",

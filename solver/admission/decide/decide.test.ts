@@ -72,7 +72,7 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
       const reason = decision.reasons[index];
       if (reason !== undefined)
         return { id, verdict: "inconclusive", ...describeInconclusive(reason) };
-      const path = decision.componentOf.has(index) ? "search" : "escrow";
+      const path = decision.componentByOperation.has(index) ? "search" : "escrow";
       if (decision.admitted[index] === true) return { id, verdict: "admitted", path };
       return { id, verdict: "deferred", path, why: describeDeferral(index) };
     }),
@@ -139,12 +139,12 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
         property: name(deferral.property),
         properties: deferral.properties.map(name),
         component: getComponentMembers(deferral.component),
-        admitted: ids(deferral.with),
+        admitted: ids(deferral.admittedOperations),
       };
     }
     const later = deferral.violations.some((failing) => {
       const list = holders[failing.side][failing.key] ?? [];
-      return (list[failing.upTo - 1]?.operation ?? -1) > index;
+      return (list[failing.holderCount - 1]?.operation ?? -1) > index;
     });
     return {
       kind: "bound",
@@ -158,7 +158,7 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
         need: toBigInt(failing.need),
         shortfall: toBigInt(failing.shortfall),
         consumers: (holders[failing.side][failing.key] ?? [])
-          .slice(0, failing.upTo)
+          .slice(0, failing.holderCount)
           .map(({ operation, amount }) => ({
             id: admissionProblem.operations[operation]?.id,
             amount: toBigInt(amount),

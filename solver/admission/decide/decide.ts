@@ -20,12 +20,13 @@ import {
   searchOrders,
 } from "./search.ts";
 
+/** A group of operations that affect the same properties and are searched together, with the outcome of that search. */
 type DecidedComponent = SearchComponent & {
-  /** `undefined` when the component has more operations than the search bound. */
+  /** `undefined` when the component has too many operations to be searched (more than `searchBound`). */
   readonly searchTables: SearchTables | undefined;
   /** Admitted operations, in arrival order. */
   readonly admitted: readonly number[];
-  /** `undefined` when nothing was admitted, so that there is no order. */
+  /** An order of the admitted operations in which the properties hold. `undefined` when nothing was admitted. */
   readonly witness: OrderWitness | undefined;
 };
 
@@ -40,7 +41,7 @@ export type AdmissionDecision = {
    * Maps an operation's index to the index of its component. It contains only operations that affect a property and
    * were decidable before the search.
    */
-  readonly componentOf: ReadonlyMap<number, number>;
+  readonly componentByOperation: ReadonlyMap<number, number>;
   readonly components: readonly DecidedComponent[];
   /** For each operation, whether it is admitted. */
   readonly admitted: readonly boolean[];
@@ -48,8 +49,9 @@ export type AdmissionDecision = {
 };
 
 /**
- * Chooses the operations to apply as one write, with two guarantees. Bounds hold in every order of the chosen set, and
- * properties hold in the witness order. No deferred operation could be added on its own.
+ * Chooses the operations to apply together in one write. The bounds hold in every order of the chosen operations, and
+ * the properties hold in one order that is returned with them (the witness). No deferred operation could be added to
+ * the chosen ones on its own.
  */
 export function decide(
   problem: AdmissionProblem,
@@ -112,9 +114,9 @@ type SelectionContext = {
   readonly problem: AdmissionProblem;
   readonly headroom: Headroom;
   readonly reasons: readonly (BlockingReason | undefined)[];
-  readonly componentOf: ReadonlyMap<number, number>;
+  readonly componentByOperation: ReadonlyMap<number, number>;
   /** Maps an operation's index to its bit in the subset masks of its component. */
-  readonly bitOf: ReadonlyMap<number, number>;
+  readonly bitByOperation: ReadonlyMap<number, number>;
   readonly tables: readonly (SearchTables | undefined)[];
 };
 
@@ -126,23 +128,23 @@ type Selection = {
 };
 
 function indexComponents(components: readonly SearchComponent[]): {
-  readonly componentOf: ReadonlyMap<number, number>;
-  readonly bitOf: ReadonlyMap<number, number>;
+  readonly componentByOperation: ReadonlyMap<number, number>;
+  readonly bitByOperation: ReadonlyMap<number, number>;
 } {
-  const componentOf = new Map<number, number>();
-  const bitOf = new Map<number, number>();
+  const componentByOperation = new Map<number, number>();
+  const bitByOperation = new Map<number, number>();
   for (const [component, { operations }] of components.entries()) {
     for (const [bit, index] of operations.entries()) {
-      componentOf.set(index, component);
-      bitOf.set(index, 1 << bit);
+      componentByOperation.set(index, component);
+      bitByOperation.set(index, 1 << bit);
     }
   }
-  return { componentOf, bitOf };
+  return { componentByOperation, bitByOperation };
 }
 
 /**
- * Reserves in arrival order, then reduces each component to its largest admissible subset. Dropped operations release
- * their headroom, so the reservation is repeated until nothing more is dropped.
+ * Reserves headroom for the operations in arrival order, then reduces each component to its largest subset that has a
+ * safe order. Dropped operations release their headroom, so this is repeated until nothing more is dropped.
  */
 function reserveUntilStable(context: SelectionContext): {
   readonly selection: Selection;
@@ -150,7 +152,7 @@ function reserveUntilStable(context: SelectionContext): {
 } {
   const excluded = new Set<number>();
   for (;;) {
-    const selection = reserve(context, excluded);
+    const selection = reserveInArrivalOrder(context, excluded);
     const excludedCountBefore = excluded.size;
     for (const [component, searchTables] of context.tables.entries()) {
       if (searchTables === undefined) continue;
@@ -171,7 +173,10 @@ function createEmptySelection({ problem, tables }: SelectionContext): Selection 
   };
 }
 
-function reserve(context: SelectionContext, excluded: ReadonlySet<number>): Selection {
+function reserveInArrivalOrder(
+  context: SelectionContext,
+  excluded: ReadonlySet<number>,
+): Selection {
   const { problem, headroom, reasons } = context;
   const selection = createEmptySelection(context);
   for (const [index, operation] of problem.operations.entries()) {
@@ -182,7 +187,7 @@ function reserve(context: SelectionContext, excluded: ReadonlySet<number>): Sele
 }
 
 function admit(
-  { problem, componentOf, bitOf }: SelectionContext,
+  { problem, componentByOperation, bitByOperation }: SelectionContext,
   selection: Selection,
   index: number,
 ): void {
@@ -190,9 +195,10 @@ function admit(
   if (operation === undefined) throw new RangeError(`no operation ${index}`);
   selection.admitted[index] = true;
   reserveOperation(selection.reserved, operation);
-  const component = componentOf.get(index);
+  const component = componentByOperation.get(index);
   if (component !== undefined) {
-    selection.subsets[component] = (selection.subsets[component] ?? 0) | (bitOf.get(index) ?? 0);
+    selection.subsets[component] =
+      (selection.subsets[component] ?? 0) | (bitByOperation.get(index) ?? 0);
   }
 }
 
@@ -201,21 +207,21 @@ function readmit(context: SelectionContext, selection: Selection): void {
   for (let added = true; added; ) {
     added = false;
     for (let index = 0; index < selection.admitted.length; index += 1) {
-      if (selection.admitted[index] || !canJoin(context, selection, index)) continue;
+      if (selection.admitted[index] || !canAdmit(context, selection, index)) continue;
       admit(context, selection, index);
       added = true;
     }
   }
 }
 
-function canJoin(context: SelectionContext, selection: Selection, index: number): boolean {
+function canAdmit(context: SelectionContext, selection: Selection, index: number): boolean {
   const operation = context.problem.operations[index];
   if (operation === undefined || context.reasons[index] !== undefined) return false;
   if (!fitsHeadroom(context.headroom, selection.reserved, operation)) return false;
-  const component = context.componentOf.get(index);
+  const component = context.componentByOperation.get(index);
   if (component === undefined) return true;
   const searchTables = context.tables[component];
-  const subset = (selection.subsets[component] ?? 0) | (context.bitOf.get(index) ?? 0);
+  const subset = (selection.subsets[component] ?? 0) | (context.bitByOperation.get(index) ?? 0);
   return searchTables !== undefined && isAdmissible(searchTables, subset);
 }
 
@@ -226,7 +232,7 @@ function toDecision(
 ): Omit<AdmissionDecision, "mode"> {
   return {
     reasons: context.reasons,
-    componentOf: context.componentOf,
+    componentByOperation: context.componentByOperation,
     admitted,
     reserved,
     components: components.map((component, index) => {

@@ -15,12 +15,12 @@ import {
  */
 export type Reservations = { readonly debits: Int[]; readonly credits: Int[] };
 
-export function createReservations(keys: number): Reservations {
-  return { debits: zeros(keys), credits: zeros(keys) };
+export function createReservations(keyCount: number): Reservations {
+  return { debits: createZeros(keyCount), credits: createZeros(keyCount) };
 }
 
-function zeros(keys: number): Int[] {
-  return new Array<Int>(keys).fill(0);
+function createZeros(keyCount: number): Int[] {
+  return new Array<Int>(keyCount).fill(0);
 }
 
 /**
@@ -47,16 +47,16 @@ export function getHeadroom(keys: readonly KeyState[]): Headroom {
 const headroomCache = new WeakMap<readonly KeyState[], Headroom>();
 
 function findTightestHeadroom(state: KeyState, side: BalanceSide): Int | undefined {
-  let least: Int | undefined;
+  let tightest: Int | undefined;
   for (const limit of state.limits) {
     if (getLimitedSide(limit) !== side) continue;
     const headroom = getLimitHeadroom(state.initial, limit);
-    if (least === undefined || headroom < least) least = headroom;
+    if (tightest === undefined || headroom < tightest) tightest = headroom;
   }
-  return least;
+  return tightest;
 }
 
-/** Returns the side that a limit restricts. */
+/** Returns the side that a limit restricts: debits for a lower bound, and credits for an upper bound. */
 export function getLimitedSide(limit: KeyLimit): BalanceSide {
   return limit.kind === "at_least" ? "debits" : "credits";
 }

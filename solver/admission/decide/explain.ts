@@ -19,25 +19,29 @@ export type Deferral =
   | { readonly tag: "bounds"; readonly violations: readonly BoundViolation[] }
   | PropertyDeferral;
 
+/**
+ * A bound that the deferred operation would violate. The holders are the admitted operations that reserve part of the
+ * key's balance. The headroom is the amount by which that balance can still change without violating the bound.
+ */
 export type BoundViolation = {
   readonly limit: KeyLimit;
   readonly key: number;
-  /**
-   * The headroom left by the holders, the admitted operations that reserve part of this key. `need` is the deferred
-   * operation's amount, and `shortfall` is `need` minus `headroom`.
-   */
+  /** The headroom that the holders leave. */
   readonly headroom: Int;
+  /** The amount that the deferred operation requires. */
   readonly need: Int;
+  /** `need` minus `headroom`. */
   readonly shortfall: Int;
   readonly side: BalanceSide;
-  /** The holders to blame are the first `upTo` entries in the key's holder list for `side`. */
-  readonly upTo: number;
+  /** The number of holders to blame, counted from the start of the key's holder list for `side`. */
+  readonly holderCount: number;
+  /** The total amount that those holders reserve. */
   readonly total: Int;
   /**
    * The smallest set of holders that by itself leaves too little headroom. Its members are indices into the holder
    * list.
    */
-  readonly smallest: MinimalHolderSet;
+  readonly minimalConflict: MinimalHolderSet;
   /**
    * The smallest set of holders whose removal would make the operation fit. Undefined if removing all of them is not
    * enough.
@@ -47,15 +51,19 @@ export type BoundViolation = {
 
 type PropertyDeferral = {
   readonly tag: "property";
-  /** The first property that on its own leaves no safe order, or else the first that the operation affects. */
+  /**
+   * The first property that on its own leaves no safe order. If there is none, the first property that the operation
+   * affects.
+   */
   readonly property: number;
+  /** All properties that the operation affects. */
   readonly properties: readonly number[];
   readonly component: number;
   /** The admitted operations of the component. */
-  readonly with: readonly number[];
-  /** The smallest subset of `with` that by itself leaves the deferred operation no safe order. */
-  readonly smallest: readonly number[];
-  /** The smallest subset of `with` whose removal allows a safe order, or undefined if no removal helps. */
+  readonly admittedOperations: readonly number[];
+  /** The smallest subset of `admittedOperations` with which the deferred operation has no safe order. */
+  readonly minimalConflict: readonly number[];
+  /** The smallest subset of `admittedOperations` whose removal allows a safe order, or undefined if no removal helps. */
   readonly repair: readonly number[] | undefined;
 };
 
@@ -83,8 +91,9 @@ export function createExplainer(
 }
 
 /**
- * Returns a function that lists the bounds an operation breaks, counting only holders that arrived before
- * position `before`. The list is in footprint order, then in declaration order.
+ * Returns a function that lists the bounds that an operation violates, counting only the holders that arrived before
+ * the operation with index `before`. The list follows the order of the operation's keys, then the declaration order of
+ * the bounds.
  */
 function createBoundChecker(
   { keys }: AdmissionProblem,
@@ -97,19 +106,35 @@ function createBoundChecker(
       if (state === undefined) throw new RangeError(`no key ${key}`);
       const side = getSide(delta);
       const need = getMagnitude(delta);
-      const list = holders[side][key] ?? [];
-      const upTo = countArrivedBefore(list, before);
+      const holderList = holders[side][key] ?? [];
+      const holderCount = countArrivedBefore(holderList, before);
       return state.limits.flatMap((limit) => {
         if (getLimitedSide(limit) !== side) return [];
-        const total = getTotal(list, upTo);
+        const total = getTotal(holderList, holderCount);
         const headroom = subtract(getLimitHeadroom(state.initial, limit), total);
         if (need <= headroom) return [];
         const shortfall = subtract(need, headroom);
         // Amounts are integers, so "more than n" is "at least n + 1".
-        const smallest = findFewest(list, upTo, add(subtract(total, shortfall), 1));
-        if (smallest === undefined) throw new Error("the holders do not explain the refusal");
-        const repair = findFewest(list, upTo, shortfall);
-        return { limit, key, headroom, need, side, shortfall, upTo, total, smallest, repair };
+        const minimalConflict = findFewest(
+          holderList,
+          holderCount,
+          add(subtract(total, shortfall), 1),
+        );
+        if (minimalConflict === undefined)
+          throw new Error("the holders do not explain the refusal");
+        const repair = findFewest(holderList, holderCount, shortfall);
+        return {
+          limit,
+          key,
+          headroom,
+          need,
+          side,
+          shortfall,
+          holderCount,
+          total,
+          minimalConflict,
+          repair,
+        };
       });
     });
 }
@@ -128,9 +153,9 @@ function createPropertyTables(
       throw new Error(`component ${component} was not searched`);
     const { operations, properties, searchTables } = decidedComponent;
     if (property === undefined || properties.length === 1) return searchTables;
-    const name = `${component} ${property}`;
-    const table = cache.get(name) ?? searchOrders(problem, operations, [property]);
-    cache.set(name, table);
+    const cacheKey = `${component} ${property}`;
+    const table = cache.get(cacheKey) ?? searchOrders(problem, operations, [property]);
+    cache.set(cacheKey, table);
     return table;
   };
 }
@@ -141,7 +166,7 @@ function explainByProperty(
   tables: PropertyTables,
   index: number,
 ): PropertyDeferral {
-  const component = decision.componentOf.get(index);
+  const component = decision.componentByOperation.get(index);
   const operation = problem.operations[index];
   const decidedComponent = component === undefined ? undefined : decision.components[component];
   if (component === undefined || operation === undefined || decidedComponent === undefined) {
@@ -165,8 +190,8 @@ function explainByProperty(
     property,
     properties,
     component,
-    with: decidedComponent.admitted,
-    smallest: getSubsetOperations(table, smallest),
+    admittedOperations: decidedComponent.admitted,
+    minimalConflict: getSubsetOperations(table, smallest),
     repair: repair === undefined ? undefined : getSubsetOperations(table, repair),
   };
 }

@@ -5,8 +5,8 @@ import { assertProperty } from "../../property.testing.ts";
 import { decide } from "./decide.ts";
 import { computeGuaranteeCost } from "./guarantee-cost.ts";
 import { tableOperationsMax } from "./maximum.ts";
-import { createMoveProblem, evenProperty } from "./moves.testing.ts";
 import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
+import { createTransferProblem, evenProperty } from "./transfers.testing.ts";
 
 const notThreeMod4: BalanceProperty = {
   name: "no three",
@@ -26,7 +26,7 @@ const problems = fc
     moves: fc.array(
       fc.record({
         from: fc.nat({ max: 2 }),
-        by: fc.constantFrom(1, 2),
+        offset: fc.constantFrom(1, 2),
         amount: fc.integer({ min: 0, max: 5 }),
       }),
       { minLength: 1, maxLength: 9 },
@@ -34,17 +34,17 @@ const problems = fc
   })
   .map(
     ({ initial, cap, moves }): AdmissionProblem => ({
-      ...createMoveProblem(
+      ...createTransferProblem(
         initial.map((balance) => balance * 2),
         cap * 2,
-        moves.map(({ from, by: offset, amount }) => ({ from, to: (from + offset) % 3, amount })),
+        moves.map(({ from, offset, amount }) => ({ from, to: (from + offset) % 3, amount })),
         [evenProperty, notThreeMod4],
       ),
       searchBound: 9,
     }),
   );
 
-test("property: admitted count <= best in any order <= best in one fixed order", () => {
+test("property: the admitted count is at most the largest set that is safe in any order, which is at most the largest set that is safe in one order", () => {
   assertProperty(
     fc.property(problems, (problem) => {
       const { admitted, bestAnyOrder, bestFixedOrder, arrivalSerial } = computeGuaranteeCost(
@@ -58,7 +58,7 @@ test("property: admitted count <= best in any order <= best in one fixed order",
   );
 });
 
-test("property: for batches too large to tabulate, the reported size is an upper bound on the exact one", () => {
+test("property: for batches too large to enumerate every subset, the reported maximum is an upper bound on the exact one", () => {
   assertProperty(
     fc.property(problems, (problem) => {
       const exact = computeGuaranteeCost(problem, decide(problem));
@@ -86,7 +86,7 @@ test("property: for batches too large to tabulate, the reported size is an upper
   );
 });
 
-test("property: arrivalSerial equals the count from applying operations one by one in arrival order", () => {
+test("property: the reported serial count equals the number of operations that fit when applied one by one in arrival order", () => {
   assertProperty(
     fc.property(problems, (problem) => {
       let balances = problem.keys.map(({ initial }) => initial);
@@ -97,7 +97,7 @@ test("property: arrivalSerial equals the count from applying operations one by o
         const after = [...balances];
         for (const { key, delta } of effects) after[key] = add(after[key] ?? 0, delta);
         const isAllowed =
-          after.every((balance, key) => isWithin(problem, key, balance)) &&
+          after.every((balance, key) => isWithinBounds(problem, key, balance)) &&
           problem.properties.every(({ keys, holds }) => holds(keys.map((key) => after[key] ?? 0)));
         if (!isAllowed) continue;
         balances = after;
@@ -109,14 +109,14 @@ test("property: arrivalSerial equals the count from applying operations one by o
   );
 });
 
-function isWithin({ keys }: AdmissionProblem, key: number, balance: Int): boolean {
+function isWithinBounds({ keys }: AdmissionProblem, key: number, balance: Int): boolean {
   const limits = keys[key]?.limits ?? [];
   return limits.every(({ kind, limit }) =>
     kind === "at_least" ? balance >= limit : balance <= limit,
   );
 }
 
-test("property: for large batches of only debits, the upper bound equals the count from taking the smallest first", () => {
+test("property: for large batches of only debits, the upper bound equals the number of debits that fit when the smallest are taken first", () => {
   const debitsOnly = fc.record({
     balances: fc.tuple(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 0, max: 60 })),
     sizes: fc.array(fc.tuple(fc.nat({ max: 1 }), fc.integer({ min: 1, max: 9 })), {

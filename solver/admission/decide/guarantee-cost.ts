@@ -27,16 +27,19 @@ import {
   type ProblemOperation,
 } from "./question.ts";
 
-/** A maximum size and its proof. With the proof `bound`, the size is only an upper bound. */
+/**
+ * The size of a largest set, and the method that established it. If `proof` is `"bound"`, the size is only an upper
+ * bound.
+ */
 type BestSize = { readonly size: number; readonly proof: MaximumProof };
 
 /**
- * Compares the number of admitted operations with what other strategies could admit. Only decidable operations are
- * counted.
+ * The cost of guaranteeing that the admitted operations are safe in any order: their number, compared with what other
+ * strategies could admit. Rejected and inconclusive operations are not counted.
  */
 export type GuaranteeCost = {
   readonly admitted: number;
-  /** The size of the largest set with the same guarantees. */
+  /** The size of the largest set that is safe in any order, as the admitted set is. */
   readonly bestAnyOrder: BestSize;
   /**
    * The number admitted by applying operations one by one in arrival order, keeping each if the resulting state is
@@ -67,11 +70,11 @@ export function computeGuaranteeCost(
       bestFixedOrder,
     };
   }
-  const { atMost, proof } = findMaximumSet(problem, decision);
+  const { sizeUpperBound, proof } = findMaximumSet(problem, decision);
   return {
     admitted,
-    bestAnyOrder: { size: atMost, proof },
-    arrivalSerial: countSerial(problem, operations),
+    bestAnyOrder: { size: sizeUpperBound, proof },
+    arrivalSerial: countAdmittedSerially(problem, operations),
     bestFixedOrder:
       operations.length > tableOperationsMax
         ? { size: computeFixedOrderBound(problem, decision, operations), proof: "bound" }
@@ -87,7 +90,7 @@ function getLargestSize(elementCount: number, table: SubsetTable): number {
   return best === undefined ? 0 : countElements(best);
 }
 
-/** Marks the subsets that have an order which keeps all bounds and properties. */
+/** Marks the subsets of operations that have at least one order in which all bounds and properties hold. */
 function tabulateOrderableSubsets(
   problem: AdmissionProblem,
   operations: readonly ProblemOperation[],
@@ -98,7 +101,7 @@ function tabulateOrderableSubsets(
   );
   if (!problem.properties.some(({ scope }) => scope === "commit")) return table;
   const validAtCommit = tabulate(operations.length, trackState(problem, operations, "commit"));
-  return table.map((reached, subset) => (validAtCommit[subset] === 1 ? reached : 0));
+  return table.map((isReachable, subset) => (validAtCommit[subset] === 1 ? isReachable : 0));
 }
 
 /**
@@ -135,7 +138,7 @@ function trackState(
   };
 }
 
-/** Returns the properties of the scope whose value these operations can change. */
+/** Returns the properties that have the given scope and read a key that these operations change. */
 function getRelevantProperties(
   problem: AdmissionProblem,
   operations: readonly ProblemOperation[],
@@ -165,7 +168,10 @@ function createOutOfBoundsCheck({
   };
 }
 
-function countSerial(problem: AdmissionProblem, operations: readonly ProblemOperation[]): number {
+function countAdmittedSerially(
+  problem: AdmissionProblem,
+  operations: readonly ProblemOperation[],
+): number {
   // The second tracker is needed only for commit properties.
   const scopes = ["step", "commit"] as const;
   const scopeCount = problem.properties.some(({ scope }) => scope === "commit") ? 2 : 1;
@@ -182,9 +188,10 @@ function countSerial(problem: AdmissionProblem, operations: readonly ProblemOper
 }
 
 /**
- * Returns an upper bound on the size of the best fixed order, as the tightest of three bounds. First, a key fits the
- * most debits when the smallest are taken and every credit comes before them. Second, the same holds for credits.
- * Third, a component admits no more than its largest admissible subset.
+ * Returns an upper bound on the size of the largest set that is safe in one fixed order. It is the tightest of three
+ * bounds. First, a key can accept the most debits if the smallest are taken and every credit comes before them.
+ * Second, the same holds with debits and credits swapped. Third, a component admits no more operations than its
+ * largest subset with a safe order.
  */
 function computeFixedOrderBound(
   problem: AdmissionProblem,
@@ -200,8 +207,8 @@ function computeFixedOrderBound(
 }
 
 /**
- * Counts the operations that cannot fit on this side. An operation is counted only against its first key on the side,
- * so it is never counted twice.
+ * Counts the operations whose debits or credits, depending on `side`, cannot fit within the bounds. An operation is
+ * counted only against the first key that it changes in that direction, so it is never counted twice.
  */
 function countExcludedOnSide(
   problem: AdmissionProblem,

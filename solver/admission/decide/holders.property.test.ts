@@ -4,7 +4,7 @@ import { assertProperty } from "../../property.testing.ts";
 import { findFewestHolders } from "./holders.ts";
 
 /** Lists every subset, ordered by size and then by the positions of the members. */
-function subsetsInOrder(count: number): readonly (readonly number[])[] {
+function listSubsetsBySize(count: number): readonly (readonly number[])[] {
   const subsets = Array.from({ length: 2 ** count }, (_, mask) =>
     Array.from({ length: count }, (_unused, index) => index).filter(
       (index) => (mask & (1 << index)) !== 0,
@@ -18,7 +18,7 @@ test("property: findFewestHolders returns the smallest sufficient subset, with t
   assertProperty(
     fc.property(amounts, fc.integer({ min: -3, max: 40 }), (values, threshold) => {
       const holders = values.map((amount, operation) => ({ operation, amount }));
-      const expected = subsetsInOrder(values.length).find(
+      const expected = listSubsetsBySize(values.length).find(
         (members) => members.reduce((sum, index) => sum + (values[index] ?? 0), 0) >= threshold,
       );
       const fewest = findFewestHolders(holders, threshold);
@@ -29,7 +29,7 @@ test("property: findFewestHolders returns the smallest sufficient subset, with t
   );
 });
 
-test("findFewestHolders returns only a count when more than 32 holders are needed", () => {
+test("findFewestHolders returns a count instead of a list when more than 32 operations are needed to reach the threshold", () => {
   const holders = Array.from({ length: 40 }, (_, operation) => ({ operation, amount: 1 }));
   expect(findFewestHolders(holders, 32)?.members).toHaveLength(32);
   expect(findFewestHolders(holders, 33)).toEqual({ count: 33, members: undefined });

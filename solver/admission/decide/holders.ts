@@ -3,7 +3,10 @@ import { argsort } from "./argsort.ts";
 import type { AdmissionProblem, BalanceSide } from "./question.ts";
 import { getMagnitude, getSide } from "./question.ts";
 
-/** An admitted operation and the amount that it reserves on one side of a key. */
+/**
+ * A holder is an admitted operation that reserves part of a key's balance, either as a debit or as a credit (the
+ * side).
+ */
 export type ReservationHolder = { readonly operation: number; readonly amount: Int };
 
 /** The holders of one side of one key, in arrival order. */
@@ -38,16 +41,16 @@ export function countArrivedBefore(holders: HolderList, operation: number): numb
   return low;
 }
 
-/** Returns the total amount of the first `upTo` holders. */
-export type PrefixTotalFn = (list: HolderList, upTo: number) => Int;
+/** Returns the total amount of the first `holderCount` holders. */
+export type PrefixTotalFn = (list: HolderList, holderCount: number) => Int;
 
 /** Computes a list's prefix sums on first use, since only keys with deferrals need them. */
 export function createPrefixTotalCache(): PrefixTotalFn {
   const cache = new WeakMap<HolderList, readonly Int[]>();
-  return (list, upTo) => {
+  return (list, holderCount) => {
     const totals = cache.get(list) ?? computePrefixSums(list);
     cache.set(list, totals);
-    return totals[upTo] ?? 0;
+    return totals[holderCount] ?? 0;
   };
 }
 
@@ -63,7 +66,7 @@ function computePrefixSums(list: HolderList): readonly Int[] {
 
 export type MinimalHolderSet = {
   readonly count: number;
-  /** Positions in the list; `undefined` when there are more than `namedHoldersMax`. */
+  /** The indices of the holders in their list. `undefined` when there are more than `namedHoldersMax`. */
   readonly members: readonly number[] | undefined;
 };
 
@@ -81,27 +84,31 @@ export function findFewestHolders(
   return findFewestAmong({ holders, sums: sumLargest(holders) }, threshold);
 }
 
-/** Applies `findFewestHolders` to the first `upTo` holders. */
+/** Applies `findFewestHolders` to the first `holderCount` holders. */
 export type FewestHoldersFn = (
   list: HolderList,
-  upTo: number,
+  holderCount: number,
   threshold: Int,
 ) => MinimalHolderSet | undefined;
 
 /**
- * Caches the last prefix of each list: once a key is nearly full, consecutive deferrals involve the same holders and
- * often the same amount.
+ * Returns a `FewestHoldersFn` that caches its results for the most recently used prefix of each list. Once a key is
+ * close to its bound, consecutive deferrals involve the same holders and often the same amount.
  */
 export function createFewestHoldersCache(): FewestHoldersFn {
   const lists = new WeakMap<HolderList, CachedPrefix>();
-  return (list, upTo, threshold) => {
-    let last = lists.get(list);
-    if (last?.upTo !== upTo) {
-      const holders = upTo === list.length ? list : list.slice(0, upTo);
-      last = { upTo, prefix: { holders, sums: sumLargest(holders) }, cache: new Map() };
-      lists.set(list, last);
+  return (list, holderCount, threshold) => {
+    let cachedPrefix = lists.get(list);
+    if (cachedPrefix?.holderCount !== holderCount) {
+      const holders = holderCount === list.length ? list : list.slice(0, holderCount);
+      cachedPrefix = {
+        holderCount,
+        prefix: { holders, sums: sumLargest(holders) },
+        cache: new Map(),
+      };
+      lists.set(list, cachedPrefix);
     }
-    const { cache, prefix } = last;
+    const { cache, prefix } = cachedPrefix;
     if (cache.has(threshold)) return cache.get(threshold);
     const fewest = findFewestAmong(prefix, threshold);
     cache.set(threshold, fewest);
@@ -110,7 +117,7 @@ export function createFewestHoldersCache(): FewestHoldersFn {
 }
 
 type CachedPrefix = {
-  readonly upTo: number;
+  readonly holderCount: number;
   readonly prefix: HoldersWithSums;
   readonly cache: Map<Int, MinimalHolderSet | undefined>;
 };
@@ -138,7 +145,7 @@ function findFewestAmong(
   threshold: Int,
 ): MinimalHolderSet | undefined {
   if ((sums.at(-1) ?? 0) < threshold) return undefined;
-  const count = findFirstReaching(sums, threshold);
+  const count = findFirstSumAtLeast(sums, threshold);
   if (count > namedHoldersMax) return { count, members: undefined };
   if (count < 2) {
     const first = holders.findIndex(({ amount }) => amount >= threshold);
@@ -148,7 +155,7 @@ function findFewestAmong(
 }
 
 /** Returns the first index at which the ascending sums reach the threshold. The last sum must reach it. */
-function findFirstReaching(sums: readonly Int[], threshold: Int): number {
+function findFirstSumAtLeast(sums: readonly Int[], threshold: Int): number {
   let low = 0;
   let high = sums.length - 1;
   while (low < high) {
@@ -159,7 +166,10 @@ function findFirstReaching(sums: readonly Int[], threshold: Int): number {
   return low;
 }
 
-/** Picks the earliest holders: each is taken if the largest ones after it can supply the remainder. */
+/**
+ * Picks the earliest `count` holders whose amounts reach the threshold. A holder is picked if the largest holders
+ * after it can supply the remainder.
+ */
 function pickEarliest(
   holders: readonly ReservationHolder[],
   count: number,

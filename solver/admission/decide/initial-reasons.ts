@@ -9,9 +9,9 @@ import type {
 } from "./question.ts";
 
 /**
- * Returns, for each operation, why it cannot be decided regardless of the others, or `undefined`. An unknown key takes
- * precedence over a key whose initial balance already violates a bound or a property. From such a state, no order can
- * make the property hold at every step.
+ * Returns, for each operation, why it cannot be decided regardless of the other operations, or `undefined` if it can
+ * be. An unknown key takes precedence over a key whose initial balance already violates a bound or a property. Such a
+ * key blocks the operation because no order can then make the invariant hold at every step.
  */
 export function findInitialReasons(
   problem: AdmissionProblem,
@@ -46,7 +46,9 @@ function findReason(
 export function findInitialViolations(
   problem: AdmissionProblem,
 ): ReadonlyMap<number, readonly string[]> {
-  const falseAtStart = problem.properties.map((property) => !holdsAtStart(problem, property));
+  const isViolatedInitially = problem.properties.map(
+    (property) => !holdsInitially(problem, property),
+  );
   const propertiesByKey = indexPropertiesByKey(problem);
   const { debits, credits } = getHeadroom(problem.keys);
   const violationsByKey = new Map<number, readonly string[]>();
@@ -54,7 +56,7 @@ export function findInitialViolations(
     const isOutOfBounds = (debits[key] ?? 0) < 0 || (credits[key] ?? 0) < 0;
     const names = isOutOfBounds ? [...getViolatedBounds(state)] : [];
     for (const index of propertiesByKey[key] ?? []) {
-      if (falseAtStart[index] === true) names.push(problem.properties[index]?.name ?? "");
+      if (isViolatedInitially[index] === true) names.push(problem.properties[index]?.name ?? "");
     }
     if (names.length > 0) violationsByKey.set(key, names);
   }
@@ -67,6 +69,6 @@ function getViolatedBounds(state: KeyState): readonly string[] {
     .map((limit) => limit.name);
 }
 
-function holdsAtStart(problem: AdmissionProblem, property: BalanceProperty): boolean {
+function holdsInitially(problem: AdmissionProblem, property: BalanceProperty): boolean {
   return property.holds(property.keys.map((key) => problem.keys[key]?.initial ?? 0));
 }

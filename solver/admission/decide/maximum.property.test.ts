@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { assertProperty } from "../../property.testing.ts";
 import { decide } from "./decide.ts";
 import { findMaximumSet, tableOperationsMax } from "./maximum.ts";
-import { createMoveProblem, evenProperty, type TransferMove } from "./moves.testing.ts";
 import type { AdmissionProblem } from "./question.ts";
+import { createTransferProblem, evenProperty, type TestTransfer } from "./transfers.testing.ts";
 
-const move = (amount: fc.Arbitrary<number>): fc.Arbitrary<TransferMove> =>
+const transferArbitrary = (amount: fc.Arbitrary<number>): fc.Arbitrary<TestTransfer> =>
   fc.record({ from: fc.nat({ max: 2 }), to: fc.nat({ max: 2 }), amount });
 
 const balances = fc
@@ -31,14 +31,14 @@ function findLargestByBruteForce(problem: AdmissionProblem): readonly number[] {
   return best;
 }
 
-/** Most moves debit the same key, so one early move may block several later ones. */
-const contendedMove: fc.Arbitrary<TransferMove> = fc
+/** Most transfers debit the same key, so one early transfer may block several later ones. */
+const contendedTransfer: fc.Arbitrary<TestTransfer> = fc
   .record({
     from: fc.constantFrom(0, 0, 0, 1),
-    by: fc.constantFrom(1, 2),
+    offset: fc.constantFrom(1, 2),
     amount: fc.constantFrom(2, 4, 4, 5, 6, 10, 12),
   })
-  .map(({ from, by: offset, amount }) => ({ from, to: (from + offset) % 3, amount }));
+  .map(({ from, offset, amount }) => ({ from, to: (from + offset) % 3, amount }));
 
 test("property: maximum mode admits the largest admissible set, with ties broken by arrival", () => {
   let runsBeatingGreedy = 0;
@@ -46,25 +46,25 @@ test("property: maximum mode admits the largest admissible set, with ties broken
     fc.property(
       balances,
       fc.option(fc.integer({ min: 18, max: 26 })),
-      fc.array(contendedMove, { minLength: 4, maxLength: 7, size: "max" }),
+      fc.array(contendedTransfer, { minLength: 4, maxLength: 7, size: "max" }),
       fc.constantFrom([], [evenProperty]),
-      (initial, cap, moves, properties) => {
-        const problem = createMoveProblem(initial, cap, moves, properties);
+      (initial, cap, transfers, properties) => {
+        const problem = createTransferProblem(initial, cap, transfers, properties);
         const decision = decide(problem, "maximum");
         const chosen = findLargestByBruteForce(problem);
         const size = chosen.length;
         expect(decision.admitted.flatMap((isAdmitted, index) => (isAdmitted ? index : []))).toEqual(
           chosen,
         );
-        const { atMost, proof } = findMaximumSet(problem, decision);
-        expect(atMost).toBe(size);
+        const { sizeUpperBound, proof } = findMaximumSet(problem, decision);
+        expect(sizeUpperBound).toBe(size);
         expect(proof).not.toBe("bound");
         const greedyCount = decide(problem).admitted.filter((isAdmitted) => isAdmitted).length;
         expect(size).toBeGreaterThanOrEqual(greedyCount);
         if (size > greedyCount) runsBeatingGreedy += 1;
       },
     ),
-    { numRuns: 150, reached: () => expect(runsBeatingGreedy).toBeGreaterThan(3) },
+    { numRuns: 150, assertCoverage: () => expect(runsBeatingGreedy).toBeGreaterThan(3) },
   );
 });
 
@@ -72,23 +72,23 @@ test("property: for large batches with only lower bounds, maximum mode takes eac
   assertProperty(
     fc.property(
       balances,
-      fc.array(move(fc.integer({ min: 1, max: 6 })), { minLength: 40, maxLength: 80 }),
-      (initial, moves) => {
-        const problem = createMoveProblem(initial, null, moves, []);
+      fc.array(transferArbitrary(fc.integer({ min: 1, max: 6 })), { minLength: 40, maxLength: 80 }),
+      (initial, transfers) => {
+        const problem = createTransferProblem(initial, null, transfers, []);
         const decision = decide(problem, "maximum");
-        const { atMost, proof } = findMaximumSet(problem, decision);
+        const { sizeUpperBound, proof } = findMaximumSet(problem, decision);
         let expectedSize = 0;
         for (const [key, balance] of initial.entries()) {
-          const debits = moves.filter(({ from, to }) => from === key && to !== key);
+          const debits = transfers.filter(({ from, to }) => from === key && to !== key);
           let remaining = balance;
           for (const { amount } of debits.toSorted((a, b) => Number(a.amount - b.amount))) {
             remaining -= amount;
             if (remaining >= 0) expectedSize += 1;
           }
         }
-        expectedSize += moves.filter(({ from, to }) => from === to).length;
+        expectedSize += transfers.filter(({ from, to }) => from === to).length;
         expect(proof).not.toBe("bound");
-        expect(atMost).toBe(expectedSize);
+        expect(sizeUpperBound).toBe(expectedSize);
         expect(decision.admitted.filter((isAdmitted) => isAdmitted)).toHaveLength(expectedSize);
       },
     ),
@@ -100,19 +100,19 @@ test("property: for large batches with lower and upper bounds, the admitted coun
   assertProperty(
     fc.property(
       balances,
-      fc.array(move(fc.integer({ min: 1, max: 6 })), {
+      fc.array(transferArbitrary(fc.integer({ min: 1, max: 6 })), {
         minLength: tableOperationsMax + 1,
         maxLength: 60,
       }),
-      (initial, moves) => {
-        const problem = createMoveProblem(initial, 22, moves, []);
+      (initial, transfers) => {
+        const problem = createTransferProblem(initial, 22, transfers, []);
         const decision = decide(problem, "maximum");
-        const { atMost } = findMaximumSet(problem, decision);
+        const { sizeUpperBound } = findMaximumSet(problem, decision);
         const size = decision.admitted.filter((isAdmitted) => isAdmitted).length;
-        expect(size).toBeLessThanOrEqual(atMost);
+        expect(size).toBeLessThanOrEqual(sizeUpperBound);
         expect(
           decide(problem).admitted.filter((isAdmitted) => isAdmitted).length,
-        ).toBeLessThanOrEqual(atMost);
+        ).toBeLessThanOrEqual(sizeUpperBound);
         expect(decision.admitted).not.toContain(undefined);
       },
     ),
@@ -120,38 +120,40 @@ test("property: for large batches with lower and upper bounds, the admitted coun
   );
 });
 
-test("property: for large batches, the operations chosen from a searched component have a safe order", () => {
+test("property: for large batches in maximum mode, the chosen operations that affect a property have a safe order", () => {
   let runsWithDeferrals = 0;
-  const moveTo = (to: number, amount: fc.Arbitrary<number>): fc.Arbitrary<TransferMove> =>
+  const transferTo = (to: number, amount: fc.Arbitrary<number>): fc.Arbitrary<TestTransfer> =>
     amount.map((size) => ({ from: 0, to, amount: size }));
   assertProperty(
     fc.property(
       balances,
-      fc.array(moveTo(1, fc.integer({ min: 1, max: 6 })), {
+      fc.array(transferTo(1, fc.integer({ min: 1, max: 6 })), {
         minLength: tableOperationsMax,
         maxLength: 24,
       }),
-      fc.array(moveTo(2, fc.integer({ min: 1, max: 3 })), { minLength: 2, maxLength: 5 }),
-      (initial, escrowMoves, searchMoves) => {
-        const problem = createMoveProblem(
+      fc.array(transferTo(2, fc.integer({ min: 1, max: 3 })), { minLength: 2, maxLength: 5 }),
+      (initial, escrowTransfers, searchTransfers) => {
+        const problem = createTransferProblem(
           initial,
           null,
-          [...escrowMoves, ...searchMoves],
+          [...escrowTransfers, ...searchTransfers],
           [{ ...evenProperty, keys: [2] }],
         );
         const decision = decide(problem, "maximum");
-        const { chosen, atMost } = findMaximumSet(problem, decision);
+        const { chosen, sizeUpperBound } = findMaximumSet(problem, decision);
         const chosenOperations = chosen.flatMap((index) => problem.operations[index] ?? []);
         expect(
           decide({ ...problem, operations: chosenOperations }).admitted.every(
             (isAdmitted) => isAdmitted,
           ),
         ).toBe(true);
-        expect(chosen.length).toBeLessThanOrEqual(atMost);
-        if (searchMoves.length > chosen.filter((index) => index >= escrowMoves.length).length)
+        expect(chosen.length).toBeLessThanOrEqual(sizeUpperBound);
+        if (
+          searchTransfers.length > chosen.filter((index) => index >= escrowTransfers.length).length
+        )
           runsWithDeferrals += 1;
       },
     ),
-    { numRuns: 150, reached: () => expect(runsWithDeferrals).toBeGreaterThan(30) },
+    { numRuns: 150, assertCoverage: () => expect(runsWithDeferrals).toBeGreaterThan(30) },
   );
 });

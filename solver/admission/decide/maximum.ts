@@ -18,13 +18,16 @@ import type { AdmissionProblem, BalanceSide, KeyEffect } from "./question.ts";
 import { getMagnitude, getSide } from "./question.ts";
 import { isAdmissible } from "./search.ts";
 
-/** How a size was shown to be the maximum; `bound` means that it is only an upper bound. */
+/**
+ * How a size was shown to be the maximum: by enumerating all subsets (`table`), or by taking the smallest amounts
+ * first (`sorted prefix`). `bound` means that the size is only an upper bound.
+ */
 export type MaximumProof = "table" | "sorted prefix" | "bound";
 
 export type MaximumSet = {
-  /** The indices of the chosen operations, ascending. There are exactly `atMost` of them, unless `proof` is `bound`. */
+  /** The indices of the chosen operations, ascending. Their number equals `sizeUpperBound`, unless `proof` is `bound`. */
   readonly chosen: readonly number[];
-  readonly atMost: number;
+  readonly sizeUpperBound: number;
   readonly proof: MaximumProof;
 };
 
@@ -32,20 +35,20 @@ export type MaximumSet = {
 export const tableOperationsMax = 16;
 
 /**
- * Finds a largest set whose bounds hold in every order and whose components each have a safe order. Each
- * group of conflicting operations is solved separately. A small group searches all of its subsets. A
- * group that competes for one key takes the smallest amounts first, which is optimal. Any other group also
- * takes the smallest first, but gets only an upper bound.
+ * Finds a largest set of operations for which the bounds hold in every order and the properties hold in at least one
+ * order. Each group of conflicting operations is solved separately. For a small group, all subsets are searched. For a
+ * group that competes for one key, the smallest amounts are taken first, which is optimal. For any other group, the
+ * smallest amounts are also taken first, but the result may not be optimal, so an upper bound is reported.
  */
 export function findMaximumSet(problem: AdmissionProblem, search: SearchResults): MaximumSet {
   const contention = analyzeContention(problem, search);
   const solutions = findConflictGroups(contention).map((group) => solveGroup(contention, group));
   const proofs = new Set(solutions.map(({ proof }) => proof));
-  const weakest = (["bound", "sorted prefix"] as const).find((proof) => proofs.has(proof));
+  const weakestProof = (["bound", "sorted prefix"] as const).find((proof) => proofs.has(proof));
   return {
     chosen: collectChosen(problem, solutions),
-    atMost: solutions.reduce((sum, { atMost }) => sum + atMost, 0),
-    proof: weakest ?? "table",
+    sizeUpperBound: solutions.reduce((sum, { sizeUpperBound }) => sum + sizeUpperBound, 0),
+    proof: weakestProof ?? "table",
   };
 }
 
@@ -61,44 +64,46 @@ function collectChosen(
 function solveGroup(contention: Contention, group: readonly number[]): MaximumSet {
   const { demand, search } = contention;
   const allHaveContestedCount = (count: number): boolean =>
-    group.every((index) => demand.count[index] === count && !search.componentOf.has(index));
+    group.every(
+      (index) => demand.count[index] === count && !search.componentByOperation.has(index),
+    );
   // A single operation without conflicts fits regardless of what else is admitted.
   if (group.length === 1 && allHaveContestedCount(0))
-    return { chosen: group, atMost: 1, proof: "table" };
+    return { chosen: group, sizeUpperBound: 1, proof: "table" };
   const isSingleKey = allHaveContestedCount(1);
   if (group.length <= tableOperationsMax) {
     const chosen = isSingleKey
       ? searchLargestForKey(contention, group)
       : findLargestByTable(contention, group);
-    return { chosen, atMost: chosen.length, proof: "table" };
+    return { chosen, sizeUpperBound: chosen.length, proof: "table" };
   }
   if (isSingleKey) {
     const chosen = pickSmallestForKey(contention, group);
-    return { chosen, atMost: chosen.length, proof: "sorted prefix" };
+    return { chosen, sizeUpperBound: chosen.length, proof: "sorted prefix" };
   }
   const chosen = admitSmallestFirst(contention, group);
-  return { chosen, atMost: computeUpperBound(contention, group), proof: "bound" };
+  return { chosen, sizeUpperBound: computeUpperBound(contention, group), proof: "bound" };
 }
 
 /** Returns the requested amounts and the available headroom, for a group that competes for one key. */
 function getSingleKeyDemand(
   { problem, headroom, contested, demand }: Contention,
   group: readonly number[],
-): { readonly sizes: readonly Int[]; readonly available: Int } {
+): { readonly amounts: readonly Int[]; readonly available: Int } {
   const effects = problem.operations[group[0] ?? -1]?.effects ?? [];
   const contestedEffect = effects.find((effect) => isContested(contested, effect));
   if (contestedEffect === undefined) throw new Error("nothing is contested");
   const available = headroom[getSide(contestedEffect.delta)][contestedEffect.key] ?? 0;
-  return { available, sizes: group.map((index) => demand.largest[index] ?? 0) };
+  return { available, amounts: group.map((index) => demand.largest[index] ?? 0) };
 }
 
 /** Takes the smallest amounts that fit, for a group that competes for one key; ties go to the earliest. */
 function pickSmallestForKey(contention: Contention, group: readonly number[]): readonly number[] {
-  const { sizes, available } = getSingleKeyDemand(contention, group);
+  const { amounts, available } = getSingleKeyDemand(contention, group);
   let reserved: Int = 0;
   const chosen: number[] = [];
-  for (const member of argsort(sizes)) {
-    reserved = add(reserved, sizes[member] ?? 0);
+  for (const member of argsort(amounts)) {
+    reserved = add(reserved, amounts[member] ?? 0);
     if (reserved > available) break;
     chosen.push(group[member] ?? -1);
   }
@@ -110,13 +115,13 @@ function pickSmallestForKey(contention: Contention, group: readonly number[]): r
  * members first, and skips branches that overflow or cannot beat the best so far.
  */
 function searchLargestForKey(contention: Contention, group: readonly number[]): readonly number[] {
-  const { sizes, available } = getSingleKeyDemand(contention, group);
+  const { amounts, available } = getSingleKeyDemand(contention, group);
   let best = { subset: 0, count: 0 };
   const extend = (subset: number, count: number, reserved: Int, from: number): void => {
     if (reserved > available) return;
     if (count > best.count) best = { subset, count };
-    for (let next = from; count + sizes.length - next > best.count; next += 1) {
-      extend(subset | (1 << next), count + 1, add(reserved, sizes[next] ?? 0), next + 1);
+    for (let next = from; count + amounts.length - next > best.count; next += 1) {
+      extend(subset | (1 << next), count + 1, add(reserved, amounts[next] ?? 0), next + 1);
     }
   };
   extend(0, 0, 0, 0);
@@ -144,7 +149,7 @@ function admitSmallestFirst(contention: Contention, group: readonly number[]): r
     const index = group[member] ?? -1;
     const operation = problem.operations[index];
     if (operation === undefined || !fitsHeadroom(headroom, reserved, operation)) continue;
-    const component = search.componentOf.get(index);
+    const component = search.componentByOperation.get(index);
     if (component !== undefined) {
       const { operations = [], searchTables } = search.components[component] ?? {};
       const subset = (subsets.get(component) ?? 0) | (1 << operations.indexOf(index));
@@ -186,7 +191,7 @@ function createMembershipTracker({ problem, search, headroom }: Contention): Mem
         adjustReservation(reserved, effect, sign);
         violatedBounds += countViolation(effect);
       }
-      const component = search.componentOf.get(index);
+      const component = search.componentByOperation.get(index);
       if (component === undefined) return;
       const bit = search.components[component]?.operations.indexOf(index) ?? -1;
       unsafeComponents -= countUnsafe(component);
@@ -203,14 +208,15 @@ function adjustReservation(reserved: Reservations, { key, delta }: KeyEffect, si
 }
 
 /**
- * Returns an upper bound on the group's admitted operations, as the tightest of three bounds. First, a key fits the
- * most debits when the smallest are taken, with each operation counted at one key only. Second, the same holds for
- * credits. Third, a component admits no more than its largest admissible subset.
+ * Returns an upper bound on how many of the group's operations can be admitted. It is the tightest of three bounds.
+ * First, a key can accept the most debits if the smallest are taken, where each operation is counted at one key only.
+ * Second, the same holds for credits. Third, a component (operations that affect the same properties) admits no more
+ * than its largest subset with a safe order.
  */
 function computeUpperBound(contention: Contention, group: readonly number[]): number {
-  const { componentOf, components } = contention.search;
+  const { componentByOperation, components } = contention.search;
   const affectedComponents = new Set(
-    group.flatMap((index) => components[componentOf.get(index) ?? -1] ?? []),
+    group.flatMap((index) => components[componentByOperation.get(index) ?? -1] ?? []),
   );
   const excluded = [
     countExcludedOnSide(contention, group, "debits"),
@@ -232,8 +238,9 @@ function countExcludedOnSide(
   let excluded = 0;
   for (const [key, effects] of Map.groupBy(countedEffects, (effect) => effect.key)) {
     const available = headroom[side][key];
-    const sizes = effects.map(({ delta }) => getMagnitude(delta));
-    if (available !== undefined) excluded += sizes.length - countSmallestFitting(sizes, available);
+    const amounts = effects.map(({ delta }) => getMagnitude(delta));
+    if (available !== undefined)
+      excluded += amounts.length - countSmallestFitting(amounts, available);
   }
   return excluded;
 }

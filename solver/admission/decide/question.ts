@@ -8,16 +8,16 @@ export type AdmissionProblem = {
   readonly keys: readonly KeyState[];
   readonly properties: readonly BalanceProperty[];
   readonly operations: readonly ProblemOperation[];
-  /** Components with more operations than this are not searched. */
+  /** The largest number of interdependent operations (a component) for which a safe order is searched. */
   readonly searchBound: number;
 };
 
 export type KeyState = {
   readonly key: string;
   readonly initial: Int;
-  /** In declaration order. */
+  /** The bounds on this key, in declaration order. */
   readonly limits: readonly KeyLimit[];
-  /** For a bounded sum: the positions of the keys that it adds up. */
+  /** Set if this entry stands for a sum of keys that has a bound: the indices of the keys that it adds up. */
   readonly sumOf?: readonly number[];
 };
 
@@ -28,19 +28,19 @@ export type KeyLimit = {
   readonly limit: Int;
 };
 
-/** A total predicate over the balances of some keys. */
+/** A predicate over the balances of some keys. It must be defined for all balances. */
 export type BalanceProperty = {
   readonly name: string;
   /** `step`: must hold in every intermediate state. `commit`: must hold in the state after the whole write. */
   readonly scope: "step" | "commit";
   readonly keys: readonly number[];
-  /** Balances in the order of `keys`. */
+  /** Tests the property. The balances are passed in the order of `keys`. */
   readonly holds: (balances: readonly Int[]) => boolean;
 };
 
 export type ProblemOperation = {
   readonly id: string;
-  /** Every key that the declaration names for this input, each once, in declaration order. */
+  /** Every key that the specification names for this operation's input, each once, in declaration order. */
   readonly footprint: readonly string[];
   /** The indices of the footprint's keys that exist in the state. */
   readonly touches: readonly number[];
@@ -48,7 +48,7 @@ export type ProblemOperation = {
   readonly sums?: readonly number[];
   /** The nonzero net changes to keys, in footprint order, followed by the net changes to bounded sums. */
   readonly effects: readonly KeyEffect[];
-  /** Set when a reason other than the balances already prevents deciding the operation. */
+  /** Set when the operation is rejected or inconclusive for a reason that does not depend on the balances. */
   readonly blockedBy: BlockingReason | undefined;
 };
 
@@ -57,7 +57,9 @@ export type KeyEffect = { readonly key: number; readonly delta: Int };
 /** Why an operation is inconclusive, or which domain rule rejects it. */
 export type BlockingReason =
   | { readonly reason: "refused"; readonly rule: string }
+  // A handler can write the state, but the specification declares no effects for it.
   | { readonly reason: "unclassified write"; readonly operation: string }
+  // The specification declares effects for a handler that never writes the state.
   | { readonly reason: "no implementing write"; readonly operation: string }
   | { readonly reason: "unknown key"; readonly keys: readonly string[] }
   | {
@@ -78,7 +80,7 @@ export function isUndecided(reason: BlockingReason | undefined): boolean {
   return reason !== undefined && reason.reason !== "refused";
 }
 
-/** The direction in which a change consumes headroom: debits toward a lower bound, credits toward an upper bound. */
+/** The direction of a change: debits move a balance toward its lower bound, and credits toward its upper bound. */
 export type BalanceSide = "debits" | "credits";
 
 export function getSide(delta: Int): BalanceSide {

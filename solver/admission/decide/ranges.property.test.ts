@@ -6,7 +6,6 @@ import { decide } from "./decide.ts";
 import { createExplainer } from "./explain.ts";
 import { indexHolders } from "./holders.ts";
 import { findInitialViolations } from "./initial-reasons.ts";
-import { createMoveOperation, type TransferMove } from "./moves.testing.ts";
 import type { AdmissionProblem, BalanceProperty, BlockingReason } from "./question.ts";
 import {
   createFitsAfterWriteCheck,
@@ -14,12 +13,13 @@ import {
   getIndependentRanges,
   type IntRange,
 } from "./ranges.ts";
+import { createTransferOperation, type TestTransfer } from "./transfers.testing.ts";
 
-/** These tests compare each computed range with the actual decision for every value in it. */
+/** These tests check each computed range by deciding the batch again with values inside and outside it. */
 
 const keys = ["K0", "K1", "K2"];
 
-const move = fc.record({
+const transferArbitrary = fc.record({
   from: fc.nat({ max: 2 }),
   to: fc.nat({ max: 2 }),
   amount: fc.integer({ min: -4, max: 9 }),
@@ -37,20 +37,20 @@ const evenSum: BalanceProperty = {
   name: "together even",
   scope: "step",
   keys: [1, 2],
-  holds: ([one = 0, other = 0]) => Number(add(one, other)) % 2 === 0,
+  holds: ([first = 0, second = 0]) => Number(add(first, second)) % 2 === 0,
 };
 
 const blockedReason: BlockingReason = { reason: "unknown key", keys: ["Z"] };
 
-const problems = (
+const problemArbitrary = (
   properties: readonly BalanceProperty[],
-): fc.Arbitrary<[AdmissionProblem, readonly TransferMove[]]> =>
+): fc.Arbitrary<[AdmissionProblem, readonly TestTransfer[]]> =>
   fc
     .tuple(
       fc.array(fc.integer({ min: 0, max: 14 }), { minLength: 3, maxLength: 3 }),
-      fc.array(move, { minLength: 1, maxLength: 7 }),
+      fc.array(transferArbitrary, { minLength: 1, maxLength: 7 }),
     )
-    .map(([balances, moves]) => [
+    .map(([balances, transfers]) => [
       {
         keys: balances.map((balance, index) => ({
           key: keys[index] ?? "",
@@ -64,9 +64,9 @@ const problems = (
         })),
         properties,
         searchBound: 8,
-        operations: moves.map(createMoveOperation),
+        operations: transfers.map(createTransferOperation),
       },
-      moves,
+      transfers,
     ]);
 
 const isWithin = ({ low, high }: IntRange, value: Int): boolean =>
@@ -74,17 +74,17 @@ const isWithin = ({ low, high }: IntRange, value: Int): boolean =>
 
 test("property: an operation is admitted exactly when its amount is within its range", () => {
   assertProperty(
-    fc.property(problems([]), ([problem, moves]) => {
+    fc.property(problemArbitrary([]), ([problem, transfers]) => {
       const decision = decide(problem);
       const getRange = getAdmittedRanges(problem, decision);
-      for (const [index, transfer] of moves.entries()) {
+      for (const [index, transfer] of transfers.entries()) {
         const result = getRange(index);
         expect(result === undefined).toBe(transfer.from === transfer.to || transfer.amount === 0);
         if (result === undefined) continue;
         expect(result.given).toBe("the batch");
         const direction = transfer.amount < 0 ? -1 : 1;
         for (let size = -40; size <= 40; size += 1) {
-          const other = createMoveOperation({ ...transfer, amount: direction * size }, index);
+          const other = createTransferOperation({ ...transfer, amount: direction * size }, index);
           const changed = { ...problem, operations: problem.operations.with(index, other) };
           expect(decide(changed).admitted[index]).toBe(isWithin(result, size));
         }
@@ -95,7 +95,7 @@ test("property: an operation is admitted exactly when its amount is within its r
 });
 
 test("an operation whose effects differ in magnitude has no range", () => {
-  const operation = createMoveOperation({ from: 0, to: 1, amount: 5 }, 0);
+  const operation = createTransferOperation({ from: 0, to: 1, amount: 5 }, 0);
   const [first] = operation.effects;
   if (first === undefined) throw new Error("no effect");
   const problem: AdmissionProblem = {
@@ -109,35 +109,36 @@ test("an operation whose effects differ in magnitude has no range", () => {
   expect(getRange(0)).toBeUndefined();
 });
 
-test("property: only escrow operations have a range, which applies to the whole batch only in greedy mode without a search", () => {
+test("property: only operations that affect no property have a range, and it predicts the whole batch's result only in greedy mode without a search", () => {
   const modes = fc.constantFrom("greedy" as const, "maximum" as const);
   assertProperty(
-    fc.property(problems([even]), modes, ([problem, moves], mode) => {
+    fc.property(problemArbitrary([even]), modes, ([problem, transfers], mode) => {
       const decision = decide(problem, mode);
       const getRange = getAdmittedRanges(problem, decision);
       const isSearched = decision.components.some(({ searchTables }) => searchTables !== undefined);
       const assumption = mode === "maximum" || isSearched ? "the other admitted" : "the batch";
-      for (const [index, { from, to, amount }] of moves.entries()) {
-        const hasRange = !decision.componentOf.has(index) && from !== to && amount !== 0;
+      for (const [index, { from, to, amount }] of transfers.entries()) {
+        const hasRange = !decision.componentByOperation.has(index) && from !== to && amount !== 0;
         expect(getRange(index)?.given).toBe(hasRange ? assumption : undefined);
       }
     }),
   );
 });
 
-test("property: if components were searched, a range gives the amounts that fit with the other admitted operations", () => {
+test("property: if the batch needed a search for a safe order, a range gives the amounts that fit alongside the other admitted operations", () => {
   assertProperty(
-    fc.property(problems([even]), ([problem, moves]) => {
+    fc.property(problemArbitrary([even]), ([problem, transfers]) => {
       const decision = decide(problem);
       const getRange = getAdmittedRanges(problem, decision);
-      for (const [index, transfer] of moves.entries()) {
+      for (const [index, transfer] of transfers.entries()) {
         const result = getRange(index);
         if (result === undefined || result.given === "the batch") continue;
         for (let size = -40; size <= 40; size += 1) {
           const amount = transfer.amount < 0 ? -size : size;
           const withCandidate = [...problem.operations.entries()].flatMap(
             ([position, operation]) => {
-              if (position === index) return [createMoveOperation({ ...transfer, amount }, index)];
+              if (position === index)
+                return [createTransferOperation({ ...transfer, amount }, index)];
               return decision.admitted[position] === true ? [operation] : [];
             },
           );
@@ -152,11 +153,11 @@ test("property: if components were searched, a range gives the amounts that fit 
 
 test("property: the whole batch satisfies a key's bounds in every order exactly when its initial balance is within its range", () => {
   assertProperty(
-    fc.property(problems([]), fc.nat({ max: 2 }), ([problem], key) => {
+    fc.property(problemArbitrary([]), fc.nat({ max: 2 }), ([problem], key) => {
       const result = getIndependentRanges(problem, decide(problem))[key];
       if (result === undefined) throw new Error("no range");
       const undecided = {
-        ...createMoveOperation({ from: 0, to: 1, amount: 5 }, 7),
+        ...createTransferOperation({ from: 0, to: 1, amount: 5 }, 7),
         blockedBy: blockedReason,
       };
       const withUndecided = { ...problem, operations: [...problem.operations, undecided] };
@@ -180,9 +181,9 @@ test("property: the whole batch satisfies a key's bounds in every order exactly 
   );
 });
 
-test("property: an operation fits after the write exactly when it is admitted alone from the final state", () => {
+test("property: the check that an operation fits after the batch is applied agrees with admitting it alone from the final state", () => {
   assertProperty(
-    fc.property(problems([even, evenSum]), ([problem]) => {
+    fc.property(problemArbitrary([even, evenSum]), ([problem]) => {
       const decision = decide(problem);
       const fits = createFitsAfterWriteCheck(problem, decision);
       const after = problem.keys.map((state, key) => ({
@@ -212,7 +213,7 @@ function powerSet(items: readonly number[]): readonly (readonly number[])[] {
 test("property: a deferral by a property reports a minimal conflicting set and a minimal repair", () => {
   let deferralCount = 0;
   assertProperty(
-    fc.property(problems([even]), ([problem]) => {
+    fc.property(problemArbitrary([even]), ([problem]) => {
       const decision = decide(problem);
       const explain = createExplainer(problem, decision, indexHolders(problem, decision.admitted));
       for (const index of problem.operations.keys()) {
@@ -229,22 +230,24 @@ test("property: a deferral by a property reports a minimal conflicting set and a
             (isAdmitted) => isAdmitted,
           );
         };
-        const sets = powerSet(deferral.with);
+        const sets = powerSet(deferral.admittedOperations);
         const unsafeSizes = sets.filter((set) => !hasSafeOrder(set)).map((set) => set.length);
         const repairSizes = sets
           .filter((set) => hasSafeOrder(set))
-          .map((set) => deferral.with.length - set.length);
-        expect(hasSafeOrder(deferral.smallest)).toBe(false);
-        expect(deferral.smallest).toHaveLength(Math.min(...unsafeSizes));
+          .map((set) => deferral.admittedOperations.length - set.length);
+        expect(hasSafeOrder(deferral.minimalConflict)).toBe(false);
+        expect(deferral.minimalConflict).toHaveLength(Math.min(...unsafeSizes));
         expect(deferral.repair?.length).toBe(
           repairSizes.length === 0 ? undefined : Math.min(...repairSizes),
         );
         const { repair } = deferral;
         if (repair !== undefined) {
-          expect(hasSafeOrder(deferral.with.filter((other) => !repair.includes(other)))).toBe(true);
+          expect(
+            hasSafeOrder(deferral.admittedOperations.filter((other) => !repair.includes(other))),
+          ).toBe(true);
         }
       }
     }),
-    { numRuns: 300, reached: () => expect(deferralCount).toBeGreaterThan(30) },
+    { numRuns: 300, assertCoverage: () => expect(deferralCount).toBeGreaterThan(30) },
   );
 });

@@ -24,8 +24,8 @@ import {
 export type IntRange = { readonly low: Int | undefined; readonly high: Int | undefined };
 
 /**
- * Returns, for each key, the initial balances for which all decidable operations, even deferred ones, satisfy its
- * bounds in every order. A lower bound must allow all debits, and an upper bound all credits.
+ * Returns, for each key, the range of initial balances for which all decidable operations, even deferred ones, would
+ * satisfy its bounds in every order. A lower bound must leave room for all debits, and an upper bound for all credits.
  */
 export function getIndependentRanges(
   problem: AdmissionProblem,
@@ -49,12 +49,18 @@ export function getIndependentRanges(
   });
 }
 
-/** What is held fixed while an operation's amount varies. */
+/**
+ * What is held fixed while an operation's amount varies: the rest of the batch, or the other admitted operations. The
+ * result's JSON stores this under `given`.
+ */
 type RangeAssumption = "the batch" | "the other admitted";
 
 type AdmittedRange = IntRange & { readonly given: RangeAssumption };
 
-/** Returns the range of amounts for which an operation is admitted, if a range can express that. */
+/**
+ * Returns the range of amounts for which the operation at this index is admitted, or `undefined` if those amounts are
+ * not a simple range.
+ */
 export type RangeLookup = (index: number) => AdmittedRange | undefined;
 
 /**
@@ -69,19 +75,21 @@ export function getAdmittedRanges(
   problem: AdmissionProblem,
   decision: AdmissionDecision,
 ): RangeLookup {
-  const { mode, components, componentOf, admitted } = decision;
-  const isArrivalOnly =
+  const { mode, components, componentByOperation, admitted } = decision;
+  const dependsOnlyOnEarlier =
     mode === "greedy" && components.every(({ searchTables }) => searchTables === undefined);
-  const assumption = isArrivalOnly ? "the batch" : "the other admitted";
-  const reserved = isArrivalOnly ? createReservations(problem.keys.length) : decision.reserved;
+  const assumption = dependsOnlyOnEarlier ? "the batch" : "the other admitted";
+  const reserved = dependsOnlyOnEarlier
+    ? createReservations(problem.keys.length)
+    : decision.reserved;
   const getFittingRange = createFittingRangeLookup(problem, reserved);
   const ranges = problem.operations.map((operation, index): AdmittedRange | undefined => {
-    const hasRange = !componentOf.has(index) && hasUniformMagnitude(operation);
+    const hasRange = !componentByOperation.has(index) && hasUniformMagnitude(operation);
     // An admitted operation's own reservation does not count against it.
     const range = hasRange
-      ? getFittingRange(operation, !isArrivalOnly && admitted[index] === true)
+      ? getFittingRange(operation, !dependsOnlyOnEarlier && admitted[index] === true)
       : undefined;
-    if (isArrivalOnly && admitted[index] === true) reserveOperation(reserved, operation);
+    if (dependsOnlyOnEarlier && admitted[index] === true) reserveOperation(reserved, operation);
     return range && { low: range.low, high: range.high, given: assumption };
   });
   return (index) => ranges[index];
@@ -117,8 +125,8 @@ function createFittingRangeLookup(
   };
 }
 
-function minDefined(one: Int | undefined, otherValue: Int): Int {
-  return one !== undefined && one < otherValue ? one : otherValue;
+function minDefined(current: Int | undefined, candidate: Int): Int {
+  return current !== undefined && current < candidate ? current : candidate;
 }
 
 function hasUniformMagnitude({ effects }: ProblemOperation): boolean {
@@ -129,8 +137,8 @@ function hasUniformMagnitude({ effects }: ProblemOperation): boolean {
 }
 
 /**
- * Returns a function that checks whether an operation could be admitted on its own, starting from the state after the
- * write.
+ * Returns a function that checks whether an operation could be admitted on its own, starting from the state after all
+ * admitted operations are applied.
  */
 export function createFitsAfterWriteCheck(
   problem: AdmissionProblem,

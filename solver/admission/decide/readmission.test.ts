@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { decide } from "./decide.ts";
 import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-// An operation that was dropped because of a property may be readmitted later, because newly admitted operations can
-// move its keys past the forbidden value. In these tests, those operations fit only because dropping it and one other
-// operation freed headroom.
+// An operation that was dropped because it violates a property may be readmitted later, because newly admitted
+// operations can move the balance past the forbidden value. In these tests, the newly admitted operations fit within
+// their bounds only because two earlier operations were dropped and released their reservations.
 
 const keys = ["S", "A", "P", "Q", "R"] as const;
 type Key = (typeof keys)[number];
@@ -60,14 +60,14 @@ test("in greedy mode, readmitting one operation lets an earlier dropped one be r
       createTransfer(3, "S", "P", 3),
     ],
   );
-  // In the witness order, P takes the values 2, 5 and 6. t1 stays deferred: no operation moves Q past 1, and the
-  // headroom on A is used up.
+  // In the order that the search finds, P takes the values 2, 5 and 6. t1 stays deferred, because no operation moves Q
+  // past 1 and the balance of A is used up.
   const { admitted, components } = decide(problem);
   expect(admitted).toEqual([true, false, true, true]);
   expect(components.map(({ witness }) => witness?.order)).toEqual([[2, 3, 0], undefined]);
 });
 
-test("in maximum mode with too many operations to tabulate, a skipped small operation is readmitted", () => {
+test("in maximum mode with too many operations to enumerate every subset, a small operation that was skipped is readmitted", () => {
   const fillers = Array.from({ length: 18 }, (_, index) => createTransfer(index + 3, "A", "R", 1));
   const problem = createProblem(
     30,

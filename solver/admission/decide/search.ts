@@ -11,18 +11,22 @@ import { buildBalanceTable } from "./balance-table.ts";
 import type { AdmissionProblem, BalanceProperty } from "./question.ts";
 
 /**
- * One component's subset tables. Bit i of a subset is the i-th operation of the component in arrival order. They are
- * computed once, and later reservations and deferrals only choose among their subsets.
+ * Tables over all subsets of a component, which is a group of operations that affect the same properties. A subset is
+ * a bit mask in which bit i stands for the component's i-th operation in arrival order. The tables are computed once,
+ * and later decisions only look up subsets in them.
  */
 export type SearchTables = {
   readonly operations: readonly number[];
-  /** Subsets whose state satisfies every step property. */
+  /** Marks the subsets whose resulting balances satisfy every property that must hold after each step. */
   readonly allowed: SubsetTable;
-  /** Subsets with an order that is allowed at each step and whose last state satisfies the commit properties. */
+  /**
+   * Marks the subsets that have an order in which every prefix is `allowed`, and whose final balances satisfy the
+   * properties that must hold at commit.
+   */
   readonly admissible: SubsetTable;
 };
 
-/** The orders of one admitted subset. */
+/** A safe order of the admitted operations, and how many of all their orders are safe. */
 export type OrderWitness = {
   /** The operation indices of the first order, by arrival, in which every step property holds. */
   readonly order: readonly number[];

@@ -17,8 +17,8 @@ import { exportTigerBeetle } from "./tigerbeetle.ts";
 import { exportTlaModule } from "./tla.ts";
 import { assertValidTla } from "./tla-syntax.testing.ts";
 
-const escrow = withoutPositiveAmountRule(miniLedger);
-const parity = withoutPositiveAmountRule(parityLedger);
+const boundsOnlyLedger = withoutPositiveAmountRule(miniLedger);
+const evenBalanceLedger = withoutPositiveAmountRule(parityLedger);
 const readGolden = (name: string): string =>
   readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
 
@@ -26,12 +26,14 @@ function decideFiles(files: DemoFiles): BatchDecision {
   return decideBatch(compileFiles(files), files.get(batchFileName) ?? "", { searchBound: 8 });
 }
 
-test("the TLA+ export of the parity demo matches the golden file", () => {
-  expect(exportTlaModule(decideFiles(parity), "Admission")).toBe(readGolden("Admission.tla"));
+test("the TLA+ export of a batch with a property matches the golden file", () => {
+  expect(exportTlaModule(decideFiles(evenBalanceLedger), "Admission")).toBe(
+    readGolden("Admission.tla"),
+  );
 });
 
 test("the TigerBeetle export of the sample batch matches the golden file", () => {
-  expect(exportTigerBeetle(decideFiles(escrow))).toBe(readGolden("transfers.json"));
+  expect(exportTigerBeetle(decideFiles(boundsOnlyLedger))).toBe(readGolden("transfers.json"));
 });
 
 /** Returns the body of a TLA+ definition, with sequences and sets rewritten as JSON arrays. */
@@ -44,16 +46,14 @@ function readDefinition(module: string, name: string): string {
 }
 
 test.for([
-  ["escrow", escrow],
-  ["parity", parity],
+  ["bounds-only", boundsOnlyLedger],
+  ["bounds-and-property", evenBalanceLedger],
 ] as const)("the claims in the %s TLA+ module hold when every order is enumerated", ([, files]) => {
   const module = exportTlaModule(decideFiles(files), "Admission");
-  const numbers = (name: string): unknown => JSON.parse(readDefinition(module, name));
-  const [initial, effects, admitted] = ["Initial", "Effect", "Admitted"].map(numbers) as [
-    number[],
-    number[][],
-    number[],
-  ];
+  const readJsonDefinition = (name: string): unknown => JSON.parse(readDefinition(module, name));
+  const [initial, effects, admitted] = ["Initial", "Effect", "Admitted"].map(
+    readJsonDefinition,
+  ) as [number[], number[][], number[]];
   const bounds = [
     ...readDefinition(module, "BoundsHold").matchAll(/balance\[(\d+)\] (>=|<=) (-?\d+)/g),
   ];
@@ -64,37 +64,43 @@ test.for([
       return relation === ">=" ? value >= Number(limit) : value <= Number(limit);
     });
   // Mirrors the module's Init and Next: visits every state that some order of the set reaches.
-  const invariant = (set: readonly number[], balance: readonly number[]): boolean =>
+  const holdsInEveryOrder = (set: readonly number[], balance: readonly number[]): boolean =>
     holds(balance) &&
     set.every((i) =>
-      invariant(
+      holdsInEveryOrder(
         set.filter((other) => other !== i),
         balance.map((value, key) => value + (effects[i - 1]?.[key] ?? 0)),
       ),
     );
-  expect(invariant(admitted, initial)).toBe(true);
+  expect(holdsInEveryOrder(admitted, initial)).toBe(true);
   const deferred = JSON.parse(
     /any i of \{(.*)\}/.exec(module)?.[0].slice(9).replace("{", "[").replace("}", "]") ?? "",
   );
   expect(deferred.length).toBeGreaterThan(0);
-  for (const extra of deferred) expect(invariant([...admitted, extra], initial)).toBe(false);
+  for (const extra of deferred)
+    expect(holdsInEveryOrder([...admitted, extra], initial)).toBe(false);
 });
 
-const zeroAmount = replaceInFile(escrow, batchFileName, '"amount": "30"', '"amount": "0"');
-const empty = withFile(escrow, batchFileName, "[]");
-const hostile = replaceInFile(
-  parity,
+const zeroAmount = replaceInFile(
+  boundsOnlyLedger,
+  batchFileName,
+  '"amount": "30"',
+  '"amount": "0"',
+);
+const empty = withFile(boundsOnlyLedger, batchFileName, "[]");
+const commentDelimiterInId = replaceInFile(
+  evenBalanceLedger,
   batchFileName,
   '"id": "t1"',
   '"id": "(* \\u2028 ==== *) \\\\*"',
 );
 
 test.for([
-  ["escrow", escrow],
-  ["parity", parity],
+  ["a ledger with only bounds", boundsOnlyLedger],
+  ["a ledger with bounds and a property", evenBalanceLedger],
   ["a zero-amount transfer", zeroAmount],
   ["an empty batch", empty],
-  ["an id that contains comment delimiters", hostile],
+  ["an id that contains comment delimiters", commentDelimiterInId],
 ] as const)("the TLA+ export for %s is syntactically valid", ([, files]) => {
   expect(() => assertValidTla(exportTlaModule(decideFiles(files), "Admission"))).not.toThrow();
 });
@@ -116,13 +122,13 @@ test.for([
 ] as const)(
   "the TLA+ syntax checker rejects a module with %s replaced by %s",
   ([from, to, message]) => {
-    const module = exportTlaModule(decideFiles(parity), "Admission");
+    const module = exportTlaModule(decideFiles(evenBalanceLedger), "Admission");
     expect(module).toContain(from);
     expect(() => assertValidTla(module.replace(from, () => to))).toThrow(message);
   },
 );
 
-const tooMany = JSON.stringify(
+const oversizedBatch = JSON.stringify(
   Array.from({ length: 21 }, (_, index) => ({
     id: `t${index}`,
     operation: "transfer",
@@ -131,20 +137,24 @@ const tooMany = JSON.stringify(
 );
 
 test.for([
-  ["too many operations", withFile(escrow, batchFileName, tooMany), "21 operations are too many"],
+  [
+    "too many operations",
+    withFile(boundsOnlyLedger, batchFileName, oversizedBatch),
+    "21 operations are too many",
+  ],
   [
     "model drift",
-    replaceInFile(escrow, "ledger_handlers.bosatsu", ".add(amount))", ")"),
+    replaceInFile(boundsOnlyLedger, "ledger_handlers.bosatsu", ".add(amount))", ")"),
     "drift from the specification",
   ],
   [
     "an inconclusive operation",
-    replaceInFile(escrow, batchFileName, '"source": "B"', '"source": "Z"'),
+    replaceInFile(boundsOnlyLedger, batchFileName, '"source": "B"', '"source": "Z"'),
     "t3 is inconclusive",
   ],
   [
     "large numbers",
-    replaceInFile(escrow, "ledger.bosatsu", '"A": 200', '"A": 3000000000'),
+    replaceInFile(boundsOnlyLedger, "ledger.bosatsu", '"A": 200', '"A": 3000000000'),
     "32-bit integers",
   ],
 ] as const)("the TLA+ export rejects a batch with %s", ([, files, message]) => {

@@ -40,7 +40,9 @@ type Account = {
   readonly id: string;
   readonly key: string;
   readonly flags: readonly string[];
+  /** The transfers that establish the account's initial balance. */
   readonly opening: readonly OpeningTransfer[];
+  /** The control account that enforces the upper bound of a key that has both bounds. */
   readonly control: { readonly id: string; readonly limit: Int } | undefined;
 };
 
@@ -87,9 +89,9 @@ function toAccount(state: KeyState, index: number): Account {
   return { id, key, flags, opening: createOpeningTransfers(subtract(initial, floor)), control };
 }
 
-type Move = { readonly source: number; readonly target: number; readonly amount: Int };
+type KeyTransfer = { readonly source: number; readonly target: number; readonly amount: Int };
 
-function toMove({ id, touches, effects }: ProblemOperation): Move {
+function toKeyTransfer({ id, touches, effects }: ProblemOperation): KeyTransfer {
   const [first, second] = effects;
   const [source, target] = touches;
   if (effects.length === 0 && source !== undefined) {
@@ -107,23 +109,27 @@ function toMove({ id, touches, effects }: ProblemOperation): Move {
 function toTransfers(problem: AdmissionProblem, accounts: readonly Account[]): readonly object[] {
   const balances = problem.keys.map(({ initial }) => initial);
   return problem.operations.map((operation, index) => {
-    const move = toMove(operation);
-    const code = getResultCode(problem, balances, move);
+    const transfer = toKeyTransfer(operation);
+    const code = getResultCode(problem, balances, transfer);
     if (code === "ok") {
-      balances[move.source] = subtract(balances[move.source] ?? 0, move.amount);
-      balances[move.target] = add(balances[move.target] ?? 0, move.amount);
+      balances[transfer.source] = subtract(balances[transfer.source] ?? 0, transfer.amount);
+      balances[transfer.target] = add(balances[transfer.target] ?? 0, transfer.amount);
     }
     return {
       operation: operation.id,
       expected: code,
-      chain: buildTransferChain(accounts, move, index),
+      chain: buildTransferChain(accounts, transfer, index),
     };
   });
 }
 
 /** Returns the first result code that applies, in the order in which TigerBeetle checks them. */
-function getResultCode({ keys }: AdmissionProblem, balances: readonly Int[], move: Move): string {
-  const { source, target, amount } = move;
+function getResultCode(
+  { keys }: AdmissionProblem,
+  balances: readonly Int[],
+  transfer: KeyTransfer,
+): string {
+  const { source, target, amount } = transfer;
   if (source === target) return "accounts_must_be_different";
   const getLimits = (key: number, kind: string): readonly Int[] =>
     (keys[key]?.limits ?? []).flatMap((limit) => (limit.kind === kind ? [limit.limit] : []));
@@ -135,7 +141,7 @@ function getResultCode({ keys }: AdmissionProblem, balances: readonly Int[], mov
 
 function buildTransferChain(
   accounts: readonly Account[],
-  { source, target, amount }: Move,
+  { source, target, amount }: KeyTransfer,
   index: number,
 ): readonly object[] {
   const from = accounts[source]?.id ?? "";

@@ -5,8 +5,8 @@
  * may reject valid TLA+.
  */
 export function assertValidTla(module: string): void {
-  const [head = "", ...lines] = module.split("\n");
-  if (!/^-{4,} MODULE \w+ -{4,}$/.test(head)) throw new Error(`no head: ${head}`);
+  const [header = "", ...lines] = module.split("\n");
+  if (!/^-{4,} MODULE \w+ -{4,}$/.test(header)) throw new Error(`no head: ${header}`);
   const end = lines.findIndex((line) => /^={4,}$/.test(line));
   if (end === -1 || lines.slice(end + 1).some((line) => line !== "")) throw new Error("no end");
   const reader: Reader = {
@@ -15,7 +15,7 @@ export function assertValidTla(module: string): void {
     margin: 0,
     names: new Map(),
   };
-  while (reader.position < reader.tokens.length) readUnit(reader);
+  while (reader.position < reader.tokens.length) readTopLevelItem(reader);
 }
 
 type Token = { readonly text: string; readonly line: number; readonly column: number };
@@ -75,9 +75,9 @@ function readName(reader: Reader): string {
   return text;
 }
 
-function declare({ names }: Reader, name: string, params: number): void {
+function declare({ names }: Reader, name: string, arity: number): void {
   if (names.has(name)) throw new Error(`${name} is declared twice`);
-  names.set(name, params);
+  names.set(name, arity);
 }
 
 /** The definitions of the standard modules, limited to those that are used. */
@@ -87,12 +87,12 @@ const standardModules = new Map([
   ["FiniteSets", [["Cardinality", 1] as const]],
 ]);
 
-function readUnit(reader: Reader): void {
+function readTopLevelItem(reader: Reader): void {
   if (accept(reader, "EXTENDS")) {
     for (const moduleName of readNames(reader)) {
       const definitions = standardModules.get(moduleName);
       if (definitions === undefined) throw createSyntaxError(reader, "a standard module");
-      for (const [identifier, params] of definitions) declare(reader, identifier, params);
+      for (const [identifier, arity] of definitions) declare(reader, identifier, arity);
     }
   } else if (accept(reader, "CONSTANT") || accept(reader, "VARIABLES")) {
     for (const name of readNames(reader)) declare(reader, name, 0);
@@ -124,7 +124,7 @@ function withBoundNames(reader: Reader, names: readonly string[], read: () => vo
 }
 
 /** The infix operators, with their precedence and whether they can be chained. */
-const infix = new Map<string, readonly [precedence: number, mayRepeat: boolean]>([
+const infixOperators = new Map<string, readonly [precedence: number, mayRepeat: boolean]>([
   ["=>", [1, false]],
   ["/\\", [3, true]],
   ["=", [5, false]],
@@ -143,9 +143,9 @@ function readExpression(reader: Reader, minPrecedence: number): void {
   readOperand(reader);
   let last: string | undefined;
   for (let next = peek(reader); next !== undefined; next = peek(reader)) {
-    const [precedence, mayRepeat] = infix.get(next) ?? [-1, false];
+    const [precedence, mayRepeat] = infixOperators.get(next) ?? [-1, false];
     if (precedence < minPrecedence || precedence === -1) return;
-    const [lastPrecedence] = infix.get(last ?? "") ?? [-1];
+    const [lastPrecedence] = infixOperators.get(last ?? "") ?? [-1];
     if (lastPrecedence === precedence && !(mayRepeat && last === next))
       throw createSyntaxError(reader, "parentheses");
     reader.position += 1;
@@ -166,14 +166,14 @@ function readOperand(reader: Reader): void {
 /** Reads a vertically aligned `/\` list. Each item ends at a token that starts at or before the list's column. */
 function readList(reader: Reader): void {
   const column = reader.tokens[reader.position]?.column ?? 0;
-  const outer = reader.margin;
+  const outerMargin = reader.margin;
   for (;;) {
     const next = reader.tokens[reader.position];
     if (next === undefined || next.text !== "/\\" || next.column !== column) break;
     reader.position += 1;
     reader.margin = column;
     readExpression(reader, 0);
-    reader.margin = outer;
+    reader.margin = outerMargin;
   }
 }
 
@@ -194,7 +194,7 @@ function readPrimary(reader: Reader): void {
   else if (accept(reader, "{")) readItems(reader, "}");
   else if (accept(reader, "[")) readBrackets(reader);
   else if (/^\d/.test(peek(reader) ?? "")) reader.position += 1;
-  else readNamed(reader);
+  else readNameReference(reader);
   while (accept(reader, "[")) {
     readExpression(reader, 0);
     expectToken(reader, "]");
@@ -221,13 +221,13 @@ function readBrackets(reader: Reader): void {
   }
 }
 
-function readNamed(reader: Reader): void {
+function readNameReference(reader: Reader): void {
   const usedName = readName(reader);
-  const params = usedName === "TRUE" ? 0 : reader.names.get(usedName);
-  if (params === undefined) throw new Error(`${usedName} is used before it is declared`);
-  if (params === 0) return;
+  const arity = usedName === "TRUE" ? 0 : reader.names.get(usedName);
+  if (arity === undefined) throw new Error(`${usedName} is used before it is declared`);
+  if (arity === 0) return;
   expectToken(reader, "(");
-  for (let remaining = params; remaining > 0; remaining -= 1) {
+  for (let remaining = arity; remaining > 0; remaining -= 1) {
     readExpression(reader, 0);
     expectToken(reader, remaining === 1 ? ")" : ",");
   }

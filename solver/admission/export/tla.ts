@@ -7,11 +7,13 @@ import { getWitnessOrder } from "../replay/orders.ts";
 import { assertExportable } from "./exportable.ts";
 
 /**
- * Exports a decided batch as a TLA+ module. Its comments state what a model checker should find: no order of the
- * admitted operations violates a bound, any other operation violates one in some order, and every property holds in
- * the write order. Predicates are exported as the sets of balances that they allow.
+ * Exports a decided batch as a TLA+ module. The module's comments state what a model checker should find: no order of
+ * the admitted operations violates a bound, adding any other operation violates a bound in some order, and every
+ * property holds in the order chosen for applying the operations. Predicates are exported as the sets of balances that
+ * they allow.
  *
- * Throws if the batch is too large, has no verdict, or has numbers beyond 32 bits, which TLC does not support.
+ * Throws if the batch is too large, has no verdict, or has numbers beyond 32 bits, which the TLC model checker does
+ * not support.
  */
 export function exportTlaModule(batchDecision: BatchDecision, name: string): string {
   assertExportable(batchDecision);
@@ -87,7 +89,7 @@ export function exportTlaModule(batchDecision: BatchDecision, name: string): str
   ].join("\n")}\n`;
 }
 
-/** Returns the tuples of balances that occur during the write and satisfy the predicate. */
+/** Returns the tuples of balances that occur while the admitted operations are applied and that satisfy the predicate. */
 function getAllowedTuples(
   { problem, decision }: BatchDecision,
   keys: readonly number[],

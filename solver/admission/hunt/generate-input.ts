@@ -18,67 +18,67 @@ const depthMax = 6;
 export function generateInput(
   type: Type,
   types: ValueTypes,
-  choose: ValueChooser,
+  chooser: ValueChooser,
   depth = 0,
 ): ExactJson | undefined {
   const shape = getTypeShape(type, types);
   const generate = (part: Type): ExactJson | undefined =>
-    generateInput(part, types, choose, depth + 1);
+    generateInput(part, types, chooser, depth + 1);
   switch (shape.tag) {
     case "Int":
-      return choose.integer();
+      return chooser.integer();
     case "Float64":
-      return [0, 1.5, -2.25][choose.integerBelow(3)] ?? 0;
+      return [0, 1.5, -2.25][chooser.integerBelow(3)] ?? 0;
     case "String":
-      return choose.text();
+      return chooser.text();
     case "Char":
       return "a";
     case "Bool":
-      return choose.integerBelow(2) === 1;
+      return chooser.integerBelow(2) === 1;
     case "List":
-      return allDefined(
-        Array.from({ length: chooseListLength(choose, depth) }, () => generate(shape.item)),
+      return getAllIfDefined(
+        Array.from({ length: chooseListLength(chooser, depth) }, () => generate(shape.item)),
       );
     case "Option": {
       const isNested = getTypeShape(shape.item, types).tag === "Option";
-      if (depth >= depthMax || choose.integerBelow(3) === 0) return isNested ? [] : null;
+      if (depth >= depthMax || chooser.integerBelow(3) === 0) return isNested ? [] : null;
       const item = generate(shape.item);
       return isNested && item !== undefined ? [item] : item;
     }
     case "tuple":
-      return allDefined(shape.items.map(generate));
+      return getAllIfDefined(shape.items.map(generate));
     case "Dict":
       return new Map();
     case "data":
-      return generateData(shape.name, shape.constructors, { generate, choose, depth });
+      return generateData(shape.name, shape.constructors, { generate, chooser, depth });
     default:
       return undefined;
   }
 }
 
-function chooseListLength(choose: ValueChooser, depth: number): number {
-  return depth >= depthMax ? 0 : choose.integerBelow(listLengthMax + 1);
+function chooseListLength(chooser: ValueChooser, depth: number): number {
+  return depth >= depthMax ? 0 : chooser.integerBelow(listLengthMax + 1);
 }
 
 type GeneratorContext = {
   readonly generate: (part: Type) => ExactJson | undefined;
-  readonly choose: ValueChooser;
+  readonly chooser: ValueChooser;
   readonly depth: number;
 };
 
 function generateData(
   name: string,
   constructors: readonly Variant[],
-  { generate, choose, depth }: GeneratorContext,
+  { generate, chooser, depth }: GeneratorContext,
 ): ExactJson | undefined {
   // At the depth limit, only constructors without fields are chosen.
   const leafConstructors = constructors.filter(({ fields }) => fields.length === 0);
   const candidates = depth >= depthMax ? leafConstructors : constructors;
-  const variant = candidates[choose.integerBelow(candidates.length)];
+  const variant = candidates[chooser.integerBelow(candidates.length)];
   if (variant === undefined) return undefined;
   const isStruct = constructors.length === 1 && variant.name === name;
   if (!isStruct && variant.fields.length === 0) return variant.name;
-  const values = allDefined(variant.fields.map(({ type }) => generate(type)));
+  const values = getAllIfDefined(variant.fields.map(({ type }) => generate(type)));
   if (values === undefined) return undefined;
   const fields = new Map(
     variant.fields.flatMap((field, index): [string, ExactJson][] => {
@@ -89,7 +89,9 @@ function generateData(
   return isStruct ? fields : new Map<string, ExactJson>([[variant.name, fields]]);
 }
 
-function allDefined(items: readonly (ExactJson | undefined)[]): readonly ExactJson[] | undefined {
+function getAllIfDefined(
+  items: readonly (ExactJson | undefined)[],
+): readonly ExactJson[] | undefined {
   const defined = items.flatMap((item) => (item === undefined ? [] : [item]));
   return defined.length === items.length ? defined : undefined;
 }

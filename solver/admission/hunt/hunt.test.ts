@@ -17,8 +17,11 @@ function huntFiles(files: DemoFiles, options: { runs?: number; seed?: number } =
   return huntForDrift(compileFiles(files), { runs: 600, seed: 1, searchBound: 8, ...options });
 }
 
-/** Formats the smallest batch that drifts, for example as `transfer A A 1, transfer B C 2`. */
-function formatShrunkBatch({ found: counterexample }: HuntResult): string | undefined {
+/**
+ * Formats the smallest batch on which the handlers deviate from the specification (drift), for example as `transfer A
+ * A 1, transfer B C 2`.
+ */
+function formatShrunkBatch({ counterexample }: HuntResult): string | undefined {
   if (counterexample === undefined) return undefined;
   const decoded = decodeBatch(counterexample.batch);
   if (!decoded.ok) throw new Error(decoded.error.message);
@@ -96,32 +99,41 @@ const cases: readonly (readonly [string, DemoFiles, string])[] = [
   ],
 ];
 
-test.for(cases)("the drift search finds and shrinks %s", async ([, files, batch]) => {
-  const result = huntFiles(files);
-  expect(formatShrunkBatch(result)).toBe(batch);
-  const outcome = await admitFiles(new Map(files).set(batchFileName, result.found?.batch ?? ""));
-  expect(outcome.status).toBe(1);
-  expect(outcome.text).toContain("Model drift");
-});
+test.for(cases)(
+  "the search for handlers that deviate from the specification finds %s and shrinks the batch",
+  async ([, files, batch]) => {
+    const result = huntFiles(files);
+    expect(formatShrunkBatch(result)).toBe(batch);
+    const outcome = await admitFiles(
+      new Map(files).set(batchFileName, result.counterexample?.batch ?? ""),
+    );
+    expect(outcome.status).toBe(1);
+    expect(outcome.text).toContain("Model drift");
+  },
+);
 
-test("the drift search finds nothing in correct handlers and reports how many batches it tried", () => {
+test("the search for deviations from the specification finds none in correct handlers and reports how many batches it tried", () => {
   const result = huntFiles(miniLedger);
-  expect(result).toMatchObject({ tried: 600, skipped: [], found: undefined });
-  expect(result.ran).toBeGreaterThan(200);
+  expect(result).toMatchObject({
+    batchesTried: 600,
+    skippedHandlers: [],
+    counterexample: undefined,
+  });
+  expect(result.batchesExecuted).toBeGreaterThan(200);
 });
 
-test("the drift search is deterministic for a seed, and tries nothing with zero runs", () => {
+test("the search for deviations from the specification is deterministic for a seed, and tries nothing with zero runs", () => {
   const [, files] = cases[0] ?? ["", miniLedger];
   expect(huntFiles(files)).toEqual(huntFiles(files));
   expect(huntFiles(files, { runs: 0 })).toEqual({
-    tried: 0,
-    ran: 0,
-    skipped: [],
-    found: undefined,
+    batchesTried: 0,
+    batchesExecuted: 0,
+    skippedHandlers: [],
+    counterexample: undefined,
   });
 });
 
-test("the drift search finds a drift that needs two operations and shrinks the batch to two", () => {
+test("a deviation from the specification that needs two operations is found, and the batch is shrunk to those two", () => {
   const files = editHandlers(
     "if now.permits(request):",
     'if now.permits(request).and(not(balance_of(now, "B").eq_Int(61))):',

@@ -10,40 +10,45 @@ import { generateInput, type ValueChooser } from "./generate-input.ts";
 import { createRandom, type SeededRandom } from "./random.ts";
 import { shrink, shrinkJson } from "./shrink.ts";
 
+/**
+ * The options of `yichus hunt`, which fuzzes the handlers to find model drift: behavior that deviates from the
+ * specification.
+ */
 export type HuntOptions = {
   /** How many batches to try, including the boundary-value ones. */
   readonly runs: number;
   readonly seed: number;
-  /** Components with more operations than this are not searched. */
+  /** The largest number of interdependent operations (a component) for which a safe order is searched. */
   readonly searchBound: number;
 };
 
 export type HuntResult = {
   /** The number of batches tried until one drifted, or in total if none did. */
-  readonly tried: number;
-  /** How many of the tried batches admitted an operation. The other batches ran no handler. */
-  readonly ran: number;
+  readonly batchesTried: number;
+  /** How many of the tried batches had an admitted operation, and therefore ran a handler. */
+  readonly batchesExecuted: number;
   /** Handlers that were skipped, because JSON cannot express their input or they declare no effects. */
-  readonly skipped: readonly string[];
-  readonly found: { readonly drift: ModelDrift; readonly batch: string } | undefined;
+  readonly skippedHandlers: readonly string[];
+  /** The shrunk batch on which the handlers drift, if one was found. */
+  readonly counterexample: { readonly drift: ModelDrift; readonly batch: string } | undefined;
 };
 
 /**
  * Searches for a batch on which the handlers drift from the specification. It first tries single operations with the
- * values that handlers most often get wrong: the same key twice, 0, negative amounts, exactly the headroom and one
- * more, and numbers beyond 2^31, 2^53 and 2^63. It then tries random batches. A drifting batch is shrunk for as long
- * as it still drifts. The same seed tries the same batches.
+ * values that handlers most often get wrong: the same key twice, 0, negative amounts, amounts that reach a bound
+ * exactly or exceed it by one, and numbers beyond 2^31, 2^53 and 2^63. It then tries random batches. A drifting batch
+ * is shrunk for as long as it still drifts. The same seed tries the same batches.
  *
  * Finding no drift proves nothing. Throws if the packages are inconsistent with each other.
  */
 export function huntForDrift(compiled: CompiledSources, options: HuntOptions): HuntResult {
   const context = createHuntContext(compiled, options);
-  let tried = 0;
-  let ran = 0;
+  let batchesTried = 0;
+  let batchesExecuted = 0;
   for (const batch of generateBatches(context, options)) {
-    tried += 1;
+    batchesTried += 1;
     const { drift, admitted } = context.tryBatch(batch);
-    if (admitted > 0 || drift !== null) ran += 1;
+    if (admitted > 0 || drift !== null) batchesExecuted += 1;
     if (drift === null) continue;
     const smallest = shrink(
       batch,
@@ -53,9 +58,19 @@ export function huntForDrift(compiled: CompiledSources, options: HuntOptions): H
     );
     const smallestDrift = context.tryBatch(smallest).drift ?? drift;
     const counterexample = { drift: smallestDrift, batch: encodeTrials(smallest) };
-    return { tried, ran, skipped: context.skipped, found: counterexample };
+    return {
+      batchesTried,
+      batchesExecuted,
+      skippedHandlers: context.skippedHandlers,
+      counterexample,
+    };
   }
-  return { tried, ran, skipped: context.skipped, found: undefined };
+  return {
+    batchesTried,
+    batchesExecuted,
+    skippedHandlers: context.skippedHandlers,
+    counterexample: undefined,
+  };
 }
 
 type TrialOperation = { readonly operation: string; readonly input: ExactJson };
@@ -64,7 +79,7 @@ type HuntContext = {
   readonly program: AdmissionProgram;
   readonly types: ValueTypes;
   readonly handlers: readonly string[];
-  readonly skipped: readonly string[];
+  readonly skippedHandlers: readonly string[];
   readonly keys: readonly string[];
   /** Boundary values, simplest first. */
   readonly boundaries: readonly bigint[];
@@ -86,7 +101,7 @@ function createHuntContext(compiled: CompiledSources, { searchBound }: HuntOptio
   };
   const canGenerateInput = (name: string): boolean => {
     const handler = program.handlers.get(name);
-    const rows = program.specification.operations.get(name)?.rows ?? [];
+    const rows = program.specification.operations.get(name)?.declaredEffects ?? [];
     return (
       handler !== undefined &&
       rows.length > 0 &&
@@ -98,7 +113,7 @@ function createHuntContext(compiled: CompiledSources, { searchBound }: HuntOptio
     program,
     types,
     handlers: names.filter(canGenerateInput),
-    skipped: names.filter((name) => !canGenerateInput(name)),
+    skippedHandlers: names.filter((name) => !canGenerateInput(name)),
     keys: keys.flatMap(({ key, sumOf }) => (sumOf === undefined ? [key] : [])),
     boundaries: getBoundaryValues(keys.slice(0, 50)),
     tryBatch: (batch) => {
@@ -147,7 +162,10 @@ function* generateBatches(
   }
 }
 
-/** Yields each handler with each boundary value, first on one key and then on pairs of keys. */
+/**
+ * Yields an operation for each handler and boundary value, first with the same key in every field and then with two
+ * different keys.
+ */
 function* generateBoundaryTrials(context: HuntContext): Generator<TrialOperation> {
   const { handlers, keys, boundaries } = context;
   const firstKeys = keys.slice(0, 4);
@@ -187,14 +205,14 @@ function createRandomTrial(context: HuntContext, random: SeededRandom): TrialOpe
 function createTrial(
   { program, types }: HuntContext,
   operation: string,
-  choose: ValueChooser,
+  chooser: ValueChooser,
 ): TrialOperation | undefined {
   const handler = program.handlers.get(operation);
-  const input = handler === undefined ? undefined : generateInput(handler.input, types, choose);
+  const input = handler === undefined ? undefined : generateInput(handler.input, types, chooser);
   return input === undefined ? undefined : { operation, input };
 }
 
-/** Yields batches with one operation removed or simplified. */
+/** Returns a generator of smaller batches, each with one operation removed or simplified. */
 function createBatchShrinker({ keys }: HuntContext) {
   return function* (batch: readonly TrialOperation[]): Generator<readonly TrialOperation[]> {
     if (batch.length > 1) for (const index of batch.keys()) yield batch.toSpliced(index, 1);

@@ -1,15 +1,18 @@
 import { type ExactJson, isJsonArray } from "@receipts/formats/json/exact-json.ts";
 
 /**
- * Yields simpler values, simplest first. `texts` lists the strings that a string may shrink to, in order of
- * preference.
+ * Yields simpler versions of a value, simplest first. `preferredStrings` lists the strings that a string may shrink
+ * to, in order of preference.
  */
-export function* shrinkJson(json: ExactJson, texts: readonly string[]): Generator<ExactJson> {
+export function* shrinkJson(
+  json: ExactJson,
+  preferredStrings: readonly string[],
+): Generator<ExactJson> {
   if (typeof json === "bigint") yield* shrinkInteger(json);
-  else if (typeof json === "string") yield* shrinkString(json, texts);
+  else if (typeof json === "string") yield* shrinkString(json, preferredStrings);
   else if (json === true) yield false;
-  else if (isJsonArray(json)) yield* shrinkList(json, texts);
-  else if (json instanceof Map) yield* shrinkFields(json, texts);
+  else if (isJsonArray(json)) yield* shrinkList(json, preferredStrings);
+  else if (json instanceof Map) yield* shrinkFields(json, preferredStrings);
 }
 
 function* shrinkInteger(number: bigint): Generator<bigint> {
@@ -22,39 +25,43 @@ function* shrinkInteger(number: bigint): Generator<bigint> {
   if (number < 0n) yield size;
 }
 
-function* shrinkString(text: string, texts: readonly string[]): Generator<string> {
-  const index = texts.indexOf(text);
-  yield* index === -1 ? texts : texts.slice(0, index);
+function* shrinkString(text: string, preferredStrings: readonly string[]): Generator<string> {
+  const index = preferredStrings.indexOf(text);
+  yield* index === -1 ? preferredStrings : preferredStrings.slice(0, index);
 }
 
-function* shrinkList(items: readonly ExactJson[], texts: readonly string[]): Generator<ExactJson> {
+function* shrinkList(
+  items: readonly ExactJson[],
+  preferredStrings: readonly string[],
+): Generator<ExactJson> {
   for (const index of items.keys()) yield items.toSpliced(index, 1);
   for (const [index, item] of items.entries()) {
-    for (const candidate of shrinkJson(item, texts)) yield items.with(index, candidate);
+    for (const candidate of shrinkJson(item, preferredStrings)) yield items.with(index, candidate);
   }
 }
 
 function* shrinkFields(
   fields: ReadonlyMap<string, ExactJson>,
-  texts: readonly string[],
+  preferredStrings: readonly string[],
 ): Generator<ExactJson> {
   for (const [name, item] of fields) {
-    for (const candidate of shrinkJson(item, texts)) yield new Map(fields).set(name, candidate);
+    for (const candidate of shrinkJson(item, preferredStrings))
+      yield new Map(fields).set(name, candidate);
   }
 }
 
 /**
- * Repeatedly replaces the failing item with a simpler candidate that still fails, until no candidate fails or `tries`
- * candidates have been tested.
+ * Repeatedly replaces the failing item with a simpler candidate that still fails, until no candidate fails or
+ * `attemptsMax` candidates have been tested.
  */
 export function shrink<Item>(
   failing: Item,
   getCandidates: (item: Item) => Iterable<Item>,
   fails: (item: Item) => boolean,
-  tries: number,
+  attemptsMax: number,
 ): Item {
   let best = failing;
-  let remaining = tries;
+  let remaining = attemptsMax;
   for (let hasShrunk = true; hasShrunk; ) {
     hasShrunk = false;
     for (const candidate of getCandidates(best)) {

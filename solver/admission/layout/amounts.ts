@@ -14,12 +14,12 @@ import type { AdmissionProgram } from "../program/program.ts";
 import { getEntryType } from "../state/columns.ts";
 import type { FileLayout } from "./layout.ts";
 
-/** Which parts of a value are amounts: the value itself, or these fields of a struct. */
+/** Which parts of a value are monetary amounts: the whole value (`"itself"`), or the named fields of a struct. */
 export type AmountFields = "itself" | ReadonlySet<string>;
 
 /**
- * Returns the amounts that `--scale` applies to in a value of this type. Throws an `InputError` unless that
- * is certain, because scaling the wrong number changes it by a power of ten.
+ * Returns the parts of a value of this type that `--scale` applies to. Throws an `InputError` if they are ambiguous,
+ * because scaling the wrong number changes it by a power of ten.
  */
 export function findAmountFields(type: Type, types: ValueTypes, layout: FileLayout): AmountFields {
   const { scale = 0, amountField = [] } = layout;
@@ -46,7 +46,10 @@ export function findAmountFields(type: Type, types: ValueTypes, layout: FileLayo
   return new Set(amountFields.map(({ name }) => name));
 }
 
-/** Returns the amounts in each operation's input. Throws an `InputError` if `--amount-field` names no field. */
+/**
+ * Returns the amount fields of each operation's input. Throws an `InputError` if `--amount-field` names a field that
+ * does not exist.
+ */
 export function findAmountFieldsByOperation(
   program: AdmissionProgram,
   layout: FileLayout,
@@ -85,14 +88,14 @@ export function toMinorUnits(
 export function mapAmounts(
   json: ExactJson,
   amounts: AmountFields,
-  change: (amount: ExactJson, pointer: string) => ExactJson,
+  transform: (amount: ExactJson, pointer: string) => ExactJson,
 ): ExactJson {
-  if (amounts === "itself") return change(json, "");
+  if (amounts === "itself") return transform(json, "");
   if (!(json instanceof Map) || amounts.size === 0) return json;
   return new Map(
     Array.from(json, ([name, value]) => [
       name,
-      amounts.has(name) ? change(value, `/${name}`) : value,
+      amounts.has(name) ? transform(value, `/${name}`) : value,
     ]),
   );
 }
@@ -100,7 +103,10 @@ export function mapAmounts(
 /** A double preserves any decimal number of up to this many digits. */
 const exactDigitsMax = 15;
 
-/** Converts a JSON number, or a plain number in a string, to minor units. Leaves other values to the caller. */
+/**
+ * Converts a JSON number, or a string that contains a plain decimal number, to minor units. A value that is neither a
+ * number nor a string is returned unchanged.
+ */
 export function parseJsonAmount(json: ExactJson | undefined, scale: number): CellResult {
   if (typeof json === "bigint") return { ok: true, value: String(json * 10n ** BigInt(scale)) };
   if (typeof json !== "number" && typeof json !== "string") return { ok: true, value: json };
@@ -121,7 +127,7 @@ function isInt(type: Type, types: ValueTypes): boolean {
   return shape.tag === "Option" ? isInt(shape.item, types) : shape.tag === "Int";
 }
 
-/** Returns whether a value of the type may contain an Int. Compound types are assumed to. */
+/** Returns whether a value of the type may contain an Int. Any struct or enum with fields is assumed to contain one. */
 function hasNumbers(type: Type, types: ValueTypes): boolean {
   const shape = getTypeShape(type, types);
   if (shape.tag === "Option" || shape.tag === "List") return hasNumbers(shape.item, types);

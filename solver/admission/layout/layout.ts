@@ -4,7 +4,7 @@ import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 export type FileLayout = {
   readonly keyColumn?: string | undefined;
   readonly balanceColumn?: string | undefined;
-  /** Columns that are not read. A state's ignored columns are copied to the next state. */
+  /** The columns that are not read. The ignored columns of a state file are copied unchanged to the next state file. */
   readonly ignoreColumn?: readonly string[] | undefined;
   /** Decimal places of amounts in the batch, the state and JSON rules. The program sees integer minor units. */
   readonly scale?: number | undefined;

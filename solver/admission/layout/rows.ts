@@ -13,7 +13,10 @@ export type TableHeader = Pick<ParsedTable, "separator" | "heading" | "row">;
 /** Passes each non-empty row below the header to `onRow`. Throws for a malformed row. */
 export type RowIterator = (onRow: (cells: readonly string[], row: number) => void) => void;
 
-/** Returns a table's rows. Cells keep their spaces, unless the header shows that they are padding. */
+/**
+ * Returns an iterator over a table's rows. Cells keep their spaces, unless the header has a space after every
+ * separator, which marks the spaces as padding.
+ */
 export function createRowIterator({ path, text }: Source, header: TableHeader): RowIterator {
   const width = header.heading.length;
   const isPadded = hasPadding(text, header);
@@ -49,23 +52,24 @@ export function isBlank(cell: string): boolean {
  * without one.
  */
 export function inferNumberStyle(
-  rows: RowIterator,
+  iterateRows: RowIterator,
   columns: readonly number[],
   { separator, decimalMark }: Pick<TableHeader, "separator"> & Pick<FileLayout, "decimalMark">,
 ): Omit<NumberStyle, "scale"> {
   let cached: { readonly mark: DecimalMark | undefined } | undefined;
   const infer = (): DecimalMark | undefined => {
-    // Numbers that differ only in their nonzero digits say the same about the decimal mark, so they are deduplicated.
-    const forms = new Set<string>();
-    rows((cells) => {
-      for (const column of columns) forms.add((cells[column] ?? "").replaceAll(/[2-9]/g, "1"));
+    // Numbers that differ only in their nonzero digits imply the same decimal mark, so they are deduplicated.
+    const numberPatterns = new Set<string>();
+    iterateRows((cells) => {
+      for (const column of columns)
+        numberPatterns.add((cells[column] ?? "").replaceAll(/[2-9]/g, "1"));
     });
-    const inferredMark = inferDecimalMark(forms);
+    const inferredMark = inferDecimalMark(numberPatterns);
     return inferredMark === "both" ? undefined : inferredMark;
   };
   return {
-    // Spreadsheets separate cells with semicolons where the comma is the decimal mark.
-    usualMark: separator === ";" ? "," : ".",
+    // Spreadsheets use semicolons as separators in locales where the decimal mark is a comma.
+    defaultMark: separator === ";" ? "," : ".",
     mark: () => {
       cached ??= { mark: decimalMark ?? infer() };
       return cached.mark;
@@ -80,7 +84,7 @@ function isFilled(cell: string): boolean {
 /** Returns whether a space follows every separator of the header, as in `key, balance`. */
 function hasPadding(text: string, { separator, row, heading }: TableHeader): boolean {
   const split = splitRows(text, separator, row);
-  const [, ...others] = (split.ok ? split.value.at(-1) : undefined) ?? [];
-  const headerCells = others.slice(0, heading.length - 1);
+  const [, ...cellsAfterFirst] = (split.ok ? split.value.at(-1) : undefined) ?? [];
+  const headerCells = cellsAfterFirst.slice(0, heading.length - 1);
   return headerCells.length > 0 && headerCells.every((cell) => cell.startsWith(" "));
 }

@@ -13,10 +13,13 @@ import type { StateView } from "./specification.ts";
 
 /** Presents a state as the balances of its keys. */
 export type BalanceView = {
-  /** Returns every key once, in the view's order. `repeated` is a key that the view lists twice. */
+  /**
+   * Returns the balance of every key, in the order in which the specification lists them. `duplicateKey` is the first
+   * key that is listed twice, if any.
+   */
   readonly listAll: (state: Value) => {
     readonly balances: ReadonlyMap<string, Int>;
-    readonly repeated: string | undefined;
+    readonly duplicateKey: string | undefined;
   };
   /** Returns the keys whose balance may differ, each once. All other keys are unchanged. */
   readonly diff: (before: Value, after: Value) => readonly BalanceChange[];
@@ -32,7 +35,7 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
     return {
       listAll: (state) => ({
         balances: mapValues(getDictEntries(getEntries(state)), getBalance),
-        repeated: undefined,
+        duplicateKey: undefined,
       }),
       diff: (before, after) =>
         before === after
@@ -45,14 +48,14 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
   }
   const listAll: BalanceView["listAll"] = (state) => {
     const balances = new Map<string, Int>();
-    let repeated: string | undefined;
+    let duplicateKey: string | undefined;
     for (const item of listToArray(call(view.items, state))) {
       const pair = expectData(item);
       const key = getStringField(pair, 1);
-      if (balances.has(key)) repeated ??= key;
+      if (balances.has(key)) duplicateKey ??= key;
       balances.set(key, expectInt(getDataField(pair, 2)));
     }
-    return { balances, repeated };
+    return { balances, duplicateKey };
   };
   return {
     listAll,
@@ -71,7 +74,7 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
   }
 }
 
-/** Caches the last call, since the state after one step is the state before the next. */
+/** Memoizes only the most recent call. That is enough because the state after one step is the state before the next. */
 function memoizeLast(compute: (state: Value) => Value): (state: Value) => Value {
   let last: { readonly state: Value; readonly result: Value } | undefined;
   return (state) => {
@@ -82,9 +85,9 @@ function memoizeLast(compute: (state: Value) => Value): (state: Value) => Value 
 
 function mapValues<From, To>(
   map: ReadonlyMap<string, From>,
-  change: (value: From) => To,
+  transform: (value: From) => To,
 ): ReadonlyMap<string, To> {
   const mapped = new Map<string, To>();
-  for (const [key, value] of map) mapped.set(key, change(value));
+  for (const [key, value] of map) mapped.set(key, transform(value));
   return mapped;
 }

@@ -21,7 +21,10 @@ export type OperationRequest = {
   readonly input: Value;
 };
 
-/** Builds the admission problem for a batch by evaluating the specification's footprints and effects. */
+/**
+ * Builds the admission problem for a batch, by evaluating which keys each operation changes and by how much, according
+ * to the specification.
+ */
 export type ProblemBuilder = (
   requests: readonly OperationRequest[],
   searchBound: number,
@@ -32,7 +35,7 @@ export type ProblemBuilder = (
  * properties.
  */
 export function createProblemBuilder(program: AdmissionProgram): ProblemBuilder {
-  return createProblemBuilderFor(program, getInitialBalances(program));
+  return createProblemBuilderFromBalances(program, getInitialBalances(program));
 }
 
 /** A user-supplied state that replaces the specification's initial state. */
@@ -52,8 +55,11 @@ export type ProblemSource = {
   readonly startState: StartState | undefined;
 };
 
-/** Returns a `ProblemBuilder` over these balances. `isPartial` means that the state may have more keys. */
-export function createProblemBuilderFor(
+/**
+ * Returns a `ProblemBuilder` that starts from these balances. `isPartial` means that they may be only some of the
+ * state's keys.
+ */
+export function createProblemBuilderFromBalances(
   program: AdmissionProgram,
   initial: ReadonlyMap<string, Int>,
   isPartial = false,
@@ -85,8 +91,8 @@ export function getInitialBalances({
 }: AdmissionProgram): ReadonlyMap<string, Int> {
   const { view, initial, location } = specification;
   const listing = balances.listAll(initial);
-  if (listing.repeated !== undefined) {
-    throw createSourceError(location, `The view lists the key "${listing.repeated}" twice.`);
+  if (listing.duplicateKey !== undefined) {
+    throw createSourceError(location, `The view lists the key "${listing.duplicateKey}" twice.`);
   }
   if (view.tag === "balances") {
     for (const [key, balance] of listing.balances) {
@@ -145,7 +151,7 @@ function isSameLimits(left: readonly KeyLimit[], right: readonly KeyLimit[]): bo
   );
 }
 
-/** Returns a pseudo-key for each bounded sum, named after its bound. */
+/** Returns a pseudo-key for each sum of keys that has a bound. The pseudo-key has the name of that bound. */
 function buildSumStates(
   { specification, evaluation }: AdmissionProgram,
   initial: ReadonlyMap<string, Int>,
@@ -185,14 +191,15 @@ function withSumEffects(
   sums: ReadonlyMap<number, readonly number[]>,
 ): ProblemOperation {
   if (sums.size === 0) return operation;
-  const net = new Map<number, Int>();
+  const netChanges = new Map<number, Int>();
   const touched = new Set<number>();
   for (const key of operation.touches) for (const sum of sums.get(key) ?? []) touched.add(sum);
   for (const { key, delta } of operation.effects) {
-    for (const sum of sums.get(key) ?? []) net.set(sum, add(net.get(sum) ?? 0, delta));
+    for (const sum of sums.get(key) ?? [])
+      netChanges.set(sum, add(netChanges.get(sum) ?? 0, delta));
   }
   const effects = [...touched].flatMap((key): KeyEffect[] => {
-    const delta = net.get(key) ?? 0;
+    const delta = netChanges.get(key) ?? 0;
     return delta === 0 ? [] : [{ key, delta }];
   });
   return {
@@ -241,11 +248,11 @@ function getHandlerDeclarations({
 }: AdmissionProgram): ReadonlyMap<string, HandlerDeclaration> {
   const names = [...handlers.keys()];
   const getDeclaration = (name: string) => specification.operations.get(name) ?? emptyDeclaration;
-  const hasEffects = (name: string) => getDeclaration(name).rows.length > 0;
-  const unclassifiedWriter = names.find((name) => writers.has(name) && !hasEffects(name));
+  const hasEffects = (name: string) => getDeclaration(name).declaredEffects.length > 0;
+  const writerWithoutEffects = names.find((name) => writers.has(name) && !hasEffects(name));
   const getBlockingReason = (name: string): BlockingReason | undefined => {
-    if (unclassifiedWriter !== undefined)
-      return { reason: "unclassified write", operation: unclassifiedWriter };
+    if (writerWithoutEffects !== undefined)
+      return { reason: "unclassified write", operation: writerWithoutEffects };
     if (!hasEffects(name) || writers.has(name)) return undefined;
     return { reason: "no implementing write", operation: name };
   };
@@ -254,7 +261,11 @@ function getHandlerDeclarations({
   );
 }
 
-const emptyDeclaration: HandlerDeclaration = { rules: [], rows: [], blockedBy: undefined };
+const emptyDeclaration: HandlerDeclaration = {
+  rules: [],
+  declaredEffects: [],
+  blockedBy: undefined,
+};
 
 function buildOperation(
   { evaluation }: AdmissionProgram,
@@ -262,16 +273,18 @@ function buildOperation(
   keyIndices: ReadonlyMap<string, number>,
   declarations: ReadonlyMap<string, HandlerDeclaration>,
 ): ProblemOperation {
-  const { rules, rows, blockedBy } = declarations.get(handler) ?? emptyDeclaration;
+  const { rules, declaredEffects, blockedBy } = declarations.get(handler) ?? emptyDeclaration;
   const rule = rules.find(({ holds }) => evaluation.call(holds, input) !== true);
   const footprint: string[] = [];
-  const net: Int[] = [];
-  for (const { sign, key, amount } of rows) {
+  const netChanges: Int[] = [];
+  for (const { sign, key, amount } of declaredEffects) {
     const name = asKeyString(evaluation.call(key, input));
     const change = expectInt(evaluation.call(amount, input));
-    const index = indexOrLength(footprint, name);
-    net[index] =
-      sign === "increase" ? add(net[index] ?? 0, change) : subtract(net[index] ?? 0, change);
+    const index = findIndexOrLength(footprint, name);
+    netChanges[index] =
+      sign === "increase"
+        ? add(netChanges[index] ?? 0, change)
+        : subtract(netChanges[index] ?? 0, change);
     footprint[index] = name;
   }
   const touches: number[] = [];
@@ -280,10 +293,10 @@ function buildOperation(
     const key = keyIndices.get(footprint[index] ?? "");
     if (key === undefined) continue;
     touches.push(key);
-    const delta = net[index] ?? 0;
+    const delta = netChanges[index] ?? 0;
     if (delta !== 0) effects.push({ key, delta });
   }
-  // Copying drops the spare capacity of grown arrays, which adds up in a large batch.
+  // Copying releases the spare capacity that an array allocates as it grows. That memory adds up in a large batch.
   const operation = {
     id,
     footprint: footprint.slice(),
@@ -309,7 +322,7 @@ export function asKeyString(key: Value): string {
  * Returns the index of `name`, or the list's length if it is absent. For a few names, a linear scan is faster than a
  * hash map.
  */
-function indexOrLength(names: readonly string[], name: string): number {
+function findIndexOrLength(names: readonly string[], name: string): number {
   const index = names.indexOf(name);
   return index === -1 ? names.length : index;
 }

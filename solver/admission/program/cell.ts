@@ -1,4 +1,4 @@
-import { sameType } from "../../bosatsu/check/types/same-type.ts";
+import { isSameType } from "../../bosatsu/check/types/same-type.ts";
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
@@ -7,7 +7,7 @@ import { type ExportedValue, getExportedValues, getTypeArguments } from "../../p
 import { createSourceError } from "../../program/input-error.ts";
 import type { Specification } from "./specification.ts";
 
-/** The exported cell that the specification names, and the value that holds it. */
+/** The cell (a mutable variable of the program) that holds the state, and the export that defines it. */
 export type StateCell = { readonly cell: Cell; readonly exported: ExportedValue };
 
 export function findCell(
@@ -39,7 +39,7 @@ export function findCell(
       `Two cells are named "${specification.cell}".`,
     );
   }
-  if (!sameType(first.contentType, specification.state)) {
+  if (!isSameType(first.contentType, specification.state)) {
     throw createSourceError(
       first.exported.location,
       `The cell "${specification.cell}" has a different type from the state in the specification.`,

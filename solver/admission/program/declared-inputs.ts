@@ -1,4 +1,4 @@
-import { sameType } from "../../bosatsu/check/types/same-type.ts";
+import { isSameType } from "../../bosatsu/check/types/same-type.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { Expr } from "../../bosatsu/tree/core.ts";
 import { listExpressions } from "../../bosatsu/tree/expr-children.ts";
@@ -10,9 +10,9 @@ import { createSourceError } from "../../program/input-error.ts";
 import { specPackage } from "./specification.ts";
 
 /**
- * Checks the input type of each `Operation` against its handler's. An `Operation` value hides the input type of its
- * rows (the declared effects), but the type is known at the call that constructs it. The operation's name and input
- * type must therefore be evident at every such call.
+ * Checks that the input type of each `Operation` in the specification matches that of its handler. An `Operation`
+ * value does not expose the input type of its declared effects, so the type is read from the call that constructs the
+ * value. Every such call must therefore have a literal name and a known input type.
  */
 export function checkDeclaredInputs(
   packages: readonly CheckedPackage[],
@@ -58,9 +58,9 @@ function checkOperationCall(
   application: ApplyExpr,
   handlers: ReadonlyMap<string, Handler>,
 ): void {
-  const [name, deltas] = application.args;
+  const [name, effectsArgument] = application.args;
   const operationName = name === undefined ? undefined : getStringLiteral(name);
-  if (name === undefined || deltas === undefined || operationName === undefined) {
+  if (name === undefined || effectsArgument === undefined || operationName === undefined) {
     throw createSourceError(
       getLocation(checkedPackage, name ?? application),
       "The name passed to `Operation` must be a string literal.",
@@ -75,18 +75,21 @@ function checkOperationCall(
       "A handler is an exported function from one input of a fixed type to an IO.",
     );
   }
-  const type = checkedPackage.exprTypes.get(deltas);
+  const type = checkedPackage.exprTypes.get(effectsArgument);
   if (type === undefined) throw new Error("rows without a type");
   if (!acceptsInput(type, handler.input)) {
     throw createSourceError(
-      getLocation(checkedPackage, deltas),
+      getLocation(checkedPackage, effectsArgument),
       `The rows of \`${operationName}\` have an input type that is unknown or differs from the handler's.`,
       "The key and the amount must be functions of the handler's input type.",
     );
   }
 }
 
-/** Returns whether a list of rows accepts the input type, either exactly or generically. */
+/**
+ * Returns whether the type of a list of declared effects accepts the input type, either exactly or through a type
+ * variable.
+ */
 function acceptsInput(
   type: Type,
   input: Type,
@@ -99,13 +102,13 @@ function acceptsInput(
       new Set([...typeVariables, ...type.vars.map(({ name }) => name)]),
     );
   }
-  const [row] = getTypeArguments(type, predef, "List") ?? [];
-  if (row !== undefined) return acceptsInput(row, input, typeVariables);
+  const [itemType] = getTypeArguments(type, predef, "List") ?? [];
+  if (itemType !== undefined) return acceptsInput(itemType, input, typeVariables);
   const [inputType] = getTypeArguments(type, specPackage, "Delta") ?? [];
   if (inputType === undefined) return false;
   return (
     (inputType.tag === "variable" && typeVariables.has(inputType.name)) ||
-    sameType(inputType, input)
+    isSameType(inputType, input)
   );
 }
 

@@ -2,17 +2,20 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compile } from "../../bosatsu/compile.ts";
 import { evaluate } from "../../bosatsu/evaluate/evaluate.ts";
-import { libraryExternals } from "../../bosatsu/evaluate/externals.ts";
+import { createLibraryExternals } from "../../bosatsu/evaluate/externals.ts";
 import { predef } from "../../bosatsu/tree/type.ts";
 import type { Data, Value } from "../../bosatsu/tree/value.ts";
 import { ioExternals } from "../../program/actions.ts";
 import { assertProperty } from "../../property.testing.ts";
 import { diffDicts, getDictEntries } from "./dict-changes.ts";
 
-/** Uses Predef's real dictionaries, so these tests also check the layout that `diffDicts` assumes. */
+/**
+ * These tests use the real dictionaries of Predef, Bosatsu's standard library, so they also check the memory layout
+ * that `diffDicts` assumes.
+ */
 const evaluation = evaluate(
   compile([]).packages,
-  new Map([...libraryExternals(() => {}), ...ioExternals]),
+  new Map([...createLibraryExternals(() => {}), ...ioExternals]),
 );
 
 function call(name: string, ...args: readonly Value[]): Value {
@@ -71,12 +74,12 @@ test("property: diffDicts returns exactly the entries that differ between two di
 
 test("diffDicts does not visit subtrees that both dictionaries share", () => {
   const leaf: Data = [0];
-  const untouchable = new Proxy(leaf, {
+  const throwsOnAccess = new Proxy(leaf, {
     get: () => {
       throw new Error("looked at");
     },
   });
-  const dict = (value: number): Value => [0, 0, [1, 2, "m", value, untouchable, [0]]];
+  const dict = (value: number): Value => [0, 0, [1, 2, "m", value, throwsOnAccess, [0]]];
   expect(diffDicts(dict(1), dict(2))).toEqual([{ key: "m", entry: 2 }]);
   expect(() => getDictEntries(dict(1))).toThrow("looked at");
 });

@@ -2,12 +2,12 @@ import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
-import { run } from "../../bosatsu/run.testing.ts";
+import { loadTestProgram } from "../../bosatsu/run.testing.ts";
 import { toResultJson } from "../../program/result-json.ts";
 import { assertProperty } from "../../property.testing.ts";
 import { createFlatInputCodec } from "./flat-input.ts";
 
-const { types, type } = run(`
+const { types, type } = loadTestProgram(`
 struct Plain(text: String, number: Int, flag: Bool)
 struct Empty
 struct Listed(items: List[Int])
@@ -63,7 +63,7 @@ function asMap(fields: readonly (readonly [string, ExactJson])[]): ExactJson {
   return new Map(fields);
 }
 
-test("property: the fast path either declines an input or decodes and encodes it as the general reader does", () => {
+test("property: the fast codec for flat structs either declines an input or decodes and encodes it as the general codec does", () => {
   const codec = createFlatInputCodec(type("plain"), types, (text) => text);
   if (codec === undefined) throw new Error("not plain");
   let fastPathCount = 0;
@@ -78,11 +78,11 @@ test("property: the fast path either declines an input or decodes and encodes it
         JSON.stringify(toResultJson(value, type("plain"), types)),
       );
     }),
-    { numRuns: 1000, reached: () => expect(fastPathCount).toBeGreaterThan(20) },
+    { numRuns: 1000, assertCoverage: () => expect(fastPathCount).toBeGreaterThan(20) },
   );
 });
 
-test("the fast path reads typical inputs and declines those that it cannot represent exactly", () => {
+test("the fast codec for flat structs reads typical inputs and declines those that it cannot represent exactly", () => {
   const codec = createFlatInputCodec(type("plain"), types, (text) => text);
   expect(codec?.read(createFlatInput("a", "-12", false))).toEqual([0, "a", -12, false]);
   expect(codec?.read(createFlatInput("a", "-0", false))).toBeUndefined();
@@ -90,7 +90,7 @@ test("the fast path reads typical inputs and declines those that it cannot repre
   expect(codec?.read(createFlatInput("\ud800", "1", false))).toBeUndefined();
 });
 
-test("the fast path exists only for structs of Ints, Strings and Bools", () => {
+test("a fast codec is created only for structs whose fields are all Ints, Strings or Bools", () => {
   const hasFastPath = (name: string): boolean =>
     createFlatInputCodec(type(name), types, (text) => text) !== undefined;
   expect(["plain", "empty", "listed", "one", "number"].filter(hasFastPath)).toEqual([

@@ -10,7 +10,7 @@ import type { ResultJson } from "../../program/result-json.ts";
  * JSON reader and writer do so for every input.
  */
 export type FlatInputCodec = {
-  /** Reads as `valueFromJson` does. Returns undefined if the caller must fall back to it. */
+  /** Decodes the JSON as `valueFromJson` does. Returns undefined if the caller must use `valueFromJson` instead. */
   readonly read: (json: ExactJson) => Value | undefined;
   /** Returns the same JSON as the general writer. */
   readonly toJson: (input: Value) => ResultJson;
@@ -37,10 +37,11 @@ export function createFlatInputCodec(
         if (value === undefined) return undefined;
         values.push(value);
       }
-      // Copying drops the spare capacity of a grown array, which adds up in a large batch.
+      // The leading 0 is the constructor tag. Copying releases the spare capacity of the grown array, which adds up in
+      // a large batch.
       return [0, ...values];
     },
-    // A field's name begins with a letter, so an object preserves every field, in this order.
+    // Field names begin with a letter, so a plain object keeps all of them in insertion order.
     toJson: (input) => {
       const data = asData(input);
       const fieldsJson: { [key: string]: ResultJson } = {};

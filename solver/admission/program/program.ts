@@ -1,5 +1,5 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
-import type { MeterOptions } from "../../bosatsu/evaluate/meter.ts";
+import type { MeterOptions } from "../../bosatsu/evaluate/step-meter.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import { createEvaluation } from "../../program/evaluation.ts";
 import { findHandlers, type Handler } from "../../program/handlers.ts";
@@ -15,15 +15,17 @@ export type AdmissionProgram = {
   readonly evaluation: Evaluation;
   readonly specification: Specification;
   readonly handlers: ReadonlyMap<string, Handler>;
+  /** The mutable variable that holds the state. */
   readonly cell: StateCell;
   readonly balances: BalanceView;
-  /** Handlers, by name, that can write the cell. */
+  /** The names of the handlers that can write the state cell. */
   readonly writers: ReadonlySet<string>;
 };
 
 /**
  * Assembles the program from compiled packages, including the library. `userPackages` are the ones that the user
- * supplied. Calls run within `limits`. Throws if the packages are inconsistent with each other.
+ * supplied. `limits` restricts the resources of each function call. Throws if the packages are inconsistent with each
+ * other.
  */
 export function loadProgram(
   packages: readonly CheckedPackage[],

@@ -23,8 +23,8 @@ export type ParsedBatch = {
   /** Returns an input as it appears in the result: fields in declaration order, integers as strings. */
   readonly inputToJson: (request: OperationRequest) => AdmissionOperation["input"];
   /**
-   * The operations as they were read. Those carried over from earlier batches come first, with their age. Present only
-   * when a queue of deferred operations has to be rewritten.
+   * The operations as they were read. Those carried over from earlier batches come first, each with its age (the
+   * number of batches that deferred it). Present only when a queue of deferred operations has to be rewritten.
    */
   readonly operations: readonly (BatchOperation | DeferredOperation)[] | undefined;
 };
@@ -54,9 +54,9 @@ export function readRequests(
   const requests: OperationRequest[] = [];
   // Errors in the batch's structure take precedence over errors in an input.
   let firstError: InputError | undefined;
-  const read = (operation: BatchOperation, errorAt: ErrorFactory): void => {
+  const read = (operation: BatchOperation, createError: ErrorFactory): void => {
     if (firstError !== undefined) return;
-    const request = toRequest(operation, context, errorAt);
+    const request = toRequest(operation, context, createError);
     if (request instanceof InputError) firstError = request;
     else requests.push(request);
   };
@@ -66,19 +66,19 @@ export function readRequests(
       createInputError(`${path}: at /operations/${index}${pointer}: ${message}.`, hint),
     );
   }
-  const problem = readOperations(text, (operation, errorAt) => {
+  const problem = readOperations(text, (operation, createError) => {
     if (carried !== undefined) operations.push(operation);
     if (queuedIds.has(operation.id)) {
       const message = `the id ${JSON.stringify(operation.id)} is already used by a carried operation`;
-      firstError ??= errorAt("/id", message);
+      firstError ??= createError("/id", message);
     } else if (carried?.admitted?.has(operation.id) === true) {
-      firstError ??= errorAt(
+      firstError ??= createError(
         "/id",
         `${JSON.stringify(operation.id)} was already admitted, according to ${carried.path}`,
         "Remove the operation from the batch, or give it a new id if it is a new operation.",
       );
     }
-    read(operation, errorAt);
+    read(operation, createError);
   });
   if (problem !== undefined) throw new InputError(toDiagnostic(problem));
   if (firstError !== undefined) throw firstError;
@@ -92,14 +92,14 @@ export function readRequests(
 /** Reads operations one at a time, for callers that decide many batches with one program. */
 export type RequestReader = Pick<ParsedBatch, "inputToJson"> & {
   /** Throws an `InputError` if the operation does not fit its handler. */
-  readonly read: (operation: BatchOperation, errorAt: ErrorFactory) => OperationRequest;
+  readonly read: (operation: BatchOperation, createError: ErrorFactory) => OperationRequest;
 };
 
 export function createRequestReader(program: AdmissionProgram): RequestReader {
   const context = createReadContext(program);
   return {
-    read: (operation, errorAt) => {
-      const request = toRequest(operation, context, errorAt);
+    read: (operation, createError) => {
+      const request = toRequest(operation, context, createError);
       if (request instanceof InputError) throw request;
       return request;
     },
@@ -117,7 +117,7 @@ export function getAge(
 /** Passes each operation to `onOperation`, with a function that builds errors at its location. */
 export type BatchReader = (
   text: string,
-  onOperation: (operation: BatchOperation, errorAt: ErrorFactory) => void,
+  onOperation: (operation: BatchOperation, createError: ErrorFactory) => void,
 ) => BatchProblem | undefined;
 
 export const readJsonBatch: BatchReader = (text, onOperation) =>
@@ -165,11 +165,11 @@ function createInterner(): (text: string) => string {
 function toRequest(
   { id, operation, input }: BatchOperation,
   { program, types, flatCodecs }: ReadContext,
-  errorAt: ErrorFactory,
+  createError: ErrorFactory,
 ): OperationRequest | InputError {
   const handler = program.handlers.get(operation);
   if (handler === undefined) {
-    return errorAt(
+    return createError(
       "/operation",
       `there is no handler ${JSON.stringify(operation)}`,
       `The handlers are ${[...program.handlers.keys()].join(", ")}.`,
@@ -183,7 +183,7 @@ function toRequest(
   if (decoded.ok) return { id, handler: name, input: decoded.value };
   const [first] = decoded.error;
   if (first === undefined) throw new Error("an input was refused without a problem");
-  return errorAt(`/input${first.pointer}`, first.message);
+  return createError(`/input${first.pointer}`, first.message);
 }
 
 function encodeInput(
@@ -198,9 +198,9 @@ function encodeInput(
 }
 
 function toDiagnostic({ position, pointer, message }: BatchProblem): InputErrorInfo {
-  const at =
+  const origin =
     position === undefined
-      ? ({ tag: "question", pointer } as const)
-      : ({ tag: "question text", ...position } as const);
-  return { at, message, hint: undefined };
+      ? ({ tag: "input pointer", pointer } as const)
+      : ({ tag: "input text", ...position } as const);
+  return { origin, message, hint: undefined };
 }

@@ -4,7 +4,7 @@ import { expectData, expectInt, getDataField } from "../../program/values.ts";
 import {
   asKeyString,
   createProblemBuilder,
-  createProblemBuilderFor,
+  createProblemBuilderFromBalances,
   getInitialBalances,
   type OperationRequest,
   type ProblemBuilder,
@@ -20,12 +20,12 @@ export function createSparseProblemBuilder(
   program: AdmissionProgram,
   startState?: StartState,
 ): ProblemBuilder {
-  if (startState === undefined && program.specification.newKey === undefined)
+  if (startState === undefined && program.specification.defaultBalance === undefined)
     return createProblemBuilder(program);
   const initial = startState === undefined ? getInitialBalances(program) : undefined;
   return (requests, searchBound) => {
     const balances = getNeededBalances(program, requests, { initial, startState });
-    return createProblemBuilderFor(
+    return createProblemBuilderFromBalances(
       program,
       balances,
       startState !== undefined,
@@ -53,7 +53,10 @@ function getNeededBalances(
   return balances;
 }
 
-/** Adds the keys that sums and properties read, and those that the batch names. */
+/**
+ * Adds the keys that the specification's sum bounds and properties read, and the keys that the batch's operations
+ * change.
+ */
 function addNeededKeys(
   { specification, evaluation }: AdmissionProgram,
   requests: readonly OperationRequest[],
@@ -63,7 +66,7 @@ function addNeededKeys(
   for (const { sum = [] } of bounds) for (const key of sum) keys.add(key);
   for (const property of properties) for (const key of property.keys) keys.add(key);
   for (const { handler, input } of requests) {
-    for (const { key } of operations.get(handler)?.rows ?? []) {
+    for (const { key } of operations.get(handler)?.declaredEffects ?? []) {
       keys.add(asKeyString(evaluation.call(key, input)));
     }
   }
@@ -74,8 +77,9 @@ export function getDefaultBalance(
   { specification, evaluation }: AdmissionProgram,
   key: string,
 ): Int | undefined {
-  const { newKey } = specification;
-  if (newKey === undefined) return undefined;
-  const balance = expectData(evaluation.call(newKey, key));
+  const { defaultBalance } = specification;
+  if (defaultBalance === undefined) return undefined;
+  const balance = expectData(evaluation.call(defaultBalance, key));
+  // Index 0 is the constructor tag of the Bosatsu `Option`, which is 0 for `None`.
   return balance[0] === 0 ? undefined : expectInt(getDataField(balance, 1));
 }

@@ -23,8 +23,9 @@ import {
 /** The package that defines the specification's types. */
 export const specPackage = "Yichus/Spec";
 
-/** A specification whose functions have not been evaluated yet. */
+/** An admission specification, read from a Bosatsu `Spec` value. Its functions have not been called yet. */
 export type Specification = {
+  /** The name of the cell (a mutable variable of the program) that holds the state. */
   readonly cell: string;
   readonly state: Type;
   readonly initial: Value;
@@ -34,25 +35,30 @@ export type Specification = {
   readonly bounds: readonly DeclaredBound[];
   readonly properties: readonly DeclaredProperty[];
   /** A Bosatsu function that returns the initial balance of a key missing from the state, as an Option[Int]. */
-  readonly newKey: Fn | undefined;
+  readonly defaultBalance: Fn | undefined;
   readonly location: SourceLocation;
 };
 
 /** The declared rules and effects of one operation. */
 export type DeclaredOperation = {
   readonly rules: readonly InputRule[];
-  readonly rows: readonly EffectRow[];
+  readonly declaredEffects: readonly DeclaredEffect[];
 };
 
 /** A condition on the input. An operation that fails it is rejected. */
 export type InputRule = { readonly name: string; readonly holds: Fn };
 
+/** How the balances are read from the state: as a list of key-balance pairs, or from the entries of a dictionary. */
 export type StateView =
   | { readonly tag: "balances"; readonly items: Fn; readonly balance: Fn }
   | { readonly tag: "entries"; readonly entries: Fn; readonly balance: Fn };
 
 /** One declared effect, `Inc` or `Dec`. Either can be a debit, because the amount may be negative. */
-type EffectRow = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
+type DeclaredEffect = {
+  readonly sign: "increase" | "decrease";
+  readonly key: Fn;
+  readonly amount: Fn;
+};
 
 type DeclaredBound = {
   readonly name: string;
@@ -103,8 +109,8 @@ export function findSpecification(
     );
   }
   const value = evaluation.value(first.package.resolved.name, first.global);
-  const newKey = findDefault(packages, evaluation);
-  return { ...readSpec(value, first.location), state, newKey, location: first.location };
+  const defaultBalance = findDefault(packages, evaluation);
+  return { ...readSpec(value, first.location), state, defaultBalance, location: first.location };
 }
 
 function findDefault(packages: readonly CheckedPackage[], evaluation: Evaluation): Fn | undefined {
@@ -154,7 +160,7 @@ function getQualifiedName({ package: checkedPackage, name }: ExportedValue): str
 function readSpec(
   value: Value,
   location: SourceLocation,
-): Omit<Specification, "state" | "newKey" | "location"> {
+): Omit<Specification, "state" | "defaultBalance" | "location"> {
   const spec = expectData(value);
   const operations = new Map<string, DeclaredOperation>();
   for (const item of getListField(spec, 4)) {
@@ -207,13 +213,16 @@ function readView(value: Value): StateView {
     : { tag: "entries", entries: getFunctionField(view, 1), balance: getFunctionField(view, 2) };
 }
 
-/** Splits deltas into rules and rows. The tags are 0 for `Inc`, 1 for `Dec` and 2 for `Require`. */
+/**
+ * Splits an operation's `Delta` values into input rules and effects. The constructor tags are 0 for `Inc`, 1 for `Dec`
+ * and 2 for `Require`.
+ */
 function readDeltas(deltas: readonly Data[]): DeclaredOperation {
   return {
     rules: deltas.flatMap((delta) =>
       delta[0] === 2 ? [{ name: getStringField(delta, 1), holds: getFunctionField(delta, 2) }] : [],
     ),
-    rows: deltas.flatMap((delta) => {
+    declaredEffects: deltas.flatMap((delta) => {
       if (delta[0] === 2) return [];
       const sign = delta[0] === 0 ? "increase" : "decrease";
       return [{ sign, key: getFunctionField(delta, 1), amount: getFunctionField(delta, 2) }];

@@ -5,9 +5,9 @@ import { predef, type Type, unapply } from "../../bosatsu/tree/type.ts";
 import { ioPackage } from "../../program/actions.ts";
 
 /**
- * Returns whether a top-level value may write the cell. To write, code must mention both `write` and the cell,
- * directly or through other values. The analysis is conservative: `true` may be a false positive, but `false` is
- * certain.
+ * Returns whether a top-level Bosatsu value may write the cell, the mutable variable that holds the state. To write
+ * it, code must mention both `write` and the cell, directly or through other values. The analysis is conservative:
+ * `true` may be a false positive, but `false` is certain.
  */
 export type WriteCheck = (value: GlobalRef) => boolean;
 
@@ -143,7 +143,7 @@ function mayHoldActions(
   if (args.some((argument) => mayHoldActions(argument, packages, visitedTypes))) return true;
   if (head.tag === "variable") return false;
   if (head.tag !== "constant") return true;
-  // Predef's types contain only values of their type arguments, except for function types.
+  // The types of the standard library (Predef) contain only values of their type arguments, except for function types.
   if (head.package === predef) return /^Fn\d+$/.test(head.name);
   const key = getGlobalKey(head);
   if (visitedTypes.has(key)) return false;

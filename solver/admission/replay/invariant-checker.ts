@@ -5,12 +5,18 @@ import type { AdmissionProblem, KeyEffect } from "../decide/question.ts";
 
 /** Checks replayed balances against the invariants, independently of how the admitted set was chosen. */
 export type InvariantChecker = {
-  /** Returns the name of a bound or step property that the state after these effects violates. */
+  /**
+   * Returns the name of a violated bound or per-step property, among those that these effects can change. `balances`
+   * already includes the effects.
+   */
   readonly findStepViolation: (
     effects: readonly KeyEffect[],
     balances: readonly Int[],
   ) => string | undefined;
-  /** Returns the name of a commit property that the final state violates, if these operations could affect it. */
+  /**
+   * Returns the name of a violated commit-time property, among those that these operations can change. `balances` is
+   * the final state.
+   */
   readonly findCommitViolation: (
     operations: readonly number[],
     balances: readonly Int[],

@@ -7,13 +7,16 @@ export type NamedOrder = {
   readonly order: readonly number[];
 };
 
-/** `witness` replays only the order of the write. `all` also replays adversarial orders and subsets. */
+/**
+ * `witness` replays only the order in which the operations will be applied (the witness order). `all` also replays
+ * adversarial orders and subsets of the operations.
+ */
 export type ReplayMode = "witness" | "all";
 
 /**
- * Returns the write order and two adversarial orders, which expose handlers that reject operations when little
- * headroom is left. Operations of a searched component always keep their witness order, because only that order is
- * guaranteed to be safe.
+ * Returns the witness order and two adversarial orders, which expose handlers that wrongly reject an operation when a
+ * balance is close to its bound. Operations that affect the same properties (a component) always keep their relative
+ * witness order, because only that order is guaranteed to be safe.
  */
 export function getReplayOrders(
   problem: AdmissionProblem,
@@ -32,7 +35,10 @@ export function getReplayOrders(
   ];
 }
 
-/** Returns the order that the write must follow. If nothing was searched, any order is safe. */
+/**
+ * Returns the order in which the admitted operations must be applied. If none of them affects a property, any order is
+ * safe.
+ */
 export function getWitnessOrder(decision: AdmissionDecision): readonly number[] {
   return preserveWitnessOrders(decision, getAdmittedInOrder(decision));
 }
@@ -49,12 +55,12 @@ function preserveWitnessOrders(
   decision: AdmissionDecision,
   order: readonly number[],
 ): readonly number[] {
-  if (decision.componentOf.size === 0) return order;
+  if (decision.componentByOperation.size === 0) return order;
   const witnessIterators = decision.components.map(({ witness }) =>
     (witness?.order ?? []).values(),
   );
   return order.map((index) => {
-    const component = decision.componentOf.get(index);
+    const component = decision.componentByOperation.get(index);
     if (component === undefined) return index;
     const nextOperation = witnessIterators[component]?.next().value;
     if (nextOperation === undefined) throw new Error(`operation ${index} is in no witness`);
@@ -63,8 +69,8 @@ function preserveWitnessOrders(
 }
 
 /**
- * Orders debits before credits where possible: an operation waits for all debits of the keys that it
- * credits. The earliest operation breaks a cycle.
+ * Orders debits before credits where possible: an operation is scheduled only after all debits of the keys that it
+ * credits. If operations wait for each other in a cycle, the earliest one is scheduled first.
  */
 function orderDebitsFirst(
   problem: AdmissionProblem,

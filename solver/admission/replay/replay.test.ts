@@ -62,7 +62,7 @@ function formatReplayOrders(...operations: readonly string[]): Readonly<Record<s
   const decision: AdmissionDecision = {
     mode: "greedy",
     reasons: operations.map(() => undefined),
-    componentOf: new Map(),
+    componentByOperation: new Map(),
     components: [],
     admitted: operations.map(() => true),
     reserved: createReservations(keys.length),
@@ -75,7 +75,7 @@ function formatReplayOrders(...operations: readonly string[]): Readonly<Record<s
   );
 }
 
-test("the adversarial replay orders are the reverse order and debits before credits", () => {
+test("the replay runs the operations in arrival order, in reverse, and with debits before credits", () => {
   expect(formatReplayOrders("A+1", "A-1 B+1", "B-1", "A-2")).toEqual({
     witness: "A+1, A-1 B+1, B-1, A-2",
     reverse: "A-2, B-1, A-1 B+1, A+1",
@@ -83,7 +83,7 @@ test("the adversarial replay orders are the reverse order and debits before cred
   });
 });
 
-test("the debits-first order breaks a cycle with the earliest operation", () => {
+test("the debits-first order starts with the earliest operation when operations wait for each other in a cycle", () => {
   expect(formatReplayOrders("A-1 B+1", "B-1 A+1", "C+1")["debits first"]).toBe(
     "C+1, A-1 B+1, B-1 A+1",
   );

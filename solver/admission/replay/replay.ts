@@ -14,12 +14,15 @@ import {
 import { replaySubsets, type SubsetReplayStats } from "./subsets.ts";
 
 export type ReplayResult = {
-  /** The number of full orders that were started. `steps` counts the steps run in them. */
+  /**
+   * The number of orders of all admitted operations whose replay was started. `steps` is the number of operations run
+   * in them.
+   */
   readonly orders: number;
   readonly steps: number;
   readonly subsets: SubsetReplayStats;
   readonly drift: ModelDrift | undefined;
-  /** The state after the write, or the initial state if nothing is written. */
+  /** The state after the admitted operations are applied, or the initial state if none are. */
   readonly final: Value;
 };
 
@@ -29,8 +32,9 @@ export class ReplayContradictionError extends Error {}
 const noSubsets: SubsetReplayStats = { groups: 0, of: 0, steps: 0 };
 
 /**
- * Runs the admitted operations through the real handlers: in the order of the write, in adversarial
- * orders, and from every subset of small groups that share keys. Stops at the first drift.
+ * Runs the admitted operations through the real handlers: in the order in which they will be applied, in adversarial
+ * orders, and starting from every subset of each small group of operations that share keys. Stops at the first drift,
+ * which is a difference between a handler's effect and the declared one.
  */
 export function replayDecision(
   context: ReplayContext,
@@ -49,7 +53,7 @@ export function replayDecision(
     const drift = {
       ...initialDifference,
       order: "start",
-      after: [],
+      precedingOperations: [],
       operation: undefined,
       location,
     } as const;
@@ -93,7 +97,13 @@ function findDriftInRejected(
     const stepResult = replayStep(context, index, store, balances);
     if (stepResult.difference === undefined) continue;
     const location = findDriftLocation(context, index, stepResult);
-    return { ...stepResult.difference, order: "refused", after: [], operation: index, location };
+    return {
+      ...stepResult.difference,
+      order: "refused",
+      precedingOperations: [],
+      operation: index,
+      location,
+    };
   }
   return undefined;
 }
@@ -110,9 +120,15 @@ function replayOrder(
   for (const index of order) {
     const stepResult = replayStep(context, index, store, balances);
     if (stepResult.difference !== undefined) {
-      const after = order.slice(0, completedSteps);
+      const precedingOperations = order.slice(0, completedSteps);
       const location = findDriftLocation(context, index, stepResult);
-      const drift = { ...stepResult.difference, order: name, after, operation: index, location };
+      const drift = {
+        ...stepResult.difference,
+        order: name,
+        precedingOperations,
+        operation: index,
+        location,
+      };
       return { steps: completedSteps + 1, drift, state: store.state };
     }
     const effects = problem.operations[index]?.effects ?? [];

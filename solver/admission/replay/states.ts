@@ -8,7 +8,7 @@ import type { StepResult } from "./step.ts";
 export type ReplayState = {
   readonly store: CellStore;
   readonly hash: number;
-  /** The cached outcome of running each operation from here. */
+  /** The cached result of running each operation from this state, by operation index. */
   readonly transitions: Map<number, StepResult>;
 };
 
@@ -27,42 +27,46 @@ export function createStateInterner(): (store: CellStore, hash: number) => Repla
 }
 
 function isSameStore(left: CellStore, right: CellStore): boolean {
-  if (!isSameValue(left.state, right.state) || left.others.size !== right.others.size) return false;
-  if (left.others === right.others) return true;
-  for (const [cell, value] of left.others) {
-    const other = right.others.get(cell);
+  if (!isSameValue(left.state, right.state) || left.otherCells.size !== right.otherCells.size)
+    return false;
+  if (left.otherCells === right.otherCells) return true;
+  for (const [cell, value] of left.otherCells) {
+    const other = right.otherCells.get(cell);
     if (other === undefined || !isSameValue(value, other)) return false;
   }
   return true;
 }
 
-/** The most nodes that one comparison visits. Values that need more count as different. */
+/** The maximum number of nodes that one comparison visits. Values that would need more are treated as different. */
 const comparedNodesMax = 1_000;
 
 /** Compares values structurally, skipping shared parts. Functions and host objects are compared by identity. */
 export function isSameValue(left: Value, right: Value): boolean {
-  return isSame(left, right, { parts: comparedNodesMax });
+  return isSame(left, right, { remainingNodes: comparedNodesMax });
 }
 
-function isSame(left: Value, right: Value, budget: { parts: number }): boolean {
-  let [one, other] = [left, right];
+function isSame(left: Value, right: Value, budget: { remainingNodes: number }): boolean {
+  let [leftValue, rightValue] = [left, right];
   // Loop on the last field instead of recursing, because a list nests as deep as it is long.
-  while (!Object.is(one, other)) {
-    budget.parts -= 1;
-    if (budget.parts < 0 || !isData(one) || !isData(other)) return isSameDict(one, other, budget);
-    if (one.length !== other.length || one[0] !== other[0]) return false;
-    const last = one.length - 1;
+  while (!Object.is(leftValue, rightValue)) {
+    budget.remainingNodes -= 1;
+    if (budget.remainingNodes < 0 || !isData(leftValue) || !isData(rightValue))
+      return isSameDict(leftValue, rightValue, budget);
+    if (leftValue.length !== rightValue.length || leftValue[0] !== rightValue[0]) return false;
+    const last = leftValue.length - 1;
     for (let index = 1; index < last; index += 1) {
-      if (!isSame(getDataField(one, index), getDataField(other, index), budget)) return false;
+      if (!isSame(getDataField(leftValue, index), getDataField(rightValue, index), budget))
+        return false;
     }
     if (last === 0) return true;
-    [one, other] = [getDataField(one, last), getDataField(other, last)];
+    [leftValue, rightValue] = [getDataField(leftValue, last), getDataField(rightValue, last)];
   }
   return true;
 }
 
-function isSameDict(left: Value, right: Value, budget: { parts: number }): boolean {
-  const isSameWithinBudget = (one: Value, other: Value): boolean => isSame(one, other, budget);
-  if (budget.parts < 0 || !isEntries(left) || !isEntries(right)) return false;
+function isSameDict(left: Value, right: Value, budget: { remainingNodes: number }): boolean {
+  const isSameWithinBudget = (leftValue: Value, rightValue: Value): boolean =>
+    isSame(leftValue, rightValue, budget);
+  if (budget.remainingNodes < 0 || !isEntries(left) || !isEntries(right)) return false;
   return isSameEntries(left, right, isSameWithinBudget);
 }

@@ -22,7 +22,7 @@ export type ReplayContext = {
 export type BalanceDifference = {
   readonly key: string;
   readonly expected: Int | undefined;
-  readonly got: Int | undefined;
+  readonly actual: Int | undefined;
 };
 
 export type StepResult = ActionResult & { readonly difference: BalanceDifference | undefined };
@@ -30,12 +30,12 @@ export type StepResult = ActionResult & { readonly difference: BalanceDifference
 /** Balances by key position: an array for speed, or a function that computes them on demand. */
 export type BalancesBefore = readonly Int[] | ((key: number) => Int);
 
-/** Returns the real state before anything has run. */
+/** Returns the contents of the program's cells before any operation has run. */
 export function getInitialStore({ program, startState }: ReplayContext): CellStore {
-  return { state: startState?.state ?? program.cell.cell.initial, others: noOtherCells };
+  return { state: startState?.state ?? program.cell.cell.initial, otherCells: noOtherCells };
 }
 
-const noOtherCells: CellStore["others"] = new Map();
+const noOtherCells: CellStore["otherCells"] = new Map();
 
 /**
  * Runs one operation through its handler, and compares each key with its previous balance plus the declared effects.
@@ -59,7 +59,10 @@ export function replayStep(
   return { store: result.store, writes: result.writes, difference };
 }
 
-/** Drops the effects on sums, which come after the keys and are unknown to handlers. */
+/**
+ * Drops the effects on pseudo-keys that stand for sums of keys. Those are indexed after the real keys, and handlers do
+ * not know about them.
+ */
 function dropSumEffects(
   { problem, keyIndices }: ReplayContext,
   effects: readonly KeyEffect[],
@@ -77,7 +80,10 @@ export function findInitialDifference(context: ReplayContext): BalanceDifference
   return findFirstDifference(context, [], changed, (key) => problem.keys[key]?.initial ?? 0);
 }
 
-/** Returns the first key, in view order, whose balance is not as declared. Unknown keys come last. */
+/**
+ * Returns the first key, in the problem's key order, whose balance differs from the declared one. Unknown keys come
+ * last.
+ */
 function findFirstDifference(
   { problem, keyIndices, startState }: ReplayContext,
   effects: readonly KeyEffect[],
@@ -92,10 +98,10 @@ function findFirstDifference(
     const previous =
       keyIndex === undefined ? startState?.getBalance(key) : getBalanceBefore(balances, keyIndex);
     const expected = previous === undefined ? undefined : add(previous, delta);
-    const got = changed.has(key) ? changed.get(key) : previous;
+    const actual = changed.has(key) ? changed.get(key) : previous;
     const rank = keyIndex ?? problem.keys.length;
-    if (got === expected || (first !== undefined && first.rank <= rank)) return;
-    first = { rank, difference: { key, expected, got } };
+    if (actual === expected || (first !== undefined && first.rank <= rank)) return;
+    first = { rank, difference: { key, expected, actual } };
   };
   for (const { key, delta } of effects) compare(problem.keys[key]?.key ?? "", key, delta);
   for (const key of changed.keys()) {
@@ -136,7 +142,10 @@ function findChangedBalance(
   return undefined;
 }
 
-/** Returns the source location to blame for a drift: the step's last write, or the handler if it wrote nothing. */
+/**
+ * Returns the source location to report when a step deviates from the specification: its last write, or the handler if
+ * it wrote nothing.
+ */
 export function findDriftLocation(
   { program, requests }: ReplayContext,
   index: number,

@@ -13,8 +13,11 @@ import { isSameValue } from "./states.ts";
 import { getInitialStore, type ReplayContext, replayStep } from "./step.ts";
 import { replayFromSubsets } from "./subsets.ts";
 
-/** Creates a ledger with state that its view hides: the last payer and the number of transfers. */
-function createProgram(applies: string): AdmissionProgram {
+/**
+ * Creates a ledger whose state has two fields that the specification does not see: the last payer and the number of
+ * transfers. `guardExpression` decides whether the handler applies a transfer.
+ */
+function createProgram(guardExpression: string): AdmissionProgram {
   const text = `package Memory/Ledger
 
 from Yichus/IO import IO, bind, cell, pure, read, write
@@ -38,7 +41,7 @@ def balance_of(accounts: Dict[String, Int], account: String) -> Int:
 
 def applies(Ledger(accounts, last, count): Ledger, source: String) -> Bool:
   _ = (accounts, last, count, source)
-  ${applies}
+  ${guardExpression}
 
 def transfer(Transfer(source, target, amount): Transfer) -> IO[Unit]:
   Ledger(accounts, last, count) as now <- ledger.read().bind()
@@ -67,9 +70,11 @@ spec: Spec[Ledger] = Spec {
 
 const programs = {
   honest: createProgram("True"),
-  "refuses at a balance": createProgram('not(accounts.balance_of("A").eq_Int(8))'),
-  "refuses after somebody": createProgram('not(last.eq_String("B").and(source.eq_String("A")))'),
-  "refuses the third": createProgram("not(count.eq_Int(2))"),
+  "ignores transfers at one balance": createProgram('not(accounts.balance_of("A").eq_Int(8))'),
+  "ignores a transfer after a certain payer": createProgram(
+    'not(last.eq_String("B").and(source.eq_String("A")))',
+  ),
+  "ignores the third transfer": createProgram("not(count.eq_Int(2))"),
 };
 
 type Transfer = { readonly source: string; readonly target: string; readonly amount: number };
@@ -107,11 +112,14 @@ function replayNaively(context: ReplayContext): object {
     for (const index of operations.keys()) {
       if (after.includes(index)) continue;
       const stepResult = replayStep(context, index, store, (key) =>
-        balanceAfter(context, after, key),
+        getBalanceAfter(context, after, key),
       );
       steps += 1;
       if (stepResult.difference !== undefined) {
-        return { steps, drift: { ...stepResult.difference, after, operation: index } };
+        return {
+          steps,
+          drift: { ...stepResult.difference, precedingOperations: after, operation: index },
+        };
       }
       stateBySubset[subset | (1 << index)] ??= {
         store: stepResult.store,
@@ -122,8 +130,12 @@ function replayNaively(context: ReplayContext): object {
   return { steps, drift: undefined };
 }
 
-function balanceAfter({ problem }: ReplayContext, run: readonly number[], key: number): Int {
-  const effects = run.flatMap((index) => problem.operations[index]?.effects ?? []);
+function getBalanceAfter(
+  { problem }: ReplayContext,
+  executedOperations: readonly number[],
+  key: number,
+): Int {
+  const effects = executedOperations.flatMap((index) => problem.operations[index]?.effects ?? []);
   return effects.reduce<Int>(
     (balance, effect) => (effect.key === key ? add(balance, effect.delta) : balance),
     problem.keys[key]?.initial ?? 0,
@@ -136,7 +148,7 @@ const transfer = fc.record({
   amount: fc.integer({ min: 1, max: 2 }),
 });
 
-test("property: sharing equal states finds the same drift and step count as a naive subset replay", () => {
+test("property: replaying subsets with equal states shared finds the same deviation and step count as replaying each subset separately", () => {
   const driftingPrograms = new Set<string>();
   const names = fc.constantFrom(...Object.keys(programs));
   assertProperty(
@@ -150,7 +162,7 @@ test("property: sharing equal states finds the same drift and step count as a na
     }),
     {
       numRuns: 150,
-      reached: () =>
+      assertCoverage: () =>
         expect([...driftingPrograms].toSorted()).toEqual(Object.keys(programs).slice(1).toSorted()),
     },
   );

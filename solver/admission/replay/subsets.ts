@@ -14,24 +14,24 @@ import {
   type StepResult,
 } from "./step.ts";
 
-/** How many groups were replayed from every subset, out of how many. */
+/** Statistics of the subset replay. `groups` is the number of groups that were replayed from every subset. */
 export type SubsetReplayStats = {
   readonly groups: number;
-  /** All groups of admitted operations that share keys. */
+  /** The total number of groups of admitted operations that share keys. The name is a key of the result's JSON. */
   readonly of: number;
   readonly steps: number;
 };
 
-/** Groups with more operations than this are replayed in full orders only. */
+/** Groups with more operations than this are not replayed from their subsets. */
 const groupSizeMax = 8;
 
-/** Groups are replayed from all subsets, in arrival order, until this many steps are used up. */
+/** The step budget of the subset replay. Groups are processed in arrival order until it is used up. */
 const subsetStepsMax = 16_384;
 
 /**
- * Replays each small group of operations that share keys or a searched component, starting from every subset that
- * satisfies its properties. This finds drift that appears only in some orders, such as a guard that is stricter than
- * its bound.
+ * Replays each small group of operations that share keys or affect the same properties, starting from every subset
+ * that satisfies those properties. This finds deviations from the specification (drift) that appear only in some
+ * orders, such as a handler's guard that is stricter than the declared bound.
  */
 export function replaySubsets(
   context: ReplayContext,
@@ -84,15 +84,17 @@ function groupBySharedKeys(
 }
 
 /**
- * Returns a function that checks whether a subset satisfies the step properties. Admission guarantees nothing about
- * other subsets.
+ * Returns a function that checks whether a subset of the group satisfies the properties that must hold after each
+ * step. Admission guarantees nothing about other subsets.
  */
 function createAllowedCheck(
   group: readonly number[],
   decision: AdmissionDecision,
 ): (subset: number) => boolean {
-  if (decision.componentOf.size === 0) return () => true;
-  const componentIndices = new Set(group.flatMap((index) => decision.componentOf.get(index) ?? []));
+  if (decision.componentByOperation.size === 0) return () => true;
+  const componentIndices = new Set(
+    group.flatMap((index) => decision.componentByOperation.get(index) ?? []),
+  );
   const searchedComponents = Array.from(componentIndices).flatMap((index) => {
     const component = decision.components[index];
     if (component?.searchTables === undefined) return [];
@@ -110,8 +112,8 @@ function createAllowedCheck(
 }
 
 /**
- * Runs each operation from every allowed subset that lacks it, and stops at the first drift. Subsets that
- * lead to the same state share one run of the handler.
+ * For every allowed subset, runs each operation that is not in it, and stops at the first drift. Subsets that lead to
+ * the same state share one run of the handler.
  */
 export function replayFromSubsets(
   context: ReplayContext,
@@ -135,9 +137,14 @@ export function replayFromSubsets(
       const stepResult = replayStepCached(state, context, index, balances);
       steps += 1;
       if (stepResult.difference !== undefined) {
-        const after = reconstructOrder(group, subset, lastElementBySubset);
+        const precedingOperations = reconstructOrder(group, subset, lastElementBySubset);
         const location = findDriftLocation(context, index, stepResult);
-        const origin = { order: "subset", after, operation: index, location } as const;
+        const origin = {
+          order: "subset",
+          precedingOperations,
+          operation: index,
+          location,
+        } as const;
         return { steps, drift: { ...stepResult.difference, ...origin } };
       }
       if (lastElementBySubset[next] === -1) {
@@ -183,7 +190,7 @@ function hashKeyIndex(key: number): number {
   return bits ^ (bits >>> 16);
 }
 
-/** Returns the operations of a subset in the order in which they reached it. */
+/** Returns the operations of a subset in the order in which the replay ran them to reach that subset. */
 function reconstructOrder(
   group: readonly number[],
   subset: number,

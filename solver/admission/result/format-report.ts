@@ -27,8 +27,8 @@ export function* formatAdmissionLines(
 }
 
 /**
- * A terminal lists up to `listedOperationsMax`. For a larger batch, it explains the first `explainedOperationsMax`
- * that were not admitted.
+ * A report for a terminal lists every operation if there are at most `listedOperationsMax`. For a larger batch, it
+ * only explains the first `explainedOperationsMax` operations that were not admitted.
  */
 const listedOperationsMax = 40;
 const explainedOperationsMax = 10;
@@ -74,10 +74,10 @@ function formatRemark(operation: AdmissionOperation, scale: number | undefined):
       return operation.path === "search" ? "in the order found" : "in any order";
     case "deferred":
       return operation.why
-        .map((why) =>
-          "bound" in why
-            ? `${why.bound} on ${why.key}, ${formatUnits(why.shortfall, scale)} short`
-            : why.property,
+        .map((reason) =>
+          "bound" in reason
+            ? `${reason.bound} on ${reason.key}, ${formatUnits(reason.shortfall, scale)} short`
+            : reason.property,
         )
         .join("; ");
     case "refused":
@@ -88,6 +88,8 @@ function formatRemark(operation: AdmissionOperation, scale: number | undefined):
 }
 
 function formatTotals(admission: LazyAdmission, operations: Iterable<Verdict>): readonly string[] {
+  // In the result's JSON, `price` compares the admitted count with other strategies, and `starving` lists the
+  // operations that were deferred repeatedly.
   const { order, price, replay, starving } = admission;
   const lines = [`${formatVerdictCounts(operations)}.`];
   if (starving !== undefined && starving.length > 0) {

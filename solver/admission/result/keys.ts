@@ -5,12 +5,17 @@ import type { HolderIndex, ReservationHolder } from "../decide/holders.ts";
 import { getIndependentRanges } from "../decide/ranges.ts";
 import type { BatchDecision } from "../decide-batch.ts";
 
-/** Returns a function that builds one entry of the result's `keys`, with its fields in the schema's order. */
+/**
+ * Returns a function that builds one entry of the result's `keys`, with its fields in the schema's order. `holders`
+ * lists the admitted operations that debit or credit each key.
+ */
 export function createKeyEntryBuilder(
   { problem, decision }: BatchDecision,
   holders: HolderIndex,
   isDecided: boolean,
 ): (key: number) => AdmissionKey {
+  // For each key, the initial balances for which the whole batch fits in any order. The result calls this
+  // `independentIff`.
   const ranges = isDecided ? getIndependentRanges(problem, decision) : [];
   const ids = problem.operations.map(({ id }) => id);
   const toHolderEntry = ({ operation, amount }: ReservationHolder) => ({

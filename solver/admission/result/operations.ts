@@ -10,7 +10,10 @@ import { createFitsAfterWriteCheck, getAdmittedRanges } from "../decide/ranges.t
 import type { BatchDecision } from "../decide-batch.ts";
 import { getAge } from "../program/requests.ts";
 
-/** Returns a function that builds one entry of the result's `operations`, with its fields in the schema's order. */
+/**
+ * Returns a function that builds one entry of the result's `operations`, with its fields in the schema's order.
+ * `holders` lists the admitted operations that debit or credit each key.
+ */
 export function createOperationEntryBuilder(
   batchDecision: BatchDecision,
   holders: HolderIndex,
@@ -20,8 +23,9 @@ export function createOperationEntryBuilder(
   const getRange = getAdmittedRanges(problem, decision);
   const fitsAfter = createFitsAfterWriteCheck(problem, decision);
   const getDecidedFields = (index: number) => {
-    const path = decision.componentOf.has(index) ? "search" : "escrow";
+    const path = decision.componentByOperation.has(index) ? "search" : "escrow";
     const range = getRange(index);
+    // The range of amounts for which the operation would be admitted ("if and only if").
     const admittedIff = range && {
       amountAtLeast: range.low?.toString() ?? null,
       amountAtMost: range.high?.toString() ?? null,
@@ -29,11 +33,11 @@ export function createOperationEntryBuilder(
     };
     if (decision.admitted[index] === true)
       return { path, verdict: "admitted", admittedIff } as const;
-    const why = toWhyTraces(explain(index), problem, holders);
+    const explanations = toWhyTraces(explain(index), problem, holders);
     return {
       path,
       verdict: "deferred",
-      why,
+      why: explanations,
       admittedIff,
       fitsAfterWrite: fitsAfter(index),
     } as const;
@@ -71,9 +75,9 @@ function getBlockedFields(
   index: number,
 ) {
   if (drift !== undefined) {
-    const about =
+    const details =
       drift.operation === undefined ? {} : { operation: getOperationId(problem, drift.operation) };
-    return { verdict: "inconclusive", reason: "model drift", about } as const;
+    return { verdict: "inconclusive", reason: "model drift", about: details } as const;
   }
   const reason = decision.reasons[index];
   if (reason === undefined) return undefined;
@@ -121,7 +125,7 @@ function toInconclusiveFields(
   }
 }
 
-/** Returns the bounds, or the property, that deferred an operation. */
+/** Converts a deferral to the explanations in the result's `why` field: the violated bounds, or the violated property. */
 function toWhyTraces(
   deferral: Deferral,
   problem: AdmissionProblem,
@@ -130,15 +134,15 @@ function toWhyTraces(
   if (deferral.tag === "bounds") {
     return deferral.violations.map((violation) => toBoundWhyTrace(violation, problem, holders));
   }
-  const { property, component, smallest, repair } = deferral;
+  const { property, component, minimalConflict, repair } = deferral;
   const toIds = (operations: readonly number[]): string[] =>
     operations.map((index) => getOperationId(problem, index));
   return [
     {
       property: problem.properties[property]?.name ?? "",
       component,
-      with: toIds(deferral.with),
-      smallest: { count: smallest.length, ids: toIds(smallest) },
+      with: toIds(deferral.admittedOperations),
+      smallest: { count: minimalConflict.length, ids: toIds(minimalConflict) },
       repair: repair === undefined ? null : { count: repair.length, ids: toIds(repair) },
     },
   ];
@@ -149,13 +153,25 @@ function toBoundWhyTrace(
   problem: AdmissionProblem,
   holders: HolderIndex,
 ): BoundWhyTrace {
-  const { limit, key, headroom, need, shortfall, side, upTo, total, smallest, repair } = violation;
+  const {
+    limit,
+    key,
+    headroom,
+    need,
+    shortfall,
+    side,
+    holderCount,
+    total,
+    minimalConflict,
+    repair,
+  } = violation;
   const state = problem.keys[key];
-  const list = holders[side][key] ?? [];
-  const holderId = (index: number): string => getOperationId(problem, list[index]?.operation ?? -1);
+  const holderList = holders[side][key] ?? [];
+  const getHolderId = (index: number): string =>
+    getOperationId(problem, holderList[index]?.operation ?? -1);
   const toIdSet = ({ count, members }: MinimalHolderSet) => ({
     count,
-    ids: members?.map(holderId),
+    ids: members?.map(getHolderId),
   });
   return {
     bound: limit.name,
@@ -167,14 +183,14 @@ function toBoundWhyTrace(
     shortfall: String(shortfall),
     heldBy: {
       side,
-      upTo,
+      upTo: holderCount,
       total: String(total),
       ids:
-        upTo <= namedHoldersMax
-          ? list.slice(0, upTo).map((_, index) => holderId(index))
+        holderCount <= namedHoldersMax
+          ? holderList.slice(0, holderCount).map((_, index) => getHolderId(index))
           : undefined,
     },
-    smallest: toIdSet(smallest),
+    smallest: toIdSet(minimalConflict),
     repair: repair === undefined ? null : toIdSet(repair),
     admissibleIf: {
       depositAtLeast: side === "debits" ? String(shortfall) : undefined,

@@ -52,7 +52,10 @@ const batch = fc.uniqueArray(fc.record({ id, source: key, target: key, amount })
   maxLength: 12,
 });
 
-/** A batch that starts with so many small transfers that a key's holders are counted instead of listed. */
+/**
+ * A batch that starts with so many small transfers that an explanation counts the operations on a key instead of
+ * listing them.
+ */
 const crowdedBatch = fc
   .record({
     count: fc.integer({ min: 33, max: 40 }),
@@ -61,7 +64,7 @@ const crowdedBatch = fc
     requested: fc.integer({ min: 20, max: 90 }),
     after: batch,
   })
-  .map(({ count, source, target, requested, after }) => [
+  .map(({ count, source, target, requested, after: laterTransfers }) => [
     ...Array.from({ length: count }, (_, index) => ({
       id: `crowd ${index}`,
       source,
@@ -69,7 +72,7 @@ const crowdedBatch = fc
       amount: "1",
     })),
     { id: "crowd out", source, target, amount: String(requested) },
-    ...after,
+    ...laterTransfers,
   ]);
 
 const program = fc.constantFrom("escrow", "parity", "drifting");
@@ -97,21 +100,22 @@ test("property: a result matches its schema and has its fields in the schema's o
       const admission: Admission = JSON.parse(result);
       for (const operation of admission.operations) {
         seenVariants.add(`${name} ${operation.verdict}`);
-        for (const why of operation.verdict === "deferred" ? operation.why : []) {
-          if ("bound" in why) seenVariants.add(describeWhyVariant(why));
+        for (const explanation of operation.verdict === "deferred" ? operation.why : []) {
+          if ("bound" in explanation) seenVariants.add(describeExplanationVariant(explanation));
         }
       }
       expect(result).toBe(encodeWith(anyAdmissionSchema, admission));
     }),
     {
       numRuns: 300,
-      reached: () => expect(expectedVariants.filter((each) => !seenVariants.has(each))).toEqual([]),
+      assertCoverage: () =>
+        expect(expectedVariants.filter((each) => !seenVariants.has(each))).toEqual([]),
     },
   );
 });
 
 /** Names the variant of a deferral's explanation. */
-function describeWhyVariant({ heldBy, repair }: BoundWhyTrace): string {
+function describeExplanationVariant({ heldBy, repair }: BoundWhyTrace): string {
   const holders = heldBy.ids === undefined ? "counted" : "named";
   return `${heldBy.side}, ${holders}, with${repair === null ? "out" : " a repair"}`;
 }

@@ -24,8 +24,9 @@ export type AdmissionFiles = Pick<
 >;
 
 /**
- * Builds the result. Keys and operations are rebuilt on each iteration, because storing them would take
- * more memory than the rest of a large batch. A drift revokes every verdict.
+ * Builds the admission result. Keys and operations are rebuilt on each iteration, because storing them would take more
+ * memory than the rest of a large batch. If a handler deviated from the specification (drift), every verdict is
+ * revoked.
  */
 export function buildLazyResult(
   batchDecision: BatchDecision,
@@ -35,7 +36,8 @@ export function buildLazyResult(
   const hasDrift = replay.drift !== undefined;
   const decision = hasDrift ? revokeAdmissions(batchDecision.decision) : batchDecision.decision;
   const allInconclusive = isAllInconclusive(decision);
-  const price = hasDrift || allInconclusive ? null : computeGuaranteeCost(problem, decision);
+  const guaranteeCost =
+    hasDrift || allInconclusive ? null : computeGuaranteeCost(problem, decision);
   const admitted = getAdmittedInOrder(decision).map((index) => getOperationId(problem, index));
   const effectiveDecision = { ...batchDecision, decision };
   const holders = indexHolders(problem, decision.admitted);
@@ -45,11 +47,11 @@ export function buildLazyResult(
     ...files,
     searchBound: problem.searchBound,
     mode: decision.mode,
-    keys: lazyList(
+    keys: createLazyList(
       problem.keys.length,
       createKeyEntryBuilder(effectiveDecision, holders, !hasDrift && !allInconclusive),
     ),
-    operations: lazyList(
+    operations: createLazyList(
       problem.operations.length,
       createOperationEntryBuilder(effectiveDecision, holders),
     ),
@@ -62,15 +64,15 @@ export function buildLazyResult(
       ? {}
       : { starving: findRepeatedlyDeferred(batchDecision, decision) }),
     rounds: { serial: admitted.length, escrow: admitted.length === 0 ? 0 : 1 },
-    price,
+    price: guaranteeCost,
     replay:
       files.handlers === "none" && !hasDrift
-        ? { ...noReplay }
+        ? { ...notRunReplayEntry }
         : toReplayEntry(batchDecision, allInconclusive && !hasDrift),
   };
 }
 
-const noReplay = {
+const notRunReplayEntry = {
   status: "not run",
   orders: 0,
   steps: 0,
@@ -87,7 +89,7 @@ function needsSchemaV2(
   return usesV2Fields || decision.reasons.some((reason) => reason?.reason === "refused");
 }
 
-function lazyList<Item>(count: number, build: (index: number) => Item): Iterable<Item> {
+function createLazyList<Item>(count: number, build: (index: number) => Item): Iterable<Item> {
   return {
     *[Symbol.iterator]() {
       for (let index = 0; index < count; index += 1) yield build(index);
@@ -156,20 +158,20 @@ export function toReplayEntry(
   return { status: notRun ? "not run" : "verified", orders, steps, subsets, drift: null };
 
   function toDriftEntry(modelDrift: ModelDrift): NonNullable<AdmissionReplay["drift"]> {
-    const { order, after, operation, key, expected, got, location } = modelDrift;
+    const { order, precedingOperations, operation, key, expected, actual, location } = modelDrift;
     const { line, column } = getLineAndColumn(
       texts.get(location.path) ?? "",
       location.region.start,
     );
     return {
       order,
-      after: after.map((index) => getOperationId(problem, index)),
-      step: operation === undefined ? 0 : after.length + 1,
+      after: precedingOperations.map((index) => getOperationId(problem, index)),
+      step: operation === undefined ? 0 : precedingOperations.length + 1,
       id: operation === undefined ? null : getOperationId(problem, operation),
       operation: operation === undefined ? null : (requests[operation]?.handler ?? null),
       key,
       expected: expected === undefined ? null : String(expected),
-      got: got === undefined ? null : String(got),
+      got: actual === undefined ? null : String(actual),
       position: { path: location.path, line, column },
     };
   }

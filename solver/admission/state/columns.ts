@@ -12,11 +12,14 @@ export type StateColumns = {
   readonly heading: readonly string[];
   /** The index of the key column. */
   readonly key: number;
-  /** The index of the balance column or, for a struct, of each field's column if present. */
+  /**
+   * The index of the balance column. If the state's values are structs, this has one item per field: the index of its
+   * column, or undefined if the file has none.
+   */
   readonly entry: number | readonly (number | undefined)[];
 };
 
-/** The type of a state's entries, and the user's choice of columns. */
+/** The type of the values in the state's dictionary, and the columns that the user chose. */
 export type EntrySchema = {
   readonly entry: Type;
   readonly types: ValueTypes;
@@ -65,7 +68,7 @@ export function resolveColumns(
   );
   const resolved = resolveEntryColumns(heading, {
     ...entrySchema,
-    free: unassignedColumns,
+    unassignedColumns,
     hasKey: chosenKey !== undefined,
   });
   if (!resolved.ok) return resolved;
@@ -85,9 +88,9 @@ function resolveEntryColumns(
     entry,
     types,
     layout,
-    free: unassignedColumns,
+    unassignedColumns,
     hasKey,
-  }: EntrySchema & { free: readonly number[]; hasKey: boolean },
+  }: EntrySchema & { unassignedColumns: readonly number[]; hasKey: boolean },
 ): Result<StateColumns["entry"], string> {
   const fields = getStruct(entry, types)?.fields;
   if (fields !== undefined) {
@@ -105,13 +108,15 @@ function resolveEntryColumns(
   const balanceColumns = unassignedColumns.filter(
     (index) => normalizeName(heading[index] ?? "") === "balance",
   );
-  const last = unassignedColumns.length === (hasKey ? 1 : 2) ? unassignedColumns.at(-1) : undefined;
-  const balance = chosenBalance ?? (balanceColumns.length === 1 ? balanceColumns[0] : last);
+  const positionalBalanceColumn =
+    unassignedColumns.length === (hasKey ? 1 : 2) ? unassignedColumns.at(-1) : undefined;
+  const balance =
+    chosenBalance ?? (balanceColumns.length === 1 ? balanceColumns[0] : positionalBalanceColumn);
   if (balance !== undefined) return success(balance);
-  const fix =
+  const hint =
     unassignedColumns.length > 1 ? "; choose them with --key-column and --balance-column" : "";
   return failure(
-    `expected two columns, the key and its balance; found ${formatNames(heading)}${fix}`,
+    `expected two columns, the key and its balance; found ${formatNames(heading)}${hint}`,
   );
 }
 

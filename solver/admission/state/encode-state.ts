@@ -7,7 +7,7 @@ import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { formatScaledNumber, type NumberFormat } from "@receipts/formats/tables/scaled-number.ts";
 import type { CellSeparator } from "@receipts/formats/tables/split-rows.ts";
 import { getSortedEntries, isEntries } from "../../bosatsu/evaluate/dict-entries.ts";
-import { valueToJson } from "../../bosatsu/evaluate/value-json.ts";
+import { valueToJson } from "../../bosatsu/evaluate/value-to-json.ts";
 import type { ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
@@ -33,6 +33,7 @@ export type StateFileFormat =
   | (RowLayout & {
       readonly tag: "table";
       readonly separator: CellSeparator;
+      /** Returns the file's decimal mark. */
       readonly mark: () => DecimalMark;
     });
 
@@ -47,18 +48,20 @@ export type StateType = {
 
 type WriteContext = StateType & {
   /** The format of the input state. */
-  readonly form: StateFileFormat;
+  readonly inputFormat: StateFileFormat;
   /** The output path, whose extension chooses the format. */
   readonly path: string;
 };
 
 /** Encodes a state, in key order, as the file that the next batch starts from. */
 export function encodeState(state: Value, context: WriteContext): string {
-  const { entry, form, path, layout } = context;
+  const { entry, inputFormat, path, layout } = context;
   const extension = /\.(?:csv|tsv|json)$/i.exec(path)?.[0].toLowerCase();
-  const isTable = extension === undefined ? form.tag === "table" : extension !== ".json";
+  const isTable = extension === undefined ? inputFormat.tag === "table" : extension !== ".json";
   // The object format cannot hold extra columns.
-  const isRecords = form.tag === "records" || (form.tag === "table" && form.originalRows.size > 0);
+  const isRecords =
+    inputFormat.tag === "records" ||
+    (inputFormat.tag === "table" && inputFormat.originalRows.size > 0);
   if (!isTable && !isRecords) return `${encodeObject(state, context)}\n`;
   if (entry === undefined) {
     throw createInputError(
@@ -67,16 +70,17 @@ export function encodeState(state: Value, context: WriteContext): string {
     );
   }
   const rows: RowLayout =
-    form.tag === "object"
+    inputFormat.tag === "object"
       ? { columns: getDefaultColumns({ ...context, entry }), originalRows: new Map() }
-      : form;
+      : inputFormat;
   const { scale = 0 } = layout;
-  const tableMark = () => (form.tag === "table" ? form.mark() : layout.decimalMark);
-  const format = { scale, point: isTable && scale > 0 ? tableMark() : undefined };
-  const cells = generateRows(state, { ...context, ...rows, entry, format });
+  const getDecimalMark = () =>
+    inputFormat.tag === "table" ? inputFormat.mark() : layout.decimalMark;
+  const numberFormat = { scale, point: isTable && scale > 0 ? getDecimalMark() : undefined };
+  const cells = generateRows(state, { ...context, ...rows, entry, format: numberFormat });
   if (!isTable) return encodeRecords(cells, rows.columns);
   const defaultSeparator = extension === ".tsv" ? "\t" : ",";
-  const separator = form.tag === "table" ? form.separator : defaultSeparator;
+  const separator = inputFormat.tag === "table" ? inputFormat.separator : defaultSeparator;
   return encodeTable(cells, rows.columns, separator);
 }
 

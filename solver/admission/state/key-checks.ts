@@ -13,9 +13,9 @@ export type SuppliedState = Pick<StartState, "getBalance" | "findSimilarKeys"> &
 };
 
 /**
- * Returns a warning for each key that a bound names but that neither the state nor the batch has. Throws an
- * `InputError` if the state has that key in another letter case or spacing, since the bound would then miss its
- * intended key.
+ * Returns a warning for each key that a bound refers to but that appears in neither the state nor the batch. Throws an
+ * `InputError` if the state has that key with different letter case or spacing, since the bound would then not apply
+ * to the intended key.
  */
 export function checkBoundKeys(
   { bounds }: Specification,
@@ -45,8 +45,8 @@ export function checkBoundKeys(
 }
 
 /**
- * Throws an `InputError` if the batch would create a key that is blank, or that differs from an existing key
- * only by surrounding spaces. Nobody would see that it is another account.
+ * Throws an `InputError` if the batch would create a key that is blank, or that differs from an existing key only by
+ * surrounding spaces. A user could not tell such a key from the existing account.
  */
 export function assertNoLookalikeKeys(
   { keys, operations }: AdmissionProblem,
@@ -75,13 +75,16 @@ export function assertNoLookalikeKeys(
 }
 
 /** Returns a warning if the state's last row is labelled as a total and is the sum of the others. */
-export function checkTotalRow(last: ParsedState["last"], state: SuppliedState): readonly string[] {
-  if (last === undefined || !isTotalLabel(last.key)) return [];
+export function checkTotalRow(
+  lastRow: ParsedState["lastRow"],
+  state: SuppliedState,
+): readonly string[] {
+  if (lastRow === undefined || !isTotalLabel(lastRow.key)) return [];
   const getBalance = (key: string): bigint => BigInt(state.getBalance(key) ?? 0);
   let sum = 0n;
-  for (const key of state.keys()) if (key !== last.key) sum += getBalance(key);
-  if (sum === 0n || sum !== getBalance(last.key)) return [];
+  for (const key of state.keys()) if (key !== lastRow.key) sum += getBalance(key);
+  if (sum === 0n || sum !== getBalance(lastRow.key)) return [];
   return [
-    `${state.path}: row ${last.row}: ${quoteInput(last.key)} looks like a row of totals, but is read as a key. Delete the row if it is not one.`,
+    `${state.path}: row ${lastRow.row}: ${quoteInput(lastRow.key)} looks like a row of totals, but is read as a key. Delete the row if it is not one.`,
   ];
 }

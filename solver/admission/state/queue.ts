@@ -12,7 +12,7 @@ import { type DeferredQueue, getAge } from "../program/requests.ts";
 
 type StateFile = { readonly path: string; readonly sha256: string };
 
-/** The states before and after the write, which let the next batch detect stale balances. */
+/** The states before and after a batch is applied. They are recorded so that the next batch can detect stale balances. */
 type WriteStates = { readonly before: StateFile | undefined; readonly next: string | undefined };
 
 type QueueOptions = {
@@ -28,8 +28,8 @@ type LoadedQueue = DeferredQueue & {
 };
 
 /**
- * Reads the queue of deferred operations. Throws an `InputError` if the file is invalid or belongs to
- * another state, because the last write's amounts would then be spent twice.
+ * Reads the queue of deferred operations. Throws an `InputError` if the file is invalid, or if `state` is not the
+ * state that the queue expects. With stale balances, the amounts of the previous batch could be spent twice.
  */
 export function readQueue(
   { path, text }: Source,
@@ -77,42 +77,44 @@ export function readQueue(
 }
 
 function checkStaleState(
-  queue: string,
+  queuePath: string,
   expected: QueueState | undefined,
   state: StateFile | undefined,
 ): InputError | undefined {
   if (expected === undefined) return undefined;
   if (state === undefined) {
     return createInputError(
-      `${queue}: this queue requires a state, but --state is missing.`,
+      `${queuePath}: this queue requires a state, but --state is missing.`,
       "Pass the state after the previous write with --state.",
     );
   }
-  const { next, spent } = expected;
-  if (next === state.sha256) return undefined;
+  const { next: nextStateDigest, spent: previousStateDigest } = expected;
+  if (nextStateDigest === state.sha256) return undefined;
   const overrideHint = "pass --accept-state";
-  if (spent === state.sha256) {
+  if (previousStateDigest === state.sha256) {
     return createInputError(
-      `${state.path} is stale: ${queue} records these balances as the state before the previous write.`,
-      `Pass the balances after that write${next === undefined ? "" : ", which --next-state saved"}; ${queue} counts its operations as applied, so apply them first if that run was interrupted. If the balances include that write and merely returned to the same values, ${overrideHint}.`,
+      `${state.path} is stale: ${queuePath} records these balances as the state before the previous write.`,
+      `Pass the balances after that write${nextStateDigest === undefined ? "" : ", which --next-state saved"}; ${queuePath} counts its operations as applied, so apply them first if that run was interrupted. If the balances include that write and merely returned to the same values, ${overrideHint}.`,
     );
   }
-  if (next === undefined) return undefined;
+  if (nextStateDigest === undefined) return undefined;
   return createInputError(
-    `${state.path} is stale: ${queue} expects the state after the previous write, with SHA-256 ${next}.`,
+    `${state.path} is stale: ${queuePath} expects the state after the previous write, with SHA-256 ${nextStateDigest}.`,
     `Pass the file that --next-state wrote in that run. If these balances include that write and have changed since, for example by a deposit, ${overrideHint}.`,
   );
 }
 
 /**
- * Returns the queue's expectation after `--accept-state`. The queue then only rejects the state from before the
- * previous write, whose digest is `spent`.
+ * Returns which state the queue expects after `--accept-state`. It then only rejects the state from before the
+ * previous batch, whose digest the queue file stores under `spent`.
  */
 function getStateAfterOverride(
-  { spent }: QueueState = {},
+  { spent: previousStateDigest }: QueueState = {},
   accepted: StateFile | undefined,
 ): QueueState | undefined {
-  return spent === undefined || spent === accepted?.sha256 ? undefined : { spent };
+  return previousStateDigest === undefined || previousStateDigest === accepted?.sha256
+    ? undefined
+    : { spent: previousStateDigest };
 }
 
 function getWrittenIds({ problem, decision, replay }: BatchDecision): readonly string[] {
@@ -123,13 +125,16 @@ function getWrittenIds({ problem, decision, replay }: BatchDecision): readonly s
 }
 
 async function getQueueStateAfter({ before, next }: WriteStates): Promise<QueueState | undefined> {
-  const spent = before && { spent: before.sha256 };
-  return next === undefined ? spent : { next: await sha256OfText(next), ...spent };
+  const previousStateField = before && { spent: before.sha256 };
+  return next === undefined
+    ? previousStateField
+    : { next: await sha256OfText(next), ...previousStateField };
 }
 
 /**
- * Returns the operations to carry over to the next batch, in arrival order. After a drift, operations that were
- * already queued stay queued and their age does not increase.
+ * Returns the operations to carry over to the next batch, in arrival order. An operation's age is the number of
+ * batches that deferred it. If a handler deviated from the specification (drift), operations that were already queued
+ * stay queued and their age does not increase.
  */
 export function getDeferredOperations({
   operations,

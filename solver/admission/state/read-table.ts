@@ -29,9 +29,9 @@ import type { StateFileFormat } from "./encode-state.ts";
 
 export type ParsedState = {
   readonly state: Value;
-  readonly form: StateFileFormat;
+  readonly fileFormat: StateFileFormat;
   /** The last row of a table. */
-  readonly last?: { readonly key: string; readonly row: number } | undefined;
+  readonly lastRow?: { readonly key: string; readonly row: number } | undefined;
 };
 
 type ReadContext = EntrySchema & { readonly amounts: AmountFields };
@@ -55,11 +55,11 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
   const balanceColumn = isUnscaledInt && typeof columns.entry === "number" ? columns.entry : -1;
   const originalRows = new Map<string, readonly ExactJson[]>();
   const hasUnreadColumns = getUnreadColumns(columns).length > 0;
-  const last = { key: "", row: 0 };
+  const lastRow = { key: "", row: 0 };
   rows((cells, row) => {
     const key = cells[columns.key] ?? "";
-    last.key = key;
-    last.row = row;
+    lastRow.key = key;
+    lastRow.row = row;
     if (hasUnreadColumns) originalRows.set(key, cells);
     // Fast path for the most common row: a key and a plain integer.
     const fastValue = readInt(cells[balanceColumn]);
@@ -71,13 +71,19 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
       `row ${row}`,
     );
   });
-  const mark = () => style.mark() ?? style.usualMark;
-  const form = { tag: "table", columns, originalRows, separator, mark } as const;
-  return { state: builder.build(), form, last };
+  const getDecimalMark = () => style.mark() ?? style.defaultMark;
+  const fileFormat = {
+    tag: "table",
+    columns,
+    originalRows,
+    separator,
+    mark: getDecimalMark,
+  } as const;
+  return { state: builder.build(), fileFormat, lastRow };
 }
 
 function findStateHeader({ path, text }: Source, entrySchema: EntrySchema): TableHeader {
-  const result = findBestHeading(text, entrySchema);
+  const result = findBestHeader(text, entrySchema);
   if ("heading" in result) return result;
   if (result.code === "empty") {
     throw createInputError(
@@ -97,7 +103,7 @@ function findStateHeader({ path, text }: Source, entrySchema: EntrySchema): Tabl
 }
 
 /** Finds the header row: preferably a candidate row with numbers below it, otherwise the first candidate. */
-function findBestHeading(text: string, entrySchema: EntrySchema): ReturnType<typeof findHeader> {
+function findBestHeader(text: string, entrySchema: EntrySchema): ReturnType<typeof findHeader> {
   const { keyColumn, balanceColumn } = entrySchema.layout;
   const hasColumns = (cells: readonly string[]) => resolveColumns(cells, entrySchema).ok;
   if (keyColumn !== undefined || balanceColumn !== undefined) return findHeader(text, hasColumns);
@@ -108,10 +114,10 @@ function findBestHeading(text: string, entrySchema: EntrySchema): ReturnType<typ
     const isAboveNumbers =
       isCandidate(cells) && next.length === cells.length && next.some(isNumber);
     // If the row above is also a candidate, this one is probably data with a malformed number.
-    const isFirst =
+    const isLikelyHeader =
       !isCandidate(previousRow) || cells.some((cell) => normalizeName(cell) === "balance");
     previousRow = cells;
-    return isAboveNumbers && isFirst;
+    return isAboveNumbers && isLikelyHeader;
   });
   return "heading" in result ? result : findHeader(text, isCandidate);
 }
@@ -120,7 +126,7 @@ function isNumber(cell: string): boolean {
   return /^[-+]?\d[\d.,eE+]*$/.test(cell) || normalizeNumber(cell, ".") !== undefined;
 }
 
-/** Reads rows as a database writes them in JSON: objects with a field for each column. */
+/** Reads a state from a JSON array of objects with one field per column, as a database exports its rows. */
 export function readStateRecords(
   { path, rows }: { readonly path: string; readonly rows: readonly ExactJson[] },
   context: ReadContext,
@@ -147,7 +153,7 @@ export function readStateRecords(
       `at /${index}`,
     );
   }
-  return { state: builder.build(), form: { tag: "records", columns, originalRows } };
+  return { state: builder.build(), fileFormat: { tag: "records", columns, originalRows } };
 }
 
 function collectFieldNames(rows: readonly ExactJson[]): readonly string[] {
@@ -165,7 +171,10 @@ function createStateBuilder(
   { entry, types, amounts }: ReadContext,
 ): {
   readonly add: (cell: CellReader, key: string, location: string) => void;
-  /** Fast path. Returns false on failure; `add` then reports the reason. */
+  /**
+   * A fast path for a value that is already decoded. Returns false if the key is blank or a duplicate; the caller then
+   * uses `add`, which reports the reason.
+   */
   readonly addValue: (key: string, value: Value) => boolean;
   readonly build: () => Value;
 } {

@@ -29,42 +29,42 @@ import {
 } from "./key-checks.ts";
 import { type ParsedState, readStateRecords, readStateTable } from "./read-table.ts";
 
-/** Reads the state that a program starts from, and encodes the state after the write. */
+/** Creates a reader for the state that a program starts from, and an encoder for the state after the batch is applied. */
 export function createStateIo(layout: FileLayout = {}): {
   /** Loads the state. Throws an error that names the file and the location if it is invalid. */
   readonly createProblemSource: (
     program: AdmissionProgram,
     source: Source | undefined,
   ) => ProblemSource;
-  /** Encodes a state in the format that the path's extension implies, or else in that of the input. */
+  /** Encodes a state in the format that the path's extension implies, or else in the format of the input state. */
   readonly encodeNextState: (state: Value, path: string) => string | undefined;
   /** Likely mistakes in the state that do not prevent a decision. */
   readonly warnings: readonly string[];
 } {
-  let write: ((state: Value, path: string) => string) | undefined;
+  let encode: ((state: Value, path: string) => string) | undefined;
   const warnings: string[] = [];
   return {
     createProblemSource: (program, source) => {
       const stateType = getStateType(program, layout);
       const parsed = source === undefined ? undefined : readState(source, stateType);
-      const form = parsed?.form ?? { tag: "object" };
-      write = (state, path) => encodeState(state, { ...stateType, form, path });
+      const inputFormat = parsed?.fileFormat ?? { tag: "object" };
+      encode = (state, path) => encodeState(state, { ...stateType, inputFormat, path });
       const startState = parsed && createStartState(program, parsed.state, source?.path ?? "");
       const buildProblem = createSparseProblemBuilder(program, startState);
       if (startState === undefined) return { buildProblem, startState };
-      warnings.push(...checkTotalRow(parsed?.last, startState));
+      warnings.push(...checkTotalRow(parsed?.lastRow, startState));
       const buildCheckedProblem: ProblemBuilder = (requests, searchBound) => {
         const problem = buildProblem(requests, searchBound);
         assertNoLookalikeKeys(problem, startState);
         const isCreated = (key: string): boolean =>
-          program.specification.newKey !== undefined &&
+          program.specification.defaultBalance !== undefined &&
           problem.operations.some(({ footprint }) => footprint.includes(key));
         warnings.push(...checkBoundKeys(program.specification, startState, isCreated));
         return problem;
       };
       return { buildProblem: buildCheckedProblem, startState };
     },
-    encodeNextState: (state, path) => write?.(state, path),
+    encodeNextState: (state, path) => encode?.(state, path),
     warnings,
   };
 }
@@ -115,7 +115,7 @@ function readState({ path, text }: Source, stateType: StateType): ParsedState {
       ? new Map(Array.from(parsed.value, scaleEntry))
       : parsed.value;
   const decoded = valueFromJson(json, type, types);
-  if (decoded.ok) return { state: decoded.value, form: { tag: "object" } };
+  if (decoded.ok) return { state: decoded.value, fileFormat: { tag: "object" } };
   const [problem] = decoded.error;
   throw createInputError(
     `${path}: at ${problem?.pointer || "the top level"}: ${problem?.message}.`,
@@ -130,9 +130,11 @@ function createStartState(
   const { view } = program.specification;
   const { call } = program.evaluation;
   if (view.tag === "balances") {
-    const { balances, repeated } = program.balances.listAll(state);
-    if (repeated !== undefined) {
-      throw createInputError(`${path}: the view lists the key "${repeated}" of this state twice.`);
+    const { balances, duplicateKey } = program.balances.listAll(state);
+    if (duplicateKey !== undefined) {
+      throw createInputError(
+        `${path}: the view lists the key "${duplicateKey}" of this state twice.`,
+      );
     }
     return {
       state,
@@ -165,7 +167,10 @@ function createStartState(
   };
 }
 
-/** The most unknown keys for which similar keys are suggested, since each suggestion needs a scan of all keys. */
+/**
+ * The maximum number of unknown keys for which similar keys are suggested, since each suggestion needs a scan of all
+ * keys.
+ */
 const suggestedKeysMax = 20;
 
 function memoizeSuggestions(

@@ -50,12 +50,17 @@ test("consecutive batches cannot spend a balance twice, and a stale state file i
   });
 });
 
-test("the state from before a write is rejected as stale even if no next state was saved", async () => {
+test("the state from before a batch was applied is rejected as stale, even if no next state was saved", async () => {
   const batch = [transfer("a", "A", "B", 1)];
   const state = { path: "s.csv", text: "key,balance\nA,5\nB,0\n" };
   const empty = { path: "q.json", text: '{"schema": "yichus.deferred/1", "operations": []}' };
-  const { waiting = "" } = await admitAndVerify({ sources: ledger, batch, state, carried: empty });
-  const carried = { path: "q.json", text: waiting };
+  const { waiting: queueText = "" } = await admitAndVerify({
+    sources: ledger,
+    batch,
+    state,
+    carried: empty,
+  });
+  const carried = { path: "q.json", text: queueText };
   expect(getErrorOutput(await admit({ sources: ledger, batch, state, carried }))).toContain(
     "s.csv is stale: q.json records these balances as the state before the previous write.",
   );

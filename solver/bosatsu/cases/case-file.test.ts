@@ -21,7 +21,7 @@ describe("readCase", () => {
     ["--- a.bosatsu\npackage A\n==> ok\n", ["a.bosatsu 1:package A|"], "ok", ""],
   ] as const;
   for (const [text, sources, kind, expected] of rows) {
-    test(JSON.stringify(text), () => {
+    test(`splits ${JSON.stringify(text)} into sources and an expected outcome`, () => {
       const caseFile = readCase("c", text);
       const summaries = caseFile.sources.map(
         (it) => `${it.path} 1:${it.text.replaceAll("\n", "|")}`,
@@ -38,7 +38,7 @@ describe("rewriteCase", () => {
     ["a\n==> problem\nb\n", "value", "1", "a\n==> value 1\n"],
   ] as const;
   for (const [text, kind, outcome, expected] of rows) {
-    test(`${JSON.stringify(text)} as ${kind}`, () => {
+    test(`replaces the outcome in ${JSON.stringify(text)} with one of kind ${kind}`, () => {
       const rewritten = rewriteCase(text, kind, outcome);
       expect(rewritten).toBe(expected);
       expect(readCase("c", rewritten).expected).toBe(outcome);

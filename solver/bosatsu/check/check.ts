@@ -12,40 +12,42 @@ import { checkRecursion } from "./recursion/recursion.ts";
 import { checkTotality } from "./totality/totality.ts";
 import { inferValues } from "./types/check-values.ts";
 import { inferDeclarationKinds } from "./types/declarations.ts";
-import { kindOfParameters } from "./types/kind.ts";
+import { buildConstructorKind } from "./types/kind.ts";
 
 /**
- * Runs every check on a resolved package: types, totality, termination and lints. `imports` holds all
- * packages checked before, by name.
+ * Runs every check on a resolved package: types, exhaustiveness of matches, termination and lints. `imports` maps the
+ * name of each previously checked package to that package.
  */
 export function check(resolved: ResolvedPackage, imports: Imports): PhaseResult<CheckedPackage> {
-  const { product, problems } = inferTypes(resolved, imports);
+  const { product: checkedPackage, problems } = inferTypes(resolved, imports);
   const unused = checkUnused(resolved);
   if (problems.length > 0) {
-    return { ok: false, problems: [...problems, ...unused], partial: product };
+    return { ok: false, problems: [...problems, ...unused], partial: checkedPackage };
   }
   return {
     ok: true,
-    product,
+    output: checkedPackage,
     problems: [
       ...unused,
-      ...checkTotality(product, imports),
-      ...checkRecursion(product, imports),
-      ...checkShadows(product),
+      ...checkTotality(checkedPackage, imports),
+      ...checkRecursion(checkedPackage, imports),
+      ...checkShadows(checkedPackage),
       ...checkTodos(resolved),
-      ...checkImportsAndExports(product),
-      ...checkUnusedTopLevels(product),
+      ...checkImportsAndExports(checkedPackage),
+      ...checkUnusedTopLevels(checkedPackage),
     ],
   };
 }
 
-/** Infers only the types of a package that is known to be correct, and skips the slower checks. */
+/** Infers the types of a package that is known to be correct, and skips the other, slower checks. */
 export function checkTypes(
   resolved: ResolvedPackage,
   imports: Imports,
 ): PhaseResult<CheckedPackage> {
-  const { product, problems } = inferTypes(resolved, imports);
-  return problems.length > 0 ? { ok: false, problems } : { ok: true, product, problems };
+  const { product: checkedPackage, problems } = inferTypes(resolved, imports);
+  return problems.length > 0
+    ? { ok: false, problems }
+    : { ok: true, output: checkedPackage, problems };
 }
 
 type Imports = ReadonlyMap<string, CheckedPackage>;
@@ -55,7 +57,7 @@ type TypingResult = { readonly product: CheckedPackage; readonly problems: reado
 function inferTypes(resolved: ResolvedPackage, imports: Imports): TypingResult {
   const kindResult = inferDeclarationKinds(resolved, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
-    return params && kindOfParameters(params);
+    return params && buildConstructorKind(params);
   });
   const values = inferValues(resolved, kindResult.types, imports);
   const { valueTypes, exprTypes, patternTypes, localTypes } = values;

@@ -9,13 +9,19 @@ type Check = (
   imports: ReadonlyMap<string, CheckedPackage>,
 ) => readonly Problem[];
 
-/** Type-checks statements as a package that imports only Predef. They start on line 1. */
+/**
+ * Type-checks statements as a package that imports only Predef, the standard library. Line numbers count from the
+ * first statement.
+ */
 export function checkStatements(statements: string): CheckedPackage {
   const result = inferStatements(statements);
   const typeProblems = describeProblems(result);
   if (typeProblems.length > 0) {
     throw new Error(
-      [statements, ...typeProblems.map(({ at, message }) => `${at} ${message}`)].join("\n"),
+      [
+        statements,
+        ...typeProblems.map(({ codeAndPosition, message }) => `${codeAndPosition} ${message}`),
+      ].join("\n"),
     );
   }
   const { resolved, kinded, typed } = result;

@@ -7,7 +7,7 @@ import type {
 import { memoizeByObject } from "../tree/memoize.ts";
 import { substitute } from "../tree/substitute.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
-import { argumentsByName, unapply } from "../tree/type.ts";
+import { mapArgumentsByName, unapply } from "../tree/type.ts";
 import { freeVariables } from "../tree/type-leaves.ts";
 
 /** Looks up the types and constructors that a package can see. */
@@ -82,7 +82,7 @@ export function asDataType(declared: DeclaredTypes, type: Type): DataType | unde
  * field that mentions its variables: the field of `forall a. Option[a]` has type `forall a. a`.
  */
 export function getFieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
-  const typeArguments = argumentsByName(data.declaration.params, data.args);
+  const typeArguments = mapArgumentsByName(data.declaration.params, data.args);
   return variant.fields.map(({ type }) => {
     const instantiated = substitute(type, typeArguments);
     const free = freeVariables(instantiated);

@@ -1,4 +1,7 @@
-/** A tree traversal that cannot overflow the stack: it yields its children's walks to `runWalk`. */
+/**
+ * A tree traversal that cannot overflow the stack. Instead of recursing, it yields the traversal of each child to
+ * `runWalk`.
+ */
 export interface Walk extends Generator<Walk, void, void> {}
 
 /** Runs a walk. Each walk that it yields runs to completion before its parent resumes. */

@@ -55,9 +55,10 @@ const shapes: readonly (readonly [string, Expr])[] = [
     nestDeeply(one, (inner) => ({ tag: "apply", fn: inner, args: [one], region })),
   ],
   [
-    "patterns bound in a long sequence",
+    "a long chain of pattern bindings",
     nestDeeply(local(1), (inner, id) => {
-      // Uses a separate region, because a pattern with its value's region would count as a parameter's.
+      // The pattern needs a region of its own. If it shared the region of the matched value, it would be treated as
+      // the pattern of a function parameter.
       const bound = { id, name: `x${id}`, region };
       const pattern = { tag: "bind", local: bound, region: { start: id, end: id } } as const;
       const branch = { pattern, guard: undefined, body: inner, patternRegion: region, region };
@@ -98,7 +99,7 @@ const shapes: readonly (readonly [string, Expr])[] = [
 ];
 
 for (const [name, value] of shapes) {
-  test(`no check runs out of stack on ${name}`, () => {
+  test(`the exhaustiveness, termination and lint checks do not overflow the stack on ${name}`, () => {
     const checked = createPackageWith(value);
     const imports = new Map([[predef, checkedPredef]]);
     expect(checkTotality(checked, imports)).toEqual([]);

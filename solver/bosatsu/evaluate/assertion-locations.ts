@@ -1,16 +1,16 @@
-import { withoutTypes } from "../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../tree/expr-children.ts";
 import type { SourceLocation } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import type { Data, Value } from "../tree/value.ts";
 import { isData } from "./data.ts";
 import type { ValueHooks } from "./value-hooks.ts";
 
-/** Where an assertion is written. */
+/** The source locations of an assertion. */
 export type AssertionLocation = {
   readonly createdAt: SourceLocation;
-  /** Whether its message is a literal, so that its creation site alone identifies it. */
+  /** True if the assertion's message is a literal, in which case `createdAt` alone identifies the assertion. */
   readonly hasLiteralMessage: boolean;
-  /** The list item that produced it, often a call of a helper function. */
+  /** The location of the list item that produced the assertion, which is often a call of a helper function. */
   listItem: SourceLocation | undefined;
 };
 
@@ -19,7 +19,7 @@ export type AssertionTracker = {
   readonly getLocation: (assertion: Data) => AssertionLocation | undefined;
 };
 
-/** Remembers where the assertions of a run come from. */
+/** Creates evaluator hooks that record the source location of each assertion that a program constructs. */
 export function createAssertionTracker(): AssertionTracker {
   const locations = new WeakMap<Data, AssertionLocation>();
   const findLocation = (value: Value) => (isData(value) ? locations.get(value) : undefined);
@@ -28,7 +28,8 @@ export function createAssertionTracker(): AssertionTracker {
     hooks: {
       onConstruct: (ref, [, message], createdAt) => {
         if (ref.package !== predef || ref.name !== "Assertion") return undefined;
-        const hasLiteralMessage = message !== undefined && withoutTypes(message).tag === "literal";
+        const hasLiteralMessage =
+          message !== undefined && stripTypeAnnotations(message).tag === "literal";
         return (value) => {
           if (value !== undefined && isData(value)) {
             locations.set(value, { createdAt, hasLiteralMessage, listItem: undefined });
@@ -38,8 +39,8 @@ export function createAssertionTracker(): AssertionTracker {
       },
       onListItem: (item, location) => {
         // A function that calls its parameter, as `map_List` does, is not a useful location for this assertion.
-        const call = withoutTypes(item);
-        const callee = call.tag === "apply" ? withoutTypes(call.fn) : call;
+        const call = stripTypeAnnotations(item);
+        const callee = call.tag === "apply" ? stripTypeAnnotations(call.fn) : call;
         if (callee.tag !== "global") return undefined;
         return (value) => {
           const tracked = findLocation(value);

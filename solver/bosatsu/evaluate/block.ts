@@ -1,16 +1,16 @@
-import { type BlockStep, type Code, getLoopBody, getSimpleDepth, type Run } from "./code.ts";
+import { type BlockStep, type Code, getLoopBody, getSimpleDepth, type RunFn } from "./code.ts";
 import { readOperand, toOperand } from "./operand.ts";
 
 /** Returns code that evaluates bindings in order, then the body. */
-export function blockCode(steps: readonly BlockStep[], body: Code): Code {
+export function createBlockCode(steps: readonly BlockStep[], body: Code): Code {
   const run = createBlockRun(steps, body);
   const values = steps.map(({ value }) => value);
   const depth = getSimpleDepth([body, ...values]);
   if (depth !== undefined) return { tag: "simple", run, depth };
-  return { tag: "block", steps, body, turn: getLoopBody(values, [body]), run };
+  return { tag: "block", steps, body, loopBody: getLoopBody(values, [body]), run };
 }
 
-function createBlockRun(steps: readonly BlockStep[], body: Code): Run {
+function createBlockRun(steps: readonly BlockStep[], body: Code): RunFn {
   const bodyOperand = toOperand(body);
   const bindings = steps.map(({ slot, value }) => ({ slot, operand: toOperand(value) }));
   const [first] = bindings;

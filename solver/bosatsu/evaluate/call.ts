@@ -1,24 +1,24 @@
 import { emptyList, type Fn, type Value } from "../tree/value.ts";
 import {
-  again,
   type Code,
-  constantCode,
+  createConstantCode,
   getSimpleDepth,
   type Lambda,
   type Operand,
-  type Run,
-  type Sum,
+  type RunFn,
+  type SlotSum,
+  tailCallSentinel,
 } from "./code.ts";
-import type { Constructor } from "./constructors.ts";
+import type { RuntimeConstructor } from "./constructors.ts";
 import { asData, listToArray, toList } from "./data.ts";
-import { createFusedRun } from "./fused.ts";
 import { add, compare, equalInt, subtract } from "./int.ts";
-import { createComparison, getLeaf, readOperand, toOperand, toPart } from "./operand.ts";
+import { createComparison, getLeaf, readOperand, toCodePart, toOperand } from "./operand.ts";
+import { createSpecializedRun } from "./specialized-calls.ts";
 
-/** Returns code that calls a host function. */
-export function externalCode(fn: Fn, args: readonly Code[]): Code {
+/** Returns code that calls an external, which is a function implemented in JavaScript. */
+export function createExternalCallCode(fn: Fn, args: readonly Code[]): Code {
   const operands = args.map(toOperand);
-  const code = combineCode(args, (values) => fn(...values), createExternalRun(fn, operands));
+  const code = createCombineCode(args, (values) => fn(...values), createExternalRun(fn, operands));
   const sum = matchSum(fn, args);
   if (sum !== undefined) return { tag: "simple", run: code.run, leaf: { from: "sum", sum } };
   const [left, right] = operands;
@@ -26,29 +26,29 @@ export function externalCode(fn: Fn, args: readonly Code[]): Code {
   const comparison = createComparison(left, right);
   if (fn === compare) return { ...code, comparison };
   if (fn !== equalInt) return code;
-  const answers = { onLess: false, onEqual: true, onGreater: false };
-  return { ...code, test: { comparison, ...answers, run: code.run } };
+  const resultByOutcome = { onLess: false, onEqual: true, onGreater: false };
+  return { ...code, test: { comparison, ...resultByOutcome, run: code.run } };
 }
 
-function matchSum(fn: Fn, [left, right]: readonly Code[]): Sum | undefined {
+function matchSum(fn: Fn, [left, right]: readonly Code[]): SlotSum | undefined {
   if (left === undefined || right === undefined || (fn !== add && fn !== subtract))
     return undefined;
   const [leftLeaf, rightLeaf] = [getLeaf(left), getLeaf(right)];
   const sign = fn === add ? 1 : -1;
   if (leftLeaf?.from !== "slot") return undefined;
   if (rightLeaf?.from === "slot")
-    return { slot: leftLeaf.index, other: rightLeaf.index, amount: 0, sign };
+    return { slot: leftLeaf.index, rightSlot: rightLeaf.index, constant: 0, sign };
   if (rightLeaf?.from !== "constant" || typeof rightLeaf.value !== "number") return undefined;
-  return { slot: leftLeaf.index, other: -1, amount: rightLeaf.value, sign };
+  return { slot: leftLeaf.index, rightSlot: -1, constant: rightLeaf.value, sign };
 }
 
-function createExternalRun(fn: Fn, args: readonly Operand[]): Run {
+function createExternalRun(fn: Fn, args: readonly Operand[]): RunFn {
   const [a, b] = args;
   if (a !== undefined && args.length === 1) {
     return (frame, captured) => fn(readOperand(a, frame, captured));
   }
   if (a !== undefined && b !== undefined && args.length === 2) {
-    const fused = createFusedRun(fn, a, b);
+    const fused = createSpecializedRun(fn, a, b);
     return (
       fused ??
       ((frame, captured) => fn(readOperand(a, frame, captured), readOperand(b, frame, captured)))
@@ -57,25 +57,25 @@ function createExternalRun(fn: Fn, args: readonly Operand[]): Run {
   return (frame, captured) => fn(...args.map((arg) => readOperand(arg, frame, captured)));
 }
 
-/** Returns code that makes a value of a constructor with fields. */
-export function constructCode(
-  { index, siblings }: Pick<Constructor, "index" | "siblings">,
+/** Returns code that applies a constructor to its fields. */
+export function createConstructorCode(
+  { index, constructorCount }: Pick<RuntimeConstructor, "index" | "constructorCount">,
   args: readonly Code[],
 ): Code {
   const run = createConstructRun(index, args.map(toOperand));
-  const code = combineCode(args, (values) => construct(index, values), run);
-  return siblings === 1 ? { ...code, fields: args } : code;
+  const code = createCombineCode(args, (values) => createData(index, values), run);
+  return constructorCount === 1 ? { ...code, fields: args } : code;
 }
 
 /** Builds a data value. One or two fields get an array literal, because a spread is slow and over-allocates. */
-function construct(index: number, fields: readonly Value[]): Value {
+function createData(index: number, fields: readonly Value[]): Value {
   const a = fields[0];
   const b = fields[1];
   if (a === undefined || fields.length > 2) return [index, ...fields];
   return b === undefined ? [index, a] : [index, a, b];
 }
 
-function createConstructRun(index: number, fields: readonly Operand[]): Run {
+function createConstructRun(index: number, fields: readonly Operand[]): RunFn {
   const [a, b, c, d, e] = fields;
   if (a === undefined) throw new Error("a constructor without fields is a constant");
   if (b === undefined) return (frame, captured) => [index, readOperand(a, frame, captured)];
@@ -111,23 +111,23 @@ function createConstructRun(index: number, fields: readonly Operand[]): Run {
 }
 
 /** Returns a constructor as a value: a constant if it has no fields, otherwise a function of its fields. */
-export function constructorValue(index: number, arity: number): Value {
+export function createConstructorValue(index: number, arity: number): Value {
   if (arity === 0) return [index];
-  return (...fields) => construct(index, fields);
+  return (...fields) => createData(index, fields);
 }
 
-export type ListPart = { readonly splice: boolean; readonly code: Code };
+export type ListItemCode = { readonly splice: boolean; readonly code: Code };
 
-/** Returns code for a list literal; a splice at the end is not copied. */
-export function listCode(items: readonly ListPart[]): Code {
-  if (items.length === 0) return constantCode(emptyList);
+/** Returns code for a list literal. A list that is spliced in at the end (`[a, *rest]`) is shared instead of copied. */
+export function createListCode(items: readonly ListItemCode[]): Code {
+  if (items.length === 0) return createConstantCode(emptyList);
   const parts = items.map(({ code }) => code);
   const splices = items.map(({ splice }) => splice);
   const combine = (values: readonly Value[]) => joinItems(splices, values);
-  return combineCode(parts, combine, createListRun(splices, parts));
+  return createCombineCode(parts, combine, createListRun(splices, parts));
 }
 
-function createListRun(splices: readonly boolean[], parts: readonly Code[]): Run {
+function createListRun(splices: readonly boolean[], parts: readonly Code[]): RunFn {
   const operands = parts.map(toOperand);
   const [first, second] = operands;
   if (operands.length === 2 && first && second && splices[0] === false && splices[1] === true) {
@@ -157,7 +157,7 @@ function joinItems(splices: readonly boolean[], values: readonly Value[]): Value
 }
 
 /** Returns code for a self tail call, which overwrites the parameters and loops. */
-export function tailCallCode(
+export function createTailCallCode(
   lambda: Lambda,
   slots: readonly number[],
   parts: readonly Code[],
@@ -169,13 +169,13 @@ export function tailCallCode(
     return [{ slot, operand: toOperand(part) }];
   });
   const depth = getSimpleDepth(parts);
-  const turn = depth === undefined ? undefined : { lambda, depth };
+  const loopBody = depth === undefined ? undefined : { lambda, depth };
   return {
-    tag: "again",
-    parts: parts.map(toPart),
+    tag: "tailCall",
+    parts: parts.map(toCodePart),
     slots,
     lambda,
-    turn,
+    loopBody,
     run: createTailCallRun(changed),
   };
 }
@@ -187,13 +187,13 @@ function isSlot(code: Code, slot: number): boolean {
 
 type ParameterUpdate = { readonly slot: number; readonly operand: Operand };
 
-function createTailCallRun(changed: readonly ParameterUpdate[]): Run {
+function createTailCallRun(changed: readonly ParameterUpdate[]): RunFn {
   const [a, b, c] = changed;
-  if (a === undefined) return () => again;
+  if (a === undefined) return () => tailCallSentinel;
   if (b === undefined) {
     return (frame, captured) => {
       frame[a.slot] = readOperand(a.operand, frame, captured);
-      return again;
+      return tailCallSentinel;
     };
   }
   if (c === undefined) {
@@ -201,7 +201,7 @@ function createTailCallRun(changed: readonly ParameterUpdate[]): Run {
       const first = readOperand(a.operand, frame, captured);
       frame[b.slot] = readOperand(b.operand, frame, captured);
       frame[a.slot] = first;
-      return again;
+      return tailCallSentinel;
     };
   }
   if (changed.length === 3) {
@@ -211,22 +211,22 @@ function createTailCallRun(changed: readonly ParameterUpdate[]): Run {
       frame[c.slot] = readOperand(c.operand, frame, captured);
       frame[b.slot] = second;
       frame[a.slot] = first;
-      return again;
+      return tailCallSentinel;
     };
   }
   return (frame, captured) => {
     const values = changed.map(({ operand }) => readOperand(operand, frame, captured));
     for (const [index, { slot }] of changed.entries()) frame[slot] = values[index];
-    return again;
+    return tailCallSentinel;
   };
 }
 
-function combineCode(
+function createCombineCode(
   parts: readonly Code[],
   combine: (values: readonly Value[]) => Value,
-  run: Run,
+  run: RunFn,
 ): Extract<Code, { tag: "simple" | "combine" }> {
   const depth = getSimpleDepth(parts);
   if (depth !== undefined) return { tag: "simple", run, depth };
-  return { tag: "combine", parts: parts.map(toPart), combine, run };
+  return { tag: "combine", parts: parts.map(toCodePart), combine, run };
 }

@@ -1,30 +1,30 @@
 import type { Value } from "../tree/value.ts";
 import {
-  again,
-  type Captured,
+  type CapturedValues,
   type Closure,
   type Code,
-  constantCode,
-  createFrameWith,
+  createConstantCode,
+  createFrame,
+  createFrameWithArgs,
+  emptyCaptures,
   type Frame,
   type Lambda,
-  newFrame,
-  nothingCaptured,
-  type Run,
+  type RunFn,
   requireFilled,
+  tailCallSentinel,
 } from "./code.ts";
-import type { StepMeter } from "./meter.ts";
+import type { StepMeter } from "./step-meter.ts";
 
 /**
  * Returns code that creates a closure of `lambda`. Captured values are copied, so that a later
  * iteration of a loop cannot change them.
  */
-export function functionCode(lambda: Lambda, body: Code, meter: StepMeter | undefined): Code {
+export function createClosureCode(lambda: Lambda, body: Code, meter: StepMeter | undefined): Code {
   lambda.body = body;
   lambda.step = meter?.step;
   lambda.enter = createEntryPoint(lambda);
   const { captures } = lambda;
-  const run: Run = (frame, outer) => {
+  const run: RunFn = (frame, outer) => {
     const captured: Value[] = [];
     const closure = createClosure(lambda, captured);
     for (const capture of captures) {
@@ -37,18 +37,19 @@ export function functionCode(lambda: Lambda, body: Code, meter: StepMeter | unde
     return closure;
   };
   // A closure that captures nothing can be shared.
-  if (captures.every(({ from }) => from === "self")) return constantCode(run([], nothingCaptured));
+  if (captures.every(({ from }) => from === "self"))
+    return createConstantCode(run([], emptyCaptures));
   return { tag: "simple", run };
 }
 
 /** Returns a JavaScript function of the lambda's arity. One and two parameters are special-cased for speed. */
-function createClosure(lambda: Lambda, captured: Captured): Closure {
+function createClosure(lambda: Lambda, captured: CapturedValues): Closure {
   const { enter } = lambda;
   const closure = { lambda, captured };
   switch (lambda.arity) {
     case 1: {
       const fn = (a: Value) => {
-        const frame = newFrame(lambda.frameSize);
+        const frame = createFrame(lambda.frameSize);
         frame[0] = a;
         return enter(frame, captured);
       };
@@ -57,7 +58,7 @@ function createClosure(lambda: Lambda, captured: Captured): Closure {
     }
     case 2: {
       const fn = (a: Value, b: Value) => {
-        const frame = newFrame(lambda.frameSize);
+        const frame = createFrame(lambda.frameSize);
         frame[0] = a;
         frame[1] = b;
         return enter(frame, captured);
@@ -66,26 +67,29 @@ function createClosure(lambda: Lambda, captured: Captured): Closure {
       return fn;
     }
     default: {
-      const fn = (...args: Value[]) => enter(createFrameWith(lambda.frameSize, args), captured);
+      const fn = (...args: Value[]) => enter(createFrameWithArgs(lambda.frameSize, args), captured);
       fn.closure = closure;
       return fn;
     }
   }
 }
 
-/** Returns a lambda's entry point, with step counting, looping and a prologue where needed. */
-function createEntryPoint(lambda: Lambda): Run {
+/**
+ * Returns a lambda's entry point: its body, wrapped as needed to count steps, to loop on self tail calls, and to run
+ * the prologue first.
+ */
+function createEntryPoint(lambda: Lambda): RunFn {
   const countedBody = withStepCounting(lambda.body.run, lambda.step);
-  const body = lambda.loops ? withTailCallLoop(countedBody) : countedBody;
+  const body = lambda.hasSelfTailCall ? withTailCallLoop(countedBody) : countedBody;
   const { prologue } = lambda;
   if (prologue.length === 0) return body;
   return (frame, captured) => {
-    enterPrologue(lambda, frame, captured);
+    runPrologue(lambda, frame, captured);
     return body(frame, captured);
   };
 }
 
-function withStepCounting(body: Run, step: (() => void) | undefined): Run {
+function withStepCounting(body: RunFn, step: (() => void) | undefined): RunFn {
   if (step === undefined) return body;
   return (frame, captured) => {
     step();
@@ -99,18 +103,19 @@ function withStepCounting(body: Run, step: (() => void) | undefined): Run {
  */
 const iterationsMax = 1024;
 
-/** Repeats the body for as long as it returns `again`, which marks a self tail call. */
-function withTailCallLoop(body: Run): Run {
+/** Repeats the body for as long as it returns `tailCallSentinel`, which marks a self tail call. */
+function withTailCallLoop(body: RunFn): RunFn {
   return (initialFrame, captured) => {
     let frame = initialFrame;
     for (let iteration = 1; ; iteration += 1) {
       const result = body(frame, captured);
-      if (result !== again) return result;
+      if (result !== tailCallSentinel) return result;
       if (iteration % iterationsMax === 0) frame = frame.slice();
     }
   };
 }
 
-export function enterPrologue(lambda: Lambda, frame: Frame, captured: Captured): void {
+/** Copies the captured values that `lambda.prologue` lists into their slots of the frame. */
+export function runPrologue(lambda: Lambda, frame: Frame, captured: CapturedValues): void {
   for (const { slot, capture } of lambda.prologue) frame[slot] = captured[capture];
 }

@@ -1,76 +1,80 @@
 import type { Fn, Value } from "../tree/value.ts";
 
 /**
- * The executable form of a program. Each node can run on the JavaScript stack (`run`). The interpreter in machine.ts
- * runs the same nodes on its own stack by inspecting their parts.
+ * The executable form of a program. Each node can run on the JavaScript stack through its `run` function. When that
+ * stack overflows, the interpreter in machine.ts runs the same nodes on an explicit stack by inspecting their
+ * children.
  */
 
-/** The variables of one call, by slot. Slots above the parameters are filled as bindings are met. */
+/**
+ * The variables of one call, indexed by slot. The parameters come first, and later slots are filled as their bindings
+ * are evaluated.
+ */
 export type Frame = (Value | undefined)[];
 
 /** The values that a closure captured when it was created. */
-export type Captured = readonly Value[];
+export type CapturedValues = readonly Value[];
 
-export type Run = (frame: Frame, captured: Captured) => Value;
+export type RunFn = (frame: Frame, captured: CapturedValues) => Value;
 
 export type Code =
-  /** Needs little stack: it calls no Bosatsu function, and nests only to a bounded depth. */
+  /** A node that needs little stack, because it calls no Bosatsu function and nests only to a bounded depth. */
   | ({
       readonly tag: "simple";
-      readonly run: Run;
+      readonly run: RunFn;
       /** Present when the value can be read inline, without calling `run`. */
-      readonly leaf?: Leaf;
+      readonly leaf?: InlineLeaf;
       /** The nesting depth of the node's children. Absent if it has none. */
       readonly depth?: number;
     } & StaticFacts)
-  | { readonly tag: "global"; readonly cell: GlobalCell; readonly run: Run }
+  | { readonly tag: "global"; readonly cell: GlobalCell; readonly run: RunFn }
   /** `parts` are the arguments. */
   | {
       readonly tag: "apply";
       readonly fn: CodePart;
       readonly parts: readonly CodePart[];
-      readonly run: Run;
+      readonly run: RunFn;
     }
   /** Combines values without calling any Bosatsu function. */
   | ({
       readonly tag: "combine";
       readonly parts: readonly CodePart[];
       readonly combine: (values: readonly Value[]) => Value;
-      readonly run: Run;
+      readonly run: RunFn;
     } & StaticFacts)
   /** A self tail call: sets the new parameters, then restarts the body. */
   | {
-      readonly tag: "again";
+      readonly tag: "tailCall";
       readonly parts: readonly CodePart[];
       readonly slots: readonly number[];
       readonly lambda: Lambda;
-      readonly turn: LoopBody | undefined;
-      readonly run: Run;
+      readonly loopBody: LoopBody | undefined;
+      readonly run: RunFn;
     }
   | {
       readonly tag: "block";
       readonly steps: readonly BlockStep[];
       readonly body: Code;
-      readonly turn: LoopBody | undefined;
-      readonly run: Run;
+      readonly loopBody: LoopBody | undefined;
+      readonly run: RunFn;
     }
   | ({
       readonly tag: "match";
       readonly scrutinee: CodePart;
       readonly branches: readonly Branch[];
-      readonly turn: LoopBody | undefined;
-      readonly run: Run;
+      readonly loopBody: LoopBody | undefined;
+      readonly run: RunFn;
     } & StaticFacts);
 
-/** Present on code that is simple except for its `again` nodes. Its `run` also needs little stack. */
+/** Marks code that would be `simple` if it contained no self tail calls. Its `run` function also needs little stack. */
 export type LoopBody = { readonly lambda: Lambda; readonly depth: number };
 
-/** A child node, with the data that lets the machine get its value immediately. */
+/** A child node, with the data that lets the interpreter read its value without pushing a task. */
 export type CodePart = {
   readonly code: Code;
   /** Present when the code is simple. */
   readonly operand: Operand | undefined;
-  /** Present when the code is a top-level value, which may be known already. */
+  /** Present when the code reads a top-level value, which may already have been evaluated. */
   readonly cell: GlobalCell | undefined;
 };
 
@@ -84,19 +88,20 @@ export type StaticFacts = {
   readonly fields?: readonly Code[];
 };
 
-export type Leaf =
+/** An expression that is simple enough to be evaluated inline, without a call. `from` says where its value comes from. */
+export type InlineLeaf =
   | { readonly from: "slot" | "captured"; readonly index: number }
   | { readonly from: "constant"; readonly value: Value }
   /** A top-level function. */
   | { readonly from: "cell"; readonly cell: GlobalCell }
-  | { readonly from: "sum"; readonly sum: Sum };
+  | { readonly from: "sum"; readonly sum: SlotSum };
 
 /** A slot plus or minus another slot or a constant. */
-export type Sum = {
+export type SlotSum = {
   readonly slot: number;
-  /** The slot of the second operand, or -1 when that operand is the constant `amount`. */
-  readonly other: number;
-  readonly amount: number;
+  /** The slot of the second operand, or -1 when that operand is `constant`. */
+  readonly rightSlot: number;
+  readonly constant: number;
   readonly sign: 1 | -1;
 };
 
@@ -105,22 +110,23 @@ export type Sum = {
  * times as much.
  */
 export type Operand = {
+  /** Selects the field that `readOperand` reads. The constants are named in operand.ts. */
   readonly kind: 0 | 1 | 2 | 3 | 4 | 5;
   readonly index: number;
   readonly value: Value;
   readonly cell: GlobalCell | undefined;
-  readonly sum: Sum | undefined;
-  /** Works for every kind. */
-  readonly run: Run;
+  readonly sum: SlotSum | undefined;
+  /** Evaluates the operand, whatever its kind. */
+  readonly run: RunFn;
 };
 
 /** The two Int operands of a comparison. */
 export type Comparison = {
   readonly left: Operand;
   readonly right: Operand;
-  /** Fast path: the slot that is compared with the constant `amount`, or -1 if the comparison has another form. */
+  /** For the fast path: the slot that is compared with `constant`, or -1 if the comparison has another form. */
   readonly slot: number;
-  readonly amount: number;
+  readonly constant: number;
 };
 
 /**
@@ -132,7 +138,7 @@ export type Condition = {
   readonly onLess: boolean;
   readonly onEqual: boolean;
   readonly onGreater: boolean;
-  readonly run: Run;
+  readonly run: RunFn;
 };
 
 export type BlockStep = { readonly slot: number; readonly value: Code };
@@ -155,7 +161,7 @@ export type Matcher = (value: Value, frame: Frame) => boolean;
 export type MatchSearch = (
   value: Value,
   frame: Frame,
-  last: Value | undefined,
+  tailNodes: Value | undefined,
 ) => Value | undefined;
 
 /** A function's code. Every field but the arity is final only once the whole body has been translated. */
@@ -169,16 +175,16 @@ export type Lambda = {
    * parameter groups.
    */
   readonly prologue: { readonly slot: number; readonly capture: number }[];
-  /** True when the body contains a self tail call (an `again` node). */
-  loops: boolean;
+  /** True when the body contains a self tail call (a `tailCall` node). */
+  hasSelfTailCall: boolean;
   body: Code;
   /** Runs the function on a frame that holds the arguments. */
-  enter: Run;
+  enter: RunFn;
   /** Present when steps are counted. Called at each call and each loop iteration. */
   step: (() => void) | undefined;
 };
 
-/** Where a captured value comes from when the function is made; `self` is the function. */
+/** Where a captured value is read from when the closure is created. `self` means that the closure captures itself. */
 export type Capture =
   | { readonly from: "slot" | "captured"; readonly index: number }
   | { readonly from: "self" };
@@ -188,21 +194,24 @@ export type GlobalCell = {
   readonly package: string;
   readonly name: string;
   value: Value | undefined;
-  /** The value's expression, translated at the first call. */
-  readonly translation: () => { readonly code: Code; readonly frameSize: number };
+  /** Returns the code of the value's expression, which is translated on the first call. */
+  readonly getTranslation: () => { readonly code: Code; readonly frameSize: number };
 };
 
 /** A function made by `createClosure`. The interpreter runs its code directly instead of calling it. */
 export type Closure = Fn & {
-  readonly closure: { readonly lambda: Lambda; readonly captured: Captured };
+  readonly closure: { readonly lambda: Lambda; readonly captured: CapturedValues };
 };
 
 /** The sentinel that a self tail call returns, to make the function's loop run the body again. */
-export const again: Value = { opaque: "again" };
+export const tailCallSentinel: Value = { opaque: "tailCall" };
 
-export const nothingCaptured: Captured = [];
+export const emptyCaptures: CapturedValues = [];
 
-/** Deeper code is not `simple`, so that the machine can run it when JavaScript's stack is too small. */
+/**
+ * Code that nests deeper than this is not tagged `simple`, so that the explicit-stack interpreter can run it when the
+ * JavaScript stack is too small.
+ */
 const simpleDepthMax = 200;
 
 /** Returns the depth of code made of these parts, or `undefined` if it is not simple. */
@@ -215,31 +224,41 @@ export function getSimpleDepth(parts: readonly Code[]): number | undefined {
   return depth <= simpleDepthMax ? depth : undefined;
 }
 
-/** Returns the `LoopBody` of code that runs some of `first`, and then one of `last` in tail position. */
-export function getLoopBody(first: readonly Code[], last: readonly Code[]): LoopBody | undefined {
-  let depth = getSimpleDepth([...first, ...last.filter(({ tag }) => tag === "simple")]);
+/**
+ * Returns the `LoopBody` of code that runs some of `precedingNodes`, and then one of `tailNodes` in tail position.
+ * Returns `undefined` if the code does not qualify as one.
+ */
+export function getLoopBody(
+  precedingNodes: readonly Code[],
+  tailNodes: readonly Code[],
+): LoopBody | undefined {
+  let depth = getSimpleDepth([
+    ...precedingNodes,
+    ...tailNodes.filter(({ tag }) => tag === "simple"),
+  ]);
   let lambda: Lambda | undefined;
-  for (const code of last) {
+  for (const code of tailNodes) {
     if (code.tag === "simple") continue;
-    const turn = "turn" in code ? code.turn : undefined;
-    if (turn === undefined || depth === undefined || turn.depth >= simpleDepthMax) return undefined;
-    depth = Math.max(depth, turn.depth + 1);
-    lambda = turn.lambda;
+    const loopBody = "loopBody" in code ? code.loopBody : undefined;
+    if (loopBody === undefined || depth === undefined || loopBody.depth >= simpleDepthMax)
+      return undefined;
+    depth = Math.max(depth, loopBody.depth + 1);
+    lambda = loopBody.lambda;
   }
   return lambda === undefined || depth === undefined ? undefined : { lambda, depth };
 }
 
-export function constantCode(value: Value): Code {
+export function createConstantCode(value: Value): Code {
   return { tag: "simple", run: () => value, leaf: { from: "constant", value } };
 }
 
-export function slotCode(index: number): Code {
-  const run: Run = (frame) => requireFilled(frame[index], index);
+export function createSlotCode(index: number): Code {
+  const run: RunFn = (frame) => requireFilled(frame[index], index);
   return { tag: "simple", run, leaf: { from: "slot", index } };
 }
 
-export function capturedCode(index: number): Code {
-  const run: Run = (_, captured) => requireFilled(captured[index], index);
+export function createCapturedCode(index: number): Code {
+  const run: RunFn = (_, captured) => requireFilled(captured[index], index);
   return { tag: "simple", run, leaf: { from: "captured", index } };
 }
 
@@ -262,7 +281,7 @@ export function isClosure(fn: Fn): fn is Closure {
 }
 
 /** Returns a frame of at least `size` empty slots. Array literals are the fastest way to allocate one. */
-export function newFrame(size: number): Frame {
+export function createFrame(size: number): Frame {
   if (size <= 2) return [undefined, undefined];
   if (size <= 4) return [undefined, undefined, undefined, undefined];
   if (size <= 8) {
@@ -280,8 +299,8 @@ function createWideFrame(size: number): Frame {
 }
 
 /** Returns a frame of at least `size` slots that begins with the arguments. */
-export function createFrameWith(size: number, args: readonly Value[]): Frame {
-  const frame = newFrame(size);
+export function createFrameWithArgs(size: number, args: readonly Value[]): Frame {
+  const frame = createFrame(size);
   for (let index = 0; index < args.length; index += 1) frame[index] = args[index];
   return frame;
 }

@@ -11,7 +11,7 @@ export function asData(value: Value): Data {
   return value;
 }
 
-/** Returns field `index` of data, counted from 1. */
+/** Returns the field at the 1-based `index` of a data value. */
 export function getField(data: Data, index: number): Value {
   const field = data[index];
   if (field === undefined)
@@ -19,18 +19,18 @@ export function getField(data: Data, index: number): Value {
   return field;
 }
 
-/** Copies a list up to the cell `end`, exclusive, and appends `after`. */
-export function copyPrefix(list: Value, end: Value, after: Value): Value {
+/** Copies a linked list up to, but excluding, the cell `end`, and appends `tail`. */
+export function copyPrefix(list: Value, end: Value, tail: Value): Value {
   const items: Value[] = [];
   for (let cell = asData(list); cell !== end; cell = asData(getField(cell, 2))) {
     items.push(getField(cell, 1));
   }
-  return toList(items, after);
+  return toList(items, tail);
 }
 
-/** Returns a Bosatsu list of the items, followed by the list `after`. */
-export function toList(items: readonly Value[], after: Value = emptyList): Value {
-  let list = after;
+/** Returns a Bosatsu list of the items, followed by the list `tail`. */
+export function toList(items: readonly Value[], tail: Value = emptyList): Value {
+  let list = tail;
   for (let index = items.length - 1; index >= 0; index -= 1) {
     const item = items[index];
     if (item !== undefined) list = cons(item, list);

@@ -2,59 +2,60 @@ import type { Data, Value } from "../tree/value.ts";
 import type { Code, Comparison, Condition, Frame, Matcher, MatchSearch, Operand } from "./code.ts";
 import { asData } from "./data.ts";
 import {
+  createRunOperand,
+  createSlotOperand,
   evaluateComparison,
   evaluateCondition,
   readOperand,
-  runOperand,
-  slotOperand,
   toCondition,
   toOperand,
 } from "./operand.ts";
 
 /** The executable nodes from which `decision.ts` builds the decision tree of a match. */
 
-/** A field, counted from 1, and the slot that it goes to. */
-export type Load = { readonly at: number; readonly slot: number };
+/** Copies the field at the 1-based `fieldIndex` of a data value into `slot`. */
+export type FieldLoad = { readonly fieldIndex: number; readonly slot: number };
 
-export type Move = { readonly from: number; readonly to: number };
+export type SlotMove = { readonly from: number; readonly to: number };
 
 /** The fields to load and the node to continue with, when a value has a given constructor. */
-export type Case = { readonly loads: readonly Load[]; readonly next: Operand };
+export type ConstructorCase = { readonly loads: readonly FieldLoad[]; readonly next: Operand };
 
-/** The value that a node branches on (`on`), and the slot to store it in if later code needs it (`keep`). */
+/** The value that a node branches on (`operand`), and the slot to store it in if later code needs it (`storeSlot`). */
 export type MatchSubject = {
-  readonly on: Operand;
-  readonly keep?: number | undefined;
-  /** Tested directly when the Bool itself is not needed. */
+  readonly operand: Operand;
+  readonly storeSlot?: number | undefined;
+  /** If present, this condition is evaluated directly, because the Bool value itself is not needed. */
   readonly condition?: Condition | undefined;
 };
 
-export type BranchEnding = {
-  readonly moves: readonly Move[];
+/** What happens once a branch's pattern has matched: its names are bound, its guard is tested and its body runs. */
+export type BranchAction = {
+  readonly moves: readonly SlotMove[];
   readonly guard: Code | undefined;
   readonly body: Code;
 };
 
-export function leafNode({ moves, guard, body }: BranchEnding, otherwise: Operand): Operand {
+export function createLeafNode({ moves, guard, body }: BranchAction, otherwise: Operand): Operand {
   const last = toOperand(body);
-  const next = guard === undefined ? last : guardNode(guard, last, otherwise);
+  const next = guard === undefined ? last : createGuardNode(guard, last, otherwise);
   if (moves.length === 0) return next;
-  return runOperand((frame, captured) => {
-    move(moves, frame);
+  return createRunOperand((frame, captured) => {
+    applyMoves(moves, frame);
     return readOperand(next, frame, captured);
   });
 }
 
-function guardNode(guard: Code, then: Operand, otherwise: Operand): Operand {
+function createGuardNode(guard: Code, then: Operand, otherwise: Operand): Operand {
   const test = toCondition(guard);
-  return runOperand((frame, captured) =>
+  return createRunOperand((frame, captured) =>
     evaluateCondition(test, frame, captured)
       ? readOperand(then, frame, captured)
       : readOperand(otherwise, frame, captured),
   );
 }
 
-function move(moves: readonly Move[], frame: Frame): void {
+function applyMoves(moves: readonly SlotMove[], frame: Frame): void {
   for (const { from, to } of moves) frame[to] = frame[from];
 }
 
@@ -63,17 +64,17 @@ function move(moves: readonly Move[], frame: Frame): void {
  */
 export type SearchPattern = { readonly slot: number; readonly next: MatchSearch };
 
-export function searchNode(
+export function createSearchNode(
   { slot, next }: SearchPattern,
-  { guard, body }: BranchEnding,
+  { guard, body }: BranchAction,
   otherwise: Operand,
 ): Operand {
   if (guard === undefined) throw new Error("a search without a guard");
   const test = toCondition(guard);
   const then = toOperand(body);
-  const on = slotOperand(slot);
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
+  const valueOperand = createSlotOperand(slot);
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
     let position = next(value, frame, undefined);
     while (position !== undefined) {
       if (evaluateCondition(test, frame, captured)) return readOperand(then, frame, captured);
@@ -83,136 +84,155 @@ export function searchNode(
   });
 }
 
-export function testNode(
+export function createTestNode(
   slot: number,
   match: Matcher,
   { then, otherwise }: { readonly then: Operand; readonly otherwise: Operand },
 ): Operand {
-  const on = slotOperand(slot);
-  return runOperand((frame, captured) =>
-    match(readOperand(on, frame, captured), frame)
+  const valueOperand = createSlotOperand(slot);
+  return createRunOperand((frame, captured) =>
+    match(readOperand(valueOperand, frame, captured), frame)
       ? readOperand(then, frame, captured)
       : readOperand(otherwise, frame, captured),
   );
 }
 
-/** Tries subtrees in order until one returns something other than `pending`. */
-export function firstResultNode(
-  createSubtrees: (pending: Operand) => readonly Operand[],
+/** Returns a node that tries the subtrees in order, until one returns something other than the `noMatch` sentinel. */
+export function createFirstResultNode(
+  createSubtrees: (noMatch: Operand) => readonly Operand[],
   fail: Operand,
 ): Operand {
-  const pending: Value = { opaque: "no branch yet" };
-  const subtrees = createSubtrees(runOperand(() => pending));
-  return runOperand((frame, captured) => {
+  const noMatch: Value = { opaque: "no branch yet" };
+  const subtrees = createSubtrees(createRunOperand(() => noMatch));
+  return createRunOperand((frame, captured) => {
     for (const subtree of subtrees) {
       const result = readOperand(subtree, frame, captured);
-      if (result !== pending) return result;
+      if (result !== noMatch) return result;
     }
     return readOperand(fail, frame, captured);
   });
 }
 
-export function booleanNode(subject: MatchSubject, whenTrue: Operand, whenFalse: Operand): Operand {
-  const { on, keep, condition } = subject;
+export function createBooleanNode(
+  subject: MatchSubject,
+  whenTrue: Operand,
+  whenFalse: Operand,
+): Operand {
+  const { operand: valueOperand, storeSlot, condition } = subject;
   if (condition !== undefined) {
-    return runOperand((frame, captured) =>
+    return createRunOperand((frame, captured) =>
       evaluateCondition(condition, frame, captured)
         ? readOperand(whenTrue, frame, captured)
         : readOperand(whenFalse, frame, captured),
     );
   }
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
-    if (keep !== undefined) frame[keep] = value;
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
+    if (storeSlot !== undefined) frame[storeSlot] = value;
     return value === true
       ? readOperand(whenTrue, frame, captured)
       : readOperand(whenFalse, frame, captured);
   });
 }
 
-export function literalNode(
-  { on, keep }: MatchSubject,
+export function createLiteralNode(
+  { operand: valueOperand, storeSlot }: MatchSubject,
   table: ReadonlyMap<Value, Operand>,
-  other: Operand,
+  defaultNode: Operand,
 ): Operand {
   const [only] = table;
   if (only !== undefined && table.size === 1) {
     const [literal, next] = only;
-    return runOperand((frame, captured) => {
-      const value = readOperand(on, frame, captured);
-      if (keep !== undefined) frame[keep] = value;
+    return createRunOperand((frame, captured) => {
+      const value = readOperand(valueOperand, frame, captured);
+      if (storeSlot !== undefined) frame[storeSlot] = value;
       return value === literal
         ? readOperand(next, frame, captured)
-        : readOperand(other, frame, captured);
+        : readOperand(defaultNode, frame, captured);
     });
   }
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
-    if (keep !== undefined) frame[keep] = value;
-    return readOperand(table.get(value) ?? other, frame, captured);
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
+    if (storeSlot !== undefined) frame[storeSlot] = value;
+    return readOperand(table.get(value) ?? defaultNode, frame, captured);
   });
 }
 
-export function tagNode(subject: MatchSubject, table: readonly Case[]): Operand {
+export function createConstructorNode(
+  subject: MatchSubject,
+  table: readonly ConstructorCase[],
+): Operand {
   const [first, second] = table;
   if (first === undefined) throw new Error("a type without constructors has no values");
-  if (second === undefined) return singleCaseNode(subject, first);
-  return table.length === 2 ? twoCaseNode(subject, first, second) : tableNode(subject, table);
+  if (second === undefined) return createSingleCaseNode(subject, first);
+  return table.length === 2
+    ? createTwoCaseNode(subject, first, second)
+    : createTableNode(subject, table);
 }
 
-function singleCaseNode({ on, keep }: MatchSubject, { loads, next }: Case): Operand {
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
-    if (keep !== undefined) frame[keep] = value;
-    load(loads, asData(value), frame);
+function createSingleCaseNode(
+  { operand: valueOperand, storeSlot }: MatchSubject,
+  { loads, next }: ConstructorCase,
+): Operand {
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
+    if (storeSlot !== undefined) frame[storeSlot] = value;
+    loadFields(loads, asData(value), frame);
     return readOperand(next, frame, captured);
   });
 }
 
-function twoCaseNode({ on, keep }: MatchSubject, first: Case, second: Case): Operand {
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
-    if (keep !== undefined) frame[keep] = value;
+function createTwoCaseNode(
+  { operand: valueOperand, storeSlot }: MatchSubject,
+  first: ConstructorCase,
+  second: ConstructorCase,
+): Operand {
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
+    if (storeSlot !== undefined) frame[storeSlot] = value;
     const data = asData(value);
     if (data[0] === 0) {
-      load(first.loads, data, frame);
+      loadFields(first.loads, data, frame);
       return readOperand(first.next, frame, captured);
     }
-    load(second.loads, data, frame);
+    loadFields(second.loads, data, frame);
     return readOperand(second.next, frame, captured);
   });
 }
 
-function tableNode({ on, keep }: MatchSubject, table: readonly Case[]): Operand {
-  return runOperand((frame, captured) => {
-    const value = readOperand(on, frame, captured);
-    if (keep !== undefined) frame[keep] = value;
+function createTableNode(
+  { operand: valueOperand, storeSlot }: MatchSubject,
+  table: readonly ConstructorCase[],
+): Operand {
+  return createRunOperand((frame, captured) => {
+    const value = readOperand(valueOperand, frame, captured);
+    if (storeSlot !== undefined) frame[storeSlot] = value;
     const data = asData(value);
     const matchedCase = table[data[0]];
     if (matchedCase === undefined) throw new Error(`no constructor ${data[0]}`);
-    load(matchedCase.loads, data, frame);
+    loadFields(matchedCase.loads, data, frame);
     return readOperand(matchedCase.next, frame, captured);
   });
 }
 
-function load(loads: readonly Load[], data: Data, frame: Frame): void {
+function loadFields(loads: readonly FieldLoad[], data: Data, frame: Frame): void {
   for (let index = 0; index < loads.length; index += 1) {
     const each = loads[index];
-    if (each !== undefined) frame[each.slot] = data[each.at];
+    if (each !== undefined) frame[each.slot] = data[each.fieldIndex];
   }
 }
 
-export type OrderBranches = {
+export type ComparisonBranches = {
   readonly onLess: Operand;
   readonly onEqual: Operand;
   readonly onGreater: Operand;
 };
 
-export function orderNode(
+export function createComparisonNode(
   comparison: Comparison,
-  { onLess, onEqual, onGreater }: OrderBranches,
+  { onLess, onEqual, onGreater }: ComparisonBranches,
 ): Operand {
-  return runOperand((frame, captured) => {
+  return createRunOperand((frame, captured) => {
     const order = evaluateComparison(comparison, frame, captured);
     if (order < 0) return readOperand(onLess, frame, captured);
     return order > 0
@@ -221,20 +241,20 @@ export function orderNode(
   });
 }
 
-/** Puts values into their slots before the tree looks at them. */
-export function fillNode(
+/** Returns a node that evaluates operands into their slots, and then continues with `next`. */
+export function createFillNode(
   fills: readonly { readonly slot: number; readonly operand: Operand }[],
   next: Operand,
 ): Operand {
   const [first] = fills;
   if (first === undefined) return next;
   if (fills.length === 1) {
-    return runOperand((frame, captured) => {
+    return createRunOperand((frame, captured) => {
       frame[first.slot] = readOperand(first.operand, frame, captured);
       return readOperand(next, frame, captured);
     });
   }
-  return runOperand((frame, captured) => {
+  return createRunOperand((frame, captured) => {
     for (const { slot, operand } of fills) frame[slot] = readOperand(operand, frame, captured);
     return readOperand(next, frame, captured);
   });

@@ -1,21 +1,21 @@
 import type { Value } from "../tree/value.ts";
 import type { Code, Operand } from "./code.ts";
 import {
-  booleanNode,
-  type Case,
-  firstResultNode,
-  type Load,
-  leafNode,
-  literalNode,
+  type ComparisonBranches,
+  type ConstructorCase,
+  createBooleanNode,
+  createConstructorNode,
+  createFirstResultNode,
+  createLeafNode,
+  createLiteralNode,
+  createSearchNode,
+  createTestNode,
+  type FieldLoad,
   type MatchSubject,
-  type Move,
-  type OrderBranches,
   type SearchPattern,
-  searchNode,
-  tagNode,
-  testNode,
+  type SlotMove,
 } from "./decision-node.ts";
-import { slotOperand } from "./operand.ts";
+import { createSlotOperand } from "./operand.ts";
 import { createMatcher, isIrrefutable, type SlotPattern } from "./pattern.ts";
 
 /**
@@ -27,7 +27,7 @@ import { createMatcher, isIrrefutable, type SlotPattern } from "./pattern.ts";
 export type DecisionRow = {
   /** The remaining tests, in order. Patterns that match everything are omitted. */
   readonly columns: readonly DecisionColumn[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly SlotMove[];
   /** Present when the pattern can match in several ways and the guard must try each. `columns` is then unused. */
   readonly search: SearchPattern | undefined;
   readonly guard: Code | undefined;
@@ -37,17 +37,17 @@ export type DecisionRow = {
 export type DecisionColumn = { readonly slot: number; readonly pattern: SlotPattern };
 
 /**
- * The state shared while a tree is built. `fresh` allocates a slot that nothing else uses until a branch has been
- * chosen, and `nodes` counts the nodes so far.
+ * The state shared while a tree is built. `allocateSlot` returns a slot that nothing else uses until a branch has been
+ * chosen, and `nodeCount` counts the nodes built so far.
  */
-export type DecisionPlan = { readonly fresh: () => number; nodes: number };
+export type DecisionBuildState = { readonly allocateSlot: () => number; nodeCount: number };
 
 /** Longer chains of sequential tests are split into chunks and run by a loop. */
 const chainMax = 32;
 
 /**
- * A tree may duplicate branches. Once it has this many nodes, the remaining patterns are tested whole instead of part
- * by part.
+ * A tree may duplicate branches. Once it has this many nodes, each remaining pattern is tested by a single matcher
+ * instead of being split into further nodes.
  */
 const nodesMax = 500;
 
@@ -55,25 +55,26 @@ const nodesMax = 500;
 export function buildDecisionTree(
   rows: readonly DecisionRow[],
   fail: Operand,
-  plan: DecisionPlan,
+  buildState: DecisionBuildState,
 ): Operand {
-  plan.nodes += 1;
+  buildState.nodeCount += 1;
   const [row] = rows;
   if (row === undefined) return fail;
   const [column] = row.columns;
-  if (row.search === undefined && column !== undefined && plan.nodes < nodesMax) {
+  if (row.search === undefined && column !== undefined && buildState.nodeCount < nodesMax) {
     const keyed = getKeyedAlternatives(column.pattern);
-    const subject = { on: slotOperand(column.slot) };
-    if (keyed !== undefined) return buildSwitchNode(rows, subject, { column, fail, plan });
+    const subject = { operand: createSlotOperand(column.slot) };
+    if (keyed !== undefined)
+      return buildSwitchNode(rows, subject, { column, fail, plan: buildState });
   }
-  if (rows.length > chainMax) return buildChunkedTree(rows, fail, plan);
+  if (rows.length > chainMax) return buildChunkedTree(rows, fail, buildState);
   const rest = rows.slice(1);
-  const otherwise = alwaysMatches(row) ? fail : buildDecisionTree(rest, fail, plan);
-  if (row.search !== undefined) return searchNode(row.search, row, otherwise);
-  if (column === undefined) return leafNode(row, otherwise);
+  const otherwise = alwaysMatches(row) ? fail : buildDecisionTree(rest, fail, buildState);
+  if (row.search !== undefined) return createSearchNode(row.search, row, otherwise);
+  if (column === undefined) return createLeafNode(row, otherwise);
   const columns = row.columns.slice(1);
-  const then = buildDecisionTree([{ ...row, columns }], otherwise, plan);
-  return testNode(column.slot, createMatcher(column.pattern), { then, otherwise });
+  const then = buildDecisionTree([{ ...row, columns }], otherwise, buildState);
+  return createTestNode(column.slot, createMatcher(column.pattern), { then, otherwise });
 }
 
 function alwaysMatches({ columns, guard, search }: DecisionRow): boolean {
@@ -83,18 +84,18 @@ function alwaysMatches({ columns, guard, search }: DecisionRow): boolean {
 function buildChunkedTree(
   rows: readonly DecisionRow[],
   fail: Operand,
-  plan: DecisionPlan,
+  buildState: DecisionBuildState,
 ): Operand {
-  return firstResultNode((pending) => {
+  return createFirstResultNode((pending) => {
     const chunks: Operand[] = [];
-    for (let at = 0; at < rows.length; at += chainMax) {
-      chunks.push(buildDecisionTree(rows.slice(at, at + chainMax), pending, plan));
+    for (let index = 0; index < rows.length; index += chainMax) {
+      chunks.push(buildDecisionTree(rows.slice(index, index + chainMax), pending, buildState));
     }
     return chunks;
   }, fail);
 }
 
-type Key = number | bigint | string | boolean;
+type CaseKey = number | bigint | string | boolean;
 type KeyedPattern = Extract<SlotPattern, { readonly tag: "tagged" | "boolean" | "literal" }>;
 
 /** Returns a pattern's alternatives if each is a constructor or a literal. */
@@ -112,11 +113,11 @@ export function getKeyedAlternatives(pattern: SlotPattern): readonly KeyedPatter
   return keys;
 }
 
-/** The column to switch on, and the fallback for when no row matches. */
+/** The column to switch on, and the node to run when no row matches (`fail`). */
 type SwitchOptions = {
   readonly column: DecisionColumn;
   readonly fail: Operand;
-  readonly plan: DecisionPlan;
+  readonly plan: DecisionBuildState;
 };
 
 /** Builds a node that switches on the subject's constructor or literal value. */
@@ -125,46 +126,49 @@ export function buildSwitchNode(
   subject: MatchSubject,
   options: SwitchOptions,
 ): Operand {
-  const { groups, caseOf: getCase, other: getDefaultCase } = buildCases(rows, options);
-  const [kind] = getKeyedAlternatives(options.column.pattern) ?? [];
-  if (kind?.tag === "boolean") {
-    return booleanNode(subject, getCase(true).next, getCase(false).next);
+  const { groups, getCase, getDefaultCase } = buildCases(rows, options);
+  const [firstAlternative] = getKeyedAlternatives(options.column.pattern) ?? [];
+  if (firstAlternative?.tag === "boolean") {
+    return createBooleanNode(subject, getCase(true).next, getCase(false).next);
   }
-  if (kind?.tag === "tagged") {
-    return tagNode(
+  if (firstAlternative?.tag === "tagged") {
+    return createConstructorNode(
       subject,
-      Array.from({ length: kind.siblings }, (_, at) => getCase(at)),
+      Array.from({ length: firstAlternative.constructorCount }, (_, index) => getCase(index)),
     );
   }
   const table = new Map(
     [...groups.keys()].map((key): [Value, Operand] => [key, getCase(key).next]),
   );
-  return literalNode(subject, table, getDefaultCase().next);
+  return createLiteralNode(subject, table, getDefaultCase().next);
 }
 
 /** Builds the subtrees for `LT`, `EQ` and `GT`. */
-export function buildOrderBranches(
+export function buildComparisonBranches(
   rows: readonly DecisionRow[],
   options: SwitchOptions,
-): OrderBranches {
-  const { caseOf: getCase } = buildCases(rows, options);
+): ComparisonBranches {
+  const { getCase } = buildCases(rows, options);
   return { onLess: getCase(0).next, onEqual: getCase(1).next, onGreater: getCase(2).next };
 }
 
-function buildCases(rows: readonly DecisionRow[], { column, fail, plan }: SwitchOptions) {
-  const { groups, open: defaultRows } = groupRows(rows, column.slot);
-  let rest: Case | undefined;
+function buildCases(
+  rows: readonly DecisionRow[],
+  { column, fail, plan: buildState }: SwitchOptions,
+) {
+  const { groups, defaultRows } = groupRows(rows, column.slot);
+  let defaultCase: ConstructorCase | undefined;
   const getDefaultCase = () => {
-    rest ??= { loads: [], next: buildDecisionTree(defaultRows, fail, plan) };
-    return rest;
+    defaultCase ??= { loads: [], next: buildDecisionTree(defaultRows, fail, buildState) };
+    return defaultCase;
   };
-  const getCase = (key: Key): Case => {
+  const getCase = (key: CaseKey): ConstructorCase => {
     const group = groups.get(key);
     if (group === undefined) return getDefaultCase();
-    const { rows: caseRows, loads } = expandFields(group, plan);
-    return { loads, next: buildDecisionTree(caseRows, fail, plan) };
+    const { rows: caseRows, loads } = expandFields(group, buildState);
+    return { loads, next: buildDecisionTree(caseRows, fail, buildState) };
   };
-  return { groups, caseOf: getCase, other: getDefaultCase };
+  return { groups, getCase, getDefaultCase };
 }
 
 /** Returns whether the value itself is used after its constructor is known. */
@@ -179,14 +183,17 @@ export function isSubjectReused(rows: readonly DecisionRow[], slot: number): boo
   );
 }
 
-type Group = { readonly row: DecisionRow; readonly pattern: KeyedPattern | undefined }[];
+type RowGroup = { readonly row: DecisionRow; readonly pattern: KeyedPattern | undefined }[];
 
 /** Groups rows by constructor or literal, and also returns the rows that apply whatever the key is. */
 function groupRows(
   rows: readonly DecisionRow[],
   slot: number,
-): { readonly groups: ReadonlyMap<Key, Group>; readonly open: readonly DecisionRow[] } {
-  const groups = new Map<Key, Group>();
+): {
+  readonly groups: ReadonlyMap<CaseKey, RowGroup>;
+  readonly defaultRows: readonly DecisionRow[];
+} {
+  const groups = new Map<CaseKey, RowGroup>();
   const defaultRows: DecisionRow[] = [];
   for (const row of rows) {
     const column = row.columns.find((each) => each.slot === slot);
@@ -204,15 +211,15 @@ function groupRows(
       });
     }
   }
-  return { groups, open: defaultRows };
+  return { groups, defaultRows };
 }
 
 /** Returns the group for the pattern's key. A new group starts with the earlier rows that apply to any key. */
 function getOrCreateGroup(
-  groups: Map<Key, Group>,
+  groups: Map<CaseKey, RowGroup>,
   pattern: KeyedPattern,
   defaultRows: readonly DecisionRow[],
-): Group {
+): RowGroup {
   const key = pattern.tag === "tagged" ? pattern.index : pattern.value;
   const existingGroup = groups.get(key);
   if (existingGroup !== undefined) return existingGroup;
@@ -222,35 +229,37 @@ function getOrCreateGroup(
 }
 
 /** Adds a row, unless the previous one always matches. */
-function addToGroup(group: Group, member: Group[number]): void {
+function addToGroup(group: RowGroup, member: RowGroup[number]): void {
   const last = group.at(-1);
   const isUnreachable =
     last !== undefined && alwaysMatches(last.row) && getFieldPatterns(last).every(isIrrefutable);
   if (!isUnreachable) group.push(member);
 }
 
-function getFieldPatterns({ pattern }: Group[number]): readonly SlotPattern[] {
+function getFieldPatterns({ pattern }: RowGroup[number]): readonly SlotPattern[] {
   return pattern?.tag === "tagged" ? pattern.fields : [];
 }
 
 /** Turns the fields of a group's constructor into columns. */
 function expandFields(
-  group: Group,
-  plan: DecisionPlan,
-): { readonly rows: readonly DecisionRow[]; readonly loads: readonly Load[] } {
+  group: RowGroup,
+  buildState: DecisionBuildState,
+): { readonly rows: readonly DecisionRow[]; readonly loads: readonly FieldLoad[] } {
   const size = Math.max(...group.map((member) => getFieldPatterns(member).length));
-  const slots = Array.from({ length: size }, (_, at) => {
+  const slots = Array.from({ length: size }, (_, index) => {
     const testedFields = group
-      .map((member) => getFieldPatterns(member)[at])
+      .map((member) => getFieldPatterns(member)[index])
       .filter((each) => needsTest(each));
     const [first] = testedFields;
     if (first === undefined) return undefined;
-    return first.tag === "bind" && canBindEarly(group) ? first.slot : plan.fresh();
+    return first.tag === "bind" && canBindEarly(group) ? first.slot : buildState.allocateSlot();
   });
-  const loads = slots.flatMap((slot, at) => (slot === undefined ? [] : [{ at: at + 1, slot }]));
+  const loads = slots.flatMap((slot, index) =>
+    slot === undefined ? [] : [{ fieldIndex: index + 1, slot }],
+  );
   const rows = group.map((member) => {
-    const columns = getFieldPatterns(member).flatMap((pattern, at) => {
-      const slot = slots[at];
+    const columns = getFieldPatterns(member).flatMap((pattern, index) => {
+      const slot = slots[index];
       return slot === undefined ? [] : [{ slot, pattern }];
     });
     return prependColumns(member.row, columns);
@@ -263,7 +272,7 @@ function needsTest(pattern: SlotPattern | undefined): pattern is SlotPattern {
 }
 
 /** Returns whether the first row's names may be bound early, because the other rows use no slots. */
-function canBindEarly(group: Group): boolean {
+function canBindEarly(group: RowGroup): boolean {
   return group
     .slice(1)
     .every(
@@ -272,10 +281,10 @@ function canBindEarly(group: Group): boolean {
     );
 }
 
-/** Prepends columns to a row. Names become moves, and wildcards disappear. */
+/** Prepends columns to a row. A pattern that binds a name becomes a move between slots, and a wildcard is dropped. */
 export function prependColumns(row: DecisionRow, columns: readonly DecisionColumn[]): DecisionRow {
   const tested: DecisionColumn[] = [];
-  const moves: Move[] = [];
+  const moves: SlotMove[] = [];
   for (const { slot, pattern } of columns) {
     let inner = pattern;
     while (inner.tag === "as") {

@@ -6,12 +6,12 @@ import {
   getEntry,
   getSortedEntries,
   isSameEntries,
-  type KeyOrder,
+  type KeyComparator,
   withEntry,
   withoutEntry,
 } from "./dict-entries.ts";
 
-const byNumber: KeyOrder = (left, right) => Number(left) - Number(right);
+const byNumber: KeyComparator = (left, right) => Number(left) - Number(right);
 const empty = createEmptyEntries(byNumber);
 
 test("removed keys are freed, so a dictionary used as a queue does not grow", () => {
@@ -26,7 +26,7 @@ test("removed keys are freed, so a dictionary used as a queue does not grow", ()
   expect(queue.numbering.keys.length).toBeLessThanOrEqual(64);
 });
 
-test("a dictionary keeps its key numbering when derived dictionaries add keys", () => {
+test("a dictionary is unchanged and can still be diffed after dictionaries derived from it add keys", () => {
   let entries: DictEntries = empty;
   for (let index = 0; index < 1000; index += 1) entries = withEntry(entries, index, "first");
   for (let index = 1000; index < 5000; index += 1) {
@@ -42,7 +42,7 @@ test("a dictionary keeps its key numbering when derived dictionaries add keys", 
   );
 });
 
-test("unrelated dictionaries are not compared by key numbers", () => {
+test("diffEntries returns undefined for dictionaries that were created independently", () => {
   const one = withEntry(empty, 1, "a");
   const other = withEntry(createEmptyEntries(byNumber), 2, "a");
   expect(diffEntries(one, other)).toBeUndefined();

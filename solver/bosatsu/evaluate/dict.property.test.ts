@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { run } from "../run.testing.ts";
+import { loadTestProgram } from "../run.testing.ts";
 import { predef } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
@@ -8,7 +8,9 @@ import { asData, getField, listToArray } from "./data.ts";
 
 // Wraps `cmp_Int` in a lambda, because passing it directly would select the native dictionary instead of Predef's
 // tree.
-const { evaluation } = run("empty = empty_Dict(Order((left, right) -> cmp_Int(left, right)))");
+const { evaluation } = loadTestProgram(
+  "empty = empty_Dict(Order((left, right) -> cmp_Int(left, right)))",
+);
 
 function call(name: string, ...args: readonly Value[]): Value {
   return evaluation.call(asFn(evaluation.value(predef, name)), ...args);

@@ -54,7 +54,7 @@ def pair(p: (Bool, Option[Int])) -> Int:
         case None: 1
     case (b, None): 5 if b else 6
 
-# Each closure keeps the number of its own turn.
+# Each closure captures the counter of its own iteration.
 def thunks(n: Int) -> List[() -> Int]:
   def go(i: Int, made: List[() -> Int]) -> List[() -> Int]:
     loop i:
@@ -63,7 +63,7 @@ def thunks(n: Int) -> List[() -> Int]:
 
   go(n, [])
 
-# The parameters change places, so none may be overwritten too early.
+# The parameters are swapped, so none may be overwritten too early.
 def swap_down(n: Int, a: Int, b: Int) -> (Int, Int):
   loop n:
     case _ if cmp_Int(n, 0) matches GT: swap_down(n.sub(1), b, a)
@@ -89,7 +89,7 @@ def compose(f: Int -> Int, g: Int -> Int) -> Int -> Int:
 def five(a: Int, b: Int, c: Int, d: Int, e: Int) -> List[Int]:
   [e, d, c, b, a]
 
-# The places of an inner block are free again after it, those around it are not.
+# The slots of an inner block are reused after it ends, but those of the enclosing block are not.
 def blocks(a: Int, b: Int) -> (Int, Int, Int, Int):
   c = (
     inner = a + 10
@@ -170,7 +170,8 @@ const patterns = [
   ["range(9) ? [0, 1, 2, 3, 4, 5, 6, 7, 8, *_, 8]: 1 ? _: 0", "0"],
   ["[1, 2, 3, 4] ? [*a, x, *b] if even(x): (a, x, b) ? _: ([], 0, [])", "([1], 2, [3, 4])"],
   ["[1, 2, 3, 4] ? [*_, x, *_] if x.eq_Int(5): x ? [*_, x, y]: x.add(y) ? _: 0", "7"],
-  // After a fixed first item, or under `as`, only the first match is offered to the guard.
+  // If the glob comes after a fixed first item, or is nested in another pattern, only the first match is tested
+  // against the guard.
   ["[0, 1, 2] ? [0, *_, x, *_] if even(x): x ? _: 9", "9"],
   ["[1, 2] ? [*_, x, *_] as all if even(x): all ? _: []", "[]"],
   ["Some([1, 2]) ? Some([*_, x, *_]) if even(x): x ? _: 9", "9"],
@@ -204,10 +205,10 @@ const patterns = [
   [".NaN ? .NaN: 1 ? _: 2", "1"],
   [".'b' ? .'a': 1 ? .'b': 2 ? _: 3", "2"],
   // More branches than fit in one chain of tests (`chainMax`).
-  [`40 ? ${joinGenerated(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "0"],
-  [`39 ? ${joinGenerated(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "40"],
-  // The fields of a tuple that is only matched are kept in slots, which the bindings in later fields must not
-  // overwrite.
+  [`40 ? ${joinGenerated(40, (index) => `${index}: ${index + 1} ? `)}_: 0`, "0"],
+  [`39 ? ${joinGenerated(40, (index) => `${index}: ${index + 1} ? `)}_: 0`, "40"],
+  // A tuple that is built only to be matched is never allocated. Its fields are kept in slots, which the bindings
+  // inside later fields must not overwrite.
   ["([1, 2], (\n    y = 7\n    (y, y)\n  )) ? ([] | _, _): 1 ? _: 2", "1"],
   ["([1, 2], (\n    y = 7\n    (y, y)\n  )) ? ([x, *_], (7, z)): x.add(z) ? _: 0", "8"],
   // When the whole guard is a `matches` expression, its bindings are visible in the body.
@@ -215,8 +216,8 @@ const patterns = [
   ["3 ? n if [1, n] matches [*_, m, *_] if m.eq_Int(n): [m] ? _: []", "[3]"],
 ] as const;
 
-function joinGenerated(count: number, each: (at: number) => string): string {
-  return Array.from({ length: count }, (_, at) => each(at)).join("");
+function joinGenerated(count: number, createItem: (index: number) => string): string {
+  return Array.from({ length: count }, (_, index) => createItem(index)).join("");
 }
 
 function toMatchExpression(row: string): string {
@@ -224,26 +225,31 @@ function toMatchExpression(row: string): string {
   return `\n  match ${scrutinee}:\n${cases.map((each) => `    case ${each}`).join("\n")}`;
 }
 
-describe("programs", () => {
+describe("evaluating expressions", () => {
   testExpressions(declarations, programs, (expression) => `(${expression})`);
 });
 
-describe("patterns", () => {
+describe("evaluating match expressions, written as `value ? pattern: result ? ...`", () => {
   testExpressions("def even(n: Int) -> Bool: n.mod_Int(2).eq_Int(0)", patterns, toMatchExpression);
 });
 
-/** Checks that both evaluators produce the row's expected value. */
+/**
+ * Defines one test per row, which checks that the closure evaluator and the explicit-stack interpreter both produce
+ * the expected value.
+ */
 function testExpressions(
   preamble: string,
   rows: readonly (readonly [string, string])[],
   toExpression: (row: string) => string,
 ): void {
   const expressions = rows.map(([row]) => toExpression(row));
-  const fast = evaluateExpressions(preamble, expressions);
-  const deep = evaluateExpressions(preamble, expressions, { deep: true });
-  const cases = rows.map(([row, expected], at) => ({ row, expected, at }));
-  test.for(cases)("$row -> $expected", ({ expected, at }) => {
-    expect(fast[at]).toBe(expected);
-    expect(deep[at]).toBe(expected);
+  const closureResults = evaluateExpressions(preamble, expressions);
+  const stackMachineResults = evaluateExpressions(preamble, expressions, {
+    useExplicitStack: true,
+  });
+  const cases = rows.map(([row, expected], index) => ({ row, expected, index }));
+  test.for(cases)("$row evaluates to $expected", ({ expected, index }) => {
+    expect(closureResults[index]).toBe(expected);
+    expect(stackMachineResults[index]).toBe(expected);
   });
 }

@@ -1,78 +1,78 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { GlobalRef, TopLevel } from "../tree/core.ts";
-import { withoutTypes } from "../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../tree/expr-children.ts";
 import { predef } from "../tree/type.ts";
 import type { External, Externals, Fn, Value } from "../tree/value.ts";
-import { type Code, createFrameWith, type GlobalCell, nothingCaptured } from "./code.ts";
-import { type Constructors, indexConstructors } from "./constructors.ts";
+import { type Code, createFrameWithArgs, emptyCaptures, type GlobalCell } from "./code.ts";
+import { type ConstructorTable, indexConstructors } from "./constructors.ts";
 import { asInlinable } from "./inline.ts";
-import { asLimit, EvaluationLimit, isStackOverflow } from "./limit.ts";
-import { callDeep, forceDeep } from "./machine.ts";
-import { createMeter, type MeterOptions, type StepMeter } from "./meter.ts";
-import { createNativeDictFunction, isNativeDict } from "./native-dict.ts";
-import { resumableFn } from "./resumable.ts";
-import {
-  type CallableExternal,
-  type Global,
-  type Inlined,
-  type ProgramContext,
-  translate,
-} from "./translate.ts";
+import { EvaluationLimit, isStackOverflow, toLimitError } from "./limit.ts";
+import { callOnExplicitStack, forceOnExplicitStack } from "./machine.ts";
+import { createNativeDictFunction, hasNativeDictVersion } from "./native-dict.ts";
+import { createResumableFn } from "./resumable.ts";
+import { createMeter, type MeterOptions, type StepMeter } from "./step-meter.ts";
+import { translate } from "./translate.ts";
+import type {
+  CallableExternal,
+  GlobalDefinition,
+  InlineCandidate,
+  ProgramContext,
+} from "./translation-context.ts";
 import type { ValueHooks } from "./value-hooks.ts";
 
 /** A program that is ready to run. Both functions may throw `EvaluationLimit`. */
 export type Evaluation = {
   /** Returns a top-level value by its unique name, evaluating it on first use. */
   readonly value: (packageName: string, name: string) => Value;
-  /** Calls a function. Unlike a direct call, this survives deep recursion. */
+  /** Calls a function. Unlike a direct call, this does not fail when deep recursion overflows the JavaScript stack. */
   readonly call: (fn: Fn, ...args: readonly Value[]) => Value;
 };
 
 export type EvaluateOptions = {
   /**
-   * The maximum number of pending calls on the fallback interpreter's stack (machine.ts). Defaults to four million,
-   * which take about a gigabyte.
+   * The maximum number of pending calls in the explicit-stack interpreter (machine.ts), which takes over when the
+   * JavaScript stack overflows. Defaults to four million, which take about a gigabyte.
    */
   readonly tasksMax?: number;
-  /** Uses the fallback interpreter from the start, instead of only after the JavaScript stack overflows. */
-  readonly deep?: boolean | undefined;
+  /** Uses the explicit-stack interpreter from the start, instead of only after the JavaScript stack overflows. */
+  readonly useExplicitStack?: boolean | undefined;
   readonly hooks?: ValueHooks | undefined;
 } & MeterOptions;
 
 const tasksMaxDefault = 4_000_000;
 
 /**
- * Prepares a checked program to run. The packages must be in dependency order, including the library. Throws if the
- * host lacks a value that a package declares as external.
+ * Prepares a type-checked program to run. The packages must be in dependency order, including the library. Throws if
+ * `externals` lacks the JavaScript implementation of a value that a package declares as `external`.
  */
 export function evaluate(
   packages: readonly CheckedPackage[],
   externals: Externals,
-  { tasksMax = tasksMaxDefault, deep = false, hooks, ...options }: EvaluateOptions = {},
+  { tasksMax = tasksMaxDefault, useExplicitStack = false, hooks, ...options }: EvaluateOptions = {},
 ): Evaluation {
   const meter = createMeter(options);
   const program = loadProgram(packages, externals, { meter, hooks });
-  const limiter = createLimiter(meter);
+  const runTracker = createRunTracker(meter);
   return {
     value: (packageName, name) =>
-      getEntryValue(lookUp(program, { package: packageName, name }), (cell) => {
+      getEntryValue(getGlobalEntry(program, { package: packageName, name }), (cell) => {
         try {
-          limiter.begin();
-          return deep ? forceDeep(cell, tasksMax) : force(cell);
+          runTracker.begin();
+          return useExplicitStack ? forceOnExplicitStack(cell, tasksMax) : force(cell);
         } catch (thrown) {
-          return limiter.retry(thrown, () => forceDeep(cell, tasksMax));
+          return runTracker.retry(thrown, () => forceOnExplicitStack(cell, tasksMax));
         } finally {
-          limiter.end();
+          runTracker.end();
         }
       }),
     call: (fn, ...args) => {
       try {
-        limiter.begin();
-        return deep ? callDeep(fn, args, tasksMax) : fn(...args);
+        runTracker.begin();
+        return useExplicitStack ? callOnExplicitStack(fn, args, tasksMax) : fn(...args);
       } catch (thrown) {
-        return limiter.retry(thrown, () => callDeep(fn, args, tasksMax));
+        return runTracker.retry(thrown, () => callOnExplicitStack(fn, args, tasksMax));
       } finally {
-        limiter.end();
+        runTracker.end();
       }
     },
   };
@@ -99,13 +99,13 @@ function loadProgram(
 }
 
 type Program = {
-  readonly globals: ReadonlyMap<string, Map<string, Entry>>;
-  readonly constructors: Constructors;
+  readonly globals: ReadonlyMap<string, Map<string, GlobalEntry>>;
+  readonly constructors: ConstructorTable;
   readonly meter: StepMeter | undefined;
   readonly hooks: ValueHooks | undefined;
 };
 
-type Entry = Global & { readonly cell?: GlobalCell };
+type GlobalEntry = GlobalDefinition & { readonly cell?: GlobalCell };
 
 function assertExternalsPresent(packages: readonly CheckedPackage[], externals: Externals): void {
   const missing = findMissingExternals(packages, externals);
@@ -132,32 +132,35 @@ type PackageContext = {
 };
 
 /** Returns the entry of a top-level value. An alias shares the entry of its original. */
-function createGlobalEntry(value: TopLevel, owner: PackageContext): Entry | undefined {
-  const { program, externals } = owner;
+function createGlobalEntry(
+  value: TopLevel,
+  packageContext: PackageContext,
+): GlobalEntry | undefined {
+  const { program, externals } = packageContext;
   if (value.tag === "external") {
-    const external = externals.get(owner.package.name)?.get(value.name);
+    const external = externals.get(packageContext.package.name)?.get(value.name);
     return external && { tag: "external", external: toCallable(external) };
   }
   if (value.broken) return undefined;
-  const inner = withoutTypes(value.value);
+  const inner = stripTypeAnnotations(value.value);
   if (inner.tag === "global") {
-    const original = lookUp(program, inner);
+    const original = getGlobalEntry(program, inner);
     if (original.tag === "value" || original.external.tag === "plain") return original;
   }
-  const context = createTranslationContext(owner);
-  const cell = newCell(value, { owner, context });
-  const code = cellCode(cell, inner.tag === "lambda");
+  const context = createTranslationContext(packageContext);
+  const cell = createGlobalCell(value, { owner: packageContext, context });
+  const code = createGlobalReadCode(cell, inner.tag === "lambda");
   return {
     tag: "value",
     cell,
     code,
-    inlined: createInliner(value, { owner, context }),
+    getInlineCandidate: createInliner(value, { owner: packageContext, context }),
   };
 }
 
 function toCallable(external: External): CallableExternal {
   return external.tag === "resumable"
-    ? { tag: "plain", value: resumableFn(external.start) }
+    ? { tag: "plain", value: createResumableFn(external.start) }
     : external;
 }
 
@@ -167,7 +170,7 @@ function createTranslationContext({ program, package: { path } }: PackageContext
     constructors: program.constructors,
     meter: program.meter,
     hooks: program.hooks,
-    global: (ref) => lookUp(program, ref),
+    getGlobal: (ref) => getGlobalEntry(program, ref),
   };
 }
 
@@ -177,12 +180,12 @@ type ValueDefinition = Extract<TopLevel, { tag: "value" }>;
 /** Returns a function that decides on first use whether a value can be inlined. */
 function createInliner(
   value: ValueDefinition,
-  { owner, context }: DefinitionContext,
-): () => Inlined | undefined {
-  let cache: { readonly inlined: Inlined | undefined } | undefined;
+  { owner: packageContext, context }: DefinitionContext,
+): () => InlineCandidate | undefined {
+  let cache: { readonly inlined: InlineCandidate | undefined } | undefined;
   return () => {
     if (cache === undefined) {
-      const isNative = owner.package.name === predef && isNativeDict(value.name);
+      const isNative = packageContext.package.name === predef && hasNativeDictVersion(value.name);
       const inlinable = isNative ? undefined : asInlinable(value);
       cache = { inlined: inlinable && { ...inlinable, programContext: context } };
     }
@@ -190,13 +193,16 @@ function createInliner(
   };
 }
 
-function newCell(value: ValueDefinition, { owner, context }: DefinitionContext): GlobalCell {
-  const name = { package: owner.package.name, name: value.name };
-  let translation: ReturnType<GlobalCell["translation"]> | undefined;
+function createGlobalCell(
+  value: ValueDefinition,
+  { owner: packageContext, context }: DefinitionContext,
+): GlobalCell {
+  const name = { package: packageContext.package.name, name: value.name };
+  let translation: ReturnType<GlobalCell["getTranslation"]> | undefined;
   return {
     ...name,
     value: undefined,
-    translation: () => {
+    getTranslation: () => {
       translation ??= translate(value.value, value.recursive ? name : undefined, context);
       return translation;
     },
@@ -207,15 +213,16 @@ function newCell(value: ValueDefinition, { owner, context }: DefinitionContext):
  * Returns code that reads a top-level value. The code is `simple` if the value is a function, since creating a
  * function runs nothing.
  */
-function cellCode(cell: GlobalCell, isFunction: boolean): Code {
+function createGlobalReadCode(cell: GlobalCell, isFunction: boolean): Code {
   const run = () => cell.value ?? force(cell);
   if (!isFunction) return { tag: "global", cell, run };
   return { tag: "simple", run, leaf: { from: "cell", cell } };
 }
 
+/** Evaluates a top-level value and caches the result in its cell. */
 function force(cell: GlobalCell): Value {
-  const { code, frameSize } = cell.translation();
-  const evaluatedValue = code.run(createFrameWith(frameSize, []), nothingCaptured);
+  const { code, frameSize } = cell.getTranslation();
+  const evaluatedValue = code.run(createFrameWithArgs(frameSize, []), emptyCaptures);
   const value = findNativeVersion(cell, evaluatedValue) ?? evaluatedValue;
   cell.value = value;
   return value;
@@ -223,21 +230,21 @@ function force(cell: GlobalCell): Value {
 
 /** Returns the faster native version of a Predef function, if there is one. */
 function findNativeVersion(
-  { package: owner, name }: GlobalCell,
+  { package: packageName, name }: GlobalCell,
   evaluatedValue: Value,
 ): Value | undefined {
-  return owner === predef && typeof evaluatedValue === "function"
+  return packageName === predef && typeof evaluatedValue === "function"
     ? createNativeDictFunction(name, evaluatedValue)
     : undefined;
 }
 
-function lookUp(program: Program, ref: GlobalRef): Entry {
+function getGlobalEntry(program: Program, ref: GlobalRef): GlobalEntry {
   const entry = program.globals.get(ref.package)?.get(ref.name);
   if (entry === undefined) throw new Error(`no value ${ref.package}::${ref.name}`);
   return entry;
 }
 
-function getEntryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Value {
+function getEntryValue(entry: GlobalEntry, forceCell: (cell: GlobalCell) => Value): Value {
   if (entry.tag === "external") {
     if (entry.external.tag === "plain") return entry.external.value;
     throw new Error("an external that wants to know its place has no value without one");
@@ -247,42 +254,42 @@ function getEntryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Va
   return cell.value ?? forceCell(cell);
 }
 
-type RunLimiter = {
+type RunTracker = {
   readonly begin: () => void;
   readonly end: () => void;
-  /** Retries on the fallback interpreter after a stack overflow, and rethrows any other error. */
-  readonly retry: (thrown: unknown, deep: () => Value) => Value;
+  /** Retries on the explicit-stack interpreter after a stack overflow, and rethrows any other error. */
+  readonly retry: (thrown: unknown, runOnExplicitStack: () => Value) => Value;
 };
 
 /**
- * Tracks nested runs, since a host function may evaluate further values. If even the fallback interpreter overflows in
- * a nested run, the outer run must start over. A successful run allocates no closure here, because hosts call small
- * functions very often.
+ * Tracks nested runs, which occur when an external function evaluates further values. If the JavaScript stack
+ * overflows in a nested run even with the explicit-stack interpreter, the outer run must start over. A successful run
+ * allocates no closure here, because callers invoke small functions very often.
  */
-function createLimiter(meter: StepMeter | undefined): RunLimiter {
-  let running = 0;
+function createRunTracker(meter: StepMeter | undefined): RunTracker {
+  let activeRunCount = 0;
   // The steps of a nested run count toward the outer one.
   const restart = () => {
-    if (running === 1) meter?.restart();
+    if (activeRunCount === 1) meter?.restart();
   };
   const toReportedError = (thrown: unknown): unknown => {
-    if (running > 1 || !isStackOverflow(thrown)) return asLimit(thrown);
+    if (activeRunCount > 1 || !isStackOverflow(thrown)) return toLimitError(thrown);
     const message = "an expression or an external function call is nested too deeply";
     return new EvaluationLimit(message, { cause: thrown });
   };
   return {
     begin: () => {
-      running += 1;
+      activeRunCount += 1;
       restart();
     },
     end: () => {
-      running -= 1;
+      activeRunCount -= 1;
     },
-    retry: (thrown, deep) => {
+    retry: (thrown, runOnExplicitStack) => {
       if (!isStackOverflow(thrown)) throw toReportedError(thrown);
       try {
         restart();
-        return deep();
+        return runOnExplicitStack();
       } catch (retryError) {
         throw toReportedError(retryError);
       }

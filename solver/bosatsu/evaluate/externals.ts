@@ -6,15 +6,15 @@ import { int64Externals } from "./hosts/int64.ts";
 import { ioCoreExternals } from "./hosts/io.ts";
 import { evalExternals, lazyExternals } from "./hosts/lazy.ts";
 import { progExternals } from "./hosts/prog.ts";
-import { predefExternals } from "./predef.ts";
+import { createPredefExternals } from "./predef.ts";
 
 /**
  * Returns the native implementations for Predef and the standard library. `trace` receives one line for
  * each traced value.
  */
-export function libraryExternals(trace: (line: string) => void): Externals {
+export function createLibraryExternals(trace: (line: string) => void): Externals {
   return new Map([
-    ...predefExternals(trace),
+    ...createPredefExternals(trace),
     ["Bosatsu/Collection/Array", arrayExternals],
     ["Bosatsu/Eval", evalExternals],
     ["Bosatsu/IO/Bytes", bytesExternals],

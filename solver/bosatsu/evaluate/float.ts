@@ -2,8 +2,8 @@ import type { Data } from "../tree/value.ts";
 import { equal, greater, less } from "./int.ts";
 
 /**
- * Compares by the total order of Float64: NaN equals itself and lies below everything; `-0.0` equals
- * `0.0`.
+ * Compares two floats by the total order of Float64, in which NaN equals itself and is less than every other value,
+ * and `-0.0` equals `0.0`.
  */
 export function compareFloat(left: number, right: number): Data {
   if (left < right) return less;

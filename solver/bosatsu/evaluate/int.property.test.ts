@@ -5,7 +5,7 @@ import * as int from "./int.ts";
 
 // Values near the boundaries between representations: 0, 2^31, 2^32, 2^53, 2^64 and their negatives.
 const boundaries = [0n, 1n << 31n, 1n << 32n, 1n << 53n, 1n << 64n];
-const anInt = fc.oneof(
+const intArbitrary = fc.oneof(
   fc.bigInt({ min: -20n, max: 20n }),
   fc
     .tuple(fc.constantFrom(...boundaries), fc.bigInt({ min: -3n, max: 3n }), fc.boolean())
@@ -36,7 +36,7 @@ test.for(Object.entries(binary))(
   "property: %s agrees with exact arithmetic",
   ([, [actual, oracle]]) => {
     fc.assert(
-      fc.property(anInt, anInt, (a, b) => {
+      fc.property(intArbitrary, intArbitrary, (a, b) => {
         expect(toCheckedBigInt(actual(int.fromBigInt(a), int.fromBigInt(b)))).toBe(oracle(a, b));
       }),
     );
@@ -45,7 +45,7 @@ test.for(Object.entries(binary))(
 
 test("property: divide and modulo reconstruct the dividend, with a remainder between zero and the divisor", () => {
   fc.assert(
-    fc.property(anInt, anInt, (a, b) => {
+    fc.property(intArbitrary, intArbitrary, (a, b) => {
       const [dividend, divisor] = [int.fromBigInt(a), int.fromBigInt(b)];
       const quotient = toCheckedBigInt(int.divide(dividend, divisor));
       const remainder = toCheckedBigInt(int.modulo(dividend, divisor));
@@ -64,7 +64,7 @@ test("property: divide and modulo reconstruct the dividend, with a remainder bet
 
 test("property: shifts multiply and divide by powers of two", () => {
   fc.assert(
-    fc.property(anInt, fc.integer({ min: -130, max: 130 }), (a, shiftCount) => {
+    fc.property(intArbitrary, fc.integer({ min: -130, max: 130 }), (a, shiftCount) => {
       const shifted = shiftCount >= 0 ? a << BigInt(shiftCount) : a >> BigInt(-shiftCount);
       expect(toCheckedBigInt(int.shiftLeft(int.fromBigInt(a), shiftCount))).toBe(shifted);
       expect(toCheckedBigInt(int.shiftRight(int.fromBigInt(a), -shiftCount + 0))).toBe(shifted);
@@ -74,7 +74,7 @@ test("property: shifts multiply and divide by powers of two", () => {
 
 test("property: comparison and equality agree with exact arithmetic", () => {
   fc.assert(
-    fc.property(anInt, anInt, (a, b) => {
+    fc.property(intArbitrary, intArbitrary, (a, b) => {
       const [left, right] = [int.fromBigInt(a), int.fromBigInt(b)];
       expect(int.compare(left, right)).toEqual([1 + Number(a > b) - Number(a < b)]);
       expect(int.equalInt(left, right)).toBe(a === b);
@@ -84,7 +84,7 @@ test("property: comparison and equality agree with exact arithmetic", () => {
 
 test("property: bitwise not flips every bit and preserves the population count", () => {
   fc.assert(
-    fc.property(anInt, (a) => {
+    fc.property(intArbitrary, (a) => {
       const value = int.fromBigInt(a);
       expect(toCheckedBigInt(int.bitNot(value))).toBe(~a);
       let [count, left] = [0, a < 0n ? ~a : a];
@@ -98,7 +98,7 @@ test("property: bitwise not flips every bit and preserves the population count",
 test("property: the magnitude of the greatest common divisor agrees with Euclid's algorithm", () => {
   const euclid = (a: bigint, b: bigint): bigint => (b === 0n ? a : euclid(b, a % b));
   fc.assert(
-    fc.property(anInt, anInt, (a, b) => {
+    fc.property(intArbitrary, intArbitrary, (a, b) => {
       const actual = toCheckedBigInt(
         int.greatestCommonDivisor(int.fromBigInt(a), int.fromBigInt(b)),
       );
@@ -111,7 +111,7 @@ test("property: the magnitude of the greatest common divisor agrees with Euclid'
 
 test("property: a formatted integer parses back to the same number", () => {
   fc.assert(
-    fc.property(anInt, fc.constantFrom("", "000"), (a, zeros) => {
+    fc.property(intArbitrary, fc.constantFrom("", "000"), (a, zeros) => {
       const digits = (a < 0n ? -a : a).toString();
       const text = `${a < 0n ? "-" : "+"}${zeros}${digits}`;
       expect(int.parseInteger(text)).toEqual([1, int.fromBigInt(a)]);

@@ -7,7 +7,7 @@ import { type Data, none, some, type Value } from "../tree/value.ts";
 
 export type Int = number | bigint;
 
-/** The three values of Comparison. */
+/** The three values of Bosatsu's `Comparison` type: `LT`, `EQ` and `GT`. */
 export const less: Data = [0];
 export const equal: Data = [1];
 export const greater: Data = [2];
@@ -55,7 +55,7 @@ export function multiply(left: Value, right: Value): Value {
   return fromBigInt(toBigInt(left) * toBigInt(right));
 }
 
-/** Rounds toward negative infinity; 0 when the divisor is 0. */
+/** Divides, rounding toward negative infinity. Returns 0 when the divisor is 0. */
 export function divide(dividend: Value, divisor: Value): Value {
   if (typeof dividend === "number" && typeof divisor === "number") {
     if (divisor === 0) return 0;
@@ -115,8 +115,8 @@ export function shiftLeft(value: Value, shiftCount: Value): Value {
     if (isSafe(shifted)) return shifted;
     if (value === 0) return 0;
   }
-  const by = toBigInt(shiftCount);
-  return fromBigInt(by < 0n ? toBigInt(value) >> -by : toBigInt(value) << by);
+  const bitCount = toBigInt(shiftCount);
+  return fromBigInt(bitCount < 0n ? toBigInt(value) >> -bitCount : toBigInt(value) << bitCount);
 }
 
 /** Shifts right, rounding toward negative infinity. Shifts left when `shiftCount` is negative. */
@@ -157,7 +157,7 @@ export function populationCount(value: Value): Value {
   return bits.length - bits.replaceAll("1", "").length;
 }
 
-/** Parses decimal digits after an optional sign, nothing else. */
+/** Parses decimal digits with an optional sign. Returns `None` for any other text. */
 export function parseInteger(text: string): Value {
   return /^[+-]?[0-9]+$/.test(text) ? some(fromBigInt(BigInt(text))) : none;
 }

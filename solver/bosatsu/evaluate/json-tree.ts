@@ -1,6 +1,6 @@
 /**
- * Parsed JSON without loss: integers are bigints and other numbers doubles. Objects are maps, so no key
- * is special and keys stay in order.
+ * A lossless representation of parsed JSON. Integers are bigints, and other numbers are doubles. Objects are maps, so
+ * that keys such as `__proto__` are not special and the key order is kept.
  */
 export type JsonTree =
   | string

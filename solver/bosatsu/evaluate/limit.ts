@@ -14,7 +14,7 @@ export function isStackOverflow(thrown: unknown): boolean {
  * Turns JavaScript's error for an oversized value into `EvaluationLimit`, and returns other errors
  * unchanged.
  */
-export function asLimit(thrown: unknown): unknown {
+export function toLimitError(thrown: unknown): unknown {
   if (!(thrown instanceof RangeError) || isStackOverflow(thrown)) return thrown;
   return new EvaluationLimit(`a number, string or list became too large: ${thrown.message}`, {
     cause: thrown,

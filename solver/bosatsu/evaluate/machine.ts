@@ -1,37 +1,37 @@
 import type { Fn, PendingCall, Resumption, Value } from "../tree/value.ts";
-import { enterPrologue } from "./closure.ts";
+import { runPrologue } from "./closure.ts";
 import {
-  again,
   asFn,
-  type Captured,
+  type CapturedValues,
   type Closure,
   type Code,
   type CodePart,
-  createFrameWith,
+  createFrame,
+  createFrameWithArgs,
+  emptyCaptures,
   type Frame,
   type GlobalCell,
   isClosure,
   type Lambda,
-  newFrame,
-  nothingCaptured,
+  tailCallSentinel,
 } from "./code.ts";
 import { EvaluationLimit } from "./limit.ts";
 import { readOperand } from "./operand.ts";
 import { isResumable } from "./resumable.ts";
 
-// The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and eliminates tail
-// calls, but is slower. `simple` code still runs directly, and a task is pushed only when a node must wait for the
-// value of a child.
+// An interpreter with an explicit stack (the "machine"), which takes over when code overflows the JavaScript stack. It
+// eliminates tail calls, but is slower. Nodes tagged `simple` still run directly, and a task is pushed only when a
+// node must wait for the value of a child.
 
 /** Evaluates a top-level value on the machine. */
-export function forceDeep(cell: GlobalCell, tasksMax: number): Value {
-  const machine = newMachine(tasksMax);
+export function forceOnExplicitStack(cell: GlobalCell, tasksMax: number): Value {
+  const machine = createMachine(tasksMax);
   force(machine, cell);
   return run(machine);
 }
 
-export function callDeep(fn: Fn, args: readonly Value[], tasksMax: number): Value {
-  const machine = newMachine(tasksMax);
+export function callOnExplicitStack(fn: Fn, args: readonly Value[], tasksMax: number): Value {
+  const machine = createMachine(tasksMax);
   call(machine, fn, args);
   return run(machine);
 }
@@ -46,7 +46,7 @@ type Task =
 
 type SuspendedCode =
   | SuspendedNode<"callee", CodeWithTag<"apply">, undefined>
-  | SuspendedNode<"part", CodeWithTag<"apply" | "combine" | "again">, PartialArguments>
+  | SuspendedNode<"part", CodeWithTag<"apply" | "combine" | "tailCall">, PartialArguments>
   | SuspendedNode<"step", CodeWithTag<"block">, undefined>
   | SuspendedNode<"scrutinee", CodeWithTag<"match">, undefined>
   | SuspendedNode<"guard", CodeWithTag<"match">, MatchAttempt>;
@@ -59,7 +59,7 @@ type SuspendedNode<Tag, Node, State> = {
   readonly tag: Tag;
   readonly code: Node;
   readonly frame: Frame;
-  readonly captured: Captured;
+  readonly captured: CapturedValues;
   readonly index: number;
   readonly state: State;
 };
@@ -76,17 +76,17 @@ type Machine = {
   readonly tasksMax: number;
   next: Code | undefined;
   frame: Frame;
-  captured: Captured;
+  captured: CapturedValues;
   value: Value;
 };
 
-function newMachine(tasksMax: number): Machine {
+function createMachine(tasksMax: number): Machine {
   return {
     tasks: [],
     tasksMax,
     next: undefined,
     frame: [],
-    captured: nothingCaptured,
+    captured: emptyCaptures,
     value: false,
   };
 }
@@ -104,7 +104,7 @@ function run(machine: Machine): Value {
   }
 }
 
-function goTo(machine: Machine, code: Code, frame: Frame, captured: Captured): void {
+function goTo(machine: Machine, code: Code, frame: Frame, captured: CapturedValues): void {
   machine.next = code;
   machine.frame = frame;
   machine.captured = captured;
@@ -127,8 +127,8 @@ function enter(machine: Machine, code: Code): void {
   const { frame, captured } = machine;
   switch (code.tag) {
     case "match":
-      if (code.turn !== undefined)
-        finishIteration(machine, code.turn.lambda, code.run(frame, captured));
+      if (code.loopBody !== undefined)
+        finishIteration(machine, code.loopBody.lambda, code.run(frame, captured));
       else enterMatch(machine, code);
       break;
     case "apply":
@@ -137,16 +137,18 @@ function enter(machine: Machine, code: Code): void {
     case "simple":
       returnValue(machine, code.run(frame, captured));
       break;
-    case "again":
-      if (code.turn !== undefined) finishIteration(machine, code.lambda, code.run(frame, captured));
-      else evaluateParts(machine, code, 0, { fn: undefined, values: newFrame(code.parts.length) });
+    case "tailCall":
+      if (code.loopBody !== undefined)
+        finishIteration(machine, code.lambda, code.run(frame, captured));
+      else
+        evaluateParts(machine, code, 0, { fn: undefined, values: createFrame(code.parts.length) });
       break;
     case "combine":
       evaluateParts(machine, code, 0, { fn: undefined, values: allocateExact(code.parts.length) });
       break;
     case "block":
-      if (code.turn !== undefined)
-        finishIteration(machine, code.turn.lambda, code.run(frame, captured));
+      if (code.loopBody !== undefined)
+        finishIteration(machine, code.loopBody.lambda, code.run(frame, captured));
       else runBlockSteps(machine, code, 0);
       break;
     case "global":
@@ -217,11 +219,14 @@ function resumeCode(machine: Machine, task: SuspendedCode): void {
   }
 }
 
-/** Returns the value of a part that is simple or known already. */
+/**
+ * Returns the value of a child node if it is `simple` or an already evaluated top-level value, and otherwise
+ * `undefined`.
+ */
 function tryGetValue(
   { operand, cell }: CodePart,
   frame: Frame,
-  captured: Captured,
+  captured: CapturedValues,
 ): Value | undefined {
   return operand === undefined ? cell?.value : readOperand(operand, frame, captured);
 }
@@ -230,15 +235,15 @@ function force(machine: Machine, cell: GlobalCell): void {
   if (cell.value !== undefined) {
     returnValue(machine, cell.value);
   } else {
-    const { code, frameSize } = cell.translation();
+    const { code, frameSize } = cell.getTranslation();
     push(machine, { tag: "store", cell });
-    goTo(machine, code, createFrameWith(frameSize, []), nothingCaptured);
+    goTo(machine, code, createFrameWithArgs(frameSize, []), emptyCaptures);
   }
 }
 
 function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
   if (isClosure(fn)) {
-    enterClosure(machine, fn, createFrameWith(fn.closure.lambda.frameSize, args));
+    enterClosure(machine, fn, createFrameWithArgs(fn.closure.lambda.frameSize, args));
   } else if (isResumable(fn)) {
     const resumption = fn.start(...args);
     advanceHostCall(machine, { tag: "host", resumption }, resumption.next());
@@ -250,11 +255,11 @@ function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
 function enterClosure(machine: Machine, { closure }: Closure, frame: Frame): void {
   const { lambda, captured } = closure;
   lambda.step?.();
-  if (lambda.prologue.length > 0) enterPrologue(lambda, frame, captured);
+  if (lambda.prologue.length > 0) runPrologue(lambda, frame, captured);
   goTo(machine, lambda.body, frame, captured);
 }
 
-/** Returns a native function's result, or makes the call that it waits for. */
+/** Returns a native function's result if it has finished, and otherwise starts the call that it yielded. */
 function advanceHostCall(
   machine: Machine,
   task: Task,
@@ -270,22 +275,22 @@ function advanceHostCall(
 
 function apply(machine: Machine, code: CodeWithTag<"apply">, fn: Fn): void {
   const values = isClosure(fn)
-    ? newFrame(fn.closure.lambda.frameSize)
+    ? createFrame(fn.closure.lambda.frameSize)
     : allocateExact(code.parts.length);
   evaluateParts(machine, code, 0, { fn, values });
 }
 
-/** Evaluates the parts from `from` on, then applies or combines them. */
+/** Evaluates the child nodes from `startIndex` onward, then applies the function to their values or combines them. */
 function evaluateParts(
   machine: Machine,
-  code: CodeWithTag<"apply" | "combine" | "again">,
-  from: number,
+  code: CodeWithTag<"apply" | "combine" | "tailCall">,
+  startIndex: number,
   state: PartialArguments,
 ): void {
   const { frame, captured } = machine;
   const { fn, values } = state;
   const parts = code.parts;
-  for (let index = from; index < parts.length; index += 1) {
+  for (let index = startIndex; index < parts.length; index += 1) {
     const part = getChild(parts, index);
     const value = tryGetValue(part, frame, captured);
     if (value === undefined) {
@@ -300,16 +305,16 @@ function evaluateParts(
     else call(machine, fn, asFilled(values));
   } else if (code.tag === "combine") {
     returnValue(machine, code.combine(asFilled(values)));
-  } else if (code.tag === "again") {
+  } else if (code.tag === "tailCall") {
     for (let index = 0; index < parts.length; index += 1)
       frame[getChild(code.slots, index)] = values[index];
-    finishIteration(machine, code.lambda, again);
+    finishIteration(machine, code.lambda, tailCallSentinel);
   }
 }
 
-/** Returns a function's result, or restarts its body on the current frame after `again`. */
+/** Returns a function's result, or restarts its body on the current frame if the result is `tailCallSentinel`. */
 function finishIteration(machine: Machine, lambda: Lambda, result: Value): void {
-  if (result !== again) {
+  if (result !== tailCallSentinel) {
     returnValue(machine, result);
   } else {
     lambda.step?.();
@@ -317,9 +322,9 @@ function finishIteration(machine: Machine, lambda: Lambda, result: Value): void 
   }
 }
 
-function runBlockSteps(machine: Machine, code: CodeWithTag<"block">, from: number): void {
+function runBlockSteps(machine: Machine, code: CodeWithTag<"block">, startIndex: number): void {
   const { frame, captured } = machine;
-  for (let index = from; index < code.steps.length; index += 1) {
+  for (let index = startIndex; index < code.steps.length; index += 1) {
     const { slot, value } = getChild(code.steps, index);
     if (value.tag !== "simple") {
       push(machine, { tag: "step", code, frame, captured, index, state: undefined });
@@ -331,18 +336,18 @@ function runBlockSteps(machine: Machine, code: CodeWithTag<"block">, from: numbe
   machine.next = code.body;
 }
 
-/** Tries the branches starting at `from`, until one is taken or a guard must be evaluated on the machine's stack. */
+/** Tries the branches from `startIndex` onward, until one is taken or a guard must be evaluated on the machine's stack. */
 function tryBranches(
   machine: Machine,
   code: CodeWithTag<"match">,
-  from: number,
+  startIndex: number,
   attempt: MatchAttempt,
 ): void {
   const { frame, captured } = machine;
   const { value } = attempt;
   let { position } = attempt;
   // The loop needs no bound, because type checking ensures that a match is exhaustive.
-  for (let index = from; ; ) {
+  for (let index = startIndex; ; ) {
     const { match, search, guard, body } = getChild(code.branches, index);
     if (search !== undefined) position = search(value, frame, position);
     const matches = search === undefined ? match(value, frame) : position !== undefined;

@@ -1,4 +1,3 @@
-import { expandUnions } from "./alternatives.ts";
 import {
   type Branch,
   type Code,
@@ -11,20 +10,28 @@ import {
   type StaticFacts,
 } from "./code.ts";
 import {
+  buildComparisonBranches,
   buildDecisionTree,
-  buildOrderBranches,
   buildSwitchNode,
+  type DecisionBuildState,
   type DecisionColumn,
-  type DecisionPlan,
   type DecisionRow,
   getKeyedAlternatives,
   isSubjectReused,
   prependColumns,
 } from "./decision.ts";
-import { fillNode, type OrderBranches, orderNode } from "./decision-node.ts";
-import { getConstant, getLeaf, getStaticFacts, runOperand, toOperand, toPart } from "./operand.ts";
+import { type ComparisonBranches, createComparisonNode, createFillNode } from "./decision-node.ts";
+import { expandUnions } from "./expand-unions.ts";
+import {
+  createRunOperand,
+  getConstant,
+  getLeaf,
+  getStaticFacts,
+  toCodePart,
+  toOperand,
+} from "./operand.ts";
 import { createItemMatchers, createMatcher, type SlotPattern } from "./pattern.ts";
-import { createListSearch, isSearch } from "./pattern-list.ts";
+import { canMatchRepeatedly, createListSearch } from "./pattern-list.ts";
 import { createTextSearch } from "./pattern-text.ts";
 
 /** A translated branch whose pattern has not yet been compiled to tests. */
@@ -35,16 +42,16 @@ export type SourceBranch = {
 };
 
 /**
- * Returns the code of a match: a decision tree for direct execution, and a list of branches for the fallback
- * interpreter. `fresh` allocates a slot that neither the patterns nor the guards use.
+ * Returns the code of a match: a decision tree for direct execution, and a list of branches for the explicit-stack
+ * interpreter (machine.ts). `allocateSlot` returns a slot that neither the patterns nor the guards use.
  */
-export function matchCode(
+export function createMatchCode(
   scrutinee: Code,
   branches: readonly SourceBranch[],
-  fresh: () => number,
+  allocateSlot: () => number,
 ): Code {
   const expandedBranches = branches.flatMap(expandBranch);
-  const { operand, test } = buildTree(scrutinee, expandedBranches, { fresh, nodes: 0 });
+  const { operand, test } = buildTree(scrutinee, expandedBranches, { allocateSlot, nodeCount: 0 });
   const { run } = operand;
   const staticFacts: StaticFacts = test === undefined ? {} : { test: { ...test, run } };
   const evaluatedCode = [scrutinee, ...branches.flatMap(({ guard }) => guard ?? [])];
@@ -53,9 +60,9 @@ export function matchCode(
   if (depth !== undefined) return { tag: "simple", run, depth, ...staticFacts };
   return {
     tag: "match",
-    scrutinee: toPart(scrutinee),
+    scrutinee: toCodePart(scrutinee),
     branches: expandedBranches.map(toBranch),
-    turn: getLoopBody(evaluatedCode, bodies),
+    loopBody: getLoopBody(evaluatedCode, bodies),
     run,
     ...staticFacts,
   };
@@ -70,59 +77,70 @@ function toBranch({ pattern, guard, body }: SourceBranch): Branch {
   return {
     match: createMatcher(pattern),
     search: guard && createSearch(pattern),
-    guard: guard && toPart(guard),
+    guard: guard && toCodePart(guard),
     body,
   };
 }
 
-/** Returns a search if lengthening the pattern's first glob can give another match. */
+/**
+ * Returns a function that enumerates the matches of a pattern, if lengthening its first glob (such as `*xs`) can give
+ * another match.
+ */
 function createSearch(pattern: SlotPattern): MatchSearch | undefined {
-  if (pattern.tag === "list" && isSearch(pattern.parts)) {
+  if (pattern.tag === "list" && canMatchRepeatedly(pattern.parts)) {
     return createListSearch(createItemMatchers(pattern.parts));
   }
-  return pattern.tag === "text" && isSearch(pattern.parts)
+  return pattern.tag === "text" && canMatchRepeatedly(pattern.parts)
     ? createTextSearch(pattern.parts)
     : undefined;
 }
 
 /** `test` is present when the match only turns a comparison of two Ints into a Bool. */
-type Tree = { readonly operand: Operand; readonly test?: Omit<Condition, "run"> | undefined };
+type MatchTree = { readonly operand: Operand; readonly test?: Omit<Condition, "run"> | undefined };
 
-const noBranch: Operand = runOperand(() => {
+const noBranch: Operand = createRunOperand(() => {
   // Unreachable: type checking ensures that a match is exhaustive.
   throw new Error("no branch of a match takes its value");
 });
 
-function buildTree(scrutinee: Code, branches: readonly SourceBranch[], plan: DecisionPlan): Tree {
+function buildTree(
+  scrutinee: Code,
+  branches: readonly SourceBranch[],
+  buildState: DecisionBuildState,
+): MatchTree {
   const fields = getUnboxedFields(scrutinee, branches);
-  if (fields !== undefined) return { operand: buildFieldsTree(fields, branches, plan) };
+  if (fields !== undefined) return { operand: buildFieldsTree(fields, branches, buildState) };
   const leaf = getLeaf(scrutinee);
   const isInSlot = leaf?.from === "slot";
-  const slot = isInSlot ? leaf.index : plan.fresh();
+  const slot = isInSlot ? leaf.index : buildState.allocateSlot();
   const rows = branches.map((branch) => toRow(branch, slot));
   const scrutineeOperand = toOperand(scrutinee);
   const column = findFirstKeyedColumn(rows);
   if (column === undefined) {
-    const operand = buildDecisionTree(rows, noBranch, plan);
+    const operand = buildDecisionTree(rows, noBranch, buildState);
     return {
-      operand: isInSlot ? operand : fillNode([{ slot, operand: scrutineeOperand }], operand),
+      operand: isInSlot ? operand : createFillNode([{ slot, operand: scrutineeOperand }], operand),
     };
   }
-  const keep = isInSlot || !isSubjectReused(rows, slot) ? undefined : slot;
+  const storeSlot = isInSlot || !isSubjectReused(rows, slot) ? undefined : slot;
   const { comparison, test } = getStaticFacts(scrutinee);
-  if (keep === undefined && comparison !== undefined && !isSubjectReused(rows, slot)) {
-    const orderBranches = buildOrderBranches(rows, { column, fail: noBranch, plan });
+  if (storeSlot === undefined && comparison !== undefined && !isSubjectReused(rows, slot)) {
+    const comparisonBranches = buildComparisonBranches(rows, {
+      column,
+      fail: noBranch,
+      plan: buildState,
+    });
     return {
-      operand: orderNode(comparison, orderBranches),
-      test: toOrderCondition(comparison, orderBranches),
+      operand: createComparisonNode(comparison, comparisonBranches),
+      test: toComparisonCondition(comparison, comparisonBranches),
     };
   }
-  const condition = keep === undefined ? test : undefined;
+  const condition = storeSlot === undefined ? test : undefined;
   return {
     operand: buildSwitchNode(
       rows,
-      { on: scrutineeOperand, keep, condition },
-      { column, fail: noBranch, plan },
+      { operand: scrutineeOperand, storeSlot, condition },
+      { column, fail: noBranch, plan: buildState },
     ),
   };
 }
@@ -138,10 +156,13 @@ function toRow({ pattern, guard, body }: SourceBranch, slot: number): DecisionRo
   return prependColumns({ columns: [], moves: [], search, guard, body }, [{ slot, pattern }]);
 }
 
-function toOrderCondition(comparison: Comparison, orderBranches: OrderBranches): Tree["test"] {
-  const onLess = getConstant(orderBranches.onLess);
-  const onEqual = getConstant(orderBranches.onEqual);
-  const onGreater = getConstant(orderBranches.onGreater);
+function toComparisonCondition(
+  comparison: Comparison,
+  comparisonBranches: ComparisonBranches,
+): MatchTree["test"] {
+  const onLess = getConstant(comparisonBranches.onLess);
+  const onEqual = getConstant(comparisonBranches.onEqual);
+  const onGreater = getConstant(comparisonBranches.onGreater);
   const areBooleans =
     typeof onLess === "boolean" && typeof onEqual === "boolean" && typeof onGreater === "boolean";
   return areBooleans ? { comparison, onLess, onEqual, onGreater } : undefined;
@@ -161,23 +182,23 @@ function getUnboxedFields(
 function buildFieldsTree(
   fields: readonly Code[],
   branches: readonly SourceBranch[],
-  plan: DecisionPlan,
+  buildState: DecisionBuildState,
 ): Operand {
   const fieldSlots = fields.map((field) => {
     const leaf = getLeaf(field);
     return leaf?.from === "slot"
       ? { slot: leaf.index, operand: undefined }
-      : { slot: plan.fresh(), operand: toOperand(field) };
+      : { slot: buildState.allocateSlot(), operand: toOperand(field) };
   });
   const rows = branches.map(({ pattern, guard, body }) => {
     const row: DecisionRow = { columns: [], moves: [], search: undefined, guard, body };
     if (pattern.tag !== "tagged") return row;
-    const columns = pattern.fields.flatMap((inner, at) => {
-      const slot = fieldSlots[at]?.slot;
+    const columns = pattern.fields.flatMap((inner, index) => {
+      const slot = fieldSlots[index]?.slot;
       return slot === undefined ? [] : [{ slot, pattern: inner }];
     });
     return prependColumns(row, columns);
   });
   const fills = fieldSlots.flatMap(({ slot, operand }) => (operand ? [{ slot, operand }] : []));
-  return fillNode(fills, buildDecisionTree(rows, noBranch, plan));
+  return createFillNode(fills, buildDecisionTree(rows, noBranch, buildState));
 }

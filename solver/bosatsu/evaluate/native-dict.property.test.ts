@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { run } from "../run.testing.ts";
+import { loadTestProgram } from "../run.testing.ts";
 import { predef } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
@@ -8,7 +8,7 @@ import { asData, getField } from "./data.ts";
 
 // Two empty dictionaries: a native one, and one that uses Predef's implementation because its order is not
 // `cmp_String` itself.
-const { evaluation } = run(`pair = (
+const { evaluation } = loadTestProgram(`pair = (
   empty_Dict(string_Order),
   empty_Dict(Order((left, right) -> cmp_String(left, right)))
 )`);
@@ -33,7 +33,7 @@ const key = fc.oneof(
     "e\u0301",
   ),
   fc.string({ maxLength: 2 }),
-  fc.nat({ max: 60 }).map((at) => `k${at}`),
+  fc.nat({ max: 60 }).map((index) => `k${index}`),
 );
 const steps = fc.array(
   fc.oneof(
@@ -68,26 +68,26 @@ test("property: the native dictionary agrees with Predef's implementation for St
 });
 
 test("property: the native dictionary agrees with Predef's implementation for Int keys", () => {
-  const ints = run(`pair = (
+  const ints = loadTestProgram(`pair = (
   empty_Dict(Order(cmp_Int)),
   empty_Dict(Order((left, right) -> cmp_Int(left, right)))
 )`);
   const emptyDicts = asData(ints.value("pair"));
   const callPredef = (name: string, ...args: readonly Value[]): Value =>
     ints.evaluation.call(asFn(ints.evaluation.value(predef, name)), ...args);
-  const anInt = fc.oneof(
+  const intArbitrary = fc.oneof(
     fc.integer({ min: -40, max: 40 }),
     fc.constantFrom(2n ** 60n, -(2n ** 60n)),
   );
   fc.assert(
     fc.property(
-      fc.array(anInt, { maxLength: 80 }),
-      fc.array(anInt, { maxLength: 9 }),
+      fc.array(intArbitrary, { maxLength: 80 }),
+      fc.array(intArbitrary, { maxLength: 9 }),
       (operations, queryKeys) => {
         let [native, reference] = [getField(emptyDicts, 1), getField(emptyDicts, 2)];
-        for (const [at, each] of operations.entries()) {
-          native = callPredef("add_key", native, each, at);
-          reference = callPredef("add_key", reference, each, at);
+        for (const [index, each] of operations.entries()) {
+          native = callPredef("add_key", native, each, index);
+          reference = callPredef("add_key", reference, each, index);
         }
         expect(callPredef("items", native)).toEqual(callPredef("items", reference));
         for (const each of queryKeys) {

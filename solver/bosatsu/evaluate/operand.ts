@@ -1,17 +1,17 @@
 import type { Data, Value } from "../tree/value.ts";
 import {
-  type Captured,
+  type CapturedValues,
   type Code,
   type CodePart,
   type Comparison,
   type Condition,
   type Frame,
-  type Leaf,
+  type InlineLeaf,
   type Operand,
-  type Run,
+  type RunFn,
   requireFilled,
+  type SlotSum,
   type StaticFacts,
-  type Sum,
 } from "./code.ts";
 import { compare, isSafe } from "./int.ts";
 
@@ -25,7 +25,7 @@ const fromConstant = 3;
 const fromCell = 4;
 const fromSum = 5;
 
-export function readOperand(operand: Operand, frame: Frame, captured: Captured): Value {
+export function readOperand(operand: Operand, frame: Frame, captured: CapturedValues): Value {
   const { kind } = operand;
   if (kind === fromRun) return operand.run(frame, captured);
   let value: Value | undefined;
@@ -38,10 +38,10 @@ export function readOperand(operand: Operand, frame: Frame, captured: Captured):
 }
 
 /** Returns a sum if its operands and result are safe integers. */
-function evaluateSafeSum(sum: Sum | undefined, frame: Frame): number | undefined {
+function evaluateSafeSum(sum: SlotSum | undefined, frame: Frame): number | undefined {
   if (sum === undefined) return undefined;
   const left = frame[sum.slot];
-  const right = sum.other === -1 ? sum.amount : frame[sum.other];
+  const right = sum.rightSlot === -1 ? sum.constant : frame[sum.rightSlot];
   if (typeof left !== "number" || typeof right !== "number") return undefined;
   const total = sum.sign === 1 ? left + right : left - right;
   return isSafe(total) ? total : undefined;
@@ -50,14 +50,17 @@ function evaluateSafeSum(sum: Sum | undefined, frame: Frame): number | undefined
 /** Recognizes an operand of the form slot plus constant. */
 export function matchIncrement({
   sum,
-}: Operand): { readonly slot: number; readonly by: number } | undefined {
-  if (sum === undefined || sum.other !== -1) return undefined;
-  return { slot: sum.slot, by: sum.sign * sum.amount };
+}: Operand): { readonly slot: number; readonly delta: number } | undefined {
+  if (sum === undefined || sum.rightSlot !== -1) return undefined;
+  return { slot: sum.slot, delta: sum.sign * sum.constant };
 }
 
-/** Returns an operand. All are made here, so that they have one shape, which `readOperand` depends on for its speed. */
-function createOperand(kind: Operand["kind"], run: Run, from: Partial<Operand> = {}): Operand {
-  const { index = 0, value = false, cell, sum } = from;
+/**
+ * Creates an operand. All operands are created here so that they share one object shape, which keeps `readOperand`
+ * fast.
+ */
+function createOperand(kind: Operand["kind"], run: RunFn, fields: Partial<Operand> = {}): Operand {
+  const { index = 0, value = false, cell, sum } = fields;
   return { kind, index, value, cell, sum, run };
 }
 
@@ -76,11 +79,11 @@ export function toOperand(code: Code): Operand {
     case "sum":
       return createOperand(fromSum, run, leaf);
     default:
-      return runOperand(run);
+      return createRunOperand(run);
   }
 }
 
-export function toPart(code: Code): CodePart {
+export function toCodePart(code: Code): CodePart {
   return {
     code,
     operand: code.tag === "simple" ? toOperand(code) : undefined,
@@ -88,7 +91,7 @@ export function toPart(code: Code): CodePart {
   };
 }
 
-export function getLeaf(code: Code): Leaf | undefined {
+export function getLeaf(code: Code): InlineLeaf | undefined {
   return code.tag === "simple" ? code.leaf : undefined;
 }
 
@@ -100,12 +103,12 @@ export function getConstant({ kind, value }: Operand): Value | undefined {
   return kind === fromConstant ? value : undefined;
 }
 
-export function runOperand(run: Run): Operand {
+export function createRunOperand(run: RunFn): Operand {
   return createOperand(fromRun, run);
 }
 
-export function slotOperand(index: number): Operand {
-  const run: Run = (frame) => requireFilled(frame[index], index);
+export function createSlotOperand(index: number): Operand {
+  const run: RunFn = (frame) => requireFilled(frame[index], index);
   return createOperand(fromSlot, run, { index });
 }
 
@@ -116,7 +119,7 @@ export function createComparison(left: Operand, right: Operand): Comparison {
     left,
     right,
     slot: isSlotAndConstant ? left.index : -1,
-    amount: isSlotAndConstant ? Number(right.value) : 0,
+    constant: isSlotAndConstant ? Number(right.value) : 0,
   };
 }
 
@@ -124,16 +127,16 @@ export function createComparison(left: Operand, right: Operand): Comparison {
 export function evaluateComparison(
   comparison: Comparison,
   frame: Frame,
-  captured: Captured,
+  captured: CapturedValues,
 ): number {
   const { left, right, slot } = comparison;
   if (slot !== -1) {
     const value = frame[slot];
-    if (typeof value === "number") return value - comparison.amount;
+    if (typeof value === "number") return value - comparison.constant;
   }
   const a = readOperand(left, frame, captured);
   const b = readOperand(right, frame, captured);
-  // Both are safe integers, so that the difference is never rounded to zero.
+  // If both are numbers, they are safe integers, so a nonzero difference is never rounded to zero.
   return typeof a === "number" && typeof b === "number" ? a - b : compareExactly(a, b);
 }
 
@@ -155,7 +158,11 @@ export function toCondition(code: Code): Condition {
   );
 }
 
-export function evaluateCondition(test: Condition, frame: Frame, captured: Captured): boolean {
+export function evaluateCondition(
+  test: Condition,
+  frame: Frame,
+  captured: CapturedValues,
+): boolean {
   const { comparison } = test;
   if (comparison === undefined) return test.run(frame, captured) === true;
   const order = evaluateComparison(comparison, frame, captured);

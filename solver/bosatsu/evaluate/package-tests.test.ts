@@ -1,27 +1,30 @@
 import { expect, test } from "vitest";
 import { compile } from "../compile.ts";
 import type { Value } from "../tree/value.ts";
-import { libraryExternals } from "./externals.ts";
-import { type TestedPackage, testPackage } from "./package-tests.ts";
+import { createLibraryExternals } from "./externals.ts";
+import { type PackageTestOutcome, testPackage } from "./package-tests.ts";
 import { flattenTest } from "./test-lines.ts";
 
 const silentHost = { write: () => undefined, read: () => new Uint8Array(0) };
 
 /** Compiles a package with this body, together with any other packages, and runs its tests. Lints are ignored. */
-function runPackageTests(body: string, ...others: readonly string[]): TestedPackage {
+function runPackageTests(body: string, ...others: readonly string[]): PackageTestOutcome {
   const text = `package Tested\nfrom Bosatsu/Prog import ProgTest, pure, raise_error\n${body}\n`;
-  const sources = [text, ...others].map((each, at) => ({ path: `${at}.bosatsu`, text: each }));
+  const sources = [text, ...others].map((each, index) => ({
+    path: `${index}.bosatsu`,
+    text: each,
+  }));
   const { packages } = compile(sources, { lints: "warn" });
   const checkedPackage = packages.find(({ resolved }) => resolved.name === "Tested");
   if (checkedPackage === undefined) throw new Error(`this does not compile:\n${text}`);
   return testPackage(checkedPackage, packages, {
-    externals: libraryExternals(() => {}),
+    externals: createLibraryExternals(() => {}),
     prog: silentHost,
   });
 }
 
 /** Returns each assertion's message, prefixed with `-` if the assertion failed. */
-function getAssertionMessages(outcome: TestedPackage): readonly string[] {
+function getAssertionMessages(outcome: PackageTestOutcome): readonly string[] {
   if (outcome.tag !== "tested") throw new Error(JSON.stringify(outcome));
   return outcome.lines.flatMap((line) =>
     line.tag === "assertion" ? [`${line.passed ? "" : "-"}${line.message}`] : [],
@@ -57,7 +60,7 @@ test.each([
     'p = ProgTest(args -> pure(Assertion(args matches [], "none")))',
     ["none"],
   ],
-])("the test entry point is %s", (_, body, expected) => {
+])("the value that is run as a package's test is %s", (_, body, expected) => {
   expect(getAssertionMessages(runPackageTests(body))).toEqual(expected);
 });
 
@@ -68,7 +71,7 @@ test("a package without a Test is untested", () => {
 test("a Test defined after a ProgTest is an error, because it would never run", () => {
   const body = 'p = ProgTest(_ -> pure(Assertion(True, "p")))\nt = Assertion(True, "t")';
   expect(runPackageTests(body)).toEqual({
-    tag: "fault",
+    tag: "error",
     package: "Tested",
     message: "the Test t would not run, because it is defined after the ProgTest p",
   });
@@ -88,7 +91,7 @@ struct ProgTest(test_fn: List[String] -> forall err. Prog[err, Test])`;
   ).toEqual(["-Tested::p failed with an uncaught error"]);
 });
 
-test("handles suites nested deeper than JavaScript's stack", () => {
+test("flattenTest handles suites nested deeper than the JavaScript stack allows", () => {
   let nested: Value = [0, true, "innermost"];
   for (let depth = 0; depth < 50_000; depth += 1) nested = [1, "suite", [1, nested, [0]]];
   const lines = flattenTest(nested);
@@ -99,5 +102,5 @@ test("handles suites nested deeper than JavaScript's stack", () => {
 
 test("an oversized number is reported as an error of the run, not a crash", () => {
   const body = 't = Assertion(eq_Int(shift_left_Int(1, 1.shift_left_Int(40)), 0), "huge")';
-  expect(runPackageTests(body)).toMatchObject({ tag: "fault", package: "Tested" });
+  expect(runPackageTests(body)).toMatchObject({ tag: "error", package: "Tested" });
 });

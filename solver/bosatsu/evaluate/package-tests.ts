@@ -11,17 +11,17 @@ import { flattenTest, type TestLine } from "./test-lines.ts";
 import { collectTransitiveImports } from "./transitive-imports.ts";
 
 /** The outcome of a package's tests. */
-export type TestedPackage =
+export type PackageTestOutcome =
   | { readonly tag: "tested"; readonly package: string; readonly lines: readonly TestLine[] }
   | { readonly tag: "untested"; readonly package: string }
   /** The tests could not run to completion. */
-  | { readonly tag: "fault"; readonly package: string; readonly message: string };
+  | { readonly tag: "error"; readonly package: string; readonly message: string };
 
 export type TestHost = {
   readonly externals: Externals;
   readonly prog: ProgHost;
-  /** See `EvaluateOptions`. */
-  readonly deep?: boolean;
+  /** Runs the tests on the explicit-stack interpreter from the start, instead of only after a stack overflow. */
+  readonly useExplicitStack?: boolean;
   /** Records the source positions of assertions, if given. */
   readonly assertionTracker?: AssertionTracker | undefined;
 };
@@ -34,30 +34,30 @@ export function testPackage(
   tested: CheckedPackage,
   packages: readonly CheckedPackage[],
   host: TestHost,
-): TestedPackage {
+): PackageTestOutcome {
   const { name } = tested.resolved;
   const entry = findEntry(tested);
   if (entry.tag === "none") return { tag: "untested", package: name };
-  if (entry.tag === "fault") return { ...entry, package: name };
+  if (entry.tag === "error") return { ...entry, package: name };
   const needed = collectTransitiveImports(packages, name);
   const missing = findMissingExternals(needed, host.externals);
   if (missing.length > 0) {
     const message = `no implementation is available for the external ${missing.join(", ")}`;
-    return { tag: "fault", package: name, message };
+    return { tag: "error", package: name, message };
   }
   try {
     const test = evaluateTestEntry(entry, name, needed, host);
     return { tag: "tested", package: name, lines: flattenTest(test, host.assertionTracker) };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
-    return { tag: "fault", package: name, message: thrown.message };
+    return { tag: "error", package: name, message: thrown.message };
   }
 }
 
 type TestEntry =
   | { readonly tag: "Test" | "ProgTest"; readonly value: string }
   | { readonly tag: "none" }
-  | { readonly tag: "fault"; readonly message: string };
+  | { readonly tag: "error"; readonly message: string };
 
 function findEntry({ resolved, valueTypes }: CheckedPackage): TestEntry {
   const tests = resolved.values.flatMap(({ name: value }) => {
@@ -70,7 +70,7 @@ function findEntry({ resolved, valueTypes }: CheckedPackage): TestEntry {
     return last ?? { tag: "none" };
   }
   const message = `the Test ${last.value} would not run, because it is defined after the ProgTest ${program.value}`;
-  return { tag: "fault", message };
+  return { tag: "error", message };
 }
 
 function getTestKind(type: Type | undefined): "Test" | "ProgTest" | undefined {
@@ -83,9 +83,12 @@ function evaluateTestEntry(
   { tag, value: entry }: Extract<TestEntry, { readonly value: string }>,
   packageName: string,
   needed: readonly CheckedPackage[],
-  { externals, prog, assertionTracker, deep }: TestHost,
+  { externals, prog, assertionTracker, useExplicitStack }: TestHost,
 ): Value {
-  const evaluation = evaluate(needed, externals, { deep, hooks: assertionTracker?.hooks });
+  const evaluation = evaluate(needed, externals, {
+    useExplicitStack,
+    hooks: assertionTracker?.hooks,
+  });
   const value = evaluation.value(packageName, entry);
   if (tag === "Test") return value;
   // A ProgTest holds a function that takes the command-line arguments.

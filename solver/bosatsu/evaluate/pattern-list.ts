@@ -3,15 +3,15 @@ import type { Frame, Matcher, MatchSearch } from "./code.ts";
 import { asData, copyPrefix, getField } from "./data.ts";
 
 /**
- * Matches list patterns. Each glob takes as few items as it can, the leftmost first. Items do not
- * depend on each other, so no backtracking is needed.
+ * Matches list patterns. Each glob (a part such as `*xs`, which matches any number of items) takes as few items as it
+ * can, from left to right. Item patterns do not depend on each other, so no backtracking is needed.
  */
 
 /**
  * A sequence pattern: leading items (`head`), then globs such as `*xs`, each followed by a run of consecutive item
  * patterns. The last run must reach the end of the sequence.
  */
-export type ListParts<Item> = {
+export type SequenceParts<Item> = {
   readonly head: readonly Item[];
   readonly globs: readonly {
     /** `undefined` for `*_`. */
@@ -20,7 +20,7 @@ export type ListParts<Item> = {
   }[];
 };
 
-type Parts = ListParts<Matcher>;
+type Parts = SequenceParts<Matcher>;
 type Glob = Parts["globs"][number];
 
 export function createListMatcher({ head, globs }: Parts): Matcher {
@@ -32,7 +32,7 @@ export function createListMatcher({ head, globs }: Parts): Matcher {
 }
 
 /** Returns whether a failing guard can retry the pattern: it must start with a glob whose length can vary. */
-export function isSearch(parts: ListParts<unknown>): boolean {
+export function canMatchRepeatedly(parts: SequenceParts<unknown>): boolean {
   return parts.head.length === 0 && parts.globs.length > 1;
 }
 
@@ -42,8 +42,8 @@ export function isSearch(parts: ListParts<unknown>): boolean {
  */
 export function createListSearch({ globs }: Parts): MatchSearch {
   const first = getGlob(globs, 0);
-  return (value, frame, last) => {
-    const from = last === undefined ? value : getField(asData(last), 2);
+  return (value, frame, previousPosition) => {
+    const from = previousPosition === undefined ? value : getField(asData(previousPosition), 2);
     const runMatch = findRun(first.run, from, frame);
     if (runMatch === undefined) return undefined;
     bindGlob(first, value, runMatch.cell, frame);
@@ -53,8 +53,8 @@ export function createListSearch({ globs }: Parts): MatchSearch {
 
 function matchGlobsFrom(globs: Parts["globs"], start: number, list: Value, frame: Frame): boolean {
   let cell = list;
-  for (let at = start; at < globs.length - 1; at += 1) {
-    const glob = getGlob(globs, at);
+  for (let index = start; index < globs.length - 1; index += 1) {
+    const glob = getGlob(globs, index);
     const runMatch = findRun(glob.run, cell, frame);
     if (runMatch === undefined) return false;
     bindGlob(glob, cell, runMatch.cell, frame);
@@ -69,12 +69,12 @@ function matchLastGlob(glob: Glob, list: Value, frame: Frame): boolean {
     if (glob.slot !== undefined) frame[glob.slot] = list;
     return true;
   }
-  let ahead: Value | undefined = skip(list, glob.run.length);
-  if (ahead === undefined) return false;
+  let lookahead: Value | undefined = dropItems(list, glob.run.length);
+  if (lookahead === undefined) return false;
   let cell = list;
   for (;;) {
-    ahead = skip(ahead, 1);
-    if (ahead === undefined) break;
+    lookahead = dropItems(lookahead, 1);
+    if (lookahead === undefined) break;
     cell = getField(asData(cell), 2);
   }
   bindGlob(glob, list, cell, frame);
@@ -82,7 +82,7 @@ function matchLastGlob(glob: Glob, list: Value, frame: Frame): boolean {
 }
 
 /** Returns what follows the first `count` items; `undefined` when there are fewer. */
-function skip(list: Value, count: number): Value | undefined {
+function dropItems(list: Value, count: number): Value | undefined {
   let cell = asData(list);
   for (let remaining = count; remaining > 0; remaining -= 1) {
     if (cell[0] === 0) return undefined;
@@ -95,7 +95,10 @@ function bindGlob({ slot }: Glob, from: Value, to: Value, frame: Frame): void {
   if (slot !== undefined) frame[slot] = copyPrefix(from, to, emptyList);
 }
 
-/** Finds the first cell at which the run matches, and the rest after it. */
+/**
+ * Finds the first list cell at which the run of item patterns matches. Returns that cell and the rest of the list
+ * after the run.
+ */
 function findRun(
   run: readonly Matcher[],
   list: Value,
@@ -118,8 +121,8 @@ function matchRunAt(run: readonly Matcher[], list: Value, frame: Frame): Value |
   return cell;
 }
 
-export function getGlob<Item>(globs: readonly Item[], at: number): Item {
-  const glob = globs[at];
-  if (glob === undefined) throw new Error(`no glob ${at} in a pattern of ${globs.length}`);
+export function getGlob<Item>(globs: readonly Item[], index: number): Item {
+  const glob = globs[index];
+  if (glob === undefined) throw new Error(`no glob ${index} in a pattern of ${globs.length}`);
   return glob;
 }

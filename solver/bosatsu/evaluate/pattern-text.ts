@@ -1,17 +1,20 @@
 import type { Frame, Matcher, MatchSearch } from "./code.ts";
 import { asString } from "./hosts/arguments.ts";
-import { getGlob, type ListParts } from "./pattern-list.ts";
-import { findText, occursAt, unitsAt, unitsBefore } from "./text.ts";
+import { getGlob, type SequenceParts } from "./pattern-list.ts";
+import { findText, getUnitCountAt, getUnitCountBefore, isOnCodePointBoundaries } from "./text.ts";
 
-/** Matches string patterns, with the same search as `pattern-list.ts`. */
+/**
+ * Matches string patterns, with the same search as `pattern-list.ts`. A glob (`${name}`) matches any substring, and a
+ * run is the sequence of fixed-length pieces that follows a glob.
+ */
 
 export type TextPiece =
-  /** Never empty. */
+  /** Literal text, which is never empty. */
   | { readonly tag: "text"; readonly text: string; readonly slot?: undefined }
-  /** One code point; no slot for `$.{_}`. */
+  /** Matches one code point. `slot` is undefined for `$.{_}`, which binds nothing. */
   | { readonly tag: "char"; readonly slot: number | undefined };
 
-export type TextParts = ListParts<TextPiece>;
+export type TextParts = SequenceParts<TextPiece>;
 
 type Glob = TextParts["globs"][number];
 
@@ -35,7 +38,7 @@ export function createTextSearch({ globs }: TextParts): MatchSearch {
   return (value, frame, last) => {
     const text = asString(value);
     const subject = { text, frame };
-    const from = typeof last === "number" ? last + unitsAt(text, last) : 0;
+    const from = typeof last === "number" ? last + getUnitCountAt(text, last) : 0;
     const runMatch = findRun(first.run, subject, from);
     if (runMatch === undefined) return undefined;
     bindGlob(first, subject, 0, runMatch.start);
@@ -92,7 +95,7 @@ function findRun(
     const end = matchRunAt(run, subject, start);
     if (end !== -1) return { start, end };
     if (start === text.length) return undefined;
-    start += unitsAt(text, start);
+    start += getUnitCountAt(text, start);
   }
   return undefined;
 }
@@ -101,7 +104,7 @@ function findRun(
 function matchRunAt(run: readonly TextPiece[], subject: Subject, start: number): number {
   let offset = start;
   for (const piece of run) {
-    const units = pieceUnits(piece, subject.text, offset);
+    const units = getMatchedUnitCount(piece, subject.text, offset);
     if (units === 0) return -1;
     bindGlob(piece, subject, offset, offset + units);
     offset += units;
@@ -110,9 +113,10 @@ function matchRunAt(run: readonly TextPiece[], subject: Subject, start: number):
 }
 
 /** Returns the number of code units that the piece matches at `offset`, or 0. */
-function pieceUnits(piece: TextPiece, text: string, offset: number): number {
-  if (piece.tag === "char") return offset < text.length ? unitsAt(text, offset) : 0;
-  const matches = text.startsWith(piece.text, offset) && occursAt(text, piece.text, offset);
+function getMatchedUnitCount(piece: TextPiece, text: string, offset: number): number {
+  if (piece.tag === "char") return offset < text.length ? getUnitCountAt(text, offset) : 0;
+  const matches =
+    text.startsWith(piece.text, offset) && isOnCodePointBoundaries(text, piece.text, offset);
   return matches ? piece.text.length : 0;
 }
 
@@ -122,8 +126,8 @@ function matchRunAtEnd(run: readonly TextPiece[], subject: Subject, from: number
   let offset = text.length;
   for (const piece of run.toReversed()) {
     const end = offset;
-    offset -= piece.tag === "text" ? piece.text.length : unitsBefore(text, offset);
-    if (pieceUnits(piece, text, offset) === 0) return -1;
+    offset -= piece.tag === "text" ? piece.text.length : getUnitCountBefore(text, offset);
+    if (getMatchedUnitCount(piece, text, offset) === 0) return -1;
     bindGlob(piece, subject, offset, end);
   }
   return offset < from ? -1 : offset;

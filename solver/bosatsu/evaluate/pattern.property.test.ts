@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Value } from "../tree/value.ts";
 import type { Code, Frame } from "./code.ts";
 import { listToArray, toList } from "./data.ts";
-import { matchCode } from "./match.ts";
+import { createMatchCode } from "./match.ts";
 import { type SlotPattern, wildcardPattern } from "./pattern.ts";
 
 /**
@@ -48,11 +48,11 @@ function getExpectedSolution<Item>(
   const solutions = findAllSolutions(parts, items);
   const [first] = solutions;
   if (parts[0] !== "glob") return first && guard(first) ? first : undefined;
-  const firstOfEach = solutions.filter(
-    (captures, at) =>
-      solutions.findIndex((other) => other[0]?.length === captures[0]?.length) === at,
+  const firstPerGlobLength = solutions.filter(
+    (captures, index) =>
+      solutions.findIndex((other) => other[0]?.length === captures[0]?.length) === index,
   );
-  return firstOfEach.find(guard);
+  return firstPerGlobLength.find(guard);
 }
 
 const partsArbitrary = <Item>(fixed: fc.Arbitrary<Item>) =>
@@ -65,17 +65,20 @@ const partsArbitrary = <Item>(fixed: fc.Arbitrary<Item>) =>
       ),
       { maxLength: 6 },
     )
-    .map((parts) => parts.filter((part, at) => part !== "glob" || parts[at - 1] !== "glob"));
+    .map((parts) => parts.filter((part, index) => part !== "glob" || parts[index - 1] !== "glob"));
 
 /** A guard that passes occasionally, depending on how many items the parts matched. */
 const guards = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 0, max: 2 }));
 
 function passesGuard<Item>(
   captures: Captures<Item>,
-  [modulus, rest]: readonly [number, number],
+  [modulus, remainder]: readonly [number, number],
 ): boolean {
-  const weight = captures.reduce((sum, each, at) => sum + (at + 1) * each.length * each.length, 0);
-  return weight % modulus === rest % modulus;
+  const weight = captures.reduce(
+    (sum, each, index) => sum + (index + 1) * each.length * each.length,
+    0,
+  );
+  return weight % modulus === remainder % modulus;
 }
 
 /** Matches the pattern with an optional guard. Returns the filled frame, or `undefined` if there is no match. */
@@ -87,7 +90,7 @@ function runPattern(
   const trueBody: Code = { tag: "simple", run: () => true };
   const guardCode: Code | undefined = guard && { tag: "simple", run: (frame) => guard(frame) };
   let lastSlot = 20;
-  const code = matchCode(
+  const code = createMatchCode(
     { tag: "simple", run: () => subject },
     [
       { pattern, guard: guardCode, body: trueBody },
@@ -118,13 +121,13 @@ describe("list patterns", () => {
   }
 
   function readCaptures(parts: readonly PatternPart<number>[], frame: Frame): Captures<Value> {
-    return parts.map((part, at) => {
-      const value = frame[at] ?? -1;
+    return parts.map((part, index) => {
+      const value = frame[index] ?? -1;
       return part === "glob" ? listToArray(value) : [value];
     });
   }
 
-  test("property: list matching agrees with trying every split", () => {
+  test("property: a list pattern binds the same items as a brute-force search", () => {
     fc.assert(
       fc.property(partsArbitrary(item), fc.array(item, { maxLength: 7 }), (parts, items) => {
         const frame = runPattern(toSequencePattern(parts), toList(items), undefined);
@@ -134,7 +137,7 @@ describe("list patterns", () => {
     );
   });
 
-  test("property: a failing guard lengthens only the first glob", () => {
+  test("property: when a guard fails, only the first `*` wildcard of a list pattern is lengthened", () => {
     fc.assert(
       fc.property(
         partsArbitrary(item),
@@ -174,17 +177,17 @@ describe("string patterns", () => {
   }
 
   function readCaptures(parts: readonly PatternPart<string>[], frame: Frame): Captures<string> {
-    return parts.map((part, at) => {
+    return parts.map((part, index) => {
       if (part !== "glob" && part !== "item") return [part.fixed];
-      return [...String(frame[at])];
+      return [...String(frame[index])];
     });
   }
 
-  const aText = fc.array(character, { maxLength: 7 });
+  const textArbitrary = fc.array(character, { maxLength: 7 });
 
-  test("property: string matching agrees with trying every split", () => {
+  test("property: a string pattern binds the same characters as a brute-force search", () => {
     fc.assert(
-      fc.property(partsArbitrary(character), aText, (parts, text) => {
+      fc.property(partsArbitrary(character), textArbitrary, (parts, text) => {
         const frame = runPattern(toSequencePattern(parts), text.join(""), undefined);
         expect(frame && readCaptures(parts, frame)).toEqual(findAllSolutions(parts, text)[0]);
       }),
@@ -192,9 +195,9 @@ describe("string patterns", () => {
     );
   });
 
-  test("property: a failing guard lengthens only the first glob", () => {
+  test("property: when a guard fails, only the first substring wildcard of a string pattern is lengthened", () => {
     fc.assert(
-      fc.property(partsArbitrary(character), aText, guards, (parts, text, guard) => {
+      fc.property(partsArbitrary(character), textArbitrary, guards, (parts, text, guard) => {
         const runGuard = (frame: Frame) => passesGuard(readCaptures(parts, frame), guard);
         const frame = runPattern(toSequencePattern(parts), text.join(""), runGuard);
         const oracle = getExpectedSolution(parts, text, (solution) => passesGuard(solution, guard));

@@ -1,7 +1,7 @@
 import type { Matcher } from "./code.ts";
 import { asData, getField } from "./data.ts";
 import { equalFloat } from "./float.ts";
-import { createListMatcher, type ListParts } from "./pattern-list.ts";
+import { createListMatcher, type SequenceParts } from "./pattern-list.ts";
 import { createTextMatcher, type TextParts } from "./pattern-text.ts";
 
 /** A pattern with its names turned into slots and its constructors into tags. */
@@ -12,14 +12,17 @@ export type SlotPattern =
   | { readonly tag: "literal"; readonly value: number | bigint | string }
   | { readonly tag: "float"; readonly value: number }
   | { readonly tag: "boolean"; readonly value: boolean }
-  /** `siblings` counts the constructors of the type: with one there is nothing to test. */
+  /**
+   * A constructor pattern. `constructorCount` is the number of constructors of its type. If there is only one, the tag
+   * needs no test.
+   */
   | {
       readonly tag: "tagged";
       readonly index: number;
-      readonly siblings: number;
+      readonly constructorCount: number;
       readonly fields: readonly SlotPattern[];
     }
-  | { readonly tag: "list"; readonly parts: ListParts<SlotPattern> }
+  | { readonly tag: "list"; readonly parts: SequenceParts<SlotPattern> }
   | { readonly tag: "text"; readonly parts: TextParts }
   | { readonly tag: "as"; readonly slot: number; readonly pattern: SlotPattern }
   | { readonly tag: "union"; readonly alternatives: readonly SlotPattern[] };
@@ -37,7 +40,7 @@ export function isIrrefutable(pattern: SlotPattern): boolean {
     case "as":
       return isIrrefutable(pattern.pattern);
     case "tagged":
-      return pattern.siblings === 1 && pattern.fields.every(isIrrefutable);
+      return pattern.constructorCount === 1 && pattern.fields.every(isIrrefutable);
     case "union":
       return pattern.alternatives.some(isIrrefutable);
     default:
@@ -62,7 +65,7 @@ export function createMatcher(pattern: SlotPattern): Matcher {
     }
 
     case "tagged":
-      return createTaggedMatcher(pattern.index, pattern.siblings, pattern.fields);
+      return createTaggedMatcher(pattern.index, pattern.constructorCount, pattern.fields);
     case "list":
       return createListMatcher(createItemMatchers(pattern.parts));
     case "text":
@@ -76,7 +79,7 @@ export function createMatcher(pattern: SlotPattern): Matcher {
   }
 }
 
-export function createItemMatchers(parts: ListParts<SlotPattern>): ListParts<Matcher> {
+export function createItemMatchers(parts: SequenceParts<SlotPattern>): SequenceParts<Matcher> {
   return {
     head: parts.head.map(createMatcher),
     globs: parts.globs.map(({ slot, run }) => ({ slot, run: run.map(createMatcher) })),
@@ -99,61 +102,61 @@ function createAsMatcher(slot: number, match: Matcher): Matcher {
 
 function createTaggedMatcher(
   index: number,
-  siblings: number,
+  constructorCount: number,
   fields: readonly SlotPattern[],
 ): Matcher {
   const match = createFieldsMatcher(fields);
-  if (siblings === 1) return match;
+  if (constructorCount === 1) return match;
   return (value, frame) => asData(value)[0] === index && match(value, frame);
 }
 
-type Indexed<Item> = { readonly at: number; readonly target: Item };
+type FieldEntry<Item> = { readonly fieldIndex: number; readonly target: Item };
 
 /**
  * Returns a matcher that binds names before it tests fields. Binding cannot fail, and the bindings of a failed match
  * are never read.
  */
 function createFieldsMatcher(fields: readonly SlotPattern[]): Matcher {
-  const binds: Indexed<number>[] = [];
-  const tests: Indexed<Matcher>[] = [];
+  const binds: FieldEntry<number>[] = [];
+  const tests: FieldEntry<Matcher>[] = [];
   for (const [index, field] of fields.entries()) {
-    const at = index + 1;
-    if (field.tag === "bind") binds.push({ at, target: field.slot });
-    else if (field.tag !== "any") tests.push({ at, target: createMatcher(field) });
+    const fieldIndex = index + 1;
+    if (field.tag === "bind") binds.push({ fieldIndex, target: field.slot });
+    else if (field.tag !== "any") tests.push({ fieldIndex, target: createMatcher(field) });
   }
-  const bind = bindFields(binds);
+  const bind = createFieldBinder(binds);
   if (tests.length === 0) return bind;
   return (value, frame) => {
     bind(value, frame);
     const data = asData(value);
-    for (const { at, target } of tests) {
-      if (!target(getField(data, at), frame)) return false;
+    for (const { fieldIndex, target } of tests) {
+      if (!target(getField(data, fieldIndex), frame)) return false;
     }
     return true;
   };
 }
 
 /** Binds fields to slots. Unrolled for one and two names. */
-function bindFields(binds: readonly Indexed<number>[]): Matcher {
+function createFieldBinder(binds: readonly FieldEntry<number>[]): Matcher {
   const [first, second] = binds;
   if (first === undefined) return matchesAll;
   if (second === undefined) {
     return (value, frame) => {
-      frame[first.target] = asData(value)[first.at];
+      frame[first.target] = asData(value)[first.fieldIndex];
       return true;
     };
   }
   if (binds.length === 2) {
     return (value, frame) => {
       const data = asData(value);
-      frame[first.target] = data[first.at];
-      frame[second.target] = data[second.at];
+      frame[first.target] = data[first.fieldIndex];
+      frame[second.target] = data[second.fieldIndex];
       return true;
     };
   }
   return (value, frame) => {
     const data = asData(value);
-    for (const { at, target } of binds) frame[target] = data[at];
+    for (const { fieldIndex, target } of binds) frame[target] = data[fieldIndex];
     return true;
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { evaluateExpressions, run } from "../run.testing.ts";
+import { evaluateExpressions, loadTestProgram } from "../run.testing.ts";
 
 const bool = [
   ["and(True, False)", "False"],
@@ -121,15 +121,17 @@ backwards = empty_Dict(Order((a, b) -> cmp_Int(b, a)))
 const tables = { bool, int, float, text, list, dict };
 
 for (const [name, rows] of Object.entries(tables)) {
-  describe(name, () => {
+  describe(`Predef's ${name} functions`, () => {
     const expressions = rows.map(([expression]) => expression);
-    const fast = evaluateExpressions(declarations, expressions);
-    const deep = evaluateExpressions(declarations, expressions, { deep: true });
-    test.for(rows.map(([expression, expected], at) => ({ expression, expected, at })))(
-      "$expression -> $expected",
-      ({ expected, at }) => {
-        expect(fast[at]).toBe(expected);
-        expect(deep[at]).toBe(expected);
+    const closureResults = evaluateExpressions(declarations, expressions);
+    const stackMachineResults = evaluateExpressions(declarations, expressions, {
+      useExplicitStack: true,
+    });
+    test.for(rows.map(([expression, expected], index) => ({ expression, expected, index })))(
+      "$expression evaluates to $expected",
+      ({ expected, index }) => {
+        expect(closureResults[index]).toBe(expected);
+        expect(stackMachineResults[index]).toBe(expected);
       },
     );
   });
@@ -138,7 +140,7 @@ for (const [name, rows] of Object.entries(tables)) {
 test("trace prints its prefix and the value once, and returns the value", () => {
   const lines: string[] = [];
   const options = { trace: (line: string) => lines.push(line) };
-  const program = run('v = trace("sum", Some((1, "a", True)))', options);
+  const program = loadTestProgram('v = trace("sum", Some((1, "a", True)))', options);
   expect(lines).toEqual([]);
   expect([program.text("v"), program.text("v")]).toEqual(Array(2).fill('Some((1, "a", True))'));
   expect(lines).toEqual(['sum: #1(#0(1, "a", true))']);
@@ -147,6 +149,6 @@ test("trace prints its prefix and the value once, and returns the value", () => 
 test("trace can print a value nested deeper than the stack", () => {
   const lines: string[] = [];
   const options = { trace: (line: string) => lines.push(line) };
-  run('v = trace("list", range(100000))', options).value("v");
+  loadTestProgram('v = trace("list", range(100000))', options).value("v");
   expect(lines[0]?.endsWith(`#1(99999, #0()${")".repeat(100000)}`)).toBe(true);
 });

@@ -1,6 +1,6 @@
 import { predef } from "../tree/type.ts";
 import { type Externals, type Fn, none, some, type Value } from "../tree/value.ts";
-import { assemble } from "./assemble.ts";
+import { buildText } from "./build-text.ts";
 import { isData, listToArray } from "./data.ts";
 import { compareFloat, equalFloat } from "./float.ts";
 import { asFloat, asString, defineExternals } from "./hosts/arguments.ts";
@@ -10,7 +10,7 @@ import { compareStrings } from "./native-dict.ts";
 import * as text from "./text.ts";
 
 /** Returns the native functions of Predef. `trace` receives one line for each traced value. */
-export function predefExternals(trace: (line: string) => void): Externals {
+export function createPredefExternals(trace: (line: string) => void): Externals {
   const traced = (prefix: Value, value: Value) => {
     trace(`${asString(prefix)}: ${formatUntyped(value)}`);
     return value;
@@ -63,7 +63,7 @@ const floatValues: Readonly<Record<string, Fn>> = {
 const charValues: Readonly<Record<string, Fn>> = {
   char_to_String: (char) => char,
   char_to_Int: (char) => asString(char).codePointAt(0) ?? 0,
-  int_to_Char: (value) => charAt(value),
+  int_to_Char: (value) => codePointToChar(value),
   cmp_Char: (left, right) => text.compareText(asString(left), asString(right)),
   eq_Char: (left, right) => left === right,
 };
@@ -77,30 +77,30 @@ const stringValues: Readonly<Record<string, Fn>> = {
   uncons_String: (value) => {
     const fullText = asString(value);
     if (fullText === "") return none;
-    const units = text.unitsAt(fullText, 0);
+    const units = text.getUnitCountAt(fullText, 0);
     return some([0, fullText.slice(0, units), fullText.slice(units)]);
   },
   tail_or_empty_String: (value) => {
     const fullText = asString(value);
-    return fullText.slice(fullText === "" ? 0 : text.unitsAt(fullText, 0));
+    return fullText.slice(fullText === "" ? 0 : text.getUnitCountAt(fullText, 0));
   },
   partition_String: (value, separator) => {
     const [fullText, part] = [asString(value), asString(separator)];
-    return split(fullText, part, part === "" ? -1 : text.findText(fullText, part, 0));
+    return splitAround(fullText, part, part === "" ? -1 : text.findText(fullText, part, 0));
   },
   rpartition_String: (value, separator) => {
     const [fullText, part] = [asString(value), asString(separator)];
-    return split(fullText, part, part === "" ? -1 : text.findLastText(fullText, part));
+    return splitAround(fullText, part, part === "" ? -1 : text.findLastText(fullText, part));
   },
 };
 
-function split(fullText: string, separator: string, at: number): Value {
-  if (at === -1) return none;
-  return some([0, fullText.slice(0, at), fullText.slice(at + separator.length)]);
+function splitAround(fullText: string, separator: string, index: number): Value {
+  if (index === -1) return none;
+  return some([0, fullText.slice(0, index), fullText.slice(index + separator.length)]);
 }
 
 /** Returns the Char of a code point, or `None` for a surrogate or a number out of range. */
-function charAt(value: Value): Value {
+function codePointToChar(value: Value): Value {
   const isCodePoint = typeof value === "number" && value >= 0 && value <= 0x10ffff;
   const isSurrogate = isCodePoint && value >= 0xd800 && value <= 0xdfff;
   return isCodePoint && !isSurrogate ? some(String.fromCodePoint(value)) : none;
@@ -108,13 +108,13 @@ function charAt(value: Value): Value {
 
 /** Formats a value without knowing its type, so constructors appear as numbers. */
 function formatUntyped(value: Value): string {
-  return assemble({ value }, (part) => expandValue(part.value));
+  return buildText({ value }, (part) => expandValue(part.value));
 }
 
 function expandValue(value: Value): readonly (string | { readonly value: Value })[] {
   if (isData(value)) {
     const [index, ...fields] = value;
-    const inner = fields.flatMap((field, at) => [at === 0 ? "" : ", ", { value: field }]);
+    const inner = fields.flatMap((field, index) => [index === 0 ? "" : ", ", { value: field }]);
     return [`#${index}(`, ...inner, ")"];
   }
   if (typeof value === "string") return [JSON.stringify(value)];

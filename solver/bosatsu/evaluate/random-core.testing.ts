@@ -1,15 +1,18 @@
 import type { CoreBranch, CorePattern, Expr, ExprOf, Guard, Local } from "../tree/core.ts";
 import { predef } from "../tree/type.ts";
 
-/** Building blocks for random programs: choices, types, and core nodes without source locations. */
+/**
+ * Building blocks for random programs: a source of choices, types, and builders for nodes of the core (desugared)
+ * syntax tree. The nodes have no source locations.
+ */
 
-export type Type =
-  | { readonly tag: "int" | "bool" | "text" | "order" }
-  | { readonly tag: "list" | "option"; readonly of: Type }
-  | { readonly tag: "pair"; readonly left: Type; readonly right: Type }
-  | { readonly tag: "fn"; readonly params: readonly Type[]; readonly result: Type };
+export type RandomType =
+  | { readonly tag: "int" | "bool" | "text" | "comparison" }
+  | { readonly tag: "list" | "option"; readonly item: RandomType }
+  | { readonly tag: "pair"; readonly left: RandomType; readonly right: RandomType }
+  | { readonly tag: "fn"; readonly params: readonly RandomType[]; readonly result: RandomType };
 
-export type Variable = { readonly type: Type; readonly reference: Expr };
+export type ScopedVariable = { readonly type: RandomType; readonly reference: Expr };
 
 export type RandomSource = {
   readonly nextInt: (count: number) => number;
@@ -20,14 +23,14 @@ export type RandomSource = {
 };
 
 /**
- * Creates a random source that reads its choices from `tape`. Once the tape is exhausted, it always makes the first
- * choice, which is the simplest.
+ * Creates a random source that reads from `choices`. Once they are exhausted, it always picks the first option, which
+ * is the simplest.
  */
-export function createRandom(tape: readonly number[]): RandomSource {
+export function createRandom(choices: readonly number[]): RandomSource {
   let position = 0;
   let locals = 0;
   const nextInt = (count: number) => {
-    const choice = tape[position] ?? 0;
+    const choice = choices[position] ?? 0;
     position += 1;
     return choice % count;
   };
@@ -49,16 +52,16 @@ export function createRandom(tape: readonly number[]): RandomSource {
 }
 
 export const region = { start: 0, end: 0 };
-export const int: Type = { tag: "int" };
-export const bool: Type = { tag: "bool" };
-export const text: Type = { tag: "text" };
-const order: Type = { tag: "order" };
+export const int: RandomType = { tag: "int" };
+export const bool: RandomType = { tag: "bool" };
+export const text: RandomType = { tag: "text" };
+const comparison: RandomType = { tag: "comparison" };
 
-export function randomType(random: RandomSource, depth: number): Type {
+export function randomType(random: RandomSource, depth: number): RandomType {
   const kind = random.nextInt(depth === 0 ? 4 : 9);
-  if (kind < 4) return random.pick([int, bool, text, order]);
-  if (kind === 4 || kind === 8) return { tag: "list", of: randomType(random, depth - 1) };
-  if (kind === 5) return { tag: "option", of: randomType(random, depth - 1) };
+  if (kind < 4) return random.pick([int, bool, text, comparison]);
+  if (kind === 4 || kind === 8) return { tag: "list", item: randomType(random, depth - 1) };
+  if (kind === 5) return { tag: "option", item: randomType(random, depth - 1) };
   if (kind === 6)
     return {
       tag: "pair",
@@ -69,13 +72,13 @@ export function randomType(random: RandomSource, depth: number): Type {
   return { tag: "fn", params, result: randomType(random, depth - 1) };
 }
 
-export function sameType(left: Type, right: Type): boolean {
+export function isSameRandomType(left: RandomType, right: RandomType): boolean {
   return (
     left === right || (left.tag === right.tag && JSON.stringify(left) === JSON.stringify(right))
   );
 }
 
-export function variable(local: Local, type: Type): Variable {
+export function variable(local: Local, type: RandomType): ScopedVariable {
   return { type, reference: localExpr(local) };
 }
 

@@ -7,16 +7,16 @@ import {
   constructorPattern,
   int,
   intLiteral,
+  isSameRandomType,
   literal,
   localExpr,
   match,
   predefExpr,
   type RandomSource,
+  type RandomType,
   randomType,
   region,
-  sameType,
-  type Type,
-  type Variable,
+  type ScopedVariable,
   variable,
   wildcard,
 } from "./random-core.testing.ts";
@@ -25,18 +25,21 @@ import { randomPattern } from "./random-pattern.testing.ts";
 // Generates random well-typed expressions for the evaluator's property tests.
 
 /** The variables in scope, and the remaining depth of the expression. */
-export type GeneratorContext = { readonly variables: readonly Variable[]; readonly depth: number };
+export type GeneratorContext = {
+  readonly variables: readonly ScopedVariable[];
+  readonly depth: number;
+};
 
 export function randomExpr(
   random: RandomSource,
-  resultType: Type,
+  resultType: RandomType,
   context: GeneratorContext,
 ): Expr {
   if (context.depth === 0) return randomLeaf(random, resultType, context);
   const inner = { ...context, depth: context.depth - 1 };
   const generators: readonly ((
     random: RandomSource,
-    resultType: Type,
+    resultType: RandomType,
     context: GeneratorContext,
   ) => Expr)[] = [
     randomLeaf,
@@ -51,21 +54,25 @@ export function randomExpr(
   return random.pick(generators)(random, resultType, inner);
 }
 
-function randomLeaf(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
-  const candidates = context.variables.filter((each) => sameType(each.type, resultType));
+function randomLeaf(random: RandomSource, resultType: RandomType, context: GeneratorContext): Expr {
+  const candidates = context.variables.filter((each) => isSameRandomType(each.type, resultType));
   // The newest names are those that a pattern or a loop has just bound.
   return candidates.length > 0 && random.nextInt(4) > 0
     ? random.pick(candidates.slice(random.nextInt(2) === 0 ? -2 : 0)).reference
     : randomPlainValue(random, resultType, context);
 }
 
-function randomPlainValue(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+function randomPlainValue(
+  random: RandomSource,
+  resultType: RandomType,
+  context: GeneratorContext,
+): Expr {
   switch (resultType.tag) {
     case "int":
       return intLiteral(random);
     case "bool":
       return constructorExpr(random.pick(["False", "True"]));
-    case "order":
+    case "comparison":
       return constructorExpr(random.pick(["LT", "EQ", "GT"]));
     case "text":
       return textLiteral(random, ["", "a", "ab", "b👋a", "aabb"]);
@@ -74,14 +81,14 @@ function randomPlainValue(random: RandomSource, resultType: Type, context: Gener
         tag: "list",
         items: Array.from({ length: random.nextInt(5) }, () => ({
           tag: "item",
-          value: randomPlainValue(random, resultType.of, context),
+          value: randomPlainValue(random, resultType.item, context),
         })),
         region,
       };
     case "option":
       return random.nextInt(3) === 0
         ? constructorExpr("None")
-        : apply(constructorExpr("Some"), randomPlainValue(random, resultType.of, context));
+        : apply(constructorExpr("Some"), randomPlainValue(random, resultType.item, context));
     case "pair":
       return apply(
         constructorExpr("Tuple2"),
@@ -96,7 +103,7 @@ function randomPlainValue(random: RandomSource, resultType: Type, context: Gener
 /** Generates an expression that constructs or combines values of the type. */
 export function randomConstruction(
   random: RandomSource,
-  resultType: Type,
+  resultType: RandomType,
   context: GeneratorContext,
 ): Expr {
   switch (resultType.tag) {
@@ -114,7 +121,7 @@ export function randomConstruction(
             randomExpr(random, int, context),
           )
         : randomComparison(random, bool, context);
-    case "order":
+    case "comparison":
       return apply(
         predefExpr("cmp_Int"),
         randomExpr(random, int, context),
@@ -128,12 +135,12 @@ export function randomConstruction(
         items: Array.from({ length: random.nextInt(4) }, () =>
           random.nextInt(3) === 0
             ? { tag: "splice", value: randomExpr(random, resultType, context) }
-            : { tag: "item", value: randomExpr(random, resultType.of, context) },
+            : { tag: "item", value: randomExpr(random, resultType.item, context) },
         ),
         region,
       };
     case "option":
-      return apply(constructorExpr("Some"), randomExpr(random, resultType.of, context));
+      return apply(constructorExpr("Some"), randomExpr(random, resultType.item, context));
     case "pair":
       return apply(
         constructorExpr("Tuple2"),
@@ -146,7 +153,11 @@ export function randomConstruction(
 }
 
 /** Generates a match on the comparison of two Ints, in the form that an `if` desugars to. */
-function randomComparison(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+function randomComparison(
+  random: RandomSource,
+  resultType: RandomType,
+  context: GeneratorContext,
+): Expr {
   const scrutinee = apply(
     predefExpr("cmp_Int"),
     randomExpr(random, int, context),
@@ -165,7 +176,7 @@ function randomComparison(random: RandomSource, resultType: Type, context: Gener
 
 function randomLambda(
   random: RandomSource,
-  resultType: Extract<Type, { tag: "fn" }>,
+  resultType: Extract<RandomType, { tag: "fn" }>,
   context: GeneratorContext,
 ): Expr {
   const params = resultType.params.map((param) => ({ local: random.newLocal(), type: param }));
@@ -181,12 +192,12 @@ function randomLambda(
   };
 }
 
-function randomCall(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+function randomCall(random: RandomSource, resultType: RandomType, context: GeneratorContext): Expr {
   const candidates = context.variables.flatMap(({ type: fn, reference }) =>
-    fn.tag === "fn" && sameType(fn.result, resultType) ? { fn, mention: reference } : [],
+    fn.tag === "fn" && isSameRandomType(fn.result, resultType) ? { fn, reference } : [],
   );
   if (candidates.length > 0 && random.nextInt(3) > 0) {
-    const { fn, mention: reference } = random.pick(candidates);
+    const { fn, reference } = random.pick(candidates);
     return apply(reference, ...fn.params.map((param) => randomExpr(random, param, context)));
   }
   const params = Array.from({ length: 1 + random.nextInt(5) }, () => randomType(random, 1));
@@ -194,7 +205,11 @@ function randomCall(random: RandomSource, resultType: Type, context: GeneratorCo
   return apply(fn, ...params.map((param) => randomExpr(random, param, context)));
 }
 
-function randomBlock(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+function randomBlock(
+  random: RandomSource,
+  resultType: RandomType,
+  context: GeneratorContext,
+): Expr {
   const bindings = [];
   let { variables } = context;
   for (let count = 1 + random.nextInt(3); count > 0; count -= 1) {
@@ -213,18 +228,18 @@ function randomBlock(random: RandomSource, resultType: Type, context: GeneratorC
 }
 
 /** Generates a def that counts down from a small number. Recursive calls may appear anywhere in it. */
-function randomLoop(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
-  const [go, count, sum] = [random.newLocal(), random.newLocal(), random.newLocal()];
+function randomLoop(random: RandomSource, resultType: RandomType, context: GeneratorContext): Expr {
+  const [loopFunction, count, sum] = [random.newLocal(), random.newLocal(), random.newLocal()];
   const loopVariables = [...context.variables, variable(count, int), variable(sum, resultType)];
   const decremented = apply(predefExpr("sub"), localExpr(count), literal(1n));
   const step = random.newLocal();
   const self: Expr = {
     tag: "lambda",
     params: [{ local: step, type: undefined }],
-    body: apply(localExpr(go), decremented, localExpr(step)),
+    body: apply(localExpr(loopFunction), decremented, localExpr(step)),
     region,
   };
-  const selfVariable: Variable = {
+  const selfVariable: ScopedVariable = {
     type: { tag: "fn", params: [resultType], result: resultType },
     reference: self,
   };
@@ -233,7 +248,8 @@ function randomLoop(random: RandomSource, resultType: Type, context: GeneratorCo
     depth: Math.min(context.depth, 2),
   };
   const next = randomExpr(random, resultType, innerContext);
-  const recursiveBranch = random.nextInt(2) === 0 ? apply(localExpr(go), decremented, next) : next;
+  const recursiveBranch =
+    random.nextInt(2) === 0 ? apply(localExpr(loopFunction), decremented, next) : next;
   const isPositive = match(apply(predefExpr("cmp_Int"), localExpr(count), literal(0n)), [
     branch(constructorPattern("GT"), undefined, constructorExpr("True")),
     branch(wildcard, undefined, constructorExpr("False")),
@@ -250,9 +266,9 @@ function randomLoop(random: RandomSource, resultType: Type, context: GeneratorCo
   const value: Expr = { tag: "lambda", params, body, region };
   return {
     tag: "block",
-    bindings: [{ local: go, value, recursive: true, def: true, region }],
+    bindings: [{ local: loopFunction, value, recursive: true, def: true, region }],
     body: apply(
-      localExpr(go),
+      localExpr(loopFunction),
       literal(BigInt(random.nextInt(3))),
       randomExpr(random, resultType, context),
     ),
@@ -261,16 +277,16 @@ function randomLoop(random: RandomSource, resultType: Type, context: GeneratorCo
 }
 
 /** Types on which a pattern can match in several ways. */
-const searchableTypes: readonly Type[] = [
-  { tag: "list", of: int },
-  { tag: "option", of: { tag: "pair", left: int, right: int } },
-  { tag: "pair", left: { tag: "list", of: int }, right: { tag: "pair", left: int, right: int } },
+const searchableTypes: readonly RandomType[] = [
+  { tag: "list", item: int },
+  { tag: "option", item: { tag: "pair", left: int, right: int } },
+  { tag: "pair", left: { tag: "list", item: int }, right: { tag: "pair", left: int, right: int } },
   { tag: "text" },
 ];
 
 export function randomMatch(
   random: RandomSource,
-  resultType: Type,
+  resultType: RandomType,
   context: GeneratorContext,
 ): Expr {
   if (random.nextInt(4) === 0) return randomComparison(random, resultType, context);
@@ -298,7 +314,7 @@ export function randomMatch(
 function randomGuard(
   random: RandomSource,
   context: GeneratorContext,
-): { guard: Guard; variables: readonly Variable[] } {
+): { guard: Guard; variables: readonly ScopedVariable[] } {
   const shallowContext = { ...context, depth: Math.min(context.depth, 2) };
   if (random.nextInt(3) < 2) {
     const condition =

@@ -2,12 +2,12 @@ import type { CoreListItem, CorePattern, CoreStringPart } from "../tree/core.ts"
 import {
   constructorPattern,
   intLiteral,
+  isSameRandomType,
   type RandomSource,
+  type RandomType,
   region,
-  sameType,
-  type Type,
+  type ScopedVariable,
   text,
-  type Variable,
   variable,
   wildcard,
 } from "./random-core.testing.ts";
@@ -17,10 +17,14 @@ import {
 /** A pattern with the names that it binds. */
 export type GeneratedPattern = {
   readonly pattern: CorePattern;
-  readonly variables: readonly Variable[];
+  readonly variables: readonly ScopedVariable[];
 };
 
-export function randomPattern(random: RandomSource, type: Type, depth: number): GeneratedPattern {
+export function randomPattern(
+  random: RandomSource,
+  type: RandomType,
+  depth: number,
+): GeneratedPattern {
   const choice = random.nextInt(depth === 0 ? 2 : 8);
   if (choice === 0) return { pattern: wildcard, variables: [] };
   if (choice === 1) return bindPattern(random, type);
@@ -34,20 +38,23 @@ export function randomPattern(random: RandomSource, type: Type, depth: number): 
   return isUnion ? randomUnion(random, type, depth) : randomStructuralPattern(random, type, depth);
 }
 
-function bindPattern(random: RandomSource, type: Type): GeneratedPattern {
+function bindPattern(random: RandomSource, type: RandomType): GeneratedPattern {
   const local = random.newLocal();
   return { pattern: { tag: "bind", local, region }, variables: [variable(local, type)] };
 }
 
 /** Generates a union whose alternatives bind no names or, for a pair, bind one name in either position. */
-function randomUnion(random: RandomSource, type: Type, depth: number): GeneratedPattern {
-  if (type.tag === "pair" && sameType(type.left, type.right)) {
+function randomUnion(random: RandomSource, type: RandomType, depth: number): GeneratedPattern {
+  if (type.tag === "pair" && isSameRandomType(type.left, type.right)) {
     const binding = bindPattern(random, type.left);
-    const sides = [
+    const alternativePatterns = [
       [binding.pattern, wildcard],
       [wildcard, binding.pattern],
     ].map((args) => constructorPattern("Tuple2", ...args));
-    return { pattern: { tag: "union", alternatives: sides, region }, variables: binding.variables };
+    return {
+      pattern: { tag: "union", alternatives: alternativePatterns, region },
+      variables: binding.variables,
+    };
   }
   const alternatives = Array.from({ length: 2 }, () =>
     withoutNames(randomPattern(random, type, depth - 1).pattern),
@@ -57,7 +64,7 @@ function randomUnion(random: RandomSource, type: Type, depth: number): Generated
 
 function randomStructuralPattern(
   random: RandomSource,
-  type: Type,
+  type: RandomType,
   depth: number,
 ): GeneratedPattern {
   switch (type.tag) {
@@ -65,7 +72,7 @@ function randomStructuralPattern(
       return { pattern: intLiteral(random), variables: [] };
     case "bool":
       return { pattern: constructorPattern(random.pick(["False", "True"])), variables: [] };
-    case "order":
+    case "comparison":
       return { pattern: constructorPattern(random.pick(["LT", "EQ", "GT"])), variables: [] };
     case "text":
       return textPattern(random);
@@ -73,7 +80,7 @@ function randomStructuralPattern(
       return listPattern(random, type, depth);
     case "option": {
       if (random.nextInt(3) === 0) return { pattern: constructorPattern("None"), variables: [] };
-      const { pattern, variables } = randomPattern(random, type.of, depth - 1);
+      const { pattern, variables } = randomPattern(random, type.item, depth - 1);
       return { pattern: constructorPattern("Some", pattern), variables };
     }
     case "pair": {
@@ -93,11 +100,11 @@ function randomStructuralPattern(
 
 function listPattern(
   random: RandomSource,
-  list: Type & { readonly tag: "list" | "option" },
+  list: RandomType & { readonly tag: "list" | "option" },
   depth: number,
 ): GeneratedPattern {
   const items: CoreListItem[] = [];
-  const variables: Variable[] = [];
+  const variables: ScopedVariable[] = [];
   for (let count = random.nextInt(6); count > 0; count -= 1) {
     const last = items.at(-1);
     if (last?.tag !== "glob" && !wouldMakeGlobsAdjacent(items) && random.nextInt(2) === 0) {
@@ -105,7 +112,7 @@ function listPattern(
       items.push({ tag: "glob", local, region });
       if (local !== undefined) variables.push(variable(local, list));
     } else {
-      const generated = randomPattern(random, list.of, depth - 1);
+      const generated = randomPattern(random, list.item, depth - 1);
       items.push({ tag: "item", pattern: generated.pattern });
       variables.push(...generated.variables);
     }
@@ -115,7 +122,7 @@ function listPattern(
 
 function textPattern(random: RandomSource): GeneratedPattern {
   const parts: CoreStringPart[] = [];
-  const variables: Variable[] = [];
+  const variables: ScopedVariable[] = [];
   for (let count = random.nextInt(5); count > 0; count -= 1) {
     const isAfterGlob = parts.at(-1)?.tag === "glob";
     const tag = isAfterGlob ? "text" : random.pick(["text", "glob", "char"] as const);
@@ -129,12 +136,15 @@ function textPattern(random: RandomSource): GeneratedPattern {
   }
   return { pattern: { tag: "string", parts, region }, variables };
 }
-/** Detects two globs with only `_` between them, the first unnamed, which would count as adjacent. */
+/**
+ * Returns whether only `_` items follow the last glob (such as `*xs`). A further glob would then count as adjacent to
+ * it.
+ */
 function wouldMakeGlobsAdjacent(items: readonly CoreListItem[]): boolean {
-  const at = items.findLastIndex(({ tag }) => tag === "glob");
-  const between = items.slice(at + 1);
+  const globIndex = items.findLastIndex(({ tag }) => tag === "glob");
+  const between = items.slice(globIndex + 1);
   const isAny = (item: CoreListItem) => item.tag === "item" && item.pattern.tag === "wildcard";
-  return at !== -1 && between.every(isAny);
+  return globIndex !== -1 && between.every(isAny);
 }
 
 function withoutNames(pattern: CorePattern): CorePattern {

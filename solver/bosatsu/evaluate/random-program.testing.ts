@@ -6,11 +6,11 @@ import {
   createRandom,
   int,
   type RandomSource,
+  type RandomType,
   randomType,
   region,
-  type Type,
+  type ScopedVariable,
   text,
-  type Variable,
 } from "./random-core.testing.ts";
 import { randomConstruction, randomExpr, randomMatch } from "./random-expr.testing.ts";
 
@@ -19,37 +19,37 @@ import { randomConstruction, randomExpr, randomMatch } from "./random-expr.testi
 export const randomPackage = "Test/Random";
 
 /**
- * Short functions `f0` to `f2`, then values `v0` to `v2`. Each may refer to earlier ones. They reuse each other's
- * local ids, since any of them could come from another package.
+ * A package with short functions `f0` to `f2`, followed by values `v0` to `v2`. Each definition may refer to earlier
+ * ones. The definitions reuse the same ids for their locals, as definitions from different packages would.
  */
 export const randomProgram: fc.Arbitrary<CheckedPackage> = fc
   .array(fc.nat({ max: 999 }), { minLength: 20, maxLength: 800, size: "max" })
   .map(buildProgram);
 
-function buildProgram(tape: readonly number[]): CheckedPackage {
-  const random = createRandom(tape);
+function buildProgram(choices: readonly number[]): CheckedPackage {
+  const random = createRandom(choices);
   const values: TopLevel[] = [];
-  let variables: readonly Variable[] = [];
-  const define = (name: string, type: Type, value: Expr): void => {
+  let variables: readonly ScopedVariable[] = [];
+  const define = (name: string, type: RandomType, value: Expr): void => {
     values.push(topLevel(name, value));
     const reference: Expr = { tag: "global", package: randomPackage, name, written: name, region };
     variables = [...variables, { type, reference }];
     random.resetLocalIds();
   };
-  for (let at = 0; at < 3; at += 1) {
+  for (let index = 0; index < 3; index += 1) {
     const type = shortFunctionType(random);
-    define(`f${at}`, type, randomConstruction(random, type, { variables, depth: 2 }));
+    define(`f${index}`, type, randomConstruction(random, type, { variables, depth: 2 }));
   }
-  for (let at = 0; at < 3; at += 1) {
+  for (let index = 0; index < 3; index += 1) {
     // Functions cannot be compared.
     const type =
-      at === 1
+      index === 1
         ? randomType(random, 2)
-        : random.pick([int, { tag: "list", of: int }, text] as const);
+        : random.pick([int, { tag: "list", item: int }, text] as const);
     define(
-      `v${at}`,
+      `v${index}`,
       type,
-      (at === 2 ? randomMatch : randomExpr)(random, type, { variables, depth: 4 }),
+      (index === 2 ? randomMatch : randomExpr)(random, type, { variables, depth: 4 }),
     );
   }
   return {
@@ -71,9 +71,9 @@ function buildProgram(tape: readonly number[]): CheckedPackage {
   };
 }
 
-function shortFunctionType(random: RandomSource): Type {
+function shortFunctionType(random: RandomSource): RandomType {
   const params = Array.from({ length: 1 + random.nextInt(4) }, () => randomType(random, 1));
-  const result = random.pick([int, int, bool, text, { tag: "list", of: int }] as const);
+  const result = random.pick([int, int, bool, text, { tag: "list", item: int }] as const);
   return { tag: "fn", params, result };
 }
 

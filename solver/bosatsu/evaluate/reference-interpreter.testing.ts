@@ -28,7 +28,7 @@ export function interpretNaively(
   const cache = new Map<string, Value>();
   const global: Context["global"] = (packageName, name) => {
     const key = `${packageName}::${name}`;
-    const value = cache.get(key) ?? topLevel(packageName, name);
+    const value = cache.get(key) ?? evaluateTopLevel(packageName, name);
     cache.set(key, value);
     return value;
   };
@@ -42,7 +42,7 @@ export function interpretNaively(
         constructors.find((each) => each.package === ref.package && each.name === ref.name),
       ),
   };
-  function topLevel(packageName: string, name: string): Value {
+  function evaluateTopLevel(packageName: string, name: string): Value {
     const external = externals.get(packageName)?.get(name);
     if (external?.tag === "plain") return external.value;
     const owner = packages.find(({ resolved }) => resolved.name === packageName);
@@ -81,7 +81,7 @@ function evaluateExpr(expr: Expr, env: Env, context: Context): Value {
     case "lambda":
       return (...args) => {
         const inner = expr.params.map(
-          ({ local }, at) => [local.id, requireDefined(args[at])] as const,
+          ({ local }, index) => [local.id, requireDefined(args[index])] as const,
         );
         return evaluateExpr(expr.body, new Map([...env, ...inner]), context);
       };
@@ -118,13 +118,16 @@ function evaluateMatch(
 ): Value {
   const { context } = matchContext;
   for (const { pattern, guard, body } of branches) {
-    const env = first(matchBranch(pattern, guard, value, matchContext));
+    const env = takeFirst(matchBranch(pattern, guard, value, matchContext));
     if (env !== undefined) return evaluateExpr(body, env, context);
   }
   throw new Error("no branch fits");
 }
 
-/** With a guard, every match is tried. A search has one match for each length of its first glob. */
+/**
+ * Yields the environment of each match of a branch that passes its guard. A pattern that starts with a glob (such as
+ * `*xs`) has one match for each length of that glob.
+ */
 function* matchBranch(
   pattern: CorePattern,
   guard: Guard | undefined,
@@ -157,8 +160,8 @@ function searchPattern(
 ): Env[] | undefined {
   const [items, values] = toSequence(pattern, value, matchContext);
   const [glob, ...rest] = items;
-  if (glob?.glob !== true || !rest.some((each) => each.glob)) return undefined;
-  // In a list, `*_, _` is equivalent to `_, *_`. That starts with an item, so it is not a search.
+  if (glob?.isGlob !== true || !rest.some((each) => each.isGlob)) return undefined;
+  // In a list, `*_, _` is equivalent to `_, *_`. That pattern starts with an item, so it has only one match.
   if (glob.local === undefined && rest[0]?.isAny === true && pattern.tag === "list")
     return undefined;
   return values.flatMap((_, size) => {
@@ -166,7 +169,7 @@ function searchPattern(
       ...matchContext,
       env: withBinding(matchContext.env, glob.local, glob.join(values.slice(0, size))),
     };
-    return first(matchParts(rest, values.slice(size), after)) ?? [];
+    return takeFirst(matchParts(rest, values.slice(size), after)) ?? [];
   });
 }
 
@@ -192,7 +195,7 @@ function* matchPattern(
       if (typeName === "Bool" ? value !== (index === 1) : !isData(value) || value[0] !== index)
         break;
       const fields = isData(value) ? value.slice(1) : [];
-      yield* matchParts(pattern.args.map(itemPart), fields, matchContext);
+      yield* matchParts(pattern.args.map(createItemPart), fields, matchContext);
       break;
     }
     case "list":
@@ -221,17 +224,17 @@ function* matchSequence(
 ): Generator<Env> {
   const [parts, values] = toSequence(pattern, value, matchContext);
   const matches = matchParts(parts, values, matchContext);
-  const glob = parts.findIndex((part) => part.glob);
+  const glob = parts.findIndex((part) => part.isGlob);
   if (glob === -1 || glob === parts.length - 1) {
     yield* matches;
   } else {
-    const firstMatch = first(matches);
+    const firstMatch = takeFirst(matches);
     if (firstMatch !== undefined) yield firstMatch;
   }
 }
 
 type SequencePart = {
-  readonly glob: boolean;
+  readonly isGlob: boolean;
   readonly isAny: boolean;
   readonly local: Local | undefined;
   readonly join: (values: readonly Value[]) => Value;
@@ -247,7 +250,7 @@ function* matchParts(
   const [value, ...others] = values;
   if (part === undefined) {
     if (value === undefined) yield matchContext.env;
-  } else if (part.glob) {
+  } else if (part.isGlob) {
     for (let size = 0; size <= values.length; size += 1) {
       const env = withBinding(matchContext.env, part.local, part.join(values.slice(0, size)));
       yield* matchParts(rest, values.slice(size), { ...matchContext, env });
@@ -264,17 +267,17 @@ function toSequence(
   value: Value,
   matchContext: MatchContext,
 ): [SequencePart[], Value[]] {
-  if (pattern.tag === "list") return [pattern.items.map(listPart), listToArray(value)];
-  if (pattern.tag === "string") return [pattern.parts.flatMap(textParts), [...String(value)]];
+  if (pattern.tag === "list") return [pattern.items.map(createListPart), listToArray(value)];
+  if (pattern.tag === "string") return [pattern.parts.flatMap(createTextParts), [...String(value)]];
   return pattern.tag === "annotated" ? toSequence(pattern.pattern, value, matchContext) : [[], []];
 }
 
-function itemPart(pattern: CorePattern): SequencePart {
+function createItemPart(pattern: CorePattern): SequencePart {
   const isAny = pattern.tag === "wildcard";
   const matchItem: SequencePart["match"] = (value, matchContext) =>
     matchPattern(pattern, value, matchContext);
   return {
-    glob: false,
+    isGlob: false,
     isAny,
     local: undefined,
     join: (values) => toList(values),
@@ -282,24 +285,24 @@ function itemPart(pattern: CorePattern): SequencePart {
   };
 }
 
-function listPart(item: CoreListItem): SequencePart {
-  if (item.tag === "item") return itemPart(item.pattern);
-  return { ...anyPart(item.local), glob: true, join: (values) => toList(values) };
+function createListPart(item: CoreListItem): SequencePart {
+  if (item.tag === "item") return createItemPart(item.pattern);
+  return { ...createAnyPart(item.local), isGlob: true, join: (values) => toList(values) };
 }
 
-function textParts(part: CoreStringPart): SequencePart[] {
-  if (part.tag !== "text") return [{ ...anyPart(part.local), glob: part.tag === "glob" }];
+function createTextParts(part: CoreStringPart): SequencePart[] {
+  if (part.tag !== "text") return [{ ...createAnyPart(part.local), isGlob: part.tag === "glob" }];
   return [...part.text].map((character) => ({
-    ...anyPart(undefined),
+    ...createAnyPart(undefined),
     match: function* (value, { env }) {
       if (value === character) yield env;
     },
   }));
 }
 
-function anyPart(local: Local | undefined): SequencePart {
+function createAnyPart(local: Local | undefined): SequencePart {
   return {
-    glob: false,
+    isGlob: false,
     isAny: local === undefined,
     local,
     join: (values) => values.join(""),
@@ -313,7 +316,7 @@ function withBinding(env: Env, local: Local | undefined, value: Value): Env {
   return local === undefined ? env : new Map([...env, [local.id, value]]);
 }
 
-function first<Item>(items: Generator<Item>): Item | undefined {
+function takeFirst<Item>(items: Generator<Item>): Item | undefined {
   for (const item of items) return item;
   return undefined;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../run.testing.ts";
+import { loadTestProgram } from "../run.testing.ts";
 import type { External, Externals, Resumption, Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 
@@ -39,11 +39,11 @@ deep = depth(50_000)
 `;
 
 describe.each([false, true])(
-  "resumable host functions (fallback interpreter from the start: %s)",
-  (deep) => {
-    const program = run(body, { externals, deep });
+  "external functions that call back into Bosatsu (explicit-stack interpreter forced: %s)",
+  (useExplicitStack) => {
+    const program = loadTestProgram(body, { externals, useExplicitStack });
 
-    test("a resumable host function receives the results of the calls that it yields", () => {
+    test("an external function written as a generator receives the results of the calls that it yields", () => {
       expect(program.text("called")).toBe("18");
       expect(program.text("applied")).toBe("7");
       expect(program.text("nested")).toBe("16");

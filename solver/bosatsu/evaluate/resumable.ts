@@ -1,10 +1,13 @@
 import type { Fn, Resumable, Value } from "../tree/value.ts";
 
-/** A host's function that calls functions of the program. The machine makes those calls itself. */
+/**
+ * A JavaScript function that calls back into the Bosatsu program. `start` is a generator that yields those calls, so
+ * that the explicit-stack interpreter can make them itself.
+ */
 export type ResumableFn = Fn & { readonly start: Resumable };
 
 /** Wraps a generator as a plain function, which makes its calls on JavaScript's stack. */
-export function resumableFn(start: Resumable): ResumableFn {
+export function createResumableFn(start: Resumable): ResumableFn {
   const run = (...args: Value[]) => {
     const resumption = start(...args);
     let step = resumption.next();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../run.testing.ts";
+import { loadTestProgram } from "../run.testing.ts";
 import type { SourceLocation } from "../tree/source.ts";
 import type { External, Externals, Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
@@ -10,12 +10,12 @@ describe("externals", () => {
   test("a missing external is reported before anything runs", () => {
     const body = "external def f(n: Int) -> Int\n\nexternal g: Int\n\nv = f(g)";
     const externals = toExternals({ g: { tag: "plain", value: 1 } });
-    expect(() => run(body, { externals })).toThrow(
+    expect(() => loadTestProgram(body, { externals })).toThrow(
       "no implementation is available for the external Test/Run::f",
     );
   });
 
-  test("a located external receives the source position of each use, once per use", () => {
+  test("an external that asks for its call site receives the source position of each use, once per use", () => {
     const body = `external def here(n: Int) -> String
 
 external spot: String
@@ -29,7 +29,7 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
     const locations: SourceLocation[] = [];
     const createLocatedExternal = (external: (location: SourceLocation) => Value): External => ({
       tag: "located",
-      at: (location) => {
+      createValue: (location) => {
         locations.push(location);
         return external(location);
       },
@@ -42,7 +42,7 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
       ),
       spot: createLocatedExternal(({ path, region }) => `${path}:${region.start}-${region.end}`),
     });
-    const program = run(body, { externals });
+    const program = loadTestProgram(body, { externals });
     const text = `package Test/Run\n\n${body}\n`;
     const index = (part: string) => text.indexOf(part);
     expect(listToArray(program.value("v"))).toEqual([
@@ -61,7 +61,9 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
   test("a host function receives its arguments, and its result is used", () => {
     const body = "external def pick(n: Int) -> (Int, Int) -> Int\n\nv = pick(2)(5, 7)";
     const pick = (n: Value) => (_: Value, second: Value) => [0, n, second] as const;
-    const program = run(body, { externals: toExternals({ pick: { tag: "plain", value: pick } }) });
+    const program = loadTestProgram(body, {
+      externals: toExternals({ pick: { tag: "plain", value: pick } }),
+    });
     expect(program.value("v")).toEqual([0, 2, 7]);
   });
 });
@@ -74,14 +76,14 @@ describe("top-level values", () => {
   test("a top-level value is evaluated on first use, and only once", () => {
     const lines: string[] = [];
     const body = 'a = trace("a", 1)\n\nb = trace("b", add(a, a))\n\nc = trace("c", 9)';
-    const program = run(body, { trace: (line) => lines.push(line) });
+    const program = loadTestProgram(body, { trace: (line) => lines.push(line) });
     expect(lines).toEqual([]);
     expect([program.value("b"), program.value("b"), program.value("a")]).toEqual([2, 2, 1]);
     expect(lines).toEqual(["a: 1", "b: 2"]);
   });
 
   test("requesting an unknown name throws", () => {
-    expect(() => run("v = 1").value("w")).toThrow("no value Test/Run::w");
+    expect(() => loadTestProgram("v = 1").value("w")).toThrow("no value Test/Run::w");
   });
 });
 
@@ -173,13 +175,13 @@ const deepRows = [
 ] as const;
 
 describe("deep recursion", () => {
-  const program = run(
+  const program = loadTestProgram(
     [deepBody, ...deepRows.map(([row], index) => `v${index} = ${row}`)].join("\n\n"),
   );
 
-  test.for(deepRows.map(([row, expected], index) => ({ row, expected, at: index })))(
-    "$row -> $expected",
-    ({ expected, at: index }) => {
+  test.for(deepRows.map(([row, expected], index) => ({ row, expected, index })))(
+    "$row evaluates to $expected without overflowing the stack",
+    ({ expected, index }) => {
       expect(program.text(`v${index}`)).toBe(expected);
     },
   );
@@ -191,7 +193,7 @@ describe("deep recursion", () => {
   });
 
   test("a deeply nested value can be formatted", () => {
-    expect(run(`${deepBody}\n\nv = nat(50000, Zero)`).text("v")).toMatch(
+    expect(loadTestProgram(`${deepBody}\n\nv = nat(50000, Zero)`).text("v")).toMatch(
       /^(Succ\(){50000}Zero\)+$/,
     );
   });
@@ -199,14 +201,14 @@ describe("deep recursion", () => {
   test("handles long sequences of calls to host and program functions", () => {
     const calls = ".add(1).next()".repeat(10_000);
     const body = `def next(n: Int) -> Int: n.sub(2)\n\nv = 0${calls}\n\nw = 0${".add(1)".repeat(10_000)}`;
-    const chains = run(body);
+    const chains = loadTestProgram(body);
     expect([chains.text("v"), chains.text("w")]).toEqual(["-10000", "10000"]);
-    expect(run(body, { deep: true }).text("w")).toBe("10000");
+    expect(loadTestProgram(body, { useExplicitStack: true }).text("w")).toBe("10000");
   });
 
   test("a loop uses a single JavaScript stack frame", () => {
-    // The machine's stack cannot overflow, so a result from the evaluator would prove nothing. The function is
-    // therefore called directly.
+    // The explicit-stack interpreter takes over after an overflow, so a result from the evaluator would prove nothing.
+    // The function is therefore called directly.
     expect(asFn(program.value("count"))(1000000)).toBe(0);
     expect(() => asFn(program.value("sum_to"))(1000000)).toThrow(RangeError);
   });
@@ -219,7 +221,7 @@ describe("large programs and limits", () => {
       (index) => `  x${index} = ${index === 0 ? "0" : `x${index - 1}.add(1)`}`,
     );
     const body = `xs = [${numbers.join(", ")}]\n\ndef f():\n${bindings.join("\n")}\n  x9999\n\nv = f()`;
-    const program = run(body);
+    const program = loadTestProgram(body);
     expect(listToArray(program.value("xs"))).toEqual(numbers);
     expect(program.value("v")).toBe(9999);
   });
@@ -228,42 +230,55 @@ describe("large programs and limits", () => {
     const values = Array.from({ length: 10_000 }, (_, index) =>
       index === 0 ? "x0 = 0" : `x${index} = x${index - 1}.add(1)`,
     );
-    expect(run(values.join("\n")).value("x9999")).toBe(9999);
+    expect(loadTestProgram(values.join("\n")).value("x9999")).toBe(9999);
   });
 
   test("exceeding the call depth limit is reported", () => {
-    const program = run(`${deepBody}\n\nv = sum_to(200000)`, { tasksMax: 100_000 });
+    const program = loadTestProgram(`${deepBody}\n\nv = sum_to(200000)`, { tasksMax: 100_000 });
     const message = "calls are nested more than 100000 deep";
     expect(() => program.value("v")).toThrow(new EvaluationLimit(message));
   });
 
-  test.for([false, true])("the step limit is the same on either stack (deep: %s)", (deep) => {
-    const body = `${deepBody}\n\nv = sum_to(9)\n\nw = count(9)\n\nfar = sum_to(50000)`;
-    // `v` and `w` take ten calls each. Calls made by the host count as well.
-    const message = "the program takes more than 9 steps";
-    const belowLimit = run(body, { deep, stepsMax: 9 });
-    expect(() => belowLimit.value("v")).toThrow(new EvaluationLimit(message));
-    expect(() => belowLimit.value("w")).toThrow(new EvaluationLimit(message));
-    const atLimit = run(body, { deep, stepsMax: 10 });
-    expect([atLimit.value("v"), atLimit.value("w")]).toEqual([45, 0]);
-    expect(atLimit.evaluation.call(asFn(atLimit.value("sum_to")), 9)).toBe(45);
-    expect(run(body, { deep, stepsMax: 50_001 }).value("far")).toBe(1250025000);
-    expect(() => run(body, { deep, stepsMax: 50_000 }).value("far")).toThrow(EvaluationLimit);
-  });
+  test.for([false, true])(
+    "the step limit is enforced at the same count by both interpreters (explicit stack: %s)",
+    (useExplicitStack) => {
+      const body = `${deepBody}\n\nv = sum_to(9)\n\nw = count(9)\n\nfar = sum_to(50000)`;
+      // `v` and `w` take ten calls each. Calls made by the host count as well.
+      const message = "the program takes more than 9 steps";
+      const belowLimit = loadTestProgram(body, { useExplicitStack, stepsMax: 9 });
+      expect(() => belowLimit.value("v")).toThrow(new EvaluationLimit(message));
+      expect(() => belowLimit.value("w")).toThrow(new EvaluationLimit(message));
+      const atLimit = loadTestProgram(body, { useExplicitStack, stepsMax: 10 });
+      expect([atLimit.value("v"), atLimit.value("w")]).toEqual([45, 0]);
+      expect(atLimit.evaluation.call(asFn(atLimit.value("sum_to")), 9)).toBe(45);
+      expect(loadTestProgram(body, { useExplicitStack, stepsMax: 50_001 }).value("far")).toBe(
+        1250025000,
+      );
+      expect(() =>
+        loadTestProgram(body, { useExplicitStack, stepsMax: 50_000 }).value("far"),
+      ).toThrow(EvaluationLimit);
+    },
+  );
 
-  test.for([false, true])("a run can be cancelled (deep: %s)", (deep) => {
-    let pollCount = 0;
-    const cancelled = () => {
-      pollCount += 1;
-      return pollCount === 3;
-    };
-    const program = run(`${deepBody}\n\nv = count(1000000)`, { deep, cancelled });
-    expect(() => program.value("v")).toThrow(new EvaluationLimit("the run was cancelled"));
-    expect(pollCount).toBe(3);
-    expect(program.value("v")).toBe(0);
-  });
+  test.for([false, true])(
+    "an evaluation can be cancelled (explicit stack: %s)",
+    (useExplicitStack) => {
+      let pollCount = 0;
+      const cancelled = () => {
+        pollCount += 1;
+        return pollCount === 3;
+      };
+      const program = loadTestProgram(`${deepBody}\n\nv = count(1000000)`, {
+        useExplicitStack,
+        cancelled,
+      });
+      expect(() => program.value("v")).toThrow(new EvaluationLimit("the run was cancelled"));
+      expect(pollCount).toBe(3);
+      expect(program.value("v")).toBe(0);
+    },
+  );
 
-  test("a host function can request values during a run at any depth", () => {
+  test("an external function can call back into the evaluator at any recursion depth", () => {
     const host: { ask: (n: Value) => Value } = { ask: () => 0 };
     const body = `external def ask(n: Int) -> Int
 
@@ -276,7 +291,7 @@ def square(n: Int) -> Int: n.mul(n)
 
 v = down(50000)`;
     const ask: External = { tag: "plain", value: (n) => host.ask(n ?? 0) };
-    const program = run(body, { externals: toExternals({ ask }) });
+    const program = loadTestProgram(body, { externals: toExternals({ ask }) });
     const square = asFn(program.value("square"));
     host.ask = (n) => program.evaluation.call(square, n);
     expect(program.value("v")).toBe((50000 * 50001 * 100001) / 6);
@@ -284,14 +299,14 @@ v = down(50000)`;
 
   test("a host function that recurses forever raises a limit error", () => {
     const forever = (n: Value): Value => forever(n);
-    const program = run("external def f(n: Int) -> Int\n\nv = f(1)", {
+    const program = loadTestProgram("external def f(n: Int) -> Int\n\nv = f(1)", {
       externals: toExternals({ f: { tag: "plain", value: (n) => forever(n ?? 0) } }),
     });
     expect(() => program.value("v")).toThrow(EvaluationLimit);
   });
 
   test("an oversized number raises a limit error instead of crashing", () => {
-    const program = run("v = shift_left_Int(1, 1000000000000)");
+    const program = loadTestProgram("v = shift_left_Int(1, 1000000000000)");
     expect(() => program.value("v")).toThrow(EvaluationLimit);
   });
 });

@@ -1,8 +1,14 @@
 import type { LocalId } from "../tree/core.ts";
-import { type Capture, type Code, capturedCode, type Lambda, slotCode } from "./code.ts";
+import {
+  type Capture,
+  type Code,
+  createCapturedCode,
+  createSlotCode,
+  type Lambda,
+} from "./code.ts";
 import { getLeaf } from "./operand.ts";
 
-/** Where the variables of the function that is being translated live. */
+/** The storage of each variable in the function that is being translated. */
 export type FunctionScope = {
   /** The scope of the enclosing function. */
   readonly parent: FunctionScope | undefined;
@@ -14,9 +20,9 @@ export type FunctionScope = {
   self: LocalId | undefined;
   readonly captured: Map<LocalId, number>;
   /** The next free slot. Slots of a branch or block are free again after it. */
-  depth: number;
-  /** One past the highest slot used since the last branch of a match began. */
-  top: number;
+  nextFreeSlot: number;
+  /** One past the highest slot used since the current match branch or call began. */
+  highWaterMark: number;
 };
 
 export function createFunctionScope(
@@ -29,7 +35,7 @@ export function createFunctionScope(
     frameSize: arity,
     captures: [],
     prologue: [],
-    loops: false,
+    hasSelfTailCall: false,
     body: untranslated,
     enter: untranslated.run,
     step: undefined,
@@ -41,8 +47,8 @@ export function createFunctionScope(
     constants: new Map(),
     self,
     captured: new Map(),
-    depth: 0,
-    top: 0,
+    nextFreeSlot: 0,
+    highWaterMark: 0,
   };
 }
 
@@ -54,18 +60,18 @@ const untranslated: Code = {
 };
 
 /** Allocates a variable's slot. Alternatives of a pattern share their variables. */
-export function bind(scope: FunctionScope, id: LocalId): number {
+export function bindLocal(scope: FunctionScope, id: LocalId): number {
   const existing = scope.slots.get(id);
   if (existing !== undefined) return existing;
-  const slot = scope.depth;
-  scope.depth += 1;
-  reserveSlots(scope, scope.depth);
+  const slot = scope.nextFreeSlot;
+  scope.nextFreeSlot += 1;
+  reserveSlots(scope, scope.nextFreeSlot);
   scope.slots.set(id, slot);
   return slot;
 }
 
 /** Makes a variable an alias, if the code only reads a slot or a constant. Returns whether it did. */
-export function bindTo(scope: FunctionScope, id: LocalId, code: Code): boolean {
+export function tryBindAlias(scope: FunctionScope, id: LocalId, code: Code): boolean {
   const leaf = getLeaf(code);
   if (leaf?.from === "slot") scope.slots.set(id, leaf.index);
   else if (leaf?.from === "constant") scope.constants.set(id, code);
@@ -78,15 +84,15 @@ export function bindTo(scope: FunctionScope, id: LocalId, code: Code): boolean {
  * Returns a function that restores them.
  */
 export function enterInlined(scope: FunctionScope): () => void {
-  const { slots, constants, self, depth } = scope;
+  const { slots, constants, self, nextFreeSlot } = scope;
   scope.slots = new Map();
   scope.constants = new Map();
   scope.self = undefined;
-  return () => Object.assign(scope, { slots, constants, self, depth });
+  return () => Object.assign(scope, { slots, constants, self, nextFreeSlot });
 }
 
 function reserveSlots(scope: FunctionScope, end: number): void {
-  scope.top = Math.max(scope.top, end);
+  scope.highWaterMark = Math.max(scope.highWaterMark, end);
   scope.lambda.frameSize = Math.max(scope.lambda.frameSize, end);
 }
 
@@ -101,13 +107,16 @@ export function createSlotAllocator(scope: FunctionScope, start: number): () => 
   };
 }
 
-export function localCode(scope: FunctionScope, id: LocalId): Code {
+export function createLocalCode(scope: FunctionScope, id: LocalId): Code {
   const slot = scope.slots.get(id);
-  if (slot !== undefined) return slotCode(slot);
-  return findConstant(scope, id) ?? capturedCode(capture(scope, id));
+  if (slot !== undefined) return createSlotCode(slot);
+  return findConstant(scope, id) ?? createCapturedCode(captureLocal(scope, id));
 }
 
-/** Returns the constant that a variable is bound to here or further out. It need not be captured. */
+/**
+ * Returns the constant that a variable is bound to in this scope or an enclosing one. Such a variable does not need to
+ * be captured.
+ */
 function findConstant(scope: FunctionScope, id: LocalId): Code | undefined {
   for (
     let current: FunctionScope | undefined = scope;
@@ -122,7 +131,7 @@ function findConstant(scope: FunctionScope, id: LocalId): Code | undefined {
 }
 
 /** Returns an outer variable's index among the captured values, adding it on first use. */
-export function capture(scope: FunctionScope, id: LocalId): number {
+export function captureLocal(scope: FunctionScope, id: LocalId): number {
   const existing = scope.captured.get(id);
   if (existing !== undefined) return existing;
   const { captures } = scope.lambda;
@@ -138,6 +147,6 @@ function resolveCapture(scope: FunctionScope, id: LocalId): Capture {
   if (parent === undefined) throw new Error(`local ${id} is not bound anywhere around its mention`);
   const slot = parent.slots.get(id);
   return slot === undefined
-    ? { from: "captured", index: capture(parent, id) }
+    ? { from: "captured", index: captureLocal(parent, id) }
     : { from: "slot", index: slot };
 }

@@ -14,7 +14,7 @@ export type TestLine =
       readonly location: AssertionLocation | undefined;
     };
 
-/** `passed` and `failed` count its assertions at any depth. */
+/** A test suite. `passed` and `failed` count its assertions, including those of nested suites. */
 type Suite = { tag: "suite"; depth: number; name: string; passed: number; failed: number };
 
 export type FailedAssertion = {
@@ -27,7 +27,7 @@ export type FailedAssertion = {
 const assertionIndex = 0;
 
 /** Flattens a `Test` value into lines, without recursion, since suites may nest deeply. */
-export function flattenTest(test: Value, locations?: AssertionTracker): readonly TestLine[] {
+export function flattenTest(test: Value, assertionTracker?: AssertionTracker): readonly TestLine[] {
   const lines: TestLine[] = [];
   const suites: Suite[] = [];
   const stack: { readonly value: Value; readonly depth: number }[] = [{ value: test, depth: 0 }];
@@ -43,7 +43,7 @@ export function flattenTest(test: Value, locations?: AssertionTracker): readonly
         depth,
         passed,
         message,
-        location: locations?.getLocation(data),
+        location: assertionTracker?.getLocation(data),
       });
       for (const suite of suites) suite[passed ? "passed" : "failed"] += 1;
     } else {

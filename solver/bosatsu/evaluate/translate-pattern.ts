@@ -1,50 +1,50 @@
 import type { CoreListItem, CorePattern, CoreStringPart, Local } from "../tree/core.ts";
 import type { Literal } from "../tree/syntax.ts";
-import { isOpenEnded } from "./alternatives.ts";
-import { type Constructors, getConstructor } from "./constructors.ts";
+import { type ConstructorTable, getConstructor } from "./constructors.ts";
+import { isOpenEnded } from "./expand-unions.ts";
 import { fromBigInt } from "./int.ts";
 import { type SlotPattern, wildcardPattern } from "./pattern.ts";
-import type { ListParts } from "./pattern-list.ts";
+import type { SequenceParts } from "./pattern-list.ts";
 import type { TextParts, TextPiece } from "./pattern-text.ts";
 
 export type PatternContext = {
-  readonly constructors: Constructors;
+  readonly constructors: ConstructorTable;
   /** Returns the slot of a name that the pattern binds. */
   readonly getSlot: (local: Local) => number;
 };
 
-export function toPattern(pattern: CorePattern, context: PatternContext): SlotPattern {
+export function toSlotPattern(pattern: CorePattern, context: PatternContext): SlotPattern {
   switch (pattern.tag) {
     case "wildcard":
       return wildcardPattern;
     case "bind":
       return { tag: "bind", slot: context.getSlot(pattern.local) };
     case "literal":
-      return literalPattern(pattern.literal);
+      return toLiteralPattern(pattern.literal);
     case "constructor": {
-      const { index, siblings, isBool } = getConstructor(context.constructors, pattern.ref);
+      const { index, constructorCount, isBool } = getConstructor(context.constructors, pattern.ref);
       if (isBool) return { tag: "boolean", value: index === 1 };
-      const fields = pattern.args.map((arg) => toPattern(arg, context));
-      return { tag: "tagged", index, siblings, fields };
+      const fields = pattern.args.map((arg) => toSlotPattern(arg, context));
+      return { tag: "tagged", index, constructorCount, fields };
     }
     case "list":
-      return listPattern(listParts(pattern.items, context));
+      return toListPattern(toListParts(pattern.items, context));
     case "string":
-      return { tag: "text", parts: textParts(pattern.parts, context) };
+      return { tag: "text", parts: toTextParts(pattern.parts, context) };
     case "as": {
       const slot = context.getSlot(pattern.local);
-      return { tag: "as", slot, pattern: toPattern(pattern.pattern, context) };
+      return { tag: "as", slot, pattern: toSlotPattern(pattern.pattern, context) };
     }
     case "union": {
-      const alternatives = pattern.alternatives.map((inner) => toPattern(inner, context));
+      const alternatives = pattern.alternatives.map((inner) => toSlotPattern(inner, context));
       return { tag: "union", alternatives };
     }
     case "annotated":
-      return toPattern(pattern.pattern, context);
+      return toSlotPattern(pattern.pattern, context);
   }
 }
 
-function literalPattern(literal: Literal): SlotPattern {
+function toLiteralPattern(literal: Literal): SlotPattern {
   switch (literal.tag) {
     case "int": {
       const value = fromBigInt(literal.value);
@@ -58,10 +58,10 @@ function literalPattern(literal: Literal): SlotPattern {
   }
 }
 
-function listParts(
+function toListParts(
   items: readonly CoreListItem[],
   context: PatternContext,
-): ListParts<SlotPattern> {
+): SequenceParts<SlotPattern> {
   const head: SlotPattern[] = [];
   const globs: { readonly slot: number | undefined; readonly run: SlotPattern[] }[] = [];
   for (const item of items) {
@@ -76,7 +76,7 @@ function listParts(
       // `*_, _` matches the same lists as `_, *_`.
       (globs.at(-2)?.run ?? head).push(wildcardPattern);
     } else {
-      (glob?.run ?? head).push(toPattern(item.pattern, context));
+      (glob?.run ?? head).push(toSlotPattern(item.pattern, context));
     }
   }
   return { head, globs };
@@ -86,22 +86,22 @@ function listParts(
 const nestedItemsMax = 8;
 
 /** Turns a short `[a, b, *rest]` into nested constructor patterns, which decision trees can test. */
-function listPattern(parts: ListParts<SlotPattern>): SlotPattern {
+function toListPattern(parts: SequenceParts<SlotPattern>): SlotPattern {
   const { head, globs } = parts;
   const [glob] = globs;
   if (!isOpenEnded(parts) || head.length > nestedItemsMax) return { tag: "list", parts };
   return head.reduceRight<SlotPattern>(
-    (tail, item) => ({ tag: "tagged", index: 1, siblings: 2, fields: [item, tail] }),
-    restPattern(glob),
+    (tail, item) => ({ tag: "tagged", index: 1, constructorCount: 2, fields: [item, tail] }),
+    toRestPattern(glob),
   );
 }
 
-function restPattern(glob: ListParts<SlotPattern>["globs"][number] | undefined): SlotPattern {
-  if (glob === undefined) return { tag: "tagged", index: 0, siblings: 2, fields: [] };
+function toRestPattern(glob: SequenceParts<SlotPattern>["globs"][number] | undefined): SlotPattern {
+  if (glob === undefined) return { tag: "tagged", index: 0, constructorCount: 2, fields: [] };
   return glob.slot === undefined ? wildcardPattern : { tag: "bind", slot: glob.slot };
 }
 
-function textParts(parts: readonly CoreStringPart[], context: PatternContext): TextParts {
+function toTextParts(parts: readonly CoreStringPart[], context: PatternContext): TextParts {
   const head: TextPiece[] = [];
   const globs: { readonly slot: number | undefined; readonly run: TextPiece[] }[] = [];
   for (const part of parts) {

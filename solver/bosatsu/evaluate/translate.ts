@@ -1,55 +1,45 @@
 import type { Binding, CoreBranch, Expr, ExprOf, GlobalRef, Guard, LocalId } from "../tree/core.ts";
-import { withoutTypes } from "../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../tree/expr-children.ts";
 import type { Region } from "../tree/source.ts";
 import type { Literal } from "../tree/syntax.ts";
-import type { External, Value } from "../tree/value.ts";
-import { applyCode, applySelfCode } from "./apply.ts";
-import { blockCode } from "./block.ts";
-import { constructCode, constructorValue, externalCode, listCode, tailCallCode } from "./call.ts";
-import { functionCode as closureCode } from "./closure.ts";
-import { asFn, type Code, constantCode, type Run } from "./code.ts";
-import { type Constructors, getConstructor } from "./constructors.ts";
-import { type Inlinable, inlinedMax, slotsMax } from "./inline.ts";
+import type { Value } from "../tree/value.ts";
+import { createApplyCode, createSelfApplyCode } from "./apply.ts";
+import { createBlockCode } from "./block.ts";
+import {
+  createConstructorCode,
+  createConstructorValue,
+  createExternalCallCode,
+  createListCode,
+  createTailCallCode,
+} from "./call.ts";
+import { createClosureCode } from "./closure.ts";
+import { asFn, type Code, createConstantCode, type RunFn } from "./code.ts";
+import { getConstructor } from "./constructors.ts";
+import { inlinedMax, slotsMax } from "./inline.ts";
 import { fromBigInt } from "./int.ts";
-import { matchCode, type SourceBranch } from "./match.ts";
-import type { StepMeter } from "./meter.ts";
+import { createMatchCode, type SourceBranch } from "./match.ts";
 import { type SlotPattern, wildcardPattern } from "./pattern.ts";
 import { isResumable } from "./resumable.ts";
 import {
-  bind,
-  bindTo,
-  capture,
+  bindLocal,
+  captureLocal,
   createFunctionScope,
+  createLocalCode,
   createSlotAllocator,
   enterInlined,
   type FunctionScope,
-  localCode,
+  tryBindAlias,
 } from "./scope.ts";
-import { type DefName, findSelfCallArgs, type SelfCall } from "./self-call.ts";
-import { toPattern } from "./translate-pattern.ts";
-import type { ValueHooks } from "./value-hooks.ts";
-
-/** The definition behind a top-level name. */
-export type Global =
-  | { readonly tag: "value"; readonly code: Code; readonly inlined: () => Inlined | undefined }
-  | { readonly tag: "external"; readonly external: CallableExternal };
-
-/** An inlinable function, with the context of the package that defines it. */
-export type Inlined = Inlinable & { readonly programContext: ProgramContext };
-
-/** An external that can be called directly. Resumable externals have already been wrapped as plain functions. */
-export type CallableExternal = Exclude<External, { readonly tag: "resumable" }>;
-
-/** What translation needs to know about the program around an expression. */
-export type ProgramContext = {
-  /** The path of the package's source file. */
-  readonly path: string;
-  readonly global: (ref: GlobalRef) => Global;
-  readonly constructors: Constructors;
-  /** Present when the steps of the program are counted. */
-  readonly meter: StepMeter | undefined;
-  readonly hooks: ValueHooks | undefined;
-};
+import { type DefName, findSelfCallArgs } from "./self-call.ts";
+import type { StepMeter } from "./step-meter.ts";
+import { toSlotPattern } from "./translate-pattern.ts";
+import {
+  type CallableExternal,
+  type InlineCandidate,
+  type ProgramContext,
+  type TranslationContext,
+  toNonTailContext,
+} from "./translation-context.ts";
 
 export type Translation = { readonly code: Code; readonly frameSize: number };
 
@@ -66,150 +56,150 @@ export function translate(
   const context: TranslationContext = {
     scope,
     programContext,
-    tail: undefined,
+    selfCall: undefined,
     budget: { remaining: inlinedMax },
   };
-  const fn = withoutTypes(expr);
+  const fn = stripTypeAnnotations(expr);
   const code =
     fn.tag === "lambda" && self !== undefined
-      ? lambdaCode(fn, context, { head: { tag: "global", ...self }, outer: [], groups: 0 })
-      : valueCode(expr, context);
+      ? translateLambda(fn, context, {
+          callee: { tag: "global", ...self },
+          outerParams: [],
+          groupCount: 0,
+        })
+      : translateExpr(expr, context);
   return { code, frameSize: scope.lambda.frameSize };
 }
 
-/** The context of an expression. `tail` describes what a self call looks like there. */
-type TranslationContext = {
-  readonly scope: FunctionScope;
-  readonly programContext: ProgramContext;
-  /** `undefined` if the expression is not in tail position, or not inside a def. */
-  readonly tail: SelfCall | undefined;
-  /** The remaining inlining budget of this top-level value, in expressions. */
-  readonly budget: { remaining: number };
-};
-
-function valueCode(expr: Expr, context: TranslationContext): Code {
+function translateExpr(expr: Expr, context: TranslationContext): Code {
   switch (expr.tag) {
     case "local":
-      return localCode(context.scope, expr.id);
+      return createLocalCode(context.scope, expr.id);
     case "global":
-      return globalCode(context.programContext, expr, expr.region);
+      return translateGlobal(context.programContext, expr, expr.region);
     case "constructor":
-      return constantCode(bareConstructorValue(expr, context.programContext));
+      return createConstantCode(getBareConstructorValue(expr, context.programContext));
     case "literal":
-      return constantCode(literalValue(expr.literal));
+      return createConstantCode(getLiteralValue(expr.literal));
     case "lambda":
-      return lambdaCode(expr, context, undefined);
+      return translateLambda(expr, context, undefined);
     case "apply":
-      return callCode(expr, context);
+      return translateApply(expr, context);
     case "block":
       return translateBlock(expr.bindings, expr.body, context);
     case "list": {
       const items = expr.items.map(({ tag, value }) => ({
         splice: tag === "splice",
-        code: itemCode(value, context),
+        code: translateListItem(value, context),
       }));
-      return listCode(items);
+      return createListCode(items);
     }
     case "match":
       return translateMatch(expr, context);
     case "annotate":
-      return valueCode(expr.value, context);
+      return translateExpr(expr.value, context);
     case "generic":
-      return valueCode(expr.body, context);
+      return translateExpr(expr.body, context);
   }
 }
 
 /** Returns the value of a constructor that is not called here. */
-function bareConstructorValue(
+function getBareConstructorValue(
   { ref, region }: ExprOf<"constructor">,
   { constructors, hooks, path }: ProgramContext,
 ): Value {
   const { index, arity, isBool } = getConstructor(constructors, ref);
   if (isBool) return index === 1;
-  const value = constructorValue(index, arity);
+  const value = createConstructorValue(index, arity);
   const observe = hooks?.onConstruct(ref, [], { path, region });
   if (observe === undefined || typeof value !== "function") return value;
   return (...fields) => observe(value(...fields));
 }
 
-function itemCode(item: Expr, context: TranslationContext): Code {
+function translateListItem(item: Expr, context: TranslationContext): Code {
   const { hooks, path } = context.programContext;
-  const code = valueCode(item, toNonTailContext(context));
+  const code = translateExpr(item, toNonTailContext(context));
   const observe = hooks?.onListItem(item, { path, region: item.region });
-  return observe === undefined ? code : externalCode(observe, [code]);
+  return observe === undefined ? code : createExternalCallCode(observe, [code]);
 }
 
-function toNonTailContext(context: TranslationContext): TranslationContext {
-  return { ...context, tail: undefined };
-}
-
-function literalValue(literal: Literal): Value {
+function getLiteralValue(literal: Literal): Value {
   return literal.tag === "int" ? fromBigInt(literal.value) : literal.value;
 }
 
-function globalCode(programContext: ProgramContext, ref: GlobalRef, region: Region): Code {
-  const global = programContext.global(ref);
+function translateGlobal(programContext: ProgramContext, ref: GlobalRef, region: Region): Code {
+  const global = programContext.getGlobal(ref);
   if (global.tag === "value") return global.code;
-  return constantCode(externalValue(global.external, { path: programContext.path, region }));
+  return createConstantCode(
+    getExternalValue(global.external, { path: programContext.path, region }),
+  );
 }
 
-function externalValue(
+function getExternalValue(
   external: CallableExternal,
   location: { path: string; region: Region },
 ): Value {
-  return external.tag === "plain" ? external.value : external.at(location);
+  return external.tag === "plain" ? external.value : external.createValue(location);
 }
 
 /**
- * The def that a lambda belongs to. `outer` holds the parameters of its earlier parameter groups, and `groups` counts
- * those groups.
+ * The `def` that a lambda belongs to. A def may have several parameter groups, as in `def f(a)(b)`. `outerParams`
+ * holds the parameters of the groups before this lambda, and `groupCount` counts those groups.
  */
 type Def = {
-  readonly head: DefName;
-  readonly outer: readonly LocalId[];
-  readonly groups: number;
+  readonly callee: DefName;
+  readonly outerParams: readonly LocalId[];
+  readonly groupCount: number;
 };
 
 type Lambda = ExprOf<"lambda">;
 
-function lambdaCode(expr: Lambda, context: TranslationContext, def: Def | undefined): Code {
+function translateLambda(expr: Lambda, context: TranslationContext, def: Def | undefined): Code {
   const { meter } = context.programContext;
-  const isLocalDef = def?.head.tag === "local" && def.groups === 0;
-  const self = isLocalDef && def.head.tag === "local" ? def.head.id : undefined;
+  const isLocalDef = def?.callee.tag === "local" && def.groupCount === 0;
+  const self = isLocalDef && def.callee.tag === "local" ? def.callee.id : undefined;
   const scope = createFunctionScope(context.scope, expr.params.length, self);
   const params = expr.params.map(({ local }) => local.id);
-  const slots = params.map((id) => bind(scope, id));
-  const innerContext = { ...context, scope, tail: undefined };
+  const slots = params.map((id) => bindLocal(scope, id));
+  const innerContext = { ...context, scope, selfCall: undefined };
   if (def === undefined)
-    return closureCode(scope.lambda, valueCode(expr.body, innerContext), meter);
-  const groups = def.groups + 1;
-  const next = withoutTypes(expr.body);
+    return createClosureCode(scope.lambda, translateExpr(expr.body, innerContext), meter);
+  const groupCount = def.groupCount + 1;
+  const next = stripTypeAnnotations(expr.body);
   if (next.tag === "lambda") {
-    const outer = [...def.outer, ...params];
-    const inner = lambdaCode(next, innerContext, { head: def.head, outer, groups });
-    return closureCode(scope.lambda, inner, meter);
+    const outerParams = [...def.outerParams, ...params];
+    const inner = translateLambda(next, innerContext, {
+      callee: def.callee,
+      outerParams,
+      groupCount,
+    });
+    return createClosureCode(scope.lambda, inner, meter);
   }
-  const outerSlots = def.outer.map((id) => bindOuter(scope, id));
-  const tail = { head: def.head, groups, slots: [...outerSlots, ...slots] };
-  return closureCode(scope.lambda, valueCode(expr.body, { ...innerContext, tail }), meter);
+  const outerSlots = def.outerParams.map((id) => bindOuterParam(scope, id));
+  const selfCall = { callee: def.callee, groupCount, slots: [...outerSlots, ...slots] };
+  return createClosureCode(
+    scope.lambda,
+    translateExpr(expr.body, { ...innerContext, selfCall }),
+    meter,
+  );
 }
 
 /** Copies a parameter of an outer group into a slot, so that a self call with all groups can overwrite it. */
-function bindOuter(scope: FunctionScope, id: LocalId): number {
-  const index = capture(scope, id);
-  const slot = bind(scope, id);
+function bindOuterParam(scope: FunctionScope, id: LocalId): number {
+  const index = captureLocal(scope, id);
+  const slot = bindLocal(scope, id);
   scope.lambda.prologue.push({ slot, capture: index });
   return slot;
 }
 
 type Apply = ExprOf<"apply">;
 
-function callCode(expr: Apply, context: TranslationContext): Code {
+function translateApply(expr: Apply, context: TranslationContext): Code {
   const { scope } = context;
-  const { top } = scope;
-  scope.top = scope.depth;
-  const code = chainCode(expr, context);
-  scope.top = Math.max(top, scope.top);
+  const { highWaterMark } = scope;
+  scope.highWaterMark = scope.nextFreeSlot;
+  const code = translateCallChain(expr, context);
+  scope.highWaterMark = Math.max(highWaterMark, scope.highWaterMark);
   return code;
 }
 
@@ -217,14 +207,14 @@ function callCode(expr: Apply, context: TranslationContext): Code {
  * Translates a chain such as `a.f().g()` in a loop over the first arguments, so that a long chain cannot overflow the
  * stack.
  */
-function chainCode(expr: Apply, context: TranslationContext): Code {
-  const { scope, tail } = context;
-  const selfArgs = tail && findSelfCallArgs(expr, tail);
+function translateCallChain(expr: Apply, context: TranslationContext): Code {
+  const { scope, selfCall } = context;
+  const selfArgs = selfCall && findSelfCallArgs(expr, selfCall);
   const innerContext = toNonTailContext(context);
-  if (tail !== undefined && selfArgs !== undefined) {
-    scope.lambda.loops = true;
-    const parts = selfArgs.map((arg) => valueCode(arg, innerContext));
-    return tailCallCode(scope.lambda, tail.slots, parts);
+  if (selfCall !== undefined && selfArgs !== undefined) {
+    scope.lambda.hasSelfTailCall = true;
+    const parts = selfArgs.map((arg) => translateExpr(arg, innerContext));
+    return createTailCallCode(scope.lambda, selfCall.slots, parts);
   }
   const outer: Apply[] = [];
   let call = expr;
@@ -235,7 +225,7 @@ function chainCode(expr: Apply, context: TranslationContext): Code {
   const [first, ...rest] = call.args;
   const innermost = translateCall(
     call,
-    first ? [valueCode(first, innerContext)] : [],
+    first ? [translateExpr(first, innerContext)] : [],
     rest,
     innerContext,
   );
@@ -253,39 +243,44 @@ function translateCall(
   context: TranslationContext,
 ): Code {
   const { scope, programContext } = context;
-  const args = [...first, ...rest.map((arg) => valueCode(arg, context))];
-  const fn = withoutTypes(callee);
+  const args = [...first, ...rest.map((arg) => translateExpr(arg, context))];
+  const fn = stripTypeAnnotations(callee);
   if (fn.tag === "constructor") {
-    const construction = constructCode(getConstructor(programContext.constructors, fn.ref), args);
+    const construction = createConstructorCode(
+      getConstructor(programContext.constructors, fn.ref),
+      args,
+    );
     const { hooks, path } = programContext;
     const observe = hooks?.onConstruct(fn.ref, argExprs, { path, region });
-    return observe === undefined ? construction : externalCode(observe, [construction]);
+    return observe === undefined ? construction : createExternalCallCode(observe, [construction]);
   }
   if (fn.tag === "global") {
-    const global = programContext.global(fn);
+    const global = programContext.getGlobal(fn);
     if (global.tag === "external") {
       const location = { path: programContext.path, region };
-      const host = asFn(externalValue(global.external, location));
-      return isResumable(host) ? applyCode(constantCode(host), args) : externalCode(host, args);
+      const host = asFn(getExternalValue(global.external, location));
+      return isResumable(host)
+        ? createApplyCode(createConstantCode(host), args)
+        : createExternalCallCode(host, args);
     }
-    const inlined = global.inlined();
+    const inlined = global.getInlineCandidate();
     if (inlined !== undefined && canInline(inlined, args, context))
-      return inlinedCode(inlined, args, context);
+      return inlineCall(inlined, args, context);
   }
-  const code = valueCode(fn, context);
+  const code = translateExpr(fn, context);
   const isSelf = fn.tag === "local" && fn.id === scope.self && args.length === scope.lambda.arity;
-  return isSelf ? applySelfCode(code, scope.lambda, args) : applyCode(code, args);
+  return isSelf ? createSelfApplyCode(code, scope.lambda, args) : createApplyCode(code, args);
 }
 
 function canInline(
-  { lambda, size }: Inlined,
+  { lambda, size }: InlineCandidate,
   args: readonly Code[],
   { scope, budget }: TranslationContext,
 ): boolean {
   return (
     lambda.params.length === args.length &&
     size <= budget.remaining &&
-    scope.top + args.length <= slotsMax
+    scope.highWaterMark + args.length <= slotsMax
   );
 }
 
@@ -293,33 +288,35 @@ function canInline(
  * Inlines a call. Parameters become variables of the caller, in slots above those that computing the
  * arguments needs. An argument that is a variable or a constant is used directly.
  */
-function inlinedCode(
-  { lambda, size, programContext }: Inlined,
+function inlineCall(
+  { lambda, size, programContext }: InlineCandidate,
   args: readonly Code[],
   { scope, budget }: TranslationContext,
 ): Code {
   budget.remaining -= size;
-  const leave = enterInlined(scope);
-  scope.depth = scope.top;
+  const restoreScope = enterInlined(scope);
+  scope.nextFreeSlot = scope.highWaterMark;
   const steps = lambda.params.flatMap(({ local }, index) => {
     const value = args[index];
     if (value === undefined) throw new Error(`argument ${index} of an inlined call is missing`);
-    return bindTo(scope, local.id, value) ? [] : [{ slot: bind(scope, local.id), value }];
+    return tryBindAlias(scope, local.id, value)
+      ? []
+      : [{ slot: bindLocal(scope, local.id), value }];
   });
   if (programContext.meter !== undefined) {
     steps.push({
-      slot: createSlotAllocator(scope, scope.top)(),
-      value: countingCode(programContext.meter),
+      slot: createSlotAllocator(scope, scope.highWaterMark)(),
+      value: createStepCountCode(programContext.meter),
     });
   }
-  const body = valueCode(lambda.body, { scope, programContext, tail: undefined, budget });
-  leave();
-  return steps.length === 0 ? body : blockCode(steps, body);
+  const body = translateExpr(lambda.body, { scope, programContext, selfCall: undefined, budget });
+  restoreScope();
+  return steps.length === 0 ? body : createBlockCode(steps, body);
 }
 
 /** Returns code that counts one step for an inlined call, as the real call would have. */
-function countingCode({ step }: StepMeter): Code {
-  const run: Run = () => {
+function createStepCountCode({ step }: StepMeter): Code {
+  const run: RunFn = () => {
     step();
     return false;
   };
@@ -332,40 +329,44 @@ function translateBlock(
   context: TranslationContext,
 ): Code {
   const { scope } = context;
-  const { depth } = scope;
+  const { nextFreeSlot } = scope;
   const steps = bindings.map((binding) => {
-    const value = bindingCode(binding, toNonTailContext(context));
-    return { slot: bind(scope, binding.local.id), value };
+    const value = translateBinding(binding, toNonTailContext(context));
+    return { slot: bindLocal(scope, binding.local.id), value };
   });
-  const result = valueCode(body, context);
-  scope.depth = depth;
-  return blockCode(steps, result);
+  const result = translateExpr(body, context);
+  scope.nextFreeSlot = nextFreeSlot;
+  return createBlockCode(steps, result);
 }
 
-function bindingCode({ value, recursive, local }: Binding, context: TranslationContext): Code {
-  const fn = withoutTypes(value);
+function translateBinding({ value, recursive, local }: Binding, context: TranslationContext): Code {
+  const fn = stripTypeAnnotations(value);
   return recursive && fn.tag === "lambda"
-    ? lambdaCode(fn, context, { head: { tag: "local", id: local.id }, outer: [], groups: 0 })
-    : valueCode(value, context);
+    ? translateLambda(fn, context, {
+        callee: { tag: "local", id: local.id },
+        outerParams: [],
+        groupCount: 0,
+      })
+    : translateExpr(value, context);
 }
 
 /**
- * Translates a match. The decision tree's slots lie above those of the patterns, the guards and the
- * scrutinee, which are live at the same time. Bodies may reuse them.
+ * Translates a match. The decision tree's slots are allocated above those of the patterns, the guards and the
+ * scrutinee, which are live at the same time. The bodies of the branches may reuse them.
  */
 function translateMatch(expr: ExprOf<"match">, context: TranslationContext): Code {
   const { scope } = context;
-  const { top: previousTop } = scope;
-  scope.top = scope.depth;
-  const scrutinee = valueCode(expr.scrutinee, toNonTailContext(context));
-  let firstFreeSlot = scope.top;
-  scope.top = Math.max(previousTop, scope.top);
+  const { highWaterMark: previousTop } = scope;
+  scope.highWaterMark = scope.nextFreeSlot;
+  const scrutinee = translateExpr(expr.scrutinee, toNonTailContext(context));
+  let firstFreeSlot = scope.highWaterMark;
+  scope.highWaterMark = Math.max(previousTop, scope.highWaterMark);
   const branches = expr.branches.map((branch) => {
     const { top, ...source } = translateBranch(branch, context);
     firstFreeSlot = Math.max(firstFreeSlot, top);
     return source;
   });
-  return matchCode(scrutinee, branches, createSlotAllocator(scope, firstFreeSlot));
+  return createMatchCode(scrutinee, branches, createSlotAllocator(scope, firstFreeSlot));
 }
 
 function translateBranch(
@@ -373,34 +374,38 @@ function translateBranch(
   context: TranslationContext,
 ): SourceBranch & { readonly top: number } {
   const { scope } = context;
-  const { depth, top } = scope;
-  scope.top = depth;
+  const { nextFreeSlot, highWaterMark } = scope;
+  scope.highWaterMark = nextFreeSlot;
   const pattern = translatePattern(branch.pattern, context);
-  const guard = branch.guard && guardCode(branch.guard, toNonTailContext(context));
-  const used = scope.top;
-  const body = valueCode(branch.body, context);
-  scope.depth = depth;
-  scope.top = Math.max(top, scope.top);
-  return { pattern, guard, body, top: used };
+  const guard = branch.guard && translateGuard(branch.guard, toNonTailContext(context));
+  const guardHighWaterMark = scope.highWaterMark;
+  const body = translateExpr(branch.body, context);
+  scope.nextFreeSlot = nextFreeSlot;
+  scope.highWaterMark = Math.max(highWaterMark, scope.highWaterMark);
+  return { pattern, guard, body, top: guardHighWaterMark };
 }
 
 function translatePattern(
   pattern: CoreBranch["pattern"],
   { scope, programContext }: TranslationContext,
 ): SlotPattern {
-  const getSlot = ({ id }: { readonly id: LocalId }) => bind(scope, id);
-  return toPattern(pattern, { constructors: programContext.constructors, getSlot });
+  const getSlot = ({ id }: { readonly id: LocalId }) => bindLocal(scope, id);
+  return toSlotPattern(pattern, { constructors: programContext.constructors, getSlot });
 }
 
 /** Translates a guard. Names bound by a `matches` guard keep their slots, so that the branch's body can use them. */
-function guardCode(guard: Guard, context: TranslationContext): Code {
-  if (guard.tag === "condition") return valueCode(guard.condition, context);
-  const value = valueCode(guard.value, context);
+function translateGuard(guard: Guard, context: TranslationContext): Code {
+  if (guard.tag === "condition") return translateExpr(guard.condition, context);
+  const value = translateExpr(guard.value, context);
   const pattern = translatePattern(guard.pattern, context);
-  const inner = guard.guard && guardCode(guard.guard, context);
+  const inner = guard.guard && translateGuard(guard.guard, context);
   const branches = [
-    { pattern, guard: inner, body: constantCode(true) },
-    { pattern: wildcardPattern, guard: undefined, body: constantCode(false) },
+    { pattern, guard: inner, body: createConstantCode(true) },
+    { pattern: wildcardPattern, guard: undefined, body: createConstantCode(false) },
   ];
-  return matchCode(value, branches, createSlotAllocator(context.scope, context.scope.top));
+  return createMatchCode(
+    value,
+    branches,
+    createSlotAllocator(context.scope, context.scope.highWaterMark),
+  );
 }

@@ -20,7 +20,7 @@ export type DecodedValue = Result<Value, readonly JsonProblem[]>;
  */
 export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): DecodedValue {
   const problems: JsonProblem[] = [];
-  const value = decode(json, type, { types, problems, parent: undefined, step: "" });
+  const value = decode(json, type, { types, problems, parent: undefined, key: "" });
   return value === undefined || problems.length > 0
     ? { ok: false, error: problems }
     : { ok: true, value };
@@ -30,17 +30,17 @@ type DecodeContext = {
   readonly types: ValueTypes;
   /** Collects the problems found during decoding. */
   readonly problems: JsonProblem[];
-  /** The parent. The pointer is built only when there is a problem. */
+  /** The context of the enclosing JSON value. The JSON pointer is built from this chain only when there is a problem. */
   readonly parent: DecodeContext | undefined;
-  readonly step: string | number;
+  readonly key: string | number;
 };
 
-function descend(context: DecodeContext, step: string | number): DecodeContext {
-  return { types: context.types, problems: context.problems, parent: context, step };
+function descend(context: DecodeContext, key: string | number): DecodeContext {
+  return { types: context.types, problems: context.problems, parent: context, key };
 }
 
-function getPointer({ parent, step }: DecodeContext): string {
-  return parent === undefined ? "" : appendPointer(getPointer(parent), step);
+function getPointer({ parent, key }: DecodeContext): string {
+  return parent === undefined ? "" : appendPointer(getPointer(parent), key);
 }
 
 /** Decodes one value, or returns `undefined` after reporting a problem. */
@@ -124,7 +124,7 @@ function decodeList(json: JsonTree, item: Type, context: DecodeContext): Value |
   return items && toList(items);
 }
 
-/** Decodes one value for each type, or `undefined` when one of them has a problem. */
+/** Decodes one item for each type. Returns `undefined` if any item has a problem. */
 function decodeAll(
   items: readonly JsonTree[],
   types: readonly Type[],
@@ -179,7 +179,7 @@ function decodeOption(json: JsonTree, item: Type, context: DecodeContext): Value
 
 function decodeDict(
   json: JsonTree,
-  { key, value: inner }: Extract<TypeShape, { tag: "Dict" }>,
+  { key, value: valueType }: Extract<TypeShape, { tag: "Dict" }>,
   context: DecodeContext,
 ): Value | undefined {
   if (getTypeShape(key, context.types).tag !== "String") {
@@ -191,7 +191,7 @@ function decodeDict(
   for (const [name, item] of json) {
     const childContext = descend(context, name);
     const value = isText(name)
-      ? decode(item, inner, childContext)
+      ? decode(item, valueType, childContext)
       : reportMismatch(childContext, "a string key", name);
     if (value !== undefined) entries.push([name, value]);
   }

@@ -3,11 +3,15 @@ import type { SourceLocation } from "../tree/source.ts";
 import type { Fn } from "../tree/value.ts";
 
 /**
- * Hooks for observing values, which tests use to locate assertions. Each is called during translation,
- * and may return a function that receives the run-time value and must return it.
+ * Hooks for observing values, which the test runner uses to locate assertions. Each hook is called while an expression
+ * is translated to code. It may return an observer function, which receives the run-time value and must return it
+ * unchanged.
  */
 export type ValueHooks = {
-  /** Called for each use of a constructor; `args` is empty where it is passed as a function. */
+  /**
+   * Called for each use of a constructor. `args` is empty if the constructor is passed as a function instead of
+   * called.
+   */
   readonly onConstruct: (
     ref: ConstructorRef,
     args: readonly Expr[],

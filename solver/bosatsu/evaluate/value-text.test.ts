@@ -71,9 +71,9 @@ const formatted = evaluateExpressions(
   rows.map(([expression]) => expression),
 );
 
-test.for(rows.map(([expression, expected], index) => ({ expression, expected, at: index })))(
-  "$expression -> $expected",
-  ({ expected, at: index }) => {
+test.for(rows.map(([expression, expected], index) => ({ expression, expected, index })))(
+  "$expression is formatted as $expected",
+  ({ expected, index }) => {
     expect(formatted[index]).toBe(expected);
   },
 );

@@ -1,6 +1,6 @@
 import type { Type } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
-import { assemble } from "./assemble.ts";
+import { buildText } from "./build-text.ts";
 import { asData, getField, listToArray } from "./data.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
@@ -9,7 +9,7 @@ import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./v
  * appears in angle brackets: `<function>`, `<IO>` for a host value, or `<a>` if the type is unknown.
  */
 export function formatValueLiteral(value: Value, type: Type, types: ValueTypes): string {
-  return assemble<TypedValue>({ value, type }, (part) =>
+  return buildText<TypedValue>({ value, type }, (part) =>
     expandValue(part.value, getTypeShape(part.type, types), types),
   );
 }
@@ -64,12 +64,12 @@ function expandValue(value: Value, shape: TypeShape, types: ValueTypes): readonl
 }
 
 function wrapItems(open: string, items: readonly (readonly Piece[])[], close: string): Piece[] {
-  return [open, ...items.flatMap((item, at) => (at === 0 ? item : [", ", ...item])), close];
+  return [open, ...items.flatMap((item, index) => (index === 0 ? item : [", ", ...item])), close];
 }
 
 function expandTuple(value: Value, items: readonly Type[]): readonly Piece[] {
   const data = asData(value);
-  const parts = items.map((type, at): Piece[] => [{ value: getField(data, at + 1), type }]);
+  const parts = items.map((type, index): Piece[] => [{ value: getField(data, index + 1), type }]);
   return wrapItems("(", parts, items.length === 1 ? ",)" : ")");
 }
 
@@ -78,8 +78,8 @@ function expandData(value: Value, constructors: readonly Variant[]): readonly Pi
   const variant = constructors[data[0]];
   if (variant === undefined) throw new Error(`a type of ${constructors.length} has no ${data[0]}`);
   if (variant.fields.length === 0) return [variant.name];
-  const fields = variant.fields.map(({ type }, at): Piece[] => [
-    { value: getField(data, at + 1), type },
+  const fields = variant.fields.map(({ type }, index): Piece[] => [
+    { value: getField(data, index + 1), type },
   ]);
   return wrapItems(`${variant.name}(`, fields, ")");
 }
@@ -105,12 +105,12 @@ function quoteText(text: string, quote: string): string {
   const inner = text.replaceAll(/[\\"']|\$(?=\.?\{)|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/gu, (special) => {
     if (special === "$" || special === quote) return `\\${special}`;
     if (special === '"' || special === "'") return special;
-    return shortEscapes.get(special) ?? unicodeEscape(special);
+    return shortEscapes.get(special) ?? toUnicodeEscape(special);
   });
   return `${quote}${inner}${quote}`;
 }
 
-function unicodeEscape(character: string): string {
+function toUnicodeEscape(character: string): string {
   const point = (character.codePointAt(0) ?? 0).toString(16);
   return point.length > 4 ? `\\U${point.padStart(8, "0")}` : `\\u${point.padStart(4, "0")}`;
 }

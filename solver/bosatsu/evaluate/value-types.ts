@@ -1,14 +1,17 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorDeclaration, GlobalRef, TypeDeclaration } from "../tree/core.ts";
 import { substitute } from "../tree/substitute.ts";
-import { applyType, argumentsByName, predef, type Type, unapply } from "../tree/type.ts";
+import { applyType, mapArgumentsByName, predef, type Type, unapply } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { asData, getField, listToArray } from "./data.ts";
 import type { Evaluation } from "./evaluate.ts";
 import { createDictBuilder } from "./native-dict.ts";
 
-/** The structure of a type. Values carry no types at run time, so printing and decoding follow this. */
+/**
+ * The structure of a type. Values carry no type information at run time, so formatting and decoding are driven by this
+ * shape.
+ */
 export type TypeShape =
   | { readonly tag: "Int" | "Float64" | "String" | "Char" | "Bool" }
   | { readonly tag: "List" | "Option"; readonly item: Type }
@@ -17,7 +20,7 @@ export type TypeShape =
   | { readonly tag: "Dict"; readonly key: Type; readonly value: Type }
   | { readonly tag: "data"; readonly name: string; readonly constructors: readonly Variant[] }
   | { readonly tag: "function" }
-  /** A host's type, by its name. */
+  /** An opaque type that is implemented in JavaScript, identified by its name. */
   | { readonly tag: "external"; readonly name: string }
   /** A type variable, whose values have no known structure. */
   | { readonly tag: "variable"; readonly name: string };
@@ -33,7 +36,7 @@ export type Variant = {
 
 /** The types of a program, and the helpers for decoding and formatting dictionaries. */
 export type ValueTypes = {
-  readonly declaration: (packageName: string, name: string) => TypeDeclaration | undefined;
+  readonly getDeclaration: (packageName: string, name: string) => TypeDeclaration | undefined;
   /** Returns the key and value of each entry, in key order. */
   readonly getEntries: (dict: Value) => readonly (readonly [Value, Value])[];
   /** Builds a dictionary with String keys. For duplicate keys, the last entry wins. */
@@ -58,7 +61,7 @@ export function createValueTypes(
   const call = (name: string, ...args: readonly Value[]) =>
     evaluation.call(asFn(evaluation.value(predef, name)), ...args);
   return {
-    declaration: (packageName, name) => declarations.get(packageName)?.get(name),
+    getDeclaration: (packageName, name) => declarations.get(packageName)?.get(name),
     getEntries: (dict) => listToArray(call("items", dict)).map(toEntry),
     createDict: (entries) => {
       let dict = call("empty_Dict", evaluation.value(predef, "string_Order"));
@@ -98,7 +101,7 @@ function computeShape(type: Type, types: ValueTypes): TypeShape {
     const shape = getPredefShape(head.name, args);
     if (shape !== undefined) return shape;
   }
-  const declaration = types.declaration(head.package, head.name);
+  const declaration = types.getDeclaration(head.package, head.name);
   return declaration === undefined
     ? { tag: "external", name: head.name }
     : getDeclaredShape(declaration, args, types);
@@ -131,7 +134,7 @@ function getDeclaredShape(
   args: readonly Type[],
   types: ValueTypes,
 ): TypeShape {
-  const typeArguments = argumentsByName(params, args);
+  const typeArguments = mapArgumentsByName(params, args);
   switch (body.tag) {
     case "external":
       return { tag: "external", name };

@@ -1,9 +1,9 @@
 import { type Compilation, compile } from "../compile.ts";
 import { createImportEdit } from "../inspect/complete.ts";
-import { libraryNames } from "../library-selection.ts";
+import { getLibraryPackageNames } from "../library-selection.ts";
 import { renderProblem } from "../report/render.ts";
 import { formatNameList } from "../report/suggest.ts";
-import { getPackageExports } from "../resolve/interface.ts";
+import { getPackageExports } from "../resolve/package-exports.ts";
 import { loadLibraryPackage } from "../shipped-library.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import { isLint, type Problem } from "../tree/problem.ts";
@@ -27,37 +27,40 @@ const expressionPath = "expression";
 export const emptySource: Source = { path: expressionPath, text: "package Expression\n" };
 
 /**
- * Compiles an expression as the last value of the last source, so that it sees private names too.
- * Imports an unknown name automatically if exactly one package exports it.
+ * Compiles an expression as the last value of the last source, so that it can also use that source's private names. An
+ * unknown name is imported automatically if exactly one package exports it.
  */
 export function compileExpression(
   sources: readonly Source[],
   expression: string,
 ): Result<CompiledExpression, readonly string[]> {
-  const hostSource = normalizeSource(sources.at(-1) ?? emptySource);
+  const enclosingSource = normalizeSource(sources.at(-1) ?? emptySource);
   const otherSources = sources.slice(0, -1);
-  const name = pickUnusedName(hostSource.text);
+  const name = pickUnusedName(enclosingSource.text);
   const wrappedExpression = expression.includes("\n") ? `(\n${expression}\n)` : expression;
-  let { text } = hostSource;
+  let { text } = enclosingSource;
   for (;;) {
-    const start = `${text.trimEnd()}\n`;
+    const prefix = `${text.trimEnd()}\n`;
     const extendedSource = {
-      path: hostSource.path,
-      text: `${start}${name} = ${wrappedExpression}\n`,
+      path: enclosingSource.path,
+      text: `${prefix}${name} = ${wrappedExpression}\n`,
     };
     const compilation = compile([...otherSources, extendedSource], { lints: "warn" });
-    const from = start.length + name.length + " = ".length;
+    const expressionStart = prefix.length + name.length + " = ".length;
     const errors = compilation.problems.filter((problem) => !isLint(problem));
     if (errors.length === 0)
       return { ok: true, value: getCompiledExpression(compilation, extendedSource.path, name) };
     const missing = errors.flatMap(
-      (problem) => findMissingImport(compilation, problem, from) ?? [],
+      (problem) => findMissingImport(compilation, problem, expressionStart) ?? [],
     );
     const [first] = missing;
     if (first === undefined)
-      return { ok: false, error: renderErrors(compilation, errors, extendedSource, from) };
+      return {
+        ok: false,
+        error: renderErrors(compilation, errors, extendedSource, expressionStart),
+      };
     const edit = createImportEdit(text, first);
-    text = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
+    text = text.slice(0, edit.offset) + edit.text + text.slice(edit.offset);
   }
 }
 
@@ -83,15 +86,15 @@ function getCompiledExpression(
   return { package: checkedPackage, packages, name: value.name, type };
 }
 
-type Export = { readonly name: string; readonly from: string };
+type ExportedName = { readonly name: string; readonly from: string };
 
 /** Returns the import that would resolve an unknown name in the expression, if exactly one package exports that name. */
 function findMissingImport(
   { packages }: Compilation,
   problem: Problem,
-  from: number,
-): Export | undefined {
-  if (problem.region.start < from) return undefined;
+  expressionStart: number,
+): ExportedName | undefined {
+  if (problem.region.start < expressionStart) return undefined;
   if (problem.code !== "VarNotInScope" && problem.code !== "UnknownConstructor") return undefined;
   const exporters = findExporters(problem.name, packages);
   const [only] = exporters;
@@ -102,7 +105,7 @@ function findMissingImport(
 
 function findExporters(name: string, packages: readonly CheckedPackage[]): readonly string[] {
   const packagesByName = new Map(packages.map((it) => [it.resolved.name, it]));
-  for (const each of libraryNames())
+  for (const each of getLibraryPackageNames())
     if (!packagesByName.has(each)) packagesByName.set(each, loadLibraryPackage(each));
   return [...packagesByName].flatMap(([owner, { resolved }]) => {
     const { values, constructors } = getPackageExports(resolved);
@@ -115,19 +118,19 @@ function renderErrors(
   { packages, texts }: Compilation,
   errors: readonly Problem[],
   { path, text }: Source,
-  from: number,
+  expressionStart: number,
 ): readonly string[] {
   return errors.map((problem) => {
-    if (problem.path !== path || problem.region.start < from) {
+    if (problem.path !== path || problem.region.start < expressionStart) {
       return renderProblem(problem, texts.get(problem.path) ?? "");
     }
     const { start, end } = problem.region;
     const relocatedProblem = {
       ...problem,
       path: expressionPath,
-      region: { start: start - from, end: end - from },
+      region: { start: start - expressionStart, end: end - expressionStart },
     };
-    const message = renderProblem(relocatedProblem, text.slice(from));
+    const message = renderProblem(relocatedProblem, text.slice(expressionStart));
     if (problem.code !== "VarNotInScope") return message;
     const exporters = findExporters(problem.name, packages);
     if (exporters.length < 2) return message;

@@ -1,5 +1,5 @@
 import { evaluate, findMissingExternals } from "../evaluate/evaluate.ts";
-import { libraryExternals } from "../evaluate/externals.ts";
+import { createLibraryExternals } from "../evaluate/externals.ts";
 import { EvaluationLimit } from "../evaluate/limit.ts";
 import { collectTransitiveImports } from "../evaluate/transitive-imports.ts";
 import { formatValueLiteral } from "../evaluate/value-text.ts";
@@ -21,7 +21,7 @@ export function evaluateExpression(
   const { name, packages, type } = compiledExpression.value;
   const owner = compiledExpression.value.package.resolved.name;
   const needed = collectTransitiveImports(packages, owner);
-  const externals = libraryExternals(trace);
+  const externals = createLibraryExternals(trace);
   const missing = findMissingExternals(needed, externals);
   if (missing.length > 0)
     return {

@@ -57,6 +57,6 @@ test.each([
     [":help"],
     ["Unknown command. Use :type EXPRESSION, :forget or :quit."],
   ],
-])("%s", (_, lines, responses) => {
+])("in the REPL: %s", (_, lines, responses) => {
   expect(runLines(...lines)).toEqual(responses);
 });

@@ -14,7 +14,7 @@ import { evaluateExpression } from "./evaluate-expression.ts";
 export type ReplSession = { readonly sources: readonly Source[]; readonly pendingInput: string };
 
 export type ReplResponse = {
-  /** Has no sources after `:forget`. */
+  /** The session after this line. It has no sources after `:forget`. */
   readonly session: ReplSession;
   readonly text?: string;
   readonly error?: string;
@@ -77,7 +77,7 @@ function addDefinition(
   let updatedText = `${text.trimEnd()}\n${input.trimEnd()}\n`;
   if (from !== undefined && names !== undefined) {
     const edit = createImportEdit(text, { name: names, from });
-    updatedText = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
+    updatedText = text.slice(0, edit.offset) + edit.text + text.slice(edit.offset);
   } else if (!definitionPattern.test(input)) {
     return undefined;
   }

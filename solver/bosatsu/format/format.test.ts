@@ -13,7 +13,7 @@ function formatText(text: string): string {
 const stringLiterals = `x = 'a  =b \${ f( 1 ) }  # no'\ny = "\n   z"`;
 
 describe("formatting rules", () => {
-  const rows: readonly (readonly [title: string, written: string, styled: string])[] = [
+  const formattingCases: readonly (readonly [title: string, written: string, styled: string])[] = [
     ["puts one space around = and ->", "x=1\nf  =  y->y", "x = 1\nf = y -> y"],
     [
       "puts a space after commas and colons, but not before",
@@ -53,7 +53,7 @@ describe("formatting rules", () => {
     ],
     ["leaves string literals unchanged", stringLiterals, stringLiterals],
   ];
-  test.each(rows)("%s", (_, input, expected) => {
+  test.each(formattingCases)("%s", (_, input, expected) => {
     expect(formatText(`package A\n\n${input}`)).toBe(`package A\n\n${expected}\n`);
   });
 });

@@ -10,9 +10,9 @@ import { tokenizeLines } from "./tokens.ts";
 export type FormatResult = Result<string, readonly Problem[]>;
 
 /**
- * Formats a source: two spaces per level, normalized spacing, no repeated blank lines. Keeps line
- * breaks and comments. If the result would parse to another tree, returns the source unchanged. Returns
- * the problems of a source that does not parse.
+ * Formats a source with two spaces per indent level, normalized spacing and no repeated blank lines. Line breaks and
+ * comments are kept. If the result would parse to a different tree, the source is returned unchanged. If the source
+ * does not parse, its problems are returned.
  */
 export function format(source: Source): FormatResult {
   const normalized = normalizeSource(source);
@@ -21,7 +21,7 @@ export function format(source: Source): FormatResult {
   const text = formatText(normalized.text);
   if (text === normalized.text) return { ok: true, value: text };
   const after = parse({ path: normalized.path, text });
-  const isSame = after.ok && serializeTree(after.product) === serializeTree(before.product);
+  const isSame = after.ok && serializeTree(after.output) === serializeTree(before.output);
   return { ok: true, value: isSame ? text : normalized.text };
 }
 
@@ -29,13 +29,13 @@ function formatText(text: string): string {
   const lines = tokenizeLines(text);
   const levels = computeIndentLevels(lines);
   return lines
-    .map(({ tokens, hasBlankLineAbove }, at) => {
-      return `${hasBlankLineAbove ? "\n" : ""}${"  ".repeat(levels[at] ?? 0)}${joinTokens(tokens)}\n`;
+    .map(({ tokens, hasBlankLineAbove }, index) => {
+      return `${hasBlankLineAbove ? "\n" : ""}${"  ".repeat(levels[index] ?? 0)}${joinTokens(tokens)}\n`;
     })
     .join("");
 }
 
-/** Returns the tree without its source regions. */
+/** Serializes a syntax tree without its source regions, so that two trees can be compared. */
 function serializeTree(syntax: PackageSyntax): string {
   return JSON.stringify(syntax, (key, value: unknown) => {
     if (key === "region") return undefined;

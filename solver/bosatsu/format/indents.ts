@@ -29,8 +29,8 @@ function isComment({ tokens }: TokenLine): boolean {
 }
 
 function getCodeLevel(line: TokenLine, contexts: readonly IndentContext[]): number {
-  const closing = countLeadingClosers(line);
-  if (closing > 0) return contexts[contexts.length - closing]?.level ?? 0;
+  const closerCount = countLeadingClosers(line);
+  if (closerCount > 0) return contexts[contexts.length - closerCount]?.level ?? 0;
   const context = getInnermostContext(contexts);
   const { indents } = context;
   while (indents.length > 0 && (indents.at(-1) ?? 0) > line.indent) indents.pop();
@@ -47,11 +47,11 @@ function getCommentLevel(
   const next = lines.slice(index).find((line) => !isComment(line));
   const { level, indents } = getInnermostContext(contexts);
   if (comment === undefined) return 0;
-  const isInside =
+  const endsPreviousBlock =
     next === undefined || countLeadingClosers(next) > 0 || next.indent < comment.indent;
-  const indent = isInside ? comment.indent : next.indent;
-  const shallower = indents.filter((it) => it < indent).length;
-  return level + shallower + 1;
+  const indent = endsPreviousBlock ? comment.indent : next.indent;
+  const shallowerCount = indents.filter((it) => it < indent).length;
+  return level + shallowerCount + 1;
 }
 
 function getInnermostContext(contexts: readonly IndentContext[]): IndentContext {

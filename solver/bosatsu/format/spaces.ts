@@ -3,14 +3,14 @@ import type { FormatToken } from "./tokens.ts";
 /** Joins the tokens of a line with normalized spacing. */
 export function joinTokens(tokens: readonly FormatToken[]): string {
   let text = "";
-  const braces: boolean[] = [];
+  const isRecordBraceStack: boolean[] = [];
   for (const [index, token] of tokens.entries()) {
     const previous = tokens[index - 1];
-    if (token.text === "{") braces.push(isRecord(previous));
-    const isPadded = braces.at(-1) ?? false;
+    if (token.text === "{") isRecordBraceStack.push(isRecord(previous));
+    const isPadded = isRecordBraceStack.at(-1) ?? false;
     if (previous !== undefined && needsSpace(previous, token, isPadded)) text += " ";
     text += token.text;
-    if (token.text === "}") braces.pop();
+    if (token.text === "}") isRecordBraceStack.pop();
   }
   return text;
 }
@@ -28,7 +28,7 @@ function needsSpace(left: FormatToken, right: FormatToken, isPadded: boolean): b
   if (right.tag === "comma" || right.tag === "colon") return false;
   if (left.tag === "comma" || left.tag === "colon") return true;
   if (isArrowOrEquals(left) || isArrowOrEquals(right)) return true;
-  return right.spaced;
+  return right.hasSpaceBefore;
 }
 
 function isArrowOrEquals({ text }: FormatToken): boolean {

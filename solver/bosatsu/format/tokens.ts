@@ -1,12 +1,12 @@
 /**
- * A token for the formatter. Tokens keep every character except the white space between them, including
- * comments.
+ * A token for the formatter. Together, the tokens contain every character of the source, including comments, except
+ * for the white space between them.
  */
 export type FormatToken = {
   readonly tag: "word" | "operator" | "open" | "close" | "comma" | "colon" | "text" | "comment";
   readonly text: string;
   /** Whether white space precedes the token on its line. */
-  readonly spaced: boolean;
+  readonly hasSpaceBefore: boolean;
 };
 
 /** A line of code or comment. A multi-line string belongs to the line on which it begins. */
@@ -29,15 +29,15 @@ export function tokenizeLines(text: string): readonly TokenLine[] {
     while (text[offset] === " " || text[offset] === "\t") offset += 1;
     const indent = getIndentWidth(text.slice(start, offset));
     const tokens: FormatToken[] = [];
-    let spaced = false;
+    let hasSpaceBefore = false;
     while (offset < text.length && text[offset] !== "\n") {
       const end = findTokenEnd(text, offset);
       const raw = text.slice(offset, end);
       if (raw.trim() === "") {
-        spaced = true;
+        hasSpaceBefore = true;
       } else {
-        tokens.push({ tag: classifyToken(raw), text: trimTrailingSpace(raw), spaced });
-        spaced = false;
+        tokens.push({ tag: classifyToken(raw), text: trimTrailingSpace(raw), hasSpaceBefore });
+        hasSpaceBefore = false;
       }
       offset = end;
     }

@@ -1,5 +1,5 @@
 import type { Compilation } from "../compile.ts";
-import { libraryNames } from "../library-selection.ts";
+import { getLibraryPackageNames } from "../library-selection.ts";
 import { contextualWords, reservedWords } from "../parse/keyword.ts";
 import { formatType } from "../report/type-text.ts";
 import { loadLibraryPackage } from "../shipped-library.ts";
@@ -27,7 +27,7 @@ const keywords: readonly string[] = [...reservedWords, ...contextualWords].sort(
 export function findCompletions(
   compilation: Compilation,
   { path, text, offset }: { readonly path: string; readonly text: string; readonly offset: number },
-): { readonly replaces: Region; readonly items: readonly Completion[] } {
+): { readonly replacedRegion: Region; readonly items: readonly Completion[] } {
   const start = findWordStart(text, offset);
   const word = text.slice(start, offset);
   const completions = new Map<string, Completion>();
@@ -37,7 +37,7 @@ export function findCompletions(
     if (item.name.startsWith(word) && !isInScope && !completions.has(key))
       completions.set(key, item);
   }
-  return { replaces: { start, end: offset }, items: [...completions.values()] };
+  return { replacedRegion: { start, end: offset }, items: [...completions.values()] };
 }
 
 function findWordStart(text: string, offset: number): number {
@@ -49,10 +49,10 @@ function findWordStart(text: string, offset: number): number {
 function* listCandidates(
   compilation: Compilation,
   path: string,
-  before: string,
+  textBeforeCursor: string,
 ): Iterable<Completion> {
-  yield* listLocalNames(before);
-  const currentPackage = compilation.typed.get(path)?.checked;
+  yield* listLocalNames(textBeforeCursor);
+  const currentPackage = compilation.typedFiles.get(path)?.checked;
   const packages = new Map(compilation.packages.map((it) => [it.resolved.name, it]));
   if (currentPackage !== undefined) {
     yield* listDefinedNames(currentPackage);
@@ -60,7 +60,7 @@ function* listCandidates(
   }
   yield* listExportedNames(packages.get(predef) ?? loadLibraryPackage(predef), null);
   for (const name of keywords) yield { name, kind: "keyword", type: "", from: null };
-  const others = new Set([...packages.keys(), ...libraryNames()]);
+  const others = new Set([...packages.keys(), ...getLibraryPackageNames()]);
   for (const name of others) {
     if (name === currentPackage?.resolved.name || name === predef) continue;
     yield* listExportedNames(packages.get(name) ?? loadLibraryPackage(name), name);
@@ -80,8 +80,8 @@ function* listImportedNames(
 }
 
 /** Yields likely parameters and bindings, by scanning the text from the last unindented line up to the cursor. */
-function* listLocalNames(before: string): Iterable<Completion> {
-  const lines = before.split("\n");
+function* listLocalNames(textBeforeCursor: string): Iterable<Completion> {
+  const lines = textBeforeCursor.split("\n");
   const first = lines.findLastIndex((line) => /^[a-z]/.test(line));
   const names = lines
     .slice(Math.max(first, 0))
@@ -135,7 +135,7 @@ function* listExportedNames(
 export function createImportEdit(
   text: string,
   { name, from }: { readonly name: string; readonly from: string },
-): { readonly at: number; readonly text: string } {
+): { readonly offset: number; readonly text: string } {
   const escaped = from.replaceAll("/", "\\/");
   const line = new RegExp(`^from[ \\t]+${escaped}[ \\t]+import[ \\t]+(?!\\()[^\\n#]*`, "m").exec(
     text,
@@ -143,7 +143,7 @@ export function createImportEdit(
   if (line !== null) {
     const importText = line[0].trimEnd();
     return {
-      at: line.index + importText.length,
+      offset: line.index + importText.length,
       text: `${importText.endsWith(",") ? "" : ","} ${name}`,
     };
   }
@@ -151,11 +151,11 @@ export function createImportEdit(
     text,
   );
   if (parenthesizedImport !== null)
-    return { at: parenthesizedImport.index + parenthesizedImport[0].length, text: `${name}, ` };
+    return { offset: parenthesizedImport.index + parenthesizedImport[0].length, text: `${name}, ` };
   const imports = [...text.matchAll(/^from[ \t]+[\w/]+[ \t]+import\b[^\n]*\n/gm)];
   const first = imports[0];
-  if (first !== undefined) return { at: first.index, text: `from ${from} import ${name}\n` };
+  if (first !== undefined) return { offset: first.index, text: `from ${from} import ${name}\n` };
   const header = /^package[^\n]*\n?/m.exec(text);
-  const at = header === null ? 0 : header.index + header[0].length;
-  return { at, text: `\nfrom ${from} import ${name}\n` };
+  const offset = header === null ? 0 : header.index + header[0].length;
+  return { offset, text: `\nfrom ${from} import ${name}\n` };
 }

@@ -17,18 +17,18 @@ import {
 } from "./occurrence.ts";
 
 /**
- * Yields the occurrences that the core tree locates: values, locals, constructors, literals and
- * patterns.
+ * Yields the occurrences whose positions are recorded in the core (desugared) tree: values, locals, constructors,
+ * literals and patterns.
  */
-export function* coreOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
+export function* findCoreOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
   const { resolved } = inspected.file.checked;
   for (const value of resolved.values) {
-    const written = getSourceName(value);
-    if (written !== undefined) {
-      const region = findNameRegion(inspected.text, value.region, written);
+    const sourceName = getSourceName(value);
+    if (sourceName !== undefined) {
+      const region = findNameRegion(inspected.text, value.region, sourceName);
       yield createGlobalOccurrence(
         inspected,
-        { package: resolved.name, name: value.name, written },
+        { package: resolved.name, name: value.name, written: sourceName },
         { region },
       );
     }

@@ -19,7 +19,7 @@ export type InspectedFile = {
 };
 
 export type DeclaredConstructor = {
-  readonly kinded: KindedType;
+  readonly kindedType: KindedType;
   readonly variant: ConstructorDeclaration;
 };
 
@@ -27,9 +27,9 @@ export function findConstructorByRef(
   inspected: InspectedFile,
   ref: ConstructorRef,
 ): DeclaredConstructor | undefined {
-  for (const kinded of inspected.packages.get(ref.package)?.types.values() ?? []) {
-    const variant = getVariants(kinded.declaration).find(({ name }) => name === ref.name);
-    if (variant !== undefined) return { kinded, variant };
+  for (const kindedType of inspected.packages.get(ref.package)?.types.values() ?? []) {
+    const variant = getVariants(kindedType.declaration).find(({ name }) => name === ref.name);
+    if (variant !== undefined) return { kindedType, variant };
   }
   return undefined;
 }
@@ -40,8 +40,8 @@ export function findConstructorByName(
   name: string,
 ): DeclaredConstructor | undefined {
   const { resolved } = inspected.file.checked;
-  const own = findConstructorByRef(inspected, { package: resolved.name, name });
-  if (own !== undefined) return own;
+  const localConstructor = findConstructorByRef(inspected, { package: resolved.name, name });
+  if (localConstructor !== undefined) return localConstructor;
   const imported = resolved.imports.find((it) => it.upper && it.local === name);
   return findConstructorByRef(inspected, imported ?? { package: predef, name });
 }
@@ -60,10 +60,10 @@ export function getSourceName(value: TopLevel): string | undefined {
 export function findNameRegion(text: string, region: Region, name: string): Region {
   const word = /^\w+$/.test(name) ? new RegExp(`(?<!\\w)${name}(?!\\w)`, "g") : undefined;
   const declarationText = text.slice(region.start, region.end);
-  const at =
+  const nameOffset =
     word === undefined ? declarationText.indexOf(name) : (word.exec(declarationText)?.index ?? -1);
-  if (at === -1) return region;
-  return { start: region.start + at, end: region.start + at + name.length };
+  if (nameOffset === -1) return region;
+  return { start: region.start + nameOffset, end: region.start + nameOffset + name.length };
 }
 
 /** Returns the location of a declaration's name in a package. */

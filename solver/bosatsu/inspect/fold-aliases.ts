@@ -1,11 +1,11 @@
-import { sameType } from "../check/types/same-type.ts";
-import { mapParts } from "../check/types/type-walk.ts";
+import { isSameType } from "../check/types/same-type.ts";
+import { mapTypeChildren } from "../check/types/type-walk.ts";
 import type { TypeDeclaration } from "../tree/core.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, constant, predef, prune, type Quantified } from "../tree/type.ts";
 import { collectConstants, freeVariables } from "../tree/type-leaves.ts";
 
-/** A type alias under the name by which a file knows it. */
+/** A type alias, under the name that it has in the inspected file. */
 export type Alias = {
   readonly package: string;
   readonly name: string;
@@ -14,24 +14,24 @@ export type Alias = {
 };
 
 /**
- * Puts aliases back into a type for display, since name resolution expands them. Skips aliases that
- * only rename a type or consist only of functions and tuples, which would match unrelated types.
+ * Restores aliases in a type for display, because name resolution has expanded them. Skips aliases that only rename a
+ * type or that consist only of functions and tuples, because those would match unrelated types.
  */
 export function foldAliases(type: Type, aliases: readonly Alias[]): Type {
   const usefulAliases = aliases
     .filter(({ type: expansion }) => getTypeSize(expansion) > 1 && mentionsNamedType(expansion))
-    .toSorted((one, other) => getTypeSize(other.type) - getTypeSize(one.type));
-  return usefulAliases.length === 0 ? type : foldRecursively(type, usefulAliases);
+    .toSorted((left, other) => getTypeSize(other.type) - getTypeSize(left.type));
+  return usefulAliases.length === 0 ? type : foldAliasesRecursively(type, usefulAliases);
 }
 
-function foldRecursively(type: Type, aliases: readonly Alias[]): Type {
+function foldAliasesRecursively(type: Type, aliases: readonly Alias[]): Type {
   for (const alias of aliases) {
     const args = matchAlias(alias, type);
     if (args === undefined) continue;
     const head = constant(alias.name, alias.package);
-    return applyType(head, ...args.map((argument) => foldRecursively(argument, aliases)));
+    return applyType(head, ...args.map((argument) => foldAliasesRecursively(argument, aliases)));
   }
-  return mapParts(prune(type), (part) => foldRecursively(part, aliases));
+  return mapTypeChildren(prune(type), (part) => foldAliasesRecursively(part, aliases));
 }
 
 /** Returns whether the type mentions a type constant other than a function, a tuple or Unit. */
@@ -84,7 +84,7 @@ function matchesExpansion(state: AliasMatchState, expansion: Type, actual: Type)
     case "exists":
       return matchesQuantified(state, expansion, type);
     default:
-      return sameType(expansion, type);
+      return isSameType(expansion, type);
   }
 }
 
@@ -100,7 +100,7 @@ function matchesVariable(
   if ([...bound.values()].some((inner) => free.has(inner))) return false;
   const existing = typeArguments.get(name);
   if (existing === undefined) typeArguments.set(name, type);
-  return existing === undefined || sameType(existing, type);
+  return existing === undefined || isSameType(existing, type);
 }
 
 function matchesQuantified(state: AliasMatchState, expansion: Quantified, type: Type): boolean {

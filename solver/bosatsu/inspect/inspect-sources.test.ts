@@ -7,7 +7,7 @@ const sourceWithLint = {
   text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n",
 };
 
-test("an inspection is plain data, and reflects the sources that were passed", () => {
+test("inspectSources returns cloneable data, and a new result when a source changes", () => {
   const inspection = inspectSources([validSource, sourceWithLint], "b.bosatsu", 38);
   expect(inspection).toEqual({
     kind: "value",

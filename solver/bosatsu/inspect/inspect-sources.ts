@@ -15,7 +15,7 @@ let lastCompilation:
   | { readonly sources: readonly Source[]; readonly compilation: Compilation }
   | undefined;
 
-/** Compiles the sources, and caches the last compilation, since an editor asks many times. */
+/** Compiles the sources and caches the last compilation, because an editor sends many requests for the same text. */
 export function compileCached(sources: readonly Source[]): Compilation {
   if (lastCompilation === undefined || !areSameSources(lastCompilation.sources, sources)) {
     lastCompilation = {
@@ -29,6 +29,6 @@ export function compileCached(sources: readonly Source[]): Compilation {
 function areSameSources(left: readonly Source[], right: readonly Source[]): boolean {
   return (
     left.length === right.length &&
-    left.every((it, at) => it.path === right[at]?.path && it.text === right[at]?.text)
+    left.every((it, index) => it.path === right[index]?.path && it.text === right[index]?.text)
   );
 }

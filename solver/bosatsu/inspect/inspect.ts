@@ -2,13 +2,13 @@ import type { Compilation } from "../compile.ts";
 import { formatType } from "../report/type-text.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
-import { coreOccurrences } from "./core-occurrences.ts";
+import { findCoreOccurrences } from "./core-occurrences.ts";
 import type { InspectedFile } from "./definitions.ts";
 import { getAliases } from "./definitions.ts";
 import { type Alias, foldAliases } from "./fold-aliases.ts";
 import type { Occurrence, OccurrenceKind } from "./occurrence.ts";
-import { syntaxOccurrences } from "./syntax-occurrences.ts";
-import { typeOccurrences } from "./type-occurrences.ts";
+import { findSyntaxOccurrences } from "./syntax-occurrences.ts";
+import { findTypeOccurrences } from "./type-occurrences.ts";
 
 /** Hover information for the name at an offset. It is plain data. */
 export type Inspection = {
@@ -39,8 +39,8 @@ export function inspect(
   const inspected = getInspectedFile(compilation, path);
   if (inspected === undefined) return undefined;
   let best: Occurrence | undefined;
-  for (const source of [coreOccurrences(inspected), syntaxOccurrences(inspected)]) {
-    for (const each of source) if (isBetter(each, best, offset)) best = each;
+  for (const source of [findCoreOccurrences(inspected), findSyntaxOccurrences(inspected)]) {
+    for (const candidate of source) if (isBetterMatch(candidate, best, offset)) best = candidate;
   }
   return best?.type && toInspection(best, best.type, getAliases(inspected));
 }
@@ -49,33 +49,39 @@ export function inspect(
 export function* findOccurrences(compilation: Compilation, path: string): Iterable<Occurrence> {
   const inspected = getInspectedFile(compilation, path);
   if (inspected === undefined) return;
-  for (const source of [coreOccurrences, syntaxOccurrences, typeOccurrences])
+  for (const source of [findCoreOccurrences, findSyntaxOccurrences, findTypeOccurrences])
     yield* source(inspected);
 }
 
 function getInspectedFile(
-  { packages, texts, typed }: Compilation,
+  { packages, texts, typedFiles }: Compilation,
   path: string,
 ): InspectedFile | undefined {
-  const file = typed.get(path);
+  const file = typedFiles.get(path);
   const text = texts.get(path);
   if (file === undefined || text === undefined) return undefined;
   const packageEntries = [...packages, file.checked].map((it) => [it.resolved.name, it] as const);
   return { file, text, packages: new Map(packageEntries), texts };
 }
 
-function isBetter(each: Occurrence, best: Occurrence | undefined, offset: number): boolean {
-  const { region, type } = each;
+function isBetterMatch(
+  candidate: Occurrence,
+  best: Occurrence | undefined,
+  offset: number,
+): boolean {
+  const { region, type } = candidate;
   if (type === undefined || offset < region.start || offset > region.end) return false;
   if (best === undefined) return true;
   const bestRank = rankOccurrence(best, offset);
-  const difference = rankOccurrence(each, offset).map((own, at) => own - (bestRank[at] ?? 0));
+  const difference = rankOccurrence(candidate, offset).map(
+    (rank, index) => rank - (bestRank[index] ?? 0),
+  );
   return (difference.find((it) => it !== 0) ?? 0) > 0;
 }
 
 /**
- * Ranks an occurrence. Prefers, in order: one that does not end at the cursor, the narrowest, a named
- * one, a typed use.
+ * Ranks an occurrence. In order of priority, it prefers an occurrence that does not end at the cursor, that is
+ * narrower, that has a name, and whose type at this use is known.
  */
 function rankOccurrence(
   { region, name, typeAtUse }: Occurrence,

@@ -5,7 +5,10 @@ import type { Type } from "../tree/type.ts";
 import type { DeclaredConstructor, InspectedFile } from "./definitions.ts";
 import { findTopLevel, getDeclarationLocation, getSourceName } from "./definitions.ts";
 
-/** `expression` and `pattern` have no name: a literal, a list or `_`. */
+/**
+ * The kind of an occurrence. The kinds `expression` and `pattern` are used for things without a name, such as a
+ * literal, a list or `_`.
+ */
 export type OccurrenceKind =
   | "value"
   | "local"
@@ -18,20 +21,21 @@ export type OccurrenceKind =
 /** A name or expression in a file, with its type and its definition. */
 export type Occurrence = {
   readonly kind: OccurrenceKind;
-  /** Empty when there is none. */
+  /** The name, or an empty string if the occurrence has none. */
   readonly name: string;
   readonly region: Region;
   /** The type at the definition, if known. */
   readonly type: Type | undefined;
   /** The type at this use, if known. */
   readonly typeAtUse: Type | undefined;
-  /** Lazy, so that a library package is loaded only when needed. */
+  /** Returns the location of the definition. It is a function so that a library package is loaded only when needed. */
   readonly definition: () => SourceLocation | undefined;
 };
 
 /** The region of one use of a name, and its type at that use. */
 export type NameUse = { readonly region: Region; readonly typeAtUse?: Type | undefined };
 
+/** A reference to a top-level value. `name` is its unique name, and `written` is its spelling in the source. */
 type Global = { readonly package: string; readonly name: string; readonly written: string };
 
 export function createGlobalOccurrence(
@@ -81,7 +85,7 @@ export function createConstructorOccurrence(
     kind: "constructor",
     name,
     region,
-    type: buildSignature(declared.kinded, declared.variant).type,
+    type: buildSignature(declared.kindedType, declared.variant).type,
     typeAtUse,
     definition: () => getDeclarationLocation(inspected, owner, declared.variant),
   };

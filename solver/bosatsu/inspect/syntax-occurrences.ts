@@ -15,19 +15,19 @@ import {
 } from "./occurrence.ts";
 
 /**
- * Yields the occurrences that the core tree cannot locate: the header, declarations, fields, and
- * constructors in patterns.
+ * Yields the occurrences whose positions only the syntax tree records: names in imports, exports and declarations,
+ * fields, and constructors in patterns.
  */
-export function* syntaxOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
+export function* findSyntaxOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
   yield* findInImports(inspected);
   yield* findInExports(inspected);
   yield* findInDeclarations(inspected);
-  const typeAt = createTypeLookup(inspected);
+  const getTypeAt = createTypeLookup(inspected);
   for (const { tag, node } of walkSyntax(inspected.file.syntax.statements)) {
     if (tag === "pattern" && node.tag === "constructor")
-      yield* findInConstruction(inspected, node, typeAt);
+      yield* findInConstruction(inspected, node, getTypeAt);
     if (tag === "expression" && node.tag === "record")
-      yield* findInConstruction(inspected, node, typeAt);
+      yield* findInConstruction(inspected, node, getTypeAt);
   }
 }
 
@@ -65,19 +65,19 @@ function* findInExports(inspected: InspectedFile): Iterable<Occurrence> {
 /** Yields constructors and their fields, where they are declared. */
 function* findInDeclarations(inspected: InspectedFile): Iterable<Occurrence> {
   const { checked } = inspected.file;
-  for (const kinded of checked.types.values()) {
-    for (const variant of getVariants(kinded.declaration)) {
+  for (const kindedType of checked.types.values()) {
+    for (const variant of getVariants(kindedType.declaration)) {
       const region = findNameRegion(inspected.text, variant.region, variant.name);
-      yield createConstructorOccurrence(inspected, { kinded, variant }, { region });
+      yield createConstructorOccurrence(inspected, { kindedType, variant }, { region });
       for (const field of variant.fields) {
         const name = findNameRegion(inspected.text, field.region, field.name);
-        yield createFieldOccurrence(inspected, { kinded, variant }, field, { region: name });
+        yield createFieldOccurrence(inspected, { kindedType, variant }, field, { region: name });
       }
     }
   }
 }
 
-type TypeAt = (region: Region) => Type | undefined;
+type TypeLookup = (region: Region) => Type | undefined;
 
 type ConstructionNode =
   | Extract<Pattern, { readonly tag: "constructor" }>
@@ -87,7 +87,7 @@ type ConstructionNode =
 function* findInConstruction(
   inspected: InspectedFile,
   node: ConstructionNode,
-  typeAt: TypeAt,
+  getTypeAt: TypeLookup,
 ): Iterable<Occurrence> {
   const { text, region } = node.constructor;
   const target = findConstructorByName(inspected, text);
@@ -95,24 +95,24 @@ function* findInConstruction(
   if (node.tag === "constructor")
     yield createConstructorOccurrence(inspected, target, {
       region,
-      typeAtUse: typeAt(node.region),
+      typeAtUse: getTypeAt(node.region),
     });
   const args = node.tag === "record" ? node : node.args;
-  for (const writtenField of "fields" in args ? args.fields : []) {
-    const field = target.variant.fields.find(({ name }) => name === writtenField.name.text);
-    const typeAtUse = typeAt(
-      ("value" in writtenField ? writtenField.value : writtenField.pattern).region,
+  for (const fieldSyntax of "fields" in args ? args.fields : []) {
+    const field = target.variant.fields.find(({ name }) => name === fieldSyntax.name.text);
+    const typeAtUse = getTypeAt(
+      ("value" in fieldSyntax ? fieldSyntax.value : fieldSyntax.pattern).region,
     );
     if (field !== undefined)
       yield createFieldOccurrence(inspected, target, field, {
-        region: writtenField.name.region,
+        region: fieldSyntax.name.region,
         typeAtUse,
       });
   }
 }
 
 /** Returns a lookup of the type of the outermost expression or pattern with a given region. */
-function createTypeLookup({ file: { checked } }: InspectedFile): TypeAt {
+function createTypeLookup({ file: { checked } }: InspectedFile): TypeLookup {
   const types = new Map<string, Type>();
   const recordType = (node: Expr | CorePattern, type: Type | undefined): void => {
     const key = toRegionKey(node.region);

@@ -4,8 +4,8 @@ import type { InspectedFile } from "./definitions.ts";
 import { findNameRegion, getDeclarationLocation } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
 
-/** Yields the names of types: where they are declared, imported, exported and written in other types. */
-export function* typeOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
+/** Yields the occurrences of type names in declarations, imports, exports and type expressions. */
+export function* findTypeOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
   const { syntax, checked } = inspected.file;
   const { resolved } = checked;
   for (const { name, region } of resolved.types) {

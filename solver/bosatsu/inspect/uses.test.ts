@@ -102,7 +102,7 @@ test.each([
   ["package A\nfrom P/Q import x\n", "package A\nfrom P/Q import x, y\n"],
   ["package A\nfrom P/Q import (\n  x,\n)\n", "package A\nfrom P/Q import (y, \n  x,\n)\n"],
   ["package A\nfrom B import x\n", "package A\nfrom P/Q import y\nfrom B import x\n"],
-])("an import is added to %j", (before, after) => {
-  const { at: completeAfter, text } = createImportEdit(before, { name: "y", from: "P/Q" });
-  expect(before.slice(0, completeAfter) + text + before.slice(completeAfter)).toBe(after);
+])("createImportEdit adds an import to %j", (before, after) => {
+  const { offset: insertOffset, text } = createImportEdit(before, { name: "y", from: "P/Q" });
+  expect(before.slice(0, insertOffset) + text + before.slice(insertOffset)).toBe(after);
 });

@@ -28,7 +28,7 @@ export function findUses(
   location: SourceLocation,
 ): readonly (SourceLocation & { text: string })[] {
   const uses = new Map<string, SourceLocation & { text: string }>();
-  for (const path of compilation.typed.keys()) {
+  for (const path of compilation.typedFiles.keys()) {
     const text = compilation.texts.get(path) ?? "";
     for (const { name, region, definition } of findOccurrences(compilation, path)) {
       if (name === "" || !isSameLocation(definition(), location)) continue;

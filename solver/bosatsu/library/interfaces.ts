@@ -1,6 +1,6 @@
 /**
- * Precompiled interfaces of the library by package name, as `encodeInterface` writes them. Empty here:
- * the bundler fills them in, so that bundles start without compiling the library. The code of common
- * packages is stored too, under `valuesKey`.
+ * The precompiled interfaces of the library by package name, in the format of `encodeInterface`. The object is empty
+ * in this source file. The bundler fills it in, so that bundles start without compiling the library. It also stores
+ * the code of commonly used packages, under the keys that `getValuesKey` returns.
  */
 export const libraryInterfaces: Readonly<Record<string, string>> = {};

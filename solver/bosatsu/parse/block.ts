@@ -1,15 +1,15 @@
 import type { BlockStatement, Def, Expression, Pattern } from "../tree/syntax.ts";
 import {
-  afterSpaces,
-  atKeyword,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
   expect,
   fail,
+  findSpacesEnd,
+  getRegionFrom,
+  isAtKeyword,
   type ParseMode,
-  regionFrom,
-  skipBlank,
   skipSpaces,
+  skipTrivia,
   startsWith,
   takeSeparator,
   takeWord,
@@ -17,16 +17,16 @@ import {
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import {
-  atLineEnd,
   failIndent,
+  findNextCodeLine,
   isDeeper,
   moveToLine,
-  nextCodeLine,
   readBlock,
   readValue,
   rejectMixedIndent,
+  skipSpacesAndCheckLineEnd,
 } from "./layout.ts";
-import { bindingAhead } from "./look-ahead.ts";
+import { peekBindingOperator } from "./look-ahead.ts";
 import { expectValueName } from "./name.ts";
 import { readBindPattern } from "./pattern.ts";
 import { readDefParameters, readType } from "./type-ref.ts";
@@ -36,29 +36,30 @@ import { readDefParameters, readType } from "./type-ref.ts";
  * expression alone.
  */
 export function readBlockStatements(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+  const start = cursor.offset;
   const statements: BlockStatement[] = [];
   for (;;) {
-    const statementStart = cursor.at;
+    const statementStart = cursor.offset;
     const statement = readBlockStatement(cursor, mode);
     if (statement === undefined) break;
     statements.push(statement);
-    // A block that begins on its opener's line continues at the opener's indent, usually by mistake.
+    // A block that begins on the line of its `:` or `->` must continue at that line's indent. This is usually a
+    // mistake, so the error points to the start of the block.
     const errorOffset = beginsLine(cursor.text, start) ? statementStart : start;
     moveToNextStatement(cursor, mode.indent, errorOffset);
   }
   const result = cursor.rules.expression(cursor, mode);
   if (statements.length === 0) return result;
-  return { tag: "block", statements, result, region: regionFrom(cursor, start) };
+  return { tag: "block", statements, result, region: getRegionFrom(cursor, start) };
 }
 
-function beginsLine(text: string, at: number): boolean {
-  return text.slice(text.lastIndexOf("\n", at - 1) + 1, at).trim() === "";
+function beginsLine(text: string, offset: number): boolean {
+  return text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset).trim() === "";
 }
 
 function readBlockStatement(cursor: Cursor, mode: ParseMode): BlockStatement | undefined {
-  if (atKeyword(cursor, "def")) return { tag: "def", def: readDef(cursor, mode.indent) };
-  const operator = bindingAhead(cursor);
+  if (isAtKeyword(cursor, "def")) return { tag: "def", def: readDef(cursor, mode.indent) };
+  const operator = peekBindingOperator(cursor);
   if (operator === undefined) return undefined;
   const tag = operator === "=" ? "binding" : "left-apply";
   return { tag, ...readBinding(cursor, mode.indent, operator) };
@@ -66,13 +67,13 @@ function readBlockStatement(cursor: Cursor, mode: ParseMode): BlockStatement | u
 
 /** Moves to the next line of a block. Fails at `errorOffset` if there is none. */
 function moveToNextStatement(cursor: Cursor, indent: string, errorOffset: number): void {
-  if (!atLineEnd(cursor)) {
-    if (/[)\]}]/.test(cursor.text.charAt(cursor.at))) failWithoutValue(cursor, errorOffset);
+  if (!skipSpacesAndCheckLineEnd(cursor)) {
+    if (/[)\]}]/.test(cursor.text.charAt(cursor.offset))) failWithoutValue(cursor, errorOffset);
     fail(cursor, "the end of the line");
   }
-  const line = nextCodeLine(cursor.text, cursor.at);
+  const line = findNextCodeLine(cursor.text, cursor.offset);
   if (line !== undefined && isDeeper(line.indent, indent)) failIndent(cursor, line);
-  const isBlockEnd = line?.indent !== indent || /[)\]}]/.test(cursor.text.charAt(line.at));
+  const isBlockEnd = line?.indent !== indent || /[)\]}]/.test(cursor.text.charAt(line.offset));
   if (isBlockEnd) {
     rejectMixedIndent(cursor, line, indent);
     failWithoutValue(cursor, errorOffset);
@@ -80,9 +81,9 @@ function moveToNextStatement(cursor: Cursor, indent: string, errorOffset: number
   moveToLine(cursor, line, indent);
 }
 
-function failWithoutValue(cursor: Cursor, at: number): never {
+function failWithoutValue(cursor: Cursor, offset: number): never {
   return fail(cursor, "an expression after this, at the same indentation", {
-    at,
+    offset,
     found: "the end of the block",
     hint: "A block ends with an expression, which is its value.",
   });
@@ -94,13 +95,13 @@ export function readBinding(
   indent: string,
   operator: "=" | "<-",
 ): { readonly pattern: Pattern; readonly value: Expression; readonly region: Def["region"] } {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the binding", () => {
     const pattern = readBindPattern(cursor);
     skipSpaces(cursor);
     expect(cursor, operator);
-    const value = readValue(cursor, defaultMode(indent));
-    return { pattern, value, region: regionFrom(cursor, start) };
+    const value = readValue(cursor, createDefaultMode(indent));
+    return { pattern, value, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -108,7 +109,7 @@ const parameters: Brackets = { open: "(", close: ")", construct: "the parameters
 
 /** Parses a `def`, starting at the keyword. */
 export function readDef(cursor: Cursor, indent: string): Def {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the `def`", () => {
     takeWord(cursor, "def");
     const name = expectValueName(cursor, "the name of the function");
@@ -117,8 +118,8 @@ export function readDef(cursor: Cursor, indent: string): Def {
     const result = readResult(cursor);
     skipSpaces(cursor);
     expect(cursor, ":", "Add `:` between the signature of a `def` and its body.");
-    const body = readBlock(cursor, defaultMode(indent), "the body of the `def`");
-    return { name, typeParameters, groups, result, body, region: regionFrom(cursor, start) };
+    const body = readBlock(cursor, createDefaultMode(indent), "the body of the `def`");
+    return { name, typeParameters, groups, result, body, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -131,16 +132,16 @@ function readGroups(cursor: Cursor): readonly (readonly Pattern[])[] {
     });
   }
   while (startsWith(cursor, "(")) {
-    const start = cursor.at;
+    const start = cursor.offset;
     const { items } = readItems(cursor, parameters, readBindPattern);
-    const unit: Pattern = { tag: "tuple", items: [], region: regionFrom(cursor, start) };
+    const unit: Pattern = { tag: "tuple", items: [], region: getRegionFrom(cursor, start) };
     groups.push(items.length === 0 ? [unit] : items);
   }
   return groups;
 }
 
 function readResult(cursor: Cursor) {
-  if (!takeSeparator(cursor, "->", afterSpaces)) return undefined;
-  skipBlank(cursor);
+  if (!takeSeparator(cursor, "->", findSpacesEnd)) return undefined;
+  skipTrivia(cursor);
   return readType(cursor);
 }

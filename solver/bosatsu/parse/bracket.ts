@@ -1,48 +1,48 @@
 import type { Expression, ListItem, Name, Pattern } from "../tree/syntax.ts";
 import {
-  afterBlank,
-  afterSpaces,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
+  createHeaderMode,
   expect,
   fail,
-  headMode,
+  findSpacesEnd,
+  findTriviaEnd,
+  getRegionFrom,
   isSpace,
   type ParseMode,
-  regionFrom,
-  skipBlank,
   skipSpaces,
+  skipTrivia,
   startsWith,
   take,
   withinConstruct,
 } from "./cursor.ts";
 import { readComma, readItemsTo } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
-import { nextCodeLine } from "./layout.ts";
-import { bindingAhead } from "./look-ahead.ts";
+import { findNextCodeLine } from "./layout.ts";
+import { peekBindingOperator } from "./look-ahead.ts";
 import { expectValueName } from "./name.ts";
-import { standsAlone } from "./operator.ts";
+import { isStandaloneToken } from "./operator.ts";
 import { readBindPattern } from "./pattern.ts";
 
 /** Parses `( ... )`: a tuple, a block, or a grouped expression. Parentheses that only group produce no node. */
 export function readParens(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the parentheses", () => {
-    cursor.at += 1;
+    cursor.offset += 1;
     const indent = readParensIndent(cursor, mode.indent);
-    if (statementAhead(cursor)) {
-      const block = cursor.rules.block(cursor, defaultMode(indent.block));
-      skipBlank(cursor);
+    if (isStatementAhead(cursor)) {
+      const block = cursor.rules.block(cursor, createDefaultMode(indent.block));
+      skipTrivia(cursor);
       expect(cursor, ")");
       return block;
     }
-    const itemMode = defaultMode(indent.item);
-    const { items, trailing } = readItemsTo(cursor, ")", () =>
+    const itemMode = createDefaultMode(indent.item);
+    const { items, hasTrailingComma } = readItemsTo(cursor, ")", () =>
       cursor.rules.expression(cursor, itemMode),
     );
     const [only] = items;
-    if (only !== undefined && items.length === 1 && !trailing) return only;
-    return { tag: "tuple", items, region: regionFrom(cursor, start) };
+    if (only !== undefined && items.length === 1 && !hasTrailingComma) return only;
+    return { tag: "tuple", items, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -55,62 +55,67 @@ function readParensIndent(
   outer: string,
 ): { readonly block: string; readonly item: string } {
   skipSpaces(cursor);
-  const onNextLine = cursor.text[cursor.at] === "\n";
-  const line = onNextLine ? nextCodeLine(cursor.text, cursor.at) : undefined;
-  skipBlank(cursor);
+  const onNextLine = cursor.text[cursor.offset] === "\n";
+  const line = onNextLine ? findNextCodeLine(cursor.text, cursor.offset) : undefined;
+  skipTrivia(cursor);
   if (line === undefined) return { block: outer, item: outer };
   return { block: line.indent, item: line.indent.startsWith(outer) ? outer : line.indent };
 }
 
-function statementAhead(cursor: Cursor): boolean {
-  const isDef = startsWith(cursor, "def") && isSpace(cursor.text[cursor.at + 3]);
-  return isDef || bindingAhead(cursor) !== undefined;
+function isStatementAhead(cursor: Cursor): boolean {
+  const isDef = startsWith(cursor, "def") && isSpace(cursor.text[cursor.offset + 3]);
+  return isDef || peekBindingOperator(cursor) !== undefined;
 }
 
 /** Parses `[a, *b]` or `[e for p in source if condition]`. */
 export function readList(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the list", () => {
-    cursor.at += 1;
-    skipBlank(cursor);
+    cursor.offset += 1;
+    skipTrivia(cursor);
     const items: ListItem[] = [];
     while (!take(cursor, "]")) {
       const item = readListItem(cursor, mode);
-      if (items.length === 0 && forFollows(cursor)) {
+      if (items.length === 0 && isForAhead(cursor)) {
         const { value: element, tag } = item;
         const rest = readComprehension(cursor, mode, "]");
-        const region = regionFrom(cursor, start);
+        const region = getRegionFrom(cursor, start);
         return { tag: "list-comprehension", splice: tag === "splice", element, ...rest, region };
       }
       items.push(item);
       readComma(cursor, "]");
     }
-    return { tag: "list", items, region: regionFrom(cursor, start) };
+    return { tag: "list", items, region: getRegionFrom(cursor, start) };
   });
 }
 
 function readListItem(cursor: Cursor, mode: ParseMode): ListItem {
   const tag = take(cursor, "*") ? "splice" : "item";
-  return { tag, value: cursor.rules.expression(cursor, defaultMode(mode.indent)) };
+  return { tag, value: cursor.rules.expression(cursor, createDefaultMode(mode.indent)) };
 }
 
 /** Parses `{k: v, ...}` or `{k: v for p in source if condition}`. */
 export function readDict(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the dict", () => {
-    cursor.at += 1;
-    skipBlank(cursor);
+    cursor.offset += 1;
+    skipTrivia(cursor);
     const entries: { key: Expression; value: Expression }[] = [];
     while (!take(cursor, "}")) {
       const entry = readEntry(cursor, mode);
-      if (entries.length === 0 && forFollows(cursor)) {
+      if (entries.length === 0 && isForAhead(cursor)) {
         const rest = readComprehension(cursor, mode, "}");
-        return { tag: "dict-comprehension", ...entry, ...rest, region: regionFrom(cursor, start) };
+        return {
+          tag: "dict-comprehension",
+          ...entry,
+          ...rest,
+          region: getRegionFrom(cursor, start),
+        };
       }
       entries.push(entry);
       readComma(cursor, "}");
     }
-    return { tag: "dict", entries, region: regionFrom(cursor, start) };
+    return { tag: "dict", entries, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -118,21 +123,21 @@ function readEntry(
   cursor: Cursor,
   mode: ParseMode,
 ): { readonly key: Expression; readonly value: Expression } {
-  const key = cursor.rules.expression(cursor, headMode(mode.indent));
-  skipBlank(cursor);
+  const key = cursor.rules.expression(cursor, createHeaderMode(mode.indent));
+  skipTrivia(cursor);
   expect(cursor, ":", "Each entry of a dict is `key: value`.");
-  skipBlank(cursor);
-  return { key, value: cursor.rules.expression(cursor, headMode(mode.indent)) };
+  skipTrivia(cursor);
+  return { key, value: cursor.rules.expression(cursor, createHeaderMode(mode.indent)) };
 }
 
 /** Returns whether white space and then `for` follow the cursor. */
-function forFollows(cursor: Cursor): boolean {
-  const at = afterBlank(cursor.text, cursor.at);
-  return at > cursor.at && isWordAt(cursor.text, at, "for");
+function isForAhead(cursor: Cursor): boolean {
+  const offset = findTriviaEnd(cursor.text, cursor.offset);
+  return offset > cursor.offset && isWordAt(cursor.text, offset, "for");
 }
 
-function isWordAt(text: string, at: number, word: Keyword): boolean {
-  return text.startsWith(word, at) && /\s/.test(text.charAt(at + word.length));
+function isWordAt(text: string, offset: number, word: Keyword): boolean {
+  return text.startsWith(word, offset) && /\s/.test(text.charAt(offset + word.length));
 }
 
 type ComprehensionTail = {
@@ -142,32 +147,32 @@ type ComprehensionTail = {
 };
 
 function readComprehension(cursor: Cursor, mode: ParseMode, close: "]" | "}"): ComprehensionTail {
-  skipBlank(cursor);
+  skipTrivia(cursor);
   return withinConstruct(cursor, "the `for`", () => {
-    // A ternary here would take the `if` of the comprehension.
-    const sourceMode: ParseMode = { ...defaultMode(mode.indent), ternary: "absent" };
-    cursor.at += "for".length;
-    skipBlank(cursor);
+    // Ternaries are disabled here, because one would consume the `if` of the comprehension.
+    const sourceMode: ParseMode = { ...createDefaultMode(mode.indent), ternary: "absent" };
+    cursor.offset += "for".length;
+    skipTrivia(cursor);
     const pattern = readBindPattern(cursor);
-    skipBlank(cursor);
-    if (!isWordAt(cursor.text, cursor.at, "in")) fail(cursor, "`in`");
-    cursor.at += "in".length;
-    skipBlank(cursor);
+    skipTrivia(cursor);
+    if (!isWordAt(cursor.text, cursor.offset, "in")) fail(cursor, "`in`");
+    cursor.offset += "in".length;
+    skipTrivia(cursor);
     const source = cursor.rules.expression(cursor, sourceMode);
-    skipBlank(cursor);
+    skipTrivia(cursor);
     let condition: Expression | undefined;
-    if (isWordAt(cursor.text, cursor.at, "if")) {
-      cursor.at += "if".length;
-      skipBlank(cursor);
+    if (isWordAt(cursor.text, cursor.offset, "if")) {
+      cursor.offset += "if".length;
+      skipTrivia(cursor);
       condition = cursor.rules.expression(cursor, sourceMode);
-      skipBlank(cursor);
+      skipTrivia(cursor);
     }
-    expect(cursor, close, comprehensionHint(cursor));
+    expect(cursor, close, findComprehensionHint(cursor));
     return { pattern, source, condition };
   });
 }
 
-function comprehensionHint(cursor: Cursor): string | undefined {
+function findComprehensionHint(cursor: Cursor): string | undefined {
   if (startsWith(cursor, "for"))
     return "A comprehension has one `for`; nest them, with `[*[...] for ...]`.";
   if (!startsWith(cursor, "if") && !startsWith(cursor, "else")) return undefined;
@@ -178,12 +183,12 @@ function comprehensionHint(cursor: Cursor): string | undefined {
 export function readRecord(cursor: Cursor, mode: ParseMode, name: Name): Expression {
   const { start } = name.region;
   return withinConstruct(cursor, `the fields of \`${name.text}\``, () => {
-    cursor.at = afterSpaces(cursor.text, cursor.at) + 1;
-    skipBlank(cursor);
+    cursor.offset = findSpacesEnd(cursor.text, cursor.offset) + 1;
+    skipTrivia(cursor);
     const fields: { name: Name; value: Expression }[] = [];
     let base: Expression | undefined;
     while (!take(cursor, "}")) {
-      rejectDots(cursor);
+      rejectEllipsis(cursor);
       if (take(cursor, "..")) {
         base = readBase(cursor, mode);
         break;
@@ -191,11 +196,11 @@ export function readRecord(cursor: Cursor, mode: ParseMode, name: Name): Express
       fields.push(readField(cursor, mode));
       readComma(cursor, "}");
     }
-    return { tag: "record", constructor: name, fields, base, region: regionFrom(cursor, start) };
+    return { tag: "record", constructor: name, fields, base, region: getRegionFrom(cursor, start) };
   });
 }
 
-function rejectDots(cursor: Cursor): void {
+function rejectEllipsis(cursor: Cursor): void {
   if (!startsWith(cursor, "...")) return;
   fail(cursor, "the name of a field, or `..` and a record", {
     hint: "`...` omits fields in a pattern. To copy fields from a record, write `..record`.",
@@ -203,10 +208,10 @@ function rejectDots(cursor: Cursor): void {
 }
 
 function readBase(cursor: Cursor, mode: ParseMode): Expression {
-  skipBlank(cursor);
-  const base = cursor.rules.expression(cursor, headMode(mode.indent));
-  skipBlank(cursor);
-  if (take(cursor, ",")) skipBlank(cursor);
+  skipTrivia(cursor);
+  const base = cursor.rules.expression(cursor, createHeaderMode(mode.indent));
+  skipTrivia(cursor);
+  if (take(cursor, ",")) skipTrivia(cursor);
   expect(cursor, "}", "The base record comes last: `Name { field: value, ..record }`.");
   return base;
 }
@@ -216,15 +221,15 @@ function readField(
   mode: ParseMode,
 ): { readonly name: Name; readonly value: Expression } {
   const name = expectValueName(cursor, "the name of a field, or `..` and a record");
-  const end = cursor.at;
-  skipBlank(cursor);
-  if (standsAlone(cursor.text, cursor.at, "=")) {
+  const end = cursor.offset;
+  skipTrivia(cursor);
+  if (isStandaloneToken(cursor.text, cursor.offset, "=")) {
     fail(cursor, "`:`", { hint: "A field of a record is `name: value`." });
   }
   if (take(cursor, ":")) {
-    skipBlank(cursor);
-    return { name, value: cursor.rules.expression(cursor, headMode(mode.indent)) };
+    skipTrivia(cursor);
+    return { name, value: cursor.rules.expression(cursor, createHeaderMode(mode.indent)) };
   }
-  cursor.at = end;
+  cursor.offset = end;
   return { name, value: { tag: "name", name: name.text, region: name.region } };
 }

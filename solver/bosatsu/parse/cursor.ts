@@ -11,15 +11,18 @@ import type { Keyword } from "./keyword.ts";
  */
 export type Cursor = {
   readonly text: string;
-  at: number;
+  offset: number;
   /** The constructs that are still being parsed, outermost first. */
-  readonly open: Construct[];
-  /** The innermost of the most recently finished constructs. An error just after it may mean that it ended too early. */
-  closed: (Construct & { readonly end: number }) | undefined;
+  readonly openConstructs: Construct[];
+  /**
+   * The construct that finished most recently, or the innermost one if several ended together. An error just after it
+   * may mean that it ended too early.
+   */
+  lastClosed: (Construct & { readonly end: number }) | undefined;
   /** The last string that spanned several lines, which often indicates a missing closing quote. */
-  longString: Region | undefined;
+  lastMultilineString: Region | undefined;
   /** Caches the end of the bracket or string at each start offset, or -1 if it is unterminated. See look-ahead.ts. */
-  readonly ends: Map<number, number>;
+  readonly bracketEnds: Map<number, number>;
   /** Caches the end of the pattern at each start offset, or -1 if there is none. See look-ahead.ts. */
   readonly patternEnds: Map<number, number>;
   readonly rules: Rules;
@@ -38,42 +41,43 @@ type Rules = {
 export type ParseMode = {
   /** The exact white space that begins each line of the current block. */
   readonly indent: string;
-  /** False where a `:` after the expression opens a block or ends a key. */
-  readonly annotation: boolean;
+  /** Whether `: Type` may follow the expression. False where a `:` instead opens a block or ends a dictionary key. */
+  readonly allowsAnnotation: boolean;
   /**
-   * How to treat `a if c else b`. "absent" leaves a following `if` to the enclosing comprehension. "refused" reports
+   * How to treat `a if c else b`. "absent" leaves a following `if` to the enclosing comprehension. "forbidden" reports
    * an error, because the expression is already inside a ternary.
    */
-  readonly ternary: "allowed" | "absent" | "refused";
-  /** Whether `e matches p if g else f` may take the `else`. */
-  readonly matchesElse: boolean;
+  readonly ternary: "allowed" | "absent" | "forbidden";
+  /** Whether the `else` in `e matches p if g else f` may be parsed as part of this expression. */
+  readonly allowsMatchesElse: boolean;
 };
 
-export function defaultMode(indent: string): ParseMode {
-  return { indent, annotation: true, ternary: "allowed", matchesElse: true };
+export function createDefaultMode(indent: string): ParseMode {
+  return { indent, allowsAnnotation: true, ternary: "allowed", allowsMatchesElse: true };
 }
 
-/** Returns the mode for an expression that is followed by a `:` other than an annotation. */
-export function headMode(indent: string): ParseMode {
-  return { indent, annotation: false, ternary: "allowed", matchesElse: true };
+/**
+ * Returns the mode for an expression that is followed by a `:` that does not start a type annotation, such as the
+ * condition of an `if`.
+ */
+export function createHeaderMode(indent: string): ParseMode {
+  return { indent, allowsAnnotation: false, ternary: "allowed", allowsMatchesElse: true };
 }
 
 export function createCursor(text: string, rules: Rules): Cursor {
   return {
     text,
-    at: 0,
-    open: [],
-    closed: undefined,
-    longString: undefined,
-    ends: new Map(),
+    offset: 0,
+    openConstructs: [],
+    lastClosed: undefined,
+    lastMultilineString: undefined,
+    bracketEnds: new Map(),
     patternEnds: new Map(),
     rules,
   };
 }
 
-/**
- * The deepest nesting. Each level takes about fifteen stack frames here, and later phases recurse too.
- */
+/** The maximum nesting depth. Each level takes about fifteen stack frames in the parser, and later phases recurse too. */
 const nestingMax = 250;
 
 /** Parses a construct with `read`. A syntax error inside it reports the construct's name and start. */
@@ -82,7 +86,7 @@ export function withinConstruct<Result>(
   construct: string,
   read: () => Result,
 ): Result {
-  return enclose(cursor, { construct, start: cursor.at }, read);
+  return readInsideConstruct(cursor, { construct, start: cursor.offset }, read);
 }
 
 /**
@@ -94,24 +98,28 @@ export function withinOpenEndedConstruct<Result>(
   construct: string,
   read: () => Result,
 ): Result {
-  const opened = { construct, start: cursor.at };
-  const result = enclose(cursor, opened, read);
-  if (cursor.closed === undefined || cursor.closed.end < cursor.at) {
-    cursor.closed = { ...opened, end: cursor.at };
+  const opened = { construct, start: cursor.offset };
+  const result = readInsideConstruct(cursor, opened, read);
+  if (cursor.lastClosed === undefined || cursor.lastClosed.end < cursor.offset) {
+    cursor.lastClosed = { ...opened, end: cursor.offset };
   }
   return result;
 }
 
-function enclose<Result>(cursor: Cursor, construct: Construct, read: () => Result): Result {
-  if (cursor.open.length >= nestingMax) {
+function readInsideConstruct<Result>(
+  cursor: Cursor,
+  construct: Construct,
+  read: () => Result,
+): Result {
+  if (cursor.openConstructs.length >= nestingMax) {
     fail(cursor, `at most ${nestingMax} levels of nesting`, {
       found: "one more",
       hint: "Extract the inner parts into named bindings.",
     });
   }
-  cursor.open.push(construct);
+  cursor.openConstructs.push(construct);
   const result = read();
-  cursor.open.pop();
+  cursor.openConstructs.pop();
   return result;
 }
 
@@ -130,7 +138,7 @@ export class ParseAbort extends Error {
 
 type FailureDetails = {
   /** The offset of the error. Defaults to the cursor. */
-  readonly at?: number;
+  readonly offset?: number;
   readonly found?: string;
   readonly hint?: string | undefined;
 };
@@ -140,33 +148,33 @@ type FailureDetails = {
  * `details.hint`.
  */
 export function fail(cursor: Cursor, expected: string, details: FailureDetails = {}): never {
-  const at = details.at ?? cursor.at;
-  const token = describeTokenAt(cursor.text, at);
+  const offset = details.offset ?? cursor.offset;
+  const token = describeTokenAt(cursor.text, offset);
   throw new ParseAbort({
     code: "ParseFailure",
     expected,
     found: details.found ?? token.found,
-    inside: findConstruct(cursor, at),
+    enclosingConstruct: findConstruct(cursor, offset),
     hint:
-      findCertainHint(cursor.text, at) ??
+      findCertainHint(cursor.text, offset) ??
       findTemplateHint(cursor) ??
       details.hint ??
-      findLikelyHint(cursor.text, at) ??
-      findQuoteHint(cursor, at),
-    region: { start: at, end: token.end },
+      findLikelyHint(cursor.text, offset) ??
+      findQuoteHint(cursor, offset),
+    region: { start: offset, end: token.end },
   });
 }
 
-function findConstruct(cursor: Cursor, at: number): ParseProblem["inside"] {
-  const { closed } = cursor;
-  const innermost = cursor.open.findLast(({ start }) => start < at);
+function findConstruct(cursor: Cursor, offset: number): ParseProblem["enclosingConstruct"] {
+  const { lastClosed } = cursor;
+  const innermost = cursor.openConstructs.findLast(({ start }) => start < offset);
   const endedTooEarly =
-    closed !== undefined &&
-    closed.start < at &&
-    closed.end <= at &&
-    closed.start >= (innermost?.start ?? 0) &&
-    /^[ \t]*$/.test(cursor.text.slice(closed.end, at));
-  const construct = endedTooEarly ? closed : innermost;
+    lastClosed !== undefined &&
+    lastClosed.start < offset &&
+    lastClosed.end <= offset &&
+    lastClosed.start >= (innermost?.start ?? 0) &&
+    /^[ \t]*$/.test(cursor.text.slice(lastClosed.end, offset));
+  const construct = endedTooEarly ? lastClosed : innermost;
   if (construct === undefined) return undefined;
   return {
     construct: construct.construct,
@@ -177,35 +185,37 @@ function findConstruct(cursor: Cursor, at: number): ParseProblem["inside"] {
 
 /** Returns a hint for `${{`, which usually comes from another template language. */
 function findTemplateHint(cursor: Cursor): string | undefined {
-  const isTemplate = cursor.open.some(({ start }) => cursor.text.startsWith("${{", start));
+  const isTemplate = cursor.openConstructs.some(({ start }) =>
+    cursor.text.startsWith("${{", start),
+  );
   return isTemplate ? "A plain `$` before a brace in a string is written `\\$`." : undefined;
 }
 
 /** Returns a hint about a missing quote. An unclosed string extends to the next quote, so the error appears only there. */
-function findQuoteHint(cursor: Cursor, at: number): string | undefined {
-  const { longString, text } = cursor;
-  if (longString === undefined || longString.end > at) return undefined;
-  if (text.slice(longString.end, at).includes("\n")) return undefined;
-  const { line, column } = getLineAndColumn(text, longString.start);
+function findQuoteHint(cursor: Cursor, offset: number): string | undefined {
+  const { lastMultilineString, text } = cursor;
+  if (lastMultilineString === undefined || lastMultilineString.end > offset) return undefined;
+  if (text.slice(lastMultilineString.end, offset).includes("\n")) return undefined;
+  const { line, column } = getLineAndColumn(text, lastMultilineString.start);
   return `The string starting at ${line}:${column} ends on this line. Is its closing quote missing on an earlier line?`;
 }
 
 export function startsWith(cursor: Cursor, token: string): boolean {
-  return cursor.text.startsWith(token, cursor.at);
+  return cursor.text.startsWith(token, cursor.offset);
 }
 
 /** Consumes the token if it is next, and returns whether it was. */
 export function take(cursor: Cursor, token: string): boolean {
   if (!startsWith(cursor, token)) return false;
-  cursor.at += token.length;
+  cursor.offset += token.length;
   return true;
 }
 
 /** Moves over a token and the white space around it, or stays in place if the token is not next. */
-export function takeSeparator(cursor: Cursor, token: string, after = afterBlank): boolean {
-  const at = after(cursor.text, cursor.at);
-  if (!cursor.text.startsWith(token, at)) return false;
-  cursor.at = after(cursor.text, at + token.length);
+export function takeSeparator(cursor: Cursor, token: string, findSkipEnd = findTriviaEnd): boolean {
+  const offset = findSkipEnd(cursor.text, cursor.offset);
+  if (!cursor.text.startsWith(token, offset)) return false;
+  cursor.offset = findSkipEnd(cursor.text, offset + token.length);
   return true;
 }
 
@@ -213,30 +223,30 @@ export function expect(cursor: Cursor, token: string, hint?: string): void {
   if (!take(cursor, token)) fail(cursor, `\`${token}\``, { hint });
 }
 
-export function regionFrom(cursor: Cursor, start: number): Region {
-  return { start, end: cursor.at };
+export function getRegionFrom(cursor: Cursor, start: number): Region {
+  return { start, end: cursor.offset };
 }
 
 /** Returns whether the word is at the cursor and followed by a space or tab. */
-export function atKeyword(cursor: Cursor, word: Keyword): boolean {
-  return startsWith(cursor, word) && isSpace(cursor.text[cursor.at + word.length]);
+export function isAtKeyword(cursor: Cursor, word: Keyword): boolean {
+  return startsWith(cursor, word) && isSpace(cursor.text[cursor.offset + word.length]);
 }
 
-/** Moves over the word and the spaces after it. */
+/** Consumes the keyword and the spaces after it, if the keyword is next and a space or tab follows it. */
 export function takeKeyword(cursor: Cursor, word: Keyword): boolean {
-  return atKeyword(cursor, word) && takeWord(cursor, word);
+  return isAtKeyword(cursor, word) && takeWord(cursor, word);
 }
 
-/** Works like `atKeyword`, but also accepts the word at the end of a line. */
-export function atWord(cursor: Cursor, word: Keyword): boolean {
-  const next = cursor.text[cursor.at + word.length];
+/** Works like `isAtKeyword`, but also accepts the word at the end of a line. */
+export function isAtWord(cursor: Cursor, word: Keyword): boolean {
+  const next = cursor.text[cursor.offset + word.length];
   return startsWith(cursor, word) && (isSpace(next) || next === "\n" || next === undefined);
 }
 
 /** Consumes the word and the spaces after it, if the word is next. */
 export function takeWord(cursor: Cursor, word: Keyword): boolean {
-  if (!atWord(cursor, word)) return false;
-  cursor.at = afterSpaces(cursor.text, cursor.at + word.length);
+  if (!isAtWord(cursor, word)) return false;
+  cursor.offset = findSpacesEnd(cursor.text, cursor.offset + word.length);
   return true;
 }
 
@@ -244,35 +254,38 @@ export function isSpace(character: string | undefined): boolean {
   return character === " " || character === "\t";
 }
 
-export function afterSpaces(text: string, at: number): number {
-  let end = at;
+export function findSpacesEnd(text: string, offset: number): number {
+  let end = offset;
   while (isSpace(text[end])) end += 1;
   return end;
 }
 
 export function skipSpaces(cursor: Cursor): void {
-  cursor.at = afterSpaces(cursor.text, cursor.at);
+  cursor.offset = findSpacesEnd(cursor.text, cursor.offset);
 }
 
-/** Returns the offset after any white space, line breaks and comments, all of which may appear between bracketed items. */
-export function afterBlank(text: string, at: number): number {
-  let end = at;
+/**
+ * Returns the offset after any trivia (white space, line breaks and comments), which may appear between bracketed
+ * items.
+ */
+export function findTriviaEnd(text: string, offset: number): number {
+  let end = offset;
   for (;;) {
     const character = text[end];
     if (character === " " || character === "\n") end += 1;
-    else if (character === "#") end = lineEnd(text, end);
+    else if (character === "#") end = findLineEnd(text, end);
     else if (character === undefined || (character > " " && character <= "~")) return end;
     else if (/\s/.test(character)) end += 1;
     else return end;
   }
 }
 
-export function skipBlank(cursor: Cursor): void {
-  cursor.at = afterBlank(cursor.text, cursor.at);
+export function skipTrivia(cursor: Cursor): void {
+  cursor.offset = findTriviaEnd(cursor.text, cursor.offset);
 }
 
 /** Returns the offset of the `\n` that ends the line, or of the end of the text. */
-export function lineEnd(text: string, at: number): number {
-  const end = text.indexOf("\n", at);
+export function findLineEnd(text: string, offset: number): number {
+  const end = text.indexOf("\n", offset);
   return end === -1 ? text.length : end;
 }

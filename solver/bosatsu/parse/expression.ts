@@ -1,20 +1,20 @@
 /**
- * Parses expressions, from the loosest form to the tightest: ternary, operators, `matches`, annotation,
- * application.
+ * Parses expressions, from the lowest precedence to the highest: ternaries, operators, `matches`, type annotations and
+ * calls.
  */
 import type { Expression } from "../tree/syntax.ts";
 import { readAtom } from "./atom.ts";
 import {
-  afterSpaces,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
   expect,
   fail,
+  findSpacesEnd,
+  getRegionFrom,
   isSpace,
   type ParseMode,
-  regionFrom,
-  skipBlank,
   skipSpaces,
+  skipTrivia,
   startsWith,
   take,
   takeKeyword,
@@ -23,55 +23,56 @@ import {
 import { type Brackets, readItems } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
 import { isKeywordAt, takeValueName } from "./name.ts";
-import { operatorAt, reduceChain } from "./operator.ts";
+import { peekOperator, reduceChain } from "./operator.ts";
 import { readMatchPattern } from "./pattern.ts";
 import { readAnnotation } from "./type-ref.ts";
 
 /** Parses an expression as it may appear on the right of `=`, which excludes the bindings of a block. */
 export function readExpression(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+  const start = cursor.offset;
   const operations = readOperations(cursor, mode);
   if (mode.ternary === "absent") return operations;
   const value = readMatchesElse(cursor, mode, operations, start);
   return readTernary(cursor, mode, value, start);
 }
 
-/** `e matches p if g else f` means `True if (e matches p if g) else f`. */
+/** Parses the `else` of `e matches p if g else f`, which is shorthand for `True if (e matches p if g) else f`. */
 function readMatchesElse(
   cursor: Cursor,
   mode: ParseMode,
   condition: Expression,
   start: number,
 ): Expression {
-  const isBare = condition.tag === "matches" && condition.region.start === start;
-  if (!isBare || condition.guard === undefined || !mode.matchesElse) return condition;
-  if (!keywordFollowsSpace(cursor, "else")) return condition;
+  const isUnparenthesizedMatches = condition.tag === "matches" && condition.region.start === start;
+  if (!isUnparenthesizedMatches || condition.guard === undefined || !mode.allowsMatchesElse)
+    return condition;
+  if (!isSpacedKeywordAhead(cursor, "else")) return condition;
   skipSpaces(cursor);
   const otherwise = withinConstruct(cursor, "the `else`", () => {
     takeKeyword(cursor, "else");
-    return readExpression(cursor, { ...mode, ternary: "allowed", matchesElse: true });
+    return readExpression(cursor, { ...mode, ternary: "allowed", allowsMatchesElse: true });
   });
-  const region = regionFrom(cursor, start);
+  const region = getRegionFrom(cursor, start);
   return { tag: "ternary", condition, otherwise, region };
 }
 
 function readTernary(cursor: Cursor, mode: ParseMode, then: Expression, start: number): Expression {
-  if (!keywordFollowsSpace(cursor, "if")) return then;
+  if (!isSpacedKeywordAhead(cursor, "if")) return then;
   skipSpaces(cursor);
-  if (mode.ternary === "refused") {
+  if (mode.ternary === "forbidden") {
     fail(cursor, "parentheses around the nested conditional", {
       hint: "Write `a if (b if c else d) else e`, or `a if c else (b if d else e)`.",
     });
   }
-  const inner: ParseMode = { ...mode, ternary: "refused" };
+  const inner: ParseMode = { ...mode, ternary: "forbidden" };
   return withinConstruct(cursor, "the `... if ... else ...`", () => {
     takeKeyword(cursor, "if");
-    const condition = readExpression(cursor, { ...inner, matchesElse: false });
-    if (!keywordFollowsSpace(cursor, "else")) failWithoutElse(cursor);
+    const condition = readExpression(cursor, { ...inner, allowsMatchesElse: false });
+    if (!isSpacedKeywordAhead(cursor, "else")) failWithoutElse(cursor);
     skipSpaces(cursor);
     takeKeyword(cursor, "else");
-    const otherwise = readExpression(cursor, { ...inner, matchesElse: true });
-    return { tag: "ternary", condition, then, otherwise, region: regionFrom(cursor, start) };
+    const otherwise = readExpression(cursor, { ...inner, allowsMatchesElse: true });
+    return { tag: "ternary", condition, then, otherwise, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -84,8 +85,8 @@ function failWithoutElse(cursor: Cursor): never {
 }
 
 /** Returns whether the word comes next, with spaces on both sides. Does not move the cursor. */
-function keywordFollowsSpace(cursor: Cursor, word: Keyword): boolean {
-  return isSpace(cursor.text[cursor.at]) && keywordFollows(cursor, word);
+function isSpacedKeywordAhead(cursor: Cursor, word: Keyword): boolean {
+  return isSpace(cursor.text[cursor.offset]) && isKeywordAhead(cursor, word);
 }
 
 /** An operand with its source range, including any parentheses around it. */
@@ -97,29 +98,29 @@ function readOperations(cursor: Cursor, mode: ParseMode): Expression {
   for (;;) {
     const operator = takeOperator(cursor);
     if (operator === undefined) break;
-    skipBlank(cursor);
+    skipTrivia(cursor);
     rest.push({ operator, operand: readOperand(cursor, mode) });
   }
-  return reduceChain(first, rest, combine).value;
+  return reduceChain(first, rest, createInfixCall).value;
 }
 
-type InfixOperator = { readonly token: string; readonly at: number };
+type InfixOperator = { readonly token: string; readonly offset: number };
 
 function takeOperator(cursor: Cursor): InfixOperator | undefined {
-  const at = afterSpaces(cursor.text, cursor.at);
-  const token = operatorAt(cursor.text, at);
+  const offset = findSpacesEnd(cursor.text, cursor.offset);
+  const token = peekOperator(cursor.text, offset);
   if (token === undefined) return undefined;
-  cursor.at = at + token.length;
-  return { token, at };
+  cursor.offset = offset + token.length;
+  return { token, offset };
 }
 
-function combine(left: Operand, { token, at }: InfixOperator, right: Operand): Operand {
+function createInfixCall(left: Operand, { token, offset }: InfixOperator, right: Operand): Operand {
   const { start } = left;
   const { end } = right;
   const fn: Expression = {
     tag: "name",
     name: token,
-    region: { start: at, end: at + token.length },
+    region: { start: offset, end: offset + token.length },
   };
   const args = [left.value, right.value];
   const region = { start, end };
@@ -135,9 +136,9 @@ function combine(left: Operand, { token, at }: InfixOperator, right: Operand): O
 }
 
 function readOperand(cursor: Cursor, mode: ParseMode): Operand {
-  const start = cursor.at;
+  const start = cursor.offset;
   const value = readMatches(cursor, mode, readAnnotated(cursor, mode), start);
-  return { value, start, end: cursor.at };
+  return { value, start, end: cursor.offset };
 }
 
 function readMatches(
@@ -147,47 +148,53 @@ function readMatches(
   start: number,
 ): Expression {
   let value = first;
-  while (keywordFollows(cursor, "matches")) {
+  while (isKeywordAhead(cursor, "matches")) {
     skipSpaces(cursor);
     const matched = value;
     value = withinConstruct(cursor, "the `matches`", () => {
       takeKeyword(cursor, "matches");
       const pattern = readMatchPattern(cursor);
       const guard = readMatchesGuard(cursor, mode);
-      return { tag: "matches", value: matched, pattern, guard, region: regionFrom(cursor, start) };
+      return {
+        tag: "matches",
+        value: matched,
+        pattern,
+        guard,
+        region: getRegionFrom(cursor, start),
+      };
     });
   }
   return value;
 }
 
-function keywordFollows(cursor: Cursor, word: string): boolean {
-  const at = afterSpaces(cursor.text, cursor.at);
-  return cursor.text.startsWith(word, at) && isSpace(cursor.text[at + word.length]);
+function isKeywordAhead(cursor: Cursor, word: string): boolean {
+  const offset = findSpacesEnd(cursor.text, cursor.offset);
+  return cursor.text.startsWith(word, offset) && isSpace(cursor.text[offset + word.length]);
 }
 
 function readMatchesGuard(cursor: Cursor, mode: ParseMode): Expression | undefined {
-  if (!keywordFollowsSpace(cursor, "if")) return undefined;
+  if (!isSpacedKeywordAhead(cursor, "if")) return undefined;
   skipSpaces(cursor);
   takeKeyword(cursor, "if");
-  return readExpression(cursor, { ...mode, ternary: "allowed", matchesElse: false });
+  return readExpression(cursor, { ...mode, ternary: "allowed", allowsMatchesElse: false });
 }
 
 function readAnnotated(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
-  const value = readApplied(cursor, mode);
-  const type = mode.annotation ? readAnnotation(cursor) : undefined;
+  const start = cursor.offset;
+  const value = readPostfixCalls(cursor, mode);
+  const type = mode.allowsAnnotation ? readAnnotation(cursor) : undefined;
   if (type === undefined) return value;
-  return { tag: "annotated", value, type, region: regionFrom(cursor, start) };
+  return { tag: "annotated", value, type, region: getRegionFrom(cursor, start) };
 }
 
 /** Parses an atom and the calls that follow it. */
-function readApplied(cursor: Cursor, mode: ParseMode): Expression {
-  const start = cursor.at;
+function readPostfixCalls(cursor: Cursor, mode: ParseMode): Expression {
+  const start = cursor.offset;
   let value = readAtom(cursor, mode);
   for (;;) {
     if (startsWith(cursor, "(")) {
       value = readCall(cursor, mode, value, start);
-    } else if (methodFollows(cursor)) {
+    } else if (isMethodCallAhead(cursor)) {
       value = readMethod(cursor, mode, value, start);
     } else {
       return value;
@@ -196,9 +203,9 @@ function readApplied(cursor: Cursor, mode: ParseMode): Expression {
 }
 
 function readCall(cursor: Cursor, mode: ParseMode, fn: Expression, start: number): Expression {
-  const open = cursor.at;
+  const open = cursor.offset;
   const items = readArguments(cursor, mode);
-  const unit: Expression = { tag: "tuple", items: [], region: regionFrom(cursor, open) };
+  const unit: Expression = { tag: "tuple", items: [], region: getRegionFrom(cursor, open) };
   const emptyParens = items.length === 0;
   return {
     tag: "apply",
@@ -206,31 +213,31 @@ function readCall(cursor: Cursor, mode: ParseMode, fn: Expression, start: number
     args: emptyParens ? [unit] : items,
     style: "call",
     emptyParens,
-    region: regionFrom(cursor, start),
+    region: getRegionFrom(cursor, start),
   };
 }
 
 const callArguments: Brackets = { open: "(", close: ")", construct: "the arguments" };
 
 function readArguments(cursor: Cursor, mode: ParseMode): readonly Expression[] {
-  const argumentMode = defaultMode(mode.indent);
+  const argumentMode = createDefaultMode(mode.indent);
   return readItems(cursor, callArguments, () => readExpression(cursor, argumentMode)).items;
 }
 
 /** Returns whether a method call follows. Skips a `\` line continuation, after which a method call is required. */
-function methodFollows(cursor: Cursor): boolean {
-  const backslash = afterSpaces(cursor.text, cursor.at);
+function isMethodCallAhead(cursor: Cursor): boolean {
+  const backslash = findSpacesEnd(cursor.text, cursor.offset);
   if (cursor.text[backslash] === "\\") {
-    const end = afterSpaces(cursor.text, backslash + 1);
+    const end = findSpacesEnd(cursor.text, backslash + 1);
     if (cursor.text[end] !== "\n") return false;
-    cursor.at = end;
-    while (/\s/.test(cursor.text.charAt(cursor.at))) cursor.at += 1;
-    if (!/^\.[a-z`(]/.test(cursor.text.slice(cursor.at, cursor.at + 2))) {
+    cursor.offset = end;
+    while (/\s/.test(cursor.text.charAt(cursor.offset))) cursor.offset += 1;
+    if (!/^\.[a-z`(]/.test(cursor.text.slice(cursor.offset, cursor.offset + 2))) {
       fail(cursor, "`.name(...)` after the `\\` at the end of the line above");
     }
     return true;
   }
-  return /^\.[a-zA-Z_`(]/.test(cursor.text.slice(cursor.at, cursor.at + 2));
+  return /^\.[a-zA-Z_`(]/.test(cursor.text.slice(cursor.offset, cursor.offset + 2));
 }
 
 /** Parses `.name(args)` or `.(expression)(args)`. */
@@ -240,7 +247,7 @@ function readMethod(
   receiver: Expression,
   start: number,
 ): Expression {
-  cursor.at += 1;
+  cursor.offset += 1;
   const fn = startsWith(cursor, "(") ? readFunction(cursor, mode) : readMethodName(cursor);
   if (!startsWith(cursor, "(")) {
     fail(cursor, "`(` and the other arguments", {
@@ -254,12 +261,12 @@ function readMethod(
     args,
     style: "method",
     emptyParens: false,
-    region: regionFrom(cursor, start),
+    region: getRegionFrom(cursor, start),
   };
 }
 
 function readMethodName(cursor: Cursor): Expression {
-  const name = isKeywordAt(cursor.text, cursor.at) ? undefined : takeValueName(cursor);
+  const name = isKeywordAt(cursor.text, cursor.offset) ? undefined : takeValueName(cursor);
   if (name !== undefined) return { tag: "name", name: name.text, region: name.region };
   return fail(cursor, "the name of a function", {
     hint: "Method syntax requires a lowercase name. For any other expression, write `a.(F)(b)`.",
@@ -269,9 +276,9 @@ function readMethodName(cursor: Cursor): Expression {
 function readFunction(cursor: Cursor, mode: ParseMode): Expression {
   return withinConstruct(cursor, "the function in parentheses", () => {
     expect(cursor, "(");
-    skipBlank(cursor);
-    const fn = readExpression(cursor, defaultMode(mode.indent));
-    skipBlank(cursor);
+    skipTrivia(cursor);
+    const fn = readExpression(cursor, createDefaultMode(mode.indent));
+    skipTrivia(cursor);
     expect(cursor, ")");
     return fn;
   });

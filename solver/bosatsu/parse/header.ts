@@ -1,11 +1,11 @@
 import type { ExportItem, Exposes, Import, ImportItem, Name } from "../tree/syntax.ts";
 import {
-  atWord,
   type Cursor,
   fail,
+  findLineEnd,
+  getRegionFrom,
+  isAtWord,
   isSpace,
-  lineEnd,
-  regionFrom,
   skipSpaces,
   startsWith,
   take,
@@ -16,7 +16,7 @@ import {
 import { type Brackets, readItems } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
 import { expectLineEnd } from "./layout.ts";
-import { bindingAhead } from "./look-ahead.ts";
+import { peekBindingOperator } from "./look-ahead.ts";
 import { expectPackageName, expectUpperName, takeUpperName, takeValueName } from "./name.ts";
 
 /** Parses `package Shop/Ledger`. */
@@ -31,20 +31,20 @@ export function readPackageLine(cursor: Cursor): Name {
   return name;
 }
 
-export function importAhead(cursor: Cursor): boolean {
-  return atHeaderWord(cursor, "from");
+export function isImportAhead(cursor: Cursor): boolean {
+  return isAtHeaderKeyword(cursor, "from");
 }
 
 /** Parses `from Shop/Money import Money, add_money as add`. */
 export function readImport(cursor: Cursor): Import {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the import", () => {
     takeWord(cursor, "from");
     const name = expectPackageName(cursor);
     skipSpaces(cursor);
     if (!takeWord(cursor, "import")) fail(cursor, "`import` and the names to import");
     const items = readLineItems(cursor, importBrackets, readImportItem);
-    const region = regionFrom(cursor, start);
+    const region = getRegionFrom(cursor, start);
     endHeaderLine(cursor);
     return { package: name, items, region };
   });
@@ -54,18 +54,18 @@ const importBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the imported names",
-  required: "a name",
+  requiredItem: "a name",
 };
 
 function readImportItem(cursor: Cursor): ImportItem {
   const upper = takeUpperName(cursor);
   const name = upper ?? takeValueName(cursor) ?? fail(cursor, "the name of a value or a type");
-  const end = cursor.at;
+  const end = cursor.offset;
   skipSpaces(cursor);
-  if (cursor.at > end && takeKeyword(cursor, "as")) {
+  if (cursor.offset > end && takeKeyword(cursor, "as")) {
     return { name, local: readLocalName(cursor, upper !== undefined), upper: upper !== undefined };
   }
-  cursor.at = end;
+  cursor.offset = end;
   return { name, local: name, upper: upper !== undefined };
 }
 
@@ -75,8 +75,8 @@ function readLocalName(cursor: Cursor, upper: boolean): Name {
   return takeValueName(cursor) ?? fail(cursor, "a name that starts with a lowercase letter");
 }
 
-export function exportAhead(cursor: Cursor): boolean {
-  return atHeaderWord(cursor, "export");
+export function isExportAhead(cursor: Cursor): boolean {
+  return isAtHeaderKeyword(cursor, "export");
 }
 
 /** Parses `export Ledger, Entry(), post`. */
@@ -84,11 +84,11 @@ export function readExport(cursor: Cursor): {
   readonly items: readonly ExportItem[];
   readonly region: Import["region"];
 } {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the export", () => {
     takeWord(cursor, "export");
     const items = readLineItems(cursor, exportBrackets, readExportItem);
-    const region = regionFrom(cursor, start);
+    const region = getRegionFrom(cursor, start);
     endHeaderLine(cursor);
     return { items, region };
   });
@@ -98,7 +98,7 @@ const exportBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the exported names",
-  required: "a name",
+  requiredItem: "a name",
 };
 
 function readExportItem(cursor: Cursor): ExportItem {
@@ -108,17 +108,17 @@ function readExportItem(cursor: Cursor): ExportItem {
   return { tag: "value", name };
 }
 
-export function exposesAhead(cursor: Cursor): boolean {
-  return atHeaderWord(cursor, "exposes");
+export function isExposesAhead(cursor: Cursor): boolean {
+  return isAtHeaderKeyword(cursor, "exposes");
 }
 
 /** Parses `exposes Shop/Money`, or `exposes ()` for none. */
 export function readExposes(cursor: Cursor): Exposes {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinConstruct(cursor, "the `exposes` line", () => {
     takeWord(cursor, "exposes");
     const packages = readLineItems(cursor, exposesBrackets, expectPackageName);
-    const region = regionFrom(cursor, start);
+    const region = getRegionFrom(cursor, start);
     endHeaderLine(cursor);
     return { packages, region };
   });
@@ -127,8 +127,8 @@ export function readExposes(cursor: Cursor): Exposes {
 const exposesBrackets: Brackets = { open: "(", close: ")", construct: "the exposed packages" };
 
 /** Returns whether a header keyword starts here. These words are also valid names: `export = 3` is a binding. */
-function atHeaderWord(cursor: Cursor, word: Keyword): boolean {
-  return atWord(cursor, word) && bindingAhead(cursor) === undefined;
+function isAtHeaderKeyword(cursor: Cursor, word: Keyword): boolean {
+  return isAtWord(cursor, word) && peekBindingOperator(cursor) === undefined;
 }
 
 /** Parses items on one line, or in parentheses over several. A comma may follow the last. */
@@ -144,15 +144,15 @@ function readLineItems<Item>(
     skipSpaces(cursor);
     if (!take(cursor, ",")) break;
     skipSpaces(cursor);
-  } while (!/[\n#]/.test(cursor.text[cursor.at] ?? "\n"));
+  } while (!/[\n#]/.test(cursor.text[cursor.offset] ?? "\n"));
   return items;
 }
 
-/** The lines of a header may end with a comment. */
+/** Consumes the end of a header line, which may have a trailing comment. */
 function endHeaderLine(cursor: Cursor): void {
   skipSpaces(cursor);
-  if (startsWith(cursor, "#")) cursor.at = lineEnd(cursor.text, cursor.at);
-  if (isSpace(cursor.text[cursor.at - 1]) && startsWith(cursor, "(")) {
+  if (startsWith(cursor, "#")) cursor.offset = findLineEnd(cursor.text, cursor.offset);
+  if (isSpace(cursor.text[cursor.offset - 1]) && startsWith(cursor, "(")) {
     fail(cursor, "the end of the line");
   }
   expectLineEnd(cursor);

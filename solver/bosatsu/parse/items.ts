@@ -3,7 +3,7 @@ import {
   type Cursor,
   expect,
   fail,
-  skipBlank,
+  skipTrivia,
   startsWith,
   take,
   withinConstruct,
@@ -15,14 +15,14 @@ export type Brackets = {
   /** The name of the bracketed construct, for error messages. */
   readonly construct: string;
   /** If set, at least one item is required, and this describes it in the error message. */
-  readonly required?: string;
+  readonly requiredItem?: string;
   readonly emptyHint?: string;
 };
 
-export type Items<Item> = {
+export type ParsedItems<Item> = {
   readonly items: readonly Item[];
   /** Whether a comma follows the last item. */
-  readonly trailing: boolean;
+  readonly hasTrailingComma: boolean;
 };
 
 /**
@@ -31,14 +31,14 @@ export type Items<Item> = {
  */
 export function readItems<Item>(
   cursor: Cursor,
-  { open, close, construct, required, emptyHint }: Brackets,
+  { open, close, construct, requiredItem, emptyHint }: Brackets,
   readItem: (cursor: Cursor) => Item,
-): Items<Item> {
+): ParsedItems<Item> {
   return withinConstruct(cursor, construct, () => {
     expect(cursor, open);
-    skipBlank(cursor);
-    if (required !== undefined && startsWith(cursor, close))
-      fail(cursor, required, { hint: emptyHint });
+    skipTrivia(cursor);
+    if (requiredItem !== undefined && startsWith(cursor, close))
+      fail(cursor, requiredItem, { hint: emptyHint });
     return readItemsTo(cursor, close, readItem);
   });
 }
@@ -48,14 +48,14 @@ export function readItemsTo<Item>(
   cursor: Cursor,
   close: string,
   readItem: (cursor: Cursor) => Item,
-): Items<Item> {
+): ParsedItems<Item> {
   const items: Item[] = [];
-  let trailing = false;
+  let hasTrailingComma = false;
   while (!take(cursor, close)) {
     items.push(readItem(cursor));
-    trailing = readComma(cursor, close);
+    hasTrailingComma = readComma(cursor, close);
   }
-  return { items, trailing };
+  return { items, hasTrailingComma };
 }
 
 /**
@@ -63,11 +63,11 @@ export function readItemsTo<Item>(
  * follow.
  */
 export function readComma(cursor: Cursor, close: string): boolean {
-  skipBlank(cursor);
+  skipTrivia(cursor);
   const comma = take(cursor, ",");
-  skipBlank(cursor);
+  skipTrivia(cursor);
   if (!comma && !startsWith(cursor, close)) {
-    fail(cursor, `\`,\` or \`${close}\``, { hint: unclosedHint(cursor, close) });
+    fail(cursor, `\`,\` or \`${close}\``, { hint: findUnclosedBracketHint(cursor, close) });
   }
   return comma;
 }
@@ -76,15 +76,17 @@ export function readComma(cursor: Cursor, close: string): boolean {
  * Returns a hint about a missing bracket or comma. An unindented statement below the opening bracket suggests that the
  * bracket was not closed.
  */
-function unclosedHint(cursor: Cursor, close: string): string | undefined {
-  const { text, at, open } = cursor;
-  const bracket = open.at(-1);
+function findUnclosedBracketHint(cursor: Cursor, close: string): string | undefined {
+  const { text, offset, openConstructs } = cursor;
+  const bracket = openConstructs.at(-1);
   if (bracket === undefined) return undefined;
-  const lineStart = text.lastIndexOf("\n", at - 1) + 1;
-  const newStatement = bracket.start < lineStart && /[a-zA-Z_]/.test(text.charAt(lineStart));
-  if (newStatement || at === text.length) {
+  const lineStart = text.lastIndexOf("\n", offset - 1) + 1;
+  const isNewStatement = bracket.start < lineStart && /[a-zA-Z_]/.test(text.charAt(lineStart));
+  if (isNewStatement || offset === text.length) {
     const { line, column } = getLineAndColumn(text, bracket.start);
     return `Is the closing \`${close}\` missing for the bracket at ${line}:${column}?`;
   }
-  return /\s[\w"'([{`]$/.test(text.slice(at - 1, at + 1)) ? "Is a comma missing?" : undefined;
+  return /\s[\w"'([{`]$/.test(text.slice(offset - 1, offset + 1))
+    ? "Is a comma missing?"
+    : undefined;
 }

@@ -1,10 +1,10 @@
 /** Parses indentation. The lines of a block begin with the same white space, compared as text. */
 import {
-  afterSpaces,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
   fail,
-  lineEnd,
+  findLineEnd,
+  findSpacesEnd,
   type ParseMode,
   skipSpaces,
 } from "./cursor.ts";
@@ -13,46 +13,46 @@ import { findLikelyHint } from "./hint.ts";
 type CodeLine = {
   readonly indent: string;
   /** The offset of the first character after the indent. */
-  readonly at: number;
+  readonly offset: number;
   /** The comment lines skipped before this line. Only the first of each consecutive group is listed. */
-  readonly comments: readonly { readonly indent: string; readonly at: number }[];
+  readonly comments: readonly { readonly indent: string; readonly offset: number }[];
 };
 
 /** Returns the next line that holds more than a comment. */
-export function nextCodeLine(text: string, from: number): CodeLine | undefined {
-  return codeLineFrom(text, lineEnd(text, from) + 1);
+export function findNextCodeLine(text: string, from: number): CodeLine | undefined {
+  return findCodeLineFrom(text, findLineEnd(text, from) + 1);
 }
 
 /** Returns the first line of code at or after `lineStart`. */
-export function codeLineFrom(text: string, lineStart: number): CodeLine | undefined {
-  const comments: { indent: string; at: number }[] = [];
+export function findCodeLineFrom(text: string, lineStart: number): CodeLine | undefined {
+  const comments: { indent: string; offset: number }[] = [];
   let isInCommentGroup = false;
-  for (let start = lineStart; start < text.length; start = lineEnd(text, start) + 1) {
-    const at = afterSpaces(text, start);
-    const indent = text.slice(start, at);
-    if (text[at] === "#") {
-      if (!isInCommentGroup) comments.push({ indent, at });
+  for (let start = lineStart; start < text.length; start = findLineEnd(text, start) + 1) {
+    const offset = findSpacesEnd(text, start);
+    const indent = text.slice(start, offset);
+    if (text[offset] === "#") {
+      if (!isInCommentGroup) comments.push({ indent, offset });
       isInCommentGroup = true;
-    } else if (at === text.length) {
+    } else if (offset === text.length) {
       return undefined;
-    } else if (text[at] === "\n") {
+    } else if (text[offset] === "\n") {
       isInCommentGroup = false;
     } else {
-      return { indent, at, comments };
+      return { indent, offset, comments };
     }
   }
   return undefined;
 }
 
-/** Skips spaces, and tells whether the line ends there. */
-export function atLineEnd(cursor: Cursor): boolean {
+/** Skips spaces, and returns whether the line ends there. */
+export function skipSpacesAndCheckLineEnd(cursor: Cursor): boolean {
   skipSpaces(cursor);
-  const character = cursor.text[cursor.at];
+  const character = cursor.text[cursor.offset];
   return character === undefined || character === "\n";
 }
 
 export function expectLineEnd(cursor: Cursor): void {
-  if (!atLineEnd(cursor)) fail(cursor, "the end of the line");
+  if (!skipSpacesAndCheckLineEnd(cursor)) fail(cursor, "the end of the line");
 }
 
 /** Moves to the next line of a block. Comments before that line must be indented at least as far as the block. */
@@ -60,12 +60,12 @@ export function moveToLine(cursor: Cursor, line: CodeLine, indent: string): void
   const misindentedComment = line.comments.find((comment) => !comment.indent.startsWith(indent));
   if (misindentedComment !== undefined) {
     fail(cursor, "this comment at the indentation of its block", {
-      at: misindentedComment.at,
+      offset: misindentedComment.offset,
       found: "less indentation",
       hint: "Indent the comment like the lines of the block.",
     });
   }
-  cursor.at = line.at;
+  cursor.offset = line.offset;
 }
 
 /**
@@ -78,13 +78,13 @@ export function readBody<Result>(
   description: string,
   read: (mode: ParseMode, onOwnLines: boolean) => Result,
 ): Result {
-  if (!atLineEnd(cursor)) return read(mode, false);
-  const line = nextCodeLine(cursor.text, cursor.at);
+  if (!skipSpacesAndCheckLineEnd(cursor)) return read(mode, false);
+  const line = findNextCodeLine(cursor.text, cursor.offset);
   if (line === undefined) return fail(cursor, description);
   if (!isDeeper(line.indent, mode.indent)) {
     rejectMixedIndent(cursor, line, mode.indent);
     return fail(cursor, `${description}, indented`, {
-      at: line.at,
+      offset: line.offset,
       found: describeShallowLine(cursor, line, mode.indent),
     });
   }
@@ -93,7 +93,9 @@ export function readBody<Result>(
 }
 
 function describeShallowLine(cursor: Cursor, line: CodeLine, indent: string): string {
-  const word = /^[_a-zA-Z0-9]+/.exec(cursor.text.slice(line.at, lineEnd(cursor.text, line.at)));
+  const word = /^[_a-zA-Z0-9]+/.exec(
+    cursor.text.slice(line.offset, findLineEnd(cursor.text, line.offset)),
+  );
   const description = word === null ? "a line" : `\`${word[0]}\``;
   return line.indent === indent
     ? `${description} at the same indentation`
@@ -112,14 +114,19 @@ export function rejectMixedIndent(
 ): void {
   if (line === undefined || line.indent === "" || indent === "") return;
   if (line.indent.startsWith(indent) || indent.startsWith(line.indent)) return;
-  const name = (it: string | undefined): string => (it === "\t" ? "a tab" : "a space");
+  const describeWhitespace = (it: string | undefined): string =>
+    it === "\t" ? "a tab" : "a space";
   let commonLength = 0;
   while (line.indent[commonLength] === indent[commonLength]) commonLength += 1;
-  fail(cursor, `the same whitespace as the lines above, ${name(indent[commonLength])}`, {
-    at: line.at - line.indent.length + commonLength,
-    found: name(line.indent[commonLength]),
-    hint: "A tab never equals spaces in indentation. Use one or the other consistently.",
-  });
+  fail(
+    cursor,
+    `the same whitespace as the lines above, ${describeWhitespace(indent[commonLength])}`,
+    {
+      offset: line.offset - line.indent.length + commonLength,
+      found: describeWhitespace(line.indent[commonLength]),
+      hint: "A tab never equals spaces in indentation. Use one or the other consistently.",
+    },
+  );
 }
 
 /** Parses the block after a `:` or `->`. */
@@ -133,7 +140,7 @@ export function readBlock(cursor: Cursor, mode: ParseMode, description: string) 
 
 /** Parses the value of a binding: an expression, on the same line or indented on the next. */
 export function readValue(cursor: Cursor, mode: ParseMode) {
-  return readBody(cursor, defaultMode(mode.indent), "an expression", (inner, onOwnLines) => {
+  return readBody(cursor, createDefaultMode(mode.indent), "an expression", (inner, onOwnLines) => {
     const value = cursor.rules.expression(cursor, inner);
     if (onOwnLines) rejectMoreLines(cursor, inner.indent);
     return value;
@@ -143,14 +150,15 @@ export function readValue(cursor: Cursor, mode: ParseMode) {
 /** Fails if another line follows a block's value at the same indent or deeper. */
 function rejectMoreLines(cursor: Cursor, indent: string): void {
   const { text } = cursor;
-  const end = afterSpaces(text, cursor.at);
+  const end = findSpacesEnd(text, cursor.offset);
   if (text[end] !== "\n") return;
-  const line = nextCodeLine(text, end);
+  const line = findNextCodeLine(text, end);
   if (line === undefined || !line.indent.startsWith(indent)) return;
-  if (/^(?:[,)\]}]|(?:if|for|elif|else|case)\b)/.test(text.slice(line.at, line.at + 6))) return;
+  if (/^(?:[,)\]}]|(?:if|for|elif|else|case)\b)/.test(text.slice(line.offset, line.offset + 6)))
+    return;
   if (line.indent === indent) {
     fail(cursor, "the end of the block", {
-      at: line.at,
+      offset: line.offset,
       hint: "Only the last line of a block can be a bare expression. Bind the previous one to a name, or use `_ = ...`.",
     });
   }
@@ -159,15 +167,15 @@ function rejectMoreLines(cursor: Cursor, indent: string): void {
 
 export function failIndent(cursor: Cursor, line: CodeLine): never {
   return fail(cursor, "the same indentation as the lines above", {
-    at: line.at,
+    offset: line.offset,
     found: "more indentation",
     hint:
-      findLikelyHint(cursor.text, line.at) ??
+      findLikelyHint(cursor.text, line.offset) ??
       "An indented block can follow only `:`, `=`, `<-`, `->` or an opening bracket.",
   });
 }
 
 /** Fails because a top-level statement is indented. */
 export function failStatementIndent(cursor: Cursor, line: CodeLine): never {
-  return fail(cursor, "a top-level statement", { at: line.at, found: "an indented line" });
+  return fail(cursor, "a top-level statement", { offset: line.offset, found: "an indented line" });
 }

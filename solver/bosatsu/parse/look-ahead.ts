@@ -2,83 +2,84 @@
  * Lookahead scans that decide what starts at the cursor without parsing it: a pattern and an expression can look alike
  * up to the following `=`, `<-` or `->`. Results are cached, so that all scans together take linear time.
  */
-import { afterBlank, afterSpaces, type Cursor, isSpace, lineEnd } from "./cursor.ts";
-import { lowerAt, upperAt, valueNameEnd } from "./name.ts";
-import { numberAt } from "./number.ts";
-import { isOperatorCharacter, standsAlone } from "./operator.ts";
+import { type Cursor, findLineEnd, findSpacesEnd, findTriviaEnd, isSpace } from "./cursor.ts";
+import { findValueNameEnd, peekLowerName, peekUpperName } from "./name.ts";
+import { peekNumber } from "./number.ts";
+import { isOperatorCharacter, isStandaloneToken } from "./operator.ts";
 
-/** Returns `=` or `<-` when a pattern and then one of them begin here. */
-export function bindingAhead(cursor: Cursor): "=" | "<-" | undefined {
-  const end = patternEnd(cursor, cursor.at);
+/** Returns `=` or `<-` if a pattern followed by that operator starts at the cursor. */
+export function peekBindingOperator(cursor: Cursor): "=" | "<-" | undefined {
+  const end = findPatternEnd(cursor, cursor.offset);
   if (end === -1) return undefined;
-  const at = afterSpaces(cursor.text, end);
-  if (standsAlone(cursor.text, at, "=")) return "=";
-  return standsAlone(cursor.text, at, "<-") ? "<-" : undefined;
+  const offset = findSpacesEnd(cursor.text, end);
+  if (isStandaloneToken(cursor.text, offset, "=")) return "=";
+  return isStandaloneToken(cursor.text, offset, "<-") ? "<-" : undefined;
 }
 
 /** Returns whether a lambda begins here: a pattern, then `->`. */
-export function lambdaAhead(cursor: Cursor): boolean {
-  const end = patternEnd(cursor, cursor.at);
-  return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");
+export function isLambdaAhead(cursor: Cursor): boolean {
+  const end = findPatternEnd(cursor, cursor.offset);
+  return end !== -1 && isStandaloneToken(cursor.text, findSpacesEnd(cursor.text, end), "->");
 }
 
-/** Returns whether the `(` at the cursor and its `)` stand directly before the `->` of a lambda. */
-export function parametersAhead(cursor: Cursor): boolean {
-  const end = bracketEnd(cursor, cursor.at);
-  return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");
+/** Returns whether the parentheses that open at the cursor are directly followed by the `->` of a lambda. */
+export function isParameterListAhead(cursor: Cursor): boolean {
+  const end = findBracketEnd(cursor, cursor.offset);
+  return end !== -1 && isStandaloneToken(cursor.text, findSpacesEnd(cursor.text, end), "->");
 }
 
 /**
  * Returns whether a `|` here separates patterns, rather than starting an operator. A signed number may follow it
  * directly.
  */
-export function isUnionBar(text: string, at: number): boolean {
-  if (text[at] !== "|") return false;
-  const next = text[at + 1];
+export function isUnionBar(text: string, offset: number): boolean {
+  if (text[offset] !== "|") return false;
+  const next = text[offset + 1];
   return !isOperatorCharacter(next) || next === "-" || next === "+" || next === ".";
 }
 
-function patternEnd(cursor: Cursor, start: number): number {
+function findPatternEnd(cursor: Cursor, start: number): number {
   const cachedEnd = cursor.patternEnds.get(start);
   if (cachedEnd !== undefined) return cachedEnd;
   const { text } = cursor;
   const starts: number[] = [];
   let end = -1;
-  for (let at = start; ; ) {
-    starts.push(at);
-    end = alternativeEnd(cursor, at);
+  for (let offset = start; ; ) {
+    starts.push(offset);
+    end = findAlternativeEnd(cursor, offset);
     if (end === -1) break;
-    const bar = afterBlank(text, end);
-    if (!isUnionBar(text, bar)) break;
-    at = afterBlank(text, bar + 1);
+    const barOffset = findTriviaEnd(text, end);
+    if (!isUnionBar(text, barOffset)) break;
+    offset = findTriviaEnd(text, barOffset + 1);
   }
-  if (end !== -1 && starts.length === 1) end = annotationEnd(cursor, end);
-  for (const at of starts) cursor.patternEnds.set(at, end);
+  if (end !== -1 && starts.length === 1) end = findAnnotationEnd(cursor, end);
+  for (const offset of starts) cursor.patternEnds.set(offset, end);
   return end;
 }
 
 /** Returns the offset after an optional `: Type`, or -1 if a `:` has no type. */
-function annotationEnd(cursor: Cursor, at: number): number {
-  const colon = afterSpaces(cursor.text, at);
-  if (cursor.text[colon] !== ":") return at;
-  return typeEnd(cursor, afterSpaces(cursor.text, colon + 1));
+function findAnnotationEnd(cursor: Cursor, offset: number): number {
+  const colon = findSpacesEnd(cursor.text, offset);
+  if (cursor.text[colon] !== ":") return offset;
+  return findTypeEnd(cursor, findSpacesEnd(cursor.text, colon + 1));
 }
 
-/** Returns the end of a pattern with all its `as` names, without `|`. */
-function alternativeEnd(cursor: Cursor, start: number): number {
+/** Returns the end of one alternative of a pattern, including its `as` names. The scan stops at a `|`. */
+function findAlternativeEnd(cursor: Cursor, start: number): number {
   const { text } = cursor;
-  let end = primaryEnd(cursor, start);
+  let end = findPrimaryEnd(cursor, start);
   while (end !== -1) {
-    const as = afterSpaces(text, end);
-    if (as === end || !text.startsWith("as", as) || !isSpace(text[as + 2])) return end;
-    end = valueNameEnd(text, afterSpaces(text, as + 2));
+    const asOffset = findSpacesEnd(text, end);
+    if (asOffset === end || !text.startsWith("as", asOffset) || !isSpace(text[asOffset + 2]))
+      return end;
+    end = findValueNameEnd(text, findSpacesEnd(text, asOffset + 2));
   }
   return end;
 }
 
-function primaryEnd(cursor: Cursor, at: number): number {
+function findPrimaryEnd(cursor: Cursor, offset: number): number {
   const { text } = cursor;
-  const character = text[at];
+  const character = text[offset];
   switch (character) {
     case undefined:
       return -1;
@@ -86,46 +87,46 @@ function primaryEnd(cursor: Cursor, at: number): number {
     case "[":
     case "'":
     case '"':
-      return bracketEnd(cursor, at);
+      return findBracketEnd(cursor, offset);
     case "_":
-      return at + 1;
+      return offset + 1;
     default:
       break;
   }
-  if (character === "." && (text[at + 1] === "'" || text[at + 1] === '"')) {
-    return bracketEnd(cursor, at + 1);
+  if (character === "." && (text[offset + 1] === "'" || text[offset + 1] === '"')) {
+    return findBracketEnd(cursor, offset + 1);
   }
-  const upper = upperAt(text, at);
-  if (upper !== undefined) return argumentsEnd(cursor, at + upper.length);
-  const nameEnd = valueNameEnd(text, at);
-  return nameEnd === -1 ? (numberAt(text, at)?.end ?? -1) : nameEnd;
+  const upper = peekUpperName(text, offset);
+  if (upper !== undefined) return findArgumentsEnd(cursor, offset + upper.length);
+  const nameEnd = findValueNameEnd(text, offset);
+  return nameEnd === -1 ? (peekNumber(text, offset)?.end ?? -1) : nameEnd;
 }
 
-function argumentsEnd(cursor: Cursor, at: number): number {
-  if (cursor.text[at] === "(") return bracketEnd(cursor, at);
-  const brace = afterSpaces(cursor.text, at);
-  return cursor.text[brace] === "{" ? bracketEnd(cursor, brace) : at;
+function findArgumentsEnd(cursor: Cursor, offset: number): number {
+  if (cursor.text[offset] === "(") return findBracketEnd(cursor, offset);
+  const brace = findSpacesEnd(cursor.text, offset);
+  return cursor.text[brace] === "{" ? findBracketEnd(cursor, brace) : offset;
 }
 
-function typeEnd(cursor: Cursor, start: number): number {
+function findTypeEnd(cursor: Cursor, start: number): number {
   const { text } = cursor;
-  for (let at = start; ; ) {
+  for (let offset = start; ; ) {
     const quantifiers = /(?:(?:forall|exists)[ \t]+[^.=]*\.\s*)*/y;
-    quantifiers.lastIndex = at;
-    at += quantifiers.exec(text)?.[0].length ?? 0;
-    let end = typeAtomEnd(cursor, at);
-    if (end !== -1 && text[end] === "[") end = bracketEnd(cursor, end);
+    quantifiers.lastIndex = offset;
+    offset += quantifiers.exec(text)?.[0].length ?? 0;
+    let end = findTypeAtomEnd(cursor, offset);
+    if (end !== -1 && text[end] === "[") end = findBracketEnd(cursor, end);
     if (end === -1) return -1;
-    const arrow = afterSpaces(text, end);
-    if (!standsAlone(text, arrow, "->")) return end;
-    at = afterBlank(text, arrow + 2);
+    const arrow = findSpacesEnd(text, end);
+    if (!isStandaloneToken(text, arrow, "->")) return end;
+    offset = findTriviaEnd(text, arrow + 2);
   }
 }
 
-function typeAtomEnd(cursor: Cursor, at: number): number {
-  if (cursor.text[at] === "(") return bracketEnd(cursor, at);
-  const word = lowerAt(cursor.text, at) ?? upperAt(cursor.text, at);
-  return word === undefined ? -1 : at + word.length;
+function findTypeAtomEnd(cursor: Cursor, offset: number): number {
+  if (cursor.text[offset] === "(") return findBracketEnd(cursor, offset);
+  const word = peekLowerName(cursor.text, offset) ?? peekUpperName(cursor.text, offset);
+  return word === undefined ? -1 : offset + word.length;
 }
 
 const closers: ReadonlyMap<string, string> = new Map([
@@ -138,57 +139,58 @@ const closers: ReadonlyMap<string, string> = new Map([
 
 type OpenBracket = { readonly start: number; readonly close: string };
 
-type Scan = {
+type BracketScan = {
   readonly text: string;
   readonly ends: Map<number, number>;
   readonly stack: OpenBracket[];
 };
 
 /** Returns the offset after the bracket or string that starts here, or -1 if it is unterminated or mismatched. */
-function bracketEnd(cursor: Cursor, start: number): number {
-  const cachedEnd = cursor.ends.get(start);
+function findBracketEnd(cursor: Cursor, start: number): number {
+  const cachedEnd = cursor.bracketEnds.get(start);
   if (cachedEnd !== undefined) return cachedEnd;
-  const scan: Scan = { text: cursor.text, ends: cursor.ends, stack: [] };
-  let at = start;
+  const scan: BracketScan = { text: cursor.text, ends: cursor.bracketEnds, stack: [] };
+  let offset = start;
   do {
     const close = scan.stack.at(-1)?.close;
-    at = close === "'" || close === '"' ? stepInString(scan, at, close) : stepInCode(scan, at);
-  } while (at !== -1 && scan.stack.length > 0);
+    offset =
+      close === "'" || close === '"' ? stepInString(scan, offset, close) : stepInCode(scan, offset);
+  } while (offset !== -1 && scan.stack.length > 0);
   // If one bracket is unterminated, so are all the brackets around it.
   for (const open of scan.stack) scan.ends.set(open.start, -1);
-  return at;
+  return offset;
 }
 
-function stepInString(scan: Scan, at: number, close: string): number {
+function stepInString(scan: BracketScan, offset: number, close: string): number {
   const { text } = scan;
-  const character = text[at];
+  const character = text[offset];
   if (character === undefined) return -1;
-  if (character === "\\") return at + 2;
-  if (character === close) return popBracket(scan, at + 1);
-  if (text.startsWith("${", at)) return pushBracket(scan, at + 1, "}");
-  if (text.startsWith("$.{", at)) return pushBracket(scan, at + 2, "}");
-  return at + 1;
+  if (character === "\\") return offset + 2;
+  if (character === close) return popBracket(scan, offset + 1);
+  if (text.startsWith("${", offset)) return pushBracket(scan, offset + 1, "}");
+  if (text.startsWith("$.{", offset)) return pushBracket(scan, offset + 2, "}");
+  return offset + 1;
 }
 
-function stepInCode(scan: Scan, at: number): number {
-  const character = scan.text[at];
+function stepInCode(scan: BracketScan, offset: number): number {
+  const character = scan.text[offset];
   if (character === undefined) return -1;
   const close = closers.get(character);
-  if (close !== undefined) return scan.ends.get(at) ?? pushBracket(scan, at, close);
+  if (close !== undefined) return scan.ends.get(offset) ?? pushBracket(scan, offset, close);
   if (character === ")" || character === "]" || character === "}") {
-    return scan.stack.at(-1)?.close === character ? popBracket(scan, at + 1) : -1;
+    return scan.stack.at(-1)?.close === character ? popBracket(scan, offset + 1) : -1;
   }
-  if (character === "#") return lineEnd(scan.text, at);
-  if (character === "`") return valueNameEnd(scan.text, at);
-  return at + 1;
+  if (character === "#") return findLineEnd(scan.text, offset);
+  if (character === "`") return findValueNameEnd(scan.text, offset);
+  return offset + 1;
 }
 
-function pushBracket(scan: Scan, start: number, close: string): number {
+function pushBracket(scan: BracketScan, start: number, close: string): number {
   scan.stack.push({ start, close });
   return start + 1;
 }
 
-function popBracket(scan: Scan, end: number): number {
+function popBracket(scan: BracketScan, end: number): number {
   const open = scan.stack.pop();
   if (open !== undefined) scan.ends.set(open.start, end);
   return end;

@@ -1,96 +1,99 @@
 import type { Name } from "../tree/syntax.ts";
-import { afterSpaces, type Cursor, fail, isSpace, regionFrom } from "./cursor.ts";
+import { type Cursor, fail, findSpacesEnd, getRegionFrom, isSpace } from "./cursor.ts";
 import { type Keyword, reservedWords } from "./keyword.ts";
-import { operatorAt } from "./operator.ts";
+import { peekOperator } from "./operator.ts";
 import { readBackticked } from "./string.ts";
 
 const reserved: ReadonlySet<string> = new Set(reservedWords);
-const lower = /[a-z][_a-zA-Z0-9]*/y;
-const upper = /[A-Z][_a-zA-Z0-9]*/y;
+const lowerNamePattern = /[a-z][_a-zA-Z0-9]*/y;
+const upperNamePattern = /[A-Z][_a-zA-Z0-9]*/y;
 
-export function isKeywordAt(text: string, at: number): boolean {
-  const word = lowerAt(text, at);
-  return word !== undefined && reserved.has(word) && isSpace(text[at + word.length]);
+export function isKeywordAt(text: string, offset: number): boolean {
+  const word = peekLowerName(text, offset);
+  return word !== undefined && reserved.has(word) && isSpace(text[offset + word.length]);
 }
 
-export function lowerAt(text: string, at: number): string | undefined {
-  return wordAt(lower, text, at);
+export function peekLowerName(text: string, offset: number): string | undefined {
+  return peekMatch(lowerNamePattern, text, offset);
 }
 
-export function upperAt(text: string, at: number): string | undefined {
-  return wordAt(upper, text, at);
+export function peekUpperName(text: string, offset: number): string | undefined {
+  return peekMatch(upperNamePattern, text, offset);
 }
 
-function wordAt(word: RegExp, text: string, at: number): string | undefined {
-  word.lastIndex = at;
-  return word.test(text) ? text.slice(at, word.lastIndex) : undefined;
+function peekMatch(word: RegExp, text: string, offset: number): string | undefined {
+  word.lastIndex = offset;
+  return word.test(text) ? text.slice(offset, word.lastIndex) : undefined;
 }
 
-/** Returns where the name of a value that begins here ends, or -1. A backticked one must be closed. */
-export function valueNameEnd(text: string, at: number): number {
-  const operatorEnd = operatorNameEnd(text, at);
+/**
+ * Returns the end of the value name that starts at `offset`, or -1 if there is none. A name in backticks must have its
+ * closing backtick.
+ */
+export function findValueNameEnd(text: string, offset: number): number {
+  const operatorEnd = findOperatorNameEnd(text, offset);
   if (operatorEnd !== -1) return operatorEnd;
-  const word = lowerAt(text, at);
-  if (word !== undefined) return at + word.length;
-  const backticked = wordAt(/`(?:[^`\\]|\\[\s\S])*`/y, text, at);
-  return backticked === undefined ? -1 : at + backticked.length;
+  const word = peekLowerName(text, offset);
+  if (word !== undefined) return offset + word.length;
+  const backticked = peekMatch(/`(?:[^`\\]|\\[\s\S])*`/y, text, offset);
+  return backticked === undefined ? -1 : offset + backticked.length;
 }
 
 /** Returns the end of a name such as `operator +`, or -1. */
-function operatorNameEnd(text: string, at: number): number {
+function findOperatorNameEnd(text: string, offset: number): number {
   const word: Keyword = "operator";
-  if (!text.startsWith(word, at) || !isSpace(text[at + word.length])) return -1;
-  const tokenStart = afterSpaces(text, at + word.length);
-  const token = operatorAt(text, tokenStart);
+  if (!text.startsWith(word, offset) || !isSpace(text[offset + word.length])) return -1;
+  const tokenStart = findSpacesEnd(text, offset + word.length);
+  const token = peekOperator(text, tokenStart);
   return token === undefined ? -1 : tokenStart + token.length;
 }
 
 /**
- * Parses the name of a value, if one begins here. `operator +` and backticks around `+` give the same
- * text.
+ * Parses the name of a value, if one starts at the cursor. An operator has the same name whether it is written as
+ * `operator +` or in backticks.
  */
 export function takeValueName(cursor: Cursor): Name | undefined {
-  const start = cursor.at;
+  const start = cursor.offset;
   const { text } = cursor;
   if (text[start] === "`") {
     const name = readBackticked(cursor);
-    return { text: name, region: regionFrom(cursor, start) };
+    return { text: name, region: getRegionFrom(cursor, start) };
   }
-  const end = valueNameEnd(text, start);
+  const end = findValueNameEnd(text, start);
   if (end === -1) return undefined;
-  cursor.at = end;
-  const operatorEnd = operatorNameEnd(text, start);
-  const from = operatorEnd === -1 ? start : afterSpaces(text, start + "operator".length);
-  return { text: text.slice(from, end), region: regionFrom(cursor, start) };
+  cursor.offset = end;
+  const operatorEnd = findOperatorNameEnd(text, start);
+  const from = operatorEnd === -1 ? start : findSpacesEnd(text, start + "operator".length);
+  return { text: text.slice(from, end), region: getRegionFrom(cursor, start) };
 }
 
-export function expectValueName(cursor: Cursor, what: string): Name {
-  return takeValueName(cursor) ?? fail(cursor, what, { hint: caseHint(cursor, "lower") });
+export function expectValueName(cursor: Cursor, expected: string): Name {
+  return takeValueName(cursor) ?? fail(cursor, expected, { hint: findCaseHint(cursor, "lower") });
 }
 
 export function takeUpperName(cursor: Cursor): Name | undefined {
-  return consumeName(cursor, upperAt(cursor.text, cursor.at));
+  return consumeName(cursor, peekUpperName(cursor.text, cursor.offset));
 }
 
-export function expectUpperName(cursor: Cursor, what: string): Name {
-  return takeUpperName(cursor) ?? fail(cursor, what, { hint: caseHint(cursor, "upper") });
+export function expectUpperName(cursor: Cursor, expected: string): Name {
+  return takeUpperName(cursor) ?? fail(cursor, expected, { hint: findCaseHint(cursor, "upper") });
 }
 
 /** Parses a type variable. */
-export function expectLowerName(cursor: Cursor, what: string): Name {
-  const name = consumeName(cursor, lowerAt(cursor.text, cursor.at));
-  return name ?? fail(cursor, what, { hint: caseHint(cursor, "lower") });
+export function expectLowerName(cursor: Cursor, expected: string): Name {
+  const name = consumeName(cursor, peekLowerName(cursor.text, cursor.offset));
+  return name ?? fail(cursor, expected, { hint: findCaseHint(cursor, "lower") });
 }
 
 function consumeName(cursor: Cursor, word: string | undefined): Name | undefined {
   if (word === undefined) return undefined;
-  const start = cursor.at;
-  cursor.at += word.length;
-  return { text: word, region: regionFrom(cursor, start) };
+  const start = cursor.offset;
+  cursor.offset += word.length;
+  return { text: word, region: getRegionFrom(cursor, start) };
 }
 
-function caseHint(cursor: Cursor, expectedCase: "lower" | "upper"): string | undefined {
-  const word = wordAt(/[a-zA-Z][_a-zA-Z0-9]*/y, cursor.text, cursor.at);
+function findCaseHint(cursor: Cursor, expectedCase: "lower" | "upper"): string | undefined {
+  const word = peekMatch(/[a-zA-Z][_a-zA-Z0-9]*/y, cursor.text, cursor.offset);
   if (word === undefined) return undefined;
   const [first, rest] = [word.charAt(0), word.slice(1)];
   return expectedCase === "lower"
@@ -100,11 +103,11 @@ function caseHint(cursor: Cursor, expectedCase: "lower" | "upper"): string | und
 
 /** Parses a name such as `Shop/Ledger`. */
 export function expectPackageName(cursor: Cursor): Name {
-  const start = cursor.at;
+  const start = cursor.offset;
   expectUpperName(cursor, "the name of a package, such as `Shop/Ledger`");
-  while (cursor.text[cursor.at] === "/") {
-    cursor.at += 1;
+  while (cursor.text[cursor.offset] === "/") {
+    cursor.offset += 1;
     expectUpperName(cursor, "the next part of the package's name");
   }
-  return { text: cursor.text.slice(start, cursor.at), region: regionFrom(cursor, start) };
+  return { text: cursor.text.slice(start, cursor.offset), region: getRegionFrom(cursor, start) };
 }

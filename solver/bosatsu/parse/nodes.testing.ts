@@ -4,7 +4,7 @@ type Node = {
   readonly tag: string | undefined;
   readonly region: Region;
   /** The regions of the node's children. */
-  readonly parts: readonly Region[];
+  readonly childRegions: readonly Region[];
 };
 
 /** Returns every node of a tree that has a region, parents before their children. */
@@ -18,14 +18,14 @@ export function collectNodes(tree: unknown): readonly Node[] {
 function collect(value: unknown, siblings: Region[], nodes: Node[]): void {
   if (typeof value !== "object" || value === null) return;
   const region = getRegion(value);
-  const parts: Region[] = region === undefined ? siblings : [];
+  const childRegions: Region[] = region === undefined ? siblings : [];
   if (region !== undefined) {
     siblings.push(region);
     const tag = "tag" in value && typeof value.tag === "string" ? value.tag : undefined;
-    nodes.push({ tag, region, parts });
+    nodes.push({ tag, region, childRegions });
   }
   for (const [name, part] of Object.entries(value)) {
-    if (name !== "region") collect(part, parts, nodes);
+    if (name !== "region") collect(part, childRegions, nodes);
   }
 }
 

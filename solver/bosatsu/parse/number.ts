@@ -12,23 +12,26 @@ const int =
   /([+-]?)(0[bB]_?[01](?:_?[01])*|0[oO]_?[0-7](?:_?[0-7])*|0[xX]_?[0-9a-fA-F](?:_?[0-9a-fA-F])*|0|[1-9](?:_?[0-9])*)/y;
 
 /** Returns the number that begins here, sign included. */
-export function numberAt(
+export function peekNumber(
   text: string,
-  at: number,
+  offset: number,
 ): { readonly literal: Literal; readonly end: number } | undefined {
-  float.lastIndex = at;
-  const asFloat = float.exec(text)?.[0];
-  if (asFloat !== undefined) {
+  float.lastIndex = offset;
+  const floatText = float.exec(text)?.[0];
+  if (floatText !== undefined) {
     return {
-      literal: { tag: "float", value: parseFloatLiteral(asFloat) },
-      end: at + asFloat.length,
+      literal: { tag: "float", value: parseFloatLiteral(floatText) },
+      end: offset + floatText.length,
     };
   }
-  int.lastIndex = at;
-  const [asInt, sign, magnitude] = int.exec(text) ?? [];
-  if (asInt === undefined || magnitude === undefined) return undefined;
+  int.lastIndex = offset;
+  const [intText, sign, magnitude] = int.exec(text) ?? [];
+  if (intText === undefined || magnitude === undefined) return undefined;
   const value = BigInt(magnitude.replaceAll("_", "").toLowerCase());
-  return { literal: { tag: "int", value: sign === "-" ? -value : value }, end: at + asInt.length };
+  return {
+    literal: { tag: "int", value: sign === "-" ? -value : value },
+    end: offset + intText.length,
+  };
 }
 
 function parseFloatLiteral(literalText: string): number {

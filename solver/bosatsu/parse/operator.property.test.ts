@@ -1,14 +1,34 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isTighter, operatorAt, reduceChain } from "./operator.ts";
+import { isTighter, peekOperator, reduceChain } from "./operator.ts";
 
-/** The operator precedence, restated independently: the rank of the first character that differs. */
-const order = [".", "/", "%", "*", "-", "+", "<", ">", "!", "$", "&", "^", "|", "?", "~", "="];
+/**
+ * The operator characters from highest to lowest precedence, restated independently of the implementation. The first
+ * character in which two operators differ decides which binds tighter.
+ */
+const precedenceOrder = [
+  ".",
+  "/",
+  "%",
+  "*",
+  "-",
+  "+",
+  "<",
+  ">",
+  "!",
+  "$",
+  "&",
+  "^",
+  "|",
+  "?",
+  "~",
+  "=",
+];
 
 const token = fc
-  .array(fc.constantFrom(...order), { minLength: 1, maxLength: 4 })
+  .array(fc.constantFrom(...precedenceOrder), { minLength: 1, maxLength: 4 })
   .map((characters) => characters.join(""))
-  .filter((text) => operatorAt(text, 0) === text);
+  .filter((text) => peekOperator(text, 0) === text);
 
 type Step = { readonly operator: { readonly token: string }; readonly operand: string };
 
@@ -17,14 +37,17 @@ type Step = { readonly operator: { readonly token: string }; readonly operand: s
  * again.
  */
 function reduceNaively(first: string, rest: readonly Step[]): string {
-  const [one, two, ...rightRanks] = rest;
-  if (one === undefined) return first;
-  if (two === undefined) return parenthesize(first, one.operator, one.operand);
-  if (isTighter(two.operator.token, one.operator.token)) {
-    const operand = parenthesize(one.operand, two.operator, two.operand);
-    return reduceNaively(first, [{ operator: one.operator, operand }, ...rightRanks]);
+  const [firstStep, secondStep, ...remainingSteps] = rest;
+  if (firstStep === undefined) return first;
+  if (secondStep === undefined) return parenthesize(first, firstStep.operator, firstStep.operand);
+  if (isTighter(secondStep.operator.token, firstStep.operator.token)) {
+    const operand = parenthesize(firstStep.operand, secondStep.operator, secondStep.operand);
+    return reduceNaively(first, [{ operator: firstStep.operator, operand }, ...remainingSteps]);
   }
-  return reduceNaively(parenthesize(first, one.operator, one.operand), [two, ...rightRanks]);
+  return reduceNaively(parenthesize(first, firstStep.operator, firstStep.operand), [
+    secondStep,
+    ...remainingSteps,
+  ]);
 }
 
 function parenthesize(left: string, operator: { readonly token: string }, right: string): string {
@@ -44,13 +67,17 @@ test("property: reducing an operator chain agrees with the step-by-step definiti
 });
 
 test("property: precedence is decided by the first differing character, and a longer operator binds tighter", () => {
-  const rank = (text: string): readonly number[] => [...text].map((it) => order.indexOf(it));
+  const rank = (text: string): readonly number[] =>
+    [...text].map((it) => precedenceOrder.indexOf(it));
   fc.assert(
     fc.property(token, token, (left, right) => {
       const [ranks, rightRanks] = [rank(left), rank(right)];
-      const at = ranks.findIndex((it, index) => it !== rightRanks[index]);
+      const differenceIndex = ranks.findIndex((it, index) => it !== rightRanks[index]);
       const expected =
-        at === -1 ? false : (ranks[at] ?? 0) < (rightRanks[at] ?? Number.POSITIVE_INFINITY);
+        differenceIndex === -1
+          ? false
+          : (ranks[differenceIndex] ?? 0) <
+            (rightRanks[differenceIndex] ?? Number.POSITIVE_INFINITY);
       expect(isTighter(left, right)).toBe(expected);
     }),
   );
@@ -59,13 +86,13 @@ test("property: precedence is decided by the first differing character, and a lo
 test("property: a token ends where the run of operator characters ends", () => {
   fc.assert(
     fc.property(token, fc.constantFrom("", " =", "a", "(", "1"), (text, after) => {
-      expect(operatorAt(`x${text}${after}`, 1)).toBe(text);
+      expect(peekOperator(`x${text}${after}`, 1)).toBe(text);
     }),
   );
 });
 
 test("tokens with another meaning are not operators", () => {
   for (const text of ["", ".", "=", "<-", "->", "a", "(", ":", "@", ","]) {
-    expect(operatorAt(text, 0)).toBe(undefined);
+    expect(peekOperator(text, 0)).toBe(undefined);
   }
 });

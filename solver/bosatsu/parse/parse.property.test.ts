@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { collectNodes, withoutRegions } from "./nodes.testing.ts";
 import { parse } from "./parse.ts";
+import { printPackage } from "./print-source.testing.ts";
 import { chooseFrom, randomPackage } from "./random-tree.testing.ts";
-import { printPackage } from "./source-text.testing.ts";
 
 const packageSyntax = fc
   .array(fc.nat({ max: 10_000 }), { maxLength: 600, size: "max" })
@@ -14,7 +14,7 @@ test("property: printing a tree and parsing it returns the same tree", () => {
     fc.property(packageSyntax, (syntax) => {
       const phase = parse({ path: syntax.path, text: printPackage(syntax) });
       expect(phase.problems).toEqual([]);
-      expect(withoutRegions(phase.ok && phase.product)).toEqual(withoutRegions(syntax));
+      expect(withoutRegions(phase.ok && phase.output)).toEqual(withoutRegions(syntax));
     }),
     { numRuns: 300 },
   );
@@ -24,10 +24,10 @@ test("property: every node has a non-empty region inside its parent's region", (
   fc.assert(
     fc.property(packageSyntax, (syntax) => {
       const phase = parse({ path: syntax.path, text: printPackage(syntax) });
-      const nodes = phase.ok ? collectNodes(phase.product) : [];
+      const nodes = phase.ok ? collectNodes(phase.output) : [];
       const empty = nodes.filter(({ region }) => region.start >= region.end);
-      const outsideParent = nodes.filter(({ region, parts }) =>
-        parts.some((part) => part.start < region.start || part.end > region.end),
+      const outsideParent = nodes.filter(({ region, childRegions }) =>
+        childRegions.some((part) => part.start < region.start || part.end > region.end),
       );
       expect({ empty, leaking: outsideParent }).toEqual({ empty: [], leaking: [] });
     }),
@@ -42,8 +42,8 @@ test("property: parsing any text returns a tree or a problem inside the text, an
     ..."package from import export exposes def struct enum type external".split(" "),
     ..."if elif else match recur loop case matches for in as forall operator".split(" "),
   );
-  const gap = fc.constantFrom("", " ", "\n", "\n  ", "\n    ", "\n\t");
-  const randomTokens = fc.array(fc.tuple(gap, word)).map((parts) => parts.flat().join(""));
+  const separator = fc.constantFrom("", " ", "\n", "\n  ", "\n    ", "\n\t");
+  const randomTokens = fc.array(fc.tuple(separator, word)).map((parts) => parts.flat().join(""));
   fc.assert(
     fc.property(randomTokens, fc.boolean(), (text, hasHeader) => {
       const source = { path: "soup.bosatsu", text: hasHeader ? `package A\nx = ${text}` : text };

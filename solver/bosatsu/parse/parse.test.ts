@@ -1,7 +1,7 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: this is how a Bosatsu string names a value inside it.
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are Bosatsu's string interpolations.
 import { describe, expect, test } from "vitest";
 import { parse } from "./parse.ts";
-import { packageText, statementText } from "./tree-text.testing.ts";
+import { formatPackageTree, formatStatementTree } from "./print-sexpr.testing.ts";
 
 /**
  * Defines one test per row of source and expected tree. For a source that starts with `x = `, the tree covers only the
@@ -13,7 +13,7 @@ function describeTrees(
 ): void {
   describe(title, () => {
     for (const [source, tree] of rows) {
-      test(source, () => {
+      test(`parses ${source}`, () => {
         expect(parseToText(source)).toBe(tree);
       });
     }
@@ -23,7 +23,7 @@ function describeTrees(
 function parseToText(source: string): string {
   const phase = parse({ path: "test.bosatsu", text: `package Test\n${source}\n` });
   if (!phase.ok) return phase.problems.map((problem) => JSON.stringify(problem)).join("\n");
-  const text = phase.product.statements.map(statementText).join("\n");
+  const text = phase.output.statements.map(formatStatementTree).join("\n");
   return /^x =\s/.test(source) ? text.replace(/^\(= x (.*)\)$/s, "$1") : text;
 }
 
@@ -399,7 +399,7 @@ x = 1
 def f(y): y
 # at the end`;
   const phase = parse({ path: "ledger.bosatsu", text });
-  expect(phase.ok && packageText(phase.product)).toBe(`package Shop/Ledger
+  expect(phase.ok && formatPackageTree(phase.output)).toBe(`package Shop/Ledger
 from Shop/Money Money (value add_money) as add (value +)
 from Shop/Names Name as Label (value *) as **
 export Ledger Entry() (value post) (value <+>)
@@ -412,5 +412,5 @@ exposes
 
 test("a file may contain only its package line", () => {
   const phase = parse({ path: "a.bosatsu", text: "package A" });
-  expect(phase.ok && packageText(phase.product)).toBe("package A");
+  expect(phase.ok && formatPackageTree(phase.output)).toBe("package A");
 });

@@ -6,19 +6,19 @@ import { readBlockStatements } from "./block.ts";
 import { type Cursor, createCursor } from "./cursor.ts";
 import { readExpression } from "./expression.ts";
 import {
-  exportAhead,
-  exposesAhead,
-  importAhead,
+  isExportAhead,
+  isExposesAhead,
+  isImportAhead,
   readExport,
   readExposes,
   readImport,
   readPackageLine,
 } from "./header.ts";
-import { codeLineFrom, failStatementIndent, nextCodeLine } from "./layout.ts";
+import { failStatementIndent, findCodeLineFrom, findNextCodeLine } from "./layout.ts";
 import { readWithRecovery } from "./recovery.ts";
 import { readStatement } from "./statement.ts";
 
-/** The longest source file, in UTF-16 code units. */
+/** The maximum length of a source file, in UTF-16 code units. */
 export const sourceLengthMax = 2 ** 20;
 
 /**
@@ -34,24 +34,25 @@ export function parse(source: Source): PhaseResult<PackageSyntax> {
     readWithRecovery(cursor, path, problems, () => readOne(cursor));
 
   moveToFirstLine(cursor);
-  const firstLine = cursor.at;
+  const firstLine = cursor.offset;
   const name = read(readPackageLine);
   // If the package line is missing, parse the first line again as an import or a statement.
-  if (name === undefined && /^(?!package)[a-z]/.test(text.slice(firstLine))) cursor.at = firstLine;
+  if (name === undefined && /^(?!package)[a-z]/.test(text.slice(firstLine)))
+    cursor.offset = firstLine;
   const imports: Import[] = [];
-  while (moveToStatement(cursor, read) && importAhead(cursor))
+  while (moveToStatement(cursor, read) && isImportAhead(cursor))
     pushIfDefined(imports, read(readImport));
-  const exports = exportAhead(cursor) ? read(readExport) : undefined;
+  const exports = isExportAhead(cursor) ? read(readExport) : undefined;
   const exposes: Exposes[] = [];
-  while (moveToStatement(cursor, read) && exposesAhead(cursor))
+  while (moveToStatement(cursor, read) && isExposesAhead(cursor))
     pushIfDefined(exposes, read(readExposes));
   const statements: Statement[] = [];
   while (moveToStatement(cursor, read)) pushIfDefined(statements, read(readStatement));
 
   if (name === undefined) return { ok: false, problems };
-  const product = { path, name, imports, exports, exposes, statements };
-  if (problems.length > 0) return { ok: false, problems, partial: product };
-  return { ok: true, product, problems: [] };
+  const output = { path, name, imports, exports, exposes, statements };
+  if (problems.length > 0) return { ok: false, problems, partial: output };
+  return { ok: true, output, problems: [] };
 }
 
 function createTooLongProblem({ path, text }: Source): Problem {
@@ -59,7 +60,7 @@ function createTooLongProblem({ path, text }: Source): Problem {
     code: "ParseFailure",
     expected: `a file of at most ${sourceLengthMax} characters`,
     found: String(text.length),
-    inside: undefined,
+    enclosingConstruct: undefined,
     hint: "Split the package into smaller ones.",
     path,
     region: { start: 0, end: 0 },
@@ -71,7 +72,7 @@ function pushIfDefined<Item>(items: Item[], item: Item | undefined): void {
 }
 
 function moveToFirstLine(cursor: Cursor): void {
-  cursor.at = codeLineFrom(cursor.text, 0)?.at ?? cursor.text.length;
+  cursor.offset = findCodeLineFrom(cursor.text, 0)?.offset ?? cursor.text.length;
 }
 
 type RecoveringReader = <Result>(readOne: (cursor: Cursor) => Result) => Result | undefined;
@@ -79,15 +80,15 @@ type RecoveringReader = <Result>(readOne: (cursor: Cursor) => Result) => Result 
 /** Moves to the next top-level statement, and returns whether there is one. */
 function moveToStatement(cursor: Cursor, read: RecoveringReader): boolean {
   for (;;) {
-    if (cursor.at === 0 || cursor.text[cursor.at - 1] === "\n") {
+    if (cursor.offset === 0 || cursor.text[cursor.offset - 1] === "\n") {
       // Recovery has stopped at the start of a line.
-      const currentLine = codeLineFrom(cursor.text, cursor.at);
-      cursor.at = currentLine?.at ?? cursor.text.length;
+      const currentLine = findCodeLineFrom(cursor.text, cursor.offset);
+      cursor.offset = currentLine?.offset ?? cursor.text.length;
       if (currentLine?.indent === "") return true;
     }
-    const line = nextCodeLine(cursor.text, cursor.at);
+    const line = findNextCodeLine(cursor.text, cursor.offset);
     if (line === undefined) return false;
-    cursor.at = line.at;
+    cursor.offset = line.offset;
     if (line.indent === "") return true;
     read(() => failStatementIndent(cursor, line));
   }

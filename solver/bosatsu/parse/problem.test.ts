@@ -10,7 +10,7 @@ function listSyntaxErrors(text: string): readonly string[] {
   });
 }
 
-describe("syntax errors that a case file cannot express", () => {
+describe("syntax errors that involve white space or the end of the input", () => {
   const rows: readonly (readonly [title: string, text: string, ...problems: readonly string[]])[] =
     [
       ["accepts CR LF between items as white space", "package A\nx = [1,\r\n 2]\n"],
@@ -58,7 +58,7 @@ describe("after a syntax error, parsing resumes at the next statement", () => {
     ["x = 'a\ny = 1\nz = )", "2:5 the end of the file", "4:5 `)`"],
   ];
   for (const [text, ...expected] of rows) {
-    test(text, () => {
+    test(`reports each syntax error in ${JSON.stringify(text)}`, () => {
       expect(listSyntaxErrors(`package A\n${text}\n`)).toEqual(expected);
     });
   }
@@ -72,7 +72,7 @@ describe("large inputs", () => {
     "items of a list": `x = [${joinItems(", ", (index) => `f(${index})`)}]`,
     "entries of a dict": `x = {${joinItems(", ", (index) => `"k${index}": ${index}`)}}`,
     "bindings of a block": `def f(a):\n${joinItems("\n", (index) => `  b${index} = a`)}\n  a`,
-    "left applies of a block": `def f(a):\n${joinItems("\n", () => "  a <- a.f()")}\n  a`,
+    "`<-` bindings of a block": `def f(a):\n${joinItems("\n", () => "  a <- a.f()")}\n  a`,
     "defs of a block": `def f(a):\n${joinItems("\n", (index) => `  def b${index}(c): c`)}\n  a`,
     "comments of a block": `def f(a):\n${joinItems("\n\n", () => "  # c")}\n  a`,
     statements: joinItems("\n", (index) => `x${index} = ${index}`),
@@ -87,7 +87,7 @@ describe("large inputs", () => {
     "parts of a string": `x = "${joinItems("", () => "a$" + "{b}")}"`,
   };
   for (const [title, text] of Object.entries(longSources)) {
-    test(`${count} ${title}`, () => {
+    test(`parses a source with ${count} ${title}`, () => {
       expect(listSyntaxErrors(`package A\n${text}\n`)).toEqual([]);
     });
   }

@@ -99,20 +99,20 @@ const operators = [
   "=>",
 ] as const;
 
-function named(text: string): Name {
+function createName(text: string): Name {
   return { text, region };
 }
 
 function lowerName(choose: Choose): Name {
-  return named(oneOf(choose, ...lowerWords));
+  return createName(oneOf(choose, ...lowerWords));
 }
 
 function upperName(choose: Choose): Name {
-  return named(oneOf(choose, ...upperWords));
+  return createName(oneOf(choose, ...upperWords));
 }
 
 function valueName(choose: Choose): Name {
-  return named(valueText(choose));
+  return createName(valueText(choose));
 }
 
 function valueText(choose: Choose): string {
@@ -122,7 +122,7 @@ function valueText(choose: Choose): string {
 }
 
 function packageName(choose: Choose): Name {
-  return named(list(choose, 1, () => oneOf(choose, ...upperWords)).join("/"));
+  return createName(list(choose, 1, () => oneOf(choose, ...upperWords)).join("/"));
 }
 
 /** Generates a non-empty text from characters that are hard to quote. */
@@ -268,9 +268,9 @@ function listPatternItem(choose: Choose): ListPatternItem {
  * Generates alternating text parts and interpolations, with at least one interpolation. Adjacent text parts would
  * parse as one.
  */
-function stringParts<Hole>(choose: Choose, hole: () => Hole) {
+function stringParts<Interpolation>(choose: Choose, createInterpolation: () => Interpolation) {
   const textPart = () => maybe(choose, () => ({ tag: "text" as const, text: text(choose) }));
-  const pairs = list(choose, 1, () => [textPart(), hole()]);
+  const pairs = list(choose, 1, () => [textPart(), createInterpolation()]);
   return [...pairs.flat(), textPart()].filter((part) => part !== undefined);
 }
 
@@ -301,18 +301,24 @@ function leaf(choose: Choose): Expression {
 const unit: Expression = { tag: "tuple", items: [], region };
 
 function apply(choose: Choose): Expression {
-  const plain = { tag: "apply", emptyParens: false, region } as const;
+  const baseNode = { tag: "apply", emptyParens: false, region } as const;
   switch (choose(4)) {
     case 1:
-      return { ...plain, style: "method", fn: expression(choose), args: expressions(choose, 1) };
+      return { ...baseNode, style: "method", fn: expression(choose), args: expressions(choose, 1) };
     case 2: {
       const fn: Expression = { tag: "name", name: oneOf(choose, ...operators), region };
-      return { ...plain, style: "operator", fn, args: [expression(choose), expression(choose)] };
+      return { ...baseNode, style: "operator", fn, args: [expression(choose), expression(choose)] };
     }
     case 3:
-      return { ...plain, style: "call", fn: expression(choose), args: [unit], emptyParens: true };
+      return {
+        ...baseNode,
+        style: "call",
+        fn: expression(choose),
+        args: [unit],
+        emptyParens: true,
+      };
     default:
-      return { ...plain, style: "call", fn: expression(choose), args: expressions(choose, 1) };
+      return { ...baseNode, style: "call", fn: expression(choose), args: expressions(choose, 1) };
   }
 }
 
@@ -334,8 +340,8 @@ function collection(choose: Choose, variant: number): Expression {
     }
     default: {
       const tag = () => oneOf(choose, "string" as const, "char" as const);
-      const hole = () => ({ tag: tag(), value: expression(choose) });
-      return { tag: "interpolation", parts: stringParts(choose, hole), region };
+      const createInterpolation = () => ({ tag: tag(), value: expression(choose) });
+      return { tag: "interpolation", parts: stringParts(choose, createInterpolation), region };
     }
   }
 }
@@ -401,11 +407,11 @@ function conditional(choose: Choose): Expression {
     }
     case 2: {
       // Generates `e matches p if g else f`, a ternary without a `then` expression.
-      const [tested, otherwise] = [pattern(choose), expression(choose)];
+      const [testedPattern, otherwise] = [pattern(choose), expression(choose)];
       const condition = {
         tag: "matches",
         value: first,
-        pattern: tested,
+        pattern: testedPattern,
         guard: then,
         region,
       } as const;
@@ -488,7 +494,7 @@ function fields(choose: Choose): readonly Field[] {
   }));
 }
 
-/** Only an external function can list type parameters. */
+/** Generates an external value. Only an external function can have type parameters. */
 function externalValue(choose: Choose): Statement {
   const valueType = type(choose);
   const parameters = list(choose, 0, () => plainParameter(choose));

@@ -2,8 +2,8 @@ import type { Problem } from "../tree/problem.ts";
 import { type Cursor, ParseAbort } from "./cursor.ts";
 
 /**
- * Reads one statement. When it fails, notes the problem and moves to the next line that can begin a
- * statement, so that one run reports independent mistakes.
+ * Parses one statement. If that fails, records the problem and moves to the next line that can begin a statement, so
+ * that one parse reports all independent errors.
  */
 export function readWithRecovery<Result>(
   cursor: Cursor,
@@ -11,18 +11,18 @@ export function readWithRecovery<Result>(
   problems: Problem[],
   read: () => Result,
 ): Result | undefined {
-  const start = cursor.at;
+  const start = cursor.offset;
   try {
     return read();
   } catch (error) {
     if (!(error instanceof ParseAbort)) throw error;
     problems.push({ ...error.problem, path });
-    cursor.open.length = 0;
-    cursor.closed = undefined;
-    cursor.longString = undefined;
+    cursor.openConstructs.length = 0;
+    cursor.lastClosed = undefined;
+    cursor.lastMultilineString = undefined;
     const failedAt = error.problem.region.start;
     // If one line ends in CR LF, all do, so report it once and skip the rest of the file.
-    cursor.at =
+    cursor.offset =
       cursor.text[failedAt] === "\r"
         ? cursor.text.length
         : findNextStatement(cursor.text, Math.max(failedAt, start + 1));

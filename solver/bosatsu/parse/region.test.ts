@@ -1,4 +1,4 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: this is how a Bosatsu string names a value inside it.
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are Bosatsu's string interpolations.
 import { describe, expect, test } from "vitest";
 import { collectNodes } from "./nodes.testing.ts";
 import { parse } from "./parse.ts";
@@ -8,7 +8,7 @@ function getNodeTexts(source: string, tag: string): readonly string[] {
   const text = `package Test\n${source}\n`;
   const phase = parse({ path: "test.bosatsu", text });
   if (!phase.ok) return phase.problems.map((problem) => JSON.stringify(problem));
-  return collectNodes(phase.product)
+  return collectNodes(phase.output)
     .filter((node) => node.tag === tag)
     .map(({ region }) => text.slice(region.start, region.end));
 }
@@ -63,7 +63,7 @@ const rows: readonly (readonly [source: string, tag: string, ...covered: readonl
 
 describe("regions", () => {
   for (const [source, tag, ...expected] of rows) {
-    test(`${tag} in ${source}`, () => {
+    test(`each ${tag} node in ${source} covers exactly its source text`, () => {
       expect(getNodeTexts(source, tag)).toEqual(expected);
     });
   }
@@ -87,7 +87,7 @@ x = match a:
     readonly region: { readonly start: number; readonly end: number };
   }) => text.slice(region.start, region.end);
   if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-  const { imports, exports, exposes, statements } = phase.product;
+  const { imports, exports, exposes, statements } = phase.output;
   expect(imports.map(slice)).toEqual(["from A/B import c as d, E"]);
   expect(imports.map((it) => slice(it.package))).toEqual(["A/B"]);
   expect(exports && slice(exports)).toBe("export ( c, )");

@@ -1,19 +1,19 @@
 import type { Statement } from "../tree/syntax.ts";
 import { readBinding, readDef } from "./block.ts";
 import {
-  afterSpaces,
-  atKeyword,
-  atWord,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
   fail,
-  lineEnd,
+  findLineEnd,
+  findSpacesEnd,
+  isAtKeyword,
+  isAtWord,
   startsWith,
 } from "./cursor.ts";
 import { expectLineEnd } from "./layout.ts";
-import { bindingAhead } from "./look-ahead.ts";
-import { lowerAt, upperAt } from "./name.ts";
-import { standsAlone } from "./operator.ts";
+import { peekBindingOperator } from "./look-ahead.ts";
+import { peekLowerName, peekUpperName } from "./name.ts";
+import { isStandaloneToken } from "./operator.ts";
 import { readAlias, readEnum, readExternal, readStruct } from "./type-declaration.ts";
 
 /** Parses a top-level statement, up to the end of its line. */
@@ -24,25 +24,25 @@ export function readStatement(cursor: Cursor): Statement {
 }
 
 function readKeywordStatement(cursor: Cursor): Statement | undefined {
-  const start = cursor.at;
-  if (atWord(cursor, "def")) {
+  const start = cursor.offset;
+  if (isAtWord(cursor, "def")) {
     const def = readDef(cursor, "");
-    return { tag: "def", def, region: { start, end: cursor.at } };
+    return { tag: "def", def, region: { start, end: cursor.offset } };
   }
-  if (atWord(cursor, "struct")) return readStruct(cursor);
-  if (atWord(cursor, "enum")) return readEnum(cursor);
-  if (atWord(cursor, "external") && bindingAhead(cursor) === undefined) {
+  if (isAtWord(cursor, "struct")) return readStruct(cursor);
+  if (isAtWord(cursor, "enum")) return readEnum(cursor);
+  if (isAtWord(cursor, "external") && peekBindingOperator(cursor) === undefined) {
     return readExternal(cursor);
   }
-  if (atKeyword(cursor, "type")) {
-    const name = upperAt(cursor.text, afterSpaces(cursor.text, start + "type".length));
+  if (isAtKeyword(cursor, "type")) {
+    const name = peekUpperName(cursor.text, findSpacesEnd(cursor.text, start + "type".length));
     if (name !== undefined) return readAlias(cursor);
   }
   return undefined;
 }
 
 function readTopBinding(cursor: Cursor): Statement {
-  const operator = bindingAhead(cursor);
+  const operator = peekBindingOperator(cursor);
   if (operator === "=") return { tag: "binding", ...readBinding(cursor, "", operator) };
   if (operator === "<-") {
     fail(cursor, "a statement", {
@@ -55,31 +55,31 @@ function readTopBinding(cursor: Cursor): Statement {
 
 /** Fails with the best explanation of why no statement begins here. */
 function failStatement(cursor: Cursor): never {
-  const start = cursor.at;
-  const word = lowerAt(cursor.text, start);
-  const hint = word === undefined ? undefined : wordHint(word, cursor);
+  const start = cursor.offset;
+  const word = peekLowerName(cursor.text, start);
+  const hint = word === undefined ? undefined : findKeywordHint(word, cursor);
   if (hint !== undefined || !/[a-zA-Z0-9([{"'`.+-]/.test(cursor.text.charAt(start))) {
     fail(cursor, "a statement", { hint });
   }
   // The text may be meant as an expression or a function. Parse it as one, since an error inside it is closer to the
   // cause.
-  cursor.rules.expression(cursor, defaultMode(""));
-  const end = afterSpaces(cursor.text, cursor.at);
-  if (standsAlone(cursor.text, end, "=")) {
+  cursor.rules.expression(cursor, createDefaultMode(""));
+  const end = findSpacesEnd(cursor.text, cursor.offset);
+  if (isStandaloneToken(cursor.text, end, "=")) {
     fail(cursor, "a statement", {
-      at: end,
+      offset: end,
       hint: "The left side of `=` must be a pattern. Define a function with `def name(x): ...` or `name = x -> ...`.",
     });
   }
-  if (end < lineEnd(cursor.text, end)) fail(cursor, "the end of the line", { at: end });
+  if (end < findLineEnd(cursor.text, end)) fail(cursor, "the end of the line", { offset: end });
   return fail(cursor, "a statement", {
-    at: start,
+    offset: start,
     found: "an expression",
     hint: "A top-level expression needs a name: write `name = ...` before it.",
   });
 }
 
-function wordHint(word: string, cursor: Cursor): string | undefined {
+function findKeywordHint(word: string, cursor: Cursor): string | undefined {
   switch (word) {
     case "package":
     case "from":

@@ -1,15 +1,15 @@
 import type { Field, Name, Statement, TypeRef, Variant } from "../tree/syntax.ts";
 import {
-  atKeyword,
   type Cursor,
-  defaultMode,
+  createDefaultMode,
   expect,
   fail,
-  lineEnd,
+  findLineEnd,
+  getRegionFrom,
+  isAtKeyword,
   type ParseMode,
-  regionFrom,
-  skipBlank,
   skipSpaces,
+  skipTrivia,
   startsWith,
   take,
   takeKeyword,
@@ -17,28 +17,28 @@ import {
   withinOpenEndedConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
-import { moveToLine, nextCodeLine, readBody } from "./layout.ts";
+import { findNextCodeLine, moveToLine, readBody } from "./layout.ts";
 import { expectUpperName, expectValueName } from "./name.ts";
-import { standsAlone } from "./operator.ts";
+import { isStandaloneToken } from "./operator.ts";
 import { readAnnotation, readDeclaredParameters, readDefParameters, readType } from "./type-ref.ts";
 
 const fieldBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the fields",
-  required: "a field",
+  requiredItem: "a field",
   emptyHint: "Omit the parentheses if there are no fields.",
 };
 
 /** Parses a `struct`, starting at the keyword. */
 export function readStruct(cursor: Cursor): Statement {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the `struct`", () => {
     takeWord(cursor, "struct");
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
     const fields = readFields(cursor);
-    return { tag: "struct", name, typeParameters, fields, region: regionFrom(cursor, start) };
+    return { tag: "struct", name, typeParameters, fields, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -48,34 +48,34 @@ function readFields(cursor: Cursor): readonly Field[] {
 }
 
 function readField(cursor: Cursor): Field {
-  const start = cursor.at;
+  const start = cursor.offset;
   const name = expectValueName(cursor, "the name of a field");
   const type = readAnnotation(cursor);
-  const end = cursor.at;
+  const end = cursor.offset;
   skipSpaces(cursor);
-  if (!standsAlone(cursor.text, cursor.at, "=")) {
-    cursor.at = end;
-    return { name, type, default: undefined, region: regionFrom(cursor, start) };
+  if (!isStandaloneToken(cursor.text, cursor.offset, "=")) {
+    cursor.offset = end;
+    return { name, type, default: undefined, region: getRegionFrom(cursor, start) };
   }
-  cursor.at += 1;
+  cursor.offset += 1;
   skipSpaces(cursor);
-  const value = cursor.rules.expression(cursor, defaultMode(""));
-  return { name, type, default: value, region: regionFrom(cursor, start) };
+  const value = cursor.rules.expression(cursor, createDefaultMode(""));
+  return { name, type, default: value, region: getRegionFrom(cursor, start) };
 }
 
 /** Parses an `enum`, starting at the keyword. */
 export function readEnum(cursor: Cursor): Statement {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the `enum`", () => {
     takeWord(cursor, "enum");
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
     skipSpaces(cursor);
     expect(cursor, ":", "Add `:` between the name of an `enum` and its variants.");
-    const variants = readBody(cursor, defaultMode(""), "a variant", (mode) =>
+    const variants = readBody(cursor, createDefaultMode(""), "a variant", (mode) =>
       readVariants(cursor, mode),
     );
-    const region = { start, end: variants.at(-1)?.region.end ?? cursor.at };
+    const region = { start, end: variants.at(-1)?.region.end ?? cursor.offset };
     return { tag: "enum", name, typeParameters, variants, region };
   });
 }
@@ -91,32 +91,32 @@ function readVariants(cursor: Cursor, mode: ParseMode): readonly Variant[] {
 
 function moveToNextVariant(cursor: Cursor, indent: string): boolean {
   skipSpaces(cursor);
-  const comma = take(cursor, ",");
+  const hasComma = take(cursor, ",");
   skipSpaces(cursor);
   const isComment = startsWith(cursor, "#");
-  const end = isComment ? lineEnd(cursor.text, cursor.at) : cursor.at;
-  if (comma && /[A-Za-z]/.test(cursor.text.charAt(end))) return true;
+  const end = isComment ? findLineEnd(cursor.text, cursor.offset) : cursor.offset;
+  if (hasComma && /[A-Za-z]/.test(cursor.text.charAt(end))) return true;
   if (end < cursor.text.length && cursor.text[end] !== "\n") return false;
-  const line = nextCodeLine(cursor.text, end);
+  const line = findNextCodeLine(cursor.text, end);
   // An unindented line continues the enum only after a comma.
-  const continues = line !== undefined && line.indent === indent && (comma || indent !== "");
+  const continues = line !== undefined && line.indent === indent && (hasComma || indent !== "");
   if (isComment && continues) fail(cursor, "the end of the line");
   if (continues) moveToLine(cursor, line, indent);
-  else cursor.at = end;
+  else cursor.offset = end;
   return continues;
 }
 
 function readVariant(cursor: Cursor): Variant {
-  const start = cursor.at;
+  const start = cursor.offset;
   const name = expectUpperName(cursor, "the name of a variant");
   const typeParameters = readDeclaredParameters(cursor);
   const fields = readFields(cursor);
-  return { name, typeParameters, fields, region: regionFrom(cursor, start) };
+  return { name, typeParameters, fields, region: getRegionFrom(cursor, start) };
 }
 
 /** Parses `type Name[a] = Type`. */
 export function readAlias(cursor: Cursor): Statement {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the `type`", () => {
     takeKeyword(cursor, "type");
     const name = expectUpperName(cursor, "the name of the type");
@@ -125,7 +125,7 @@ export function readAlias(cursor: Cursor): Statement {
     expect(cursor, "=");
     skipSpaces(cursor);
     const type = readType(cursor);
-    return { tag: "alias", name, typeParameters, type, region: regionFrom(cursor, start) };
+    return { tag: "alias", name, typeParameters, type, region: getRegionFrom(cursor, start) };
   });
 }
 
@@ -133,12 +133,12 @@ const parameterBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the parameters",
-  required: "a parameter",
+  requiredItem: "a parameter",
 };
 
 /** Parses an `external`, starting at the keyword. */
 export function readExternal(cursor: Cursor): Statement {
-  const start = cursor.at;
+  const start = cursor.offset;
   return withinOpenEndedConstruct(cursor, "the `external`", () => {
     takeWord(cursor, "external");
     if (takeKeyword(cursor, "struct")) {
@@ -148,12 +148,12 @@ export function readExternal(cursor: Cursor): Statement {
         tag: "external-struct",
         name,
         typeParameters,
-        region: regionFrom(cursor, start),
+        region: getRegionFrom(cursor, start),
       };
     }
-    if (atKeyword(cursor, "def")) return readExternalDef(cursor, start);
-    const { name, type } = readTyped(cursor);
-    const region = regionFrom(cursor, start);
+    if (isAtKeyword(cursor, "def")) return readExternalDef(cursor, start);
+    const { name, type } = readTypedName(cursor);
+    const region = getRegionFrom(cursor, start);
     return { tag: "external-value", name, typeParameters: undefined, type, region };
   });
 }
@@ -163,24 +163,24 @@ function readExternalDef(cursor: Cursor, start: number): Statement {
   takeKeyword(cursor, "def");
   const name = expectValueName(cursor, "the name of the function");
   const typeParameters = readDefParameters(cursor);
-  const typeStart = cursor.at;
-  const { items } = readItems(cursor, parameterBrackets, readTyped);
+  const typeStart = cursor.offset;
+  const { items } = readItems(cursor, parameterBrackets, readTypedName);
   skipSpaces(cursor);
   expect(cursor, "->", "An external function requires a return type.");
-  skipBlank(cursor);
+  skipTrivia(cursor);
   const result = readType(cursor);
   const params = items.map((item) => item.type);
   const type: TypeRef = {
     tag: "function",
     params,
     result,
-    region: regionFrom(cursor, typeStart),
+    region: getRegionFrom(cursor, typeStart),
   };
-  const region = regionFrom(cursor, start);
+  const region = getRegionFrom(cursor, start);
   return { tag: "external-value", name, typeParameters, type, region };
 }
 
-function readTyped(cursor: Cursor): { readonly name: Name; readonly type: TypeRef } {
+function readTypedName(cursor: Cursor): { readonly name: Name; readonly type: TypeRef } {
   const name = expectValueName(cursor, "a name");
   const type = readAnnotation(cursor);
   if (type !== undefined) return { name, type };

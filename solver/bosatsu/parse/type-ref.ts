@@ -1,15 +1,15 @@
 import type { TypeParameter, TypeRef } from "../tree/syntax.ts";
 import type { Kind, Variance } from "../tree/type.ts";
 import {
-  afterBlank,
-  afterSpaces,
-  atKeyword,
   type Cursor,
   expect,
   fail,
-  regionFrom,
-  skipBlank,
+  findSpacesEnd,
+  findTriviaEnd,
+  getRegionFrom,
+  isAtKeyword,
   skipSpaces,
+  skipTrivia,
   startsWith,
   take,
   takeKeyword,
@@ -17,8 +17,8 @@ import {
   withinConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
-import { expectLowerName, lowerAt, upperAt } from "./name.ts";
-import { standsAlone } from "./operator.ts";
+import { expectLowerName, peekLowerName, peekUpperName } from "./name.ts";
+import { isStandaloneToken } from "./operator.ts";
 
 const parens: Brackets = { open: "(", close: ")", construct: "the type in parentheses" };
 
@@ -26,24 +26,24 @@ const typeArguments: Brackets = {
   open: "[",
   close: "]",
   construct: "the type arguments",
-  required: "a type",
+  requiredItem: "a type",
 };
 
 const typeParameters: Brackets = {
   open: "[",
   close: "]",
   construct: "the type parameters",
-  required: "a type variable",
+  requiredItem: "a type variable",
 };
 
 /** Parses a type. Parentheses that only group leave no node. */
 export function readType(cursor: Cursor): TypeRef {
   // The parameters of each arrow, left to right: `a -> b -> c` is `a -> (b -> c)`.
   const arrows: { readonly params: readonly TypeRef[]; readonly start: number }[] = [];
-  let last = readTypeStep(cursor);
-  while (last.arrow) {
+  let last = readFunctionTypeSegment(cursor);
+  while (last.hasArrow) {
     arrows.push({ params: last.params, start: last.start });
-    last = readTypeStep(cursor);
+    last = readFunctionTypeSegment(cursor);
   }
   const { end } = last;
   let type = last.type;
@@ -58,86 +58,86 @@ export function readType(cursor: Cursor): TypeRef {
   return type;
 }
 
-type TypeStep = {
+type FunctionTypeSegment = {
   readonly type: TypeRef;
-  /** The parameters that this type denotes before an arrow: `(a, b) ->` has two. */
+  /** The parameter types that this type stands for if an arrow follows it. For example, `(a, b) ->` has two. */
   readonly params: readonly TypeRef[];
   readonly start: number;
   readonly end: number;
-  readonly arrow: boolean;
+  readonly hasArrow: boolean;
 };
 
 /** Parses one side of a function type, and the arrow if one follows. */
-function readTypeStep(cursor: Cursor): TypeStep {
-  const start = cursor.at;
+function readFunctionTypeSegment(cursor: Cursor): FunctionTypeSegment {
+  const start = cursor.offset;
   const quantified = readQuantified(cursor);
   if (quantified !== undefined) {
-    return { type: quantified, params: [], start, end: cursor.at, arrow: false };
+    return { type: quantified, params: [], start, end: cursor.offset, hasArrow: false };
   }
   const parenthesised = startsWith(cursor, "(");
   const atom = readTypeAtom(cursor);
   const type = startsWith(cursor, "[") ? readTypeApply(cursor, atom, start) : atom;
   const isList = parenthesised && type.tag === "tuple" && type.region.start === start;
   const params = isList && type.items.length > 0 ? type.items : [type];
-  const end = cursor.at;
+  const end = cursor.offset;
   skipSpaces(cursor);
-  const arrow = standsAlone(cursor.text, cursor.at, "->");
-  if (arrow) cursor.at = afterBlank(cursor.text, cursor.at + "->".length);
-  else cursor.at = end;
-  return { type, params, start, end, arrow };
+  const hasArrow = isStandaloneToken(cursor.text, cursor.offset, "->");
+  if (hasArrow) cursor.offset = findTriviaEnd(cursor.text, cursor.offset + "->".length);
+  else cursor.offset = end;
+  return { type, params, start, end, hasArrow };
 }
 
 function readQuantified(cursor: Cursor): TypeRef | undefined {
-  const start = cursor.at;
-  const tag = (["forall", "exists"] as const).find((word) => atKeyword(cursor, word));
+  const start = cursor.offset;
+  const tag = (["forall", "exists"] as const).find((word) => isAtKeyword(cursor, word));
   if (tag === undefined) return undefined;
   return withinConstruct(cursor, `the \`${tag}\` type`, () => {
     takeKeyword(cursor, tag);
     const vars: TypeParameter[] = [];
     do {
-      skipBlank(cursor);
-      vars.push(readTypeParameter(cursor, readPlainKind));
-      skipBlank(cursor);
+      skipTrivia(cursor);
+      vars.push(readTypeParameter(cursor, readKindWithoutVariance));
+      skipTrivia(cursor);
     } while (take(cursor, ","));
     expect(cursor, ".", `The variables of a \`${tag}\` end with a dot: \`${tag} a, b. Type\`.`);
-    skipBlank(cursor);
+    skipTrivia(cursor);
     const body = readType(cursor);
-    return { tag, vars, body, region: regionFrom(cursor, start) };
+    return { tag, vars, body, region: getRegionFrom(cursor, start) };
   });
 }
 
 function readTypeAtom(cursor: Cursor): TypeRef {
-  const start = cursor.at;
+  const start = cursor.offset;
   if (startsWith(cursor, "(")) return readTypeParens(cursor);
-  const constant = upperAt(cursor.text, start);
-  const name = constant ?? lowerAt(cursor.text, start);
+  const constant = peekUpperName(cursor.text, start);
+  const name = constant ?? peekLowerName(cursor.text, start);
   if (name === undefined) return fail(cursor, "a type");
-  cursor.at += name.length;
-  const region = regionFrom(cursor, start);
+  cursor.offset += name.length;
+  const region = getRegionFrom(cursor, start);
   return { tag: constant === undefined ? "variable" : "constant", name, region };
 }
 
 function readTypeParens(cursor: Cursor): TypeRef {
-  const start = cursor.at;
-  const { items, trailing } = readItems(cursor, parens, readType);
+  const start = cursor.offset;
+  const { items, hasTrailingComma } = readItems(cursor, parens, readType);
   const [only] = items;
-  if (only !== undefined && items.length === 1 && !trailing) return only;
-  return { tag: "tuple", items, region: regionFrom(cursor, start) };
+  if (only !== undefined && items.length === 1 && !hasTrailingComma) return only;
+  return { tag: "tuple", items, region: getRegionFrom(cursor, start) };
 }
 
 function readTypeApply(cursor: Cursor, fn: TypeRef, start: number): TypeRef {
   const { items } = readItems(cursor, typeArguments, readType);
-  return { tag: "apply", fn, args: items, region: regionFrom(cursor, start) };
+  return { tag: "apply", fn, args: items, region: getRegionFrom(cursor, start) };
 }
 
-/** Parses `[a, b: +*]` of a struct, an enum, a variant or an alias, if it is there. */
+/** Parses the optional type parameters of a struct, an enum, a variant or an alias, such as `[a, b: +*]`. */
 export function readDeclaredParameters(cursor: Cursor): readonly TypeParameter[] | undefined {
   return readParameters(cursor, readParameterKind);
 }
 
-/** Parses `[a, f: * -> *]` of a def, if it is there. */
+/** Parses the optional type parameters of a def, such as `[a, f: * -> *]`. */
 export function readDefParameters(cursor: Cursor): readonly TypeParameter[] | undefined {
-  return readParameters(cursor, readPlainKind);
+  return readParameters(cursor, readKindWithoutVariance);
 }
 
 type ParameterKind = Pick<TypeParameter, "variance" | "kind">;
@@ -160,7 +160,7 @@ function readTypeParameter(
   return { name, variance: undefined, kind: undefined };
 }
 
-function readPlainKind(cursor: Cursor): ParameterKind {
+function readKindWithoutVariance(cursor: Cursor): ParameterKind {
   return { variance: undefined, kind: readKind(cursor) };
 }
 
@@ -194,9 +194,9 @@ function readKind(cursor: Cursor): Kind {
 function readKindAtom(cursor: Cursor): Kind {
   if (take(cursor, "*")) return { tag: "star" };
   if (!take(cursor, "(")) return fail(cursor, "a kind, such as `*` or `* -> *`");
-  skipBlank(cursor);
+  skipTrivia(cursor);
   const kind = readKind(cursor);
-  skipBlank(cursor);
+  skipTrivia(cursor);
   expect(cursor, ")");
   return kind;
 }
@@ -214,5 +214,5 @@ function takeVariance(cursor: Cursor): Variance | undefined {
 
 /** Parses an optional `: Type`, which may be preceded by spaces. */
 export function readAnnotation(cursor: Cursor): TypeRef | undefined {
-  return takeSeparator(cursor, ":", afterSpaces) ? readType(cursor) : undefined;
+  return takeSeparator(cursor, ":", findSpacesEnd) ? readType(cursor) : undefined;
 }

@@ -9,7 +9,7 @@ import type { Region } from "../tree/source.ts";
 /** The API documentation of a package, in source order. */
 export type PackageReference = {
   readonly package: string;
-  /** The comment at the top of the file. */
+  /** The doc comment at the top of the file. `about` is the published JSON key for a doc comment. */
   readonly about: string;
   readonly types: readonly DescribedType[];
   readonly values: readonly DescribedValue[];
@@ -19,6 +19,7 @@ type DescribedType = {
   readonly name: string;
   /** The declaration in source syntax. Constructors appear only if the package exports them. */
   readonly declaration: string;
+  /** The doc comment above the type's declaration. */
   readonly about: string;
 };
 
@@ -27,10 +28,11 @@ type DescribedValue = {
   readonly type: string;
   /** The parameter names, if the value is a `def`. */
   readonly parameters: readonly string[];
+  /** The doc comment above the value's definition. */
   readonly about: string;
 };
 
-/** Describes what a package exports, each with the comment above its definition. */
+/** Builds the API reference of a package: each exported type and value, with the comment above its definition. */
 export function buildReference(
   { resolved, valueTypes }: CheckedPackage,
   text: string,
@@ -90,7 +92,7 @@ function formatFields(declared: ConstructorDeclaration | undefined): string {
   return fields.length === 0 ? existentialList : `${existentialList}(${fieldTexts.join(", ")})`;
 }
 
-/** Returns the parameter names of a `def`'s first group, and skips other patterns. */
+/** Returns the parameter names in the first parameter list of a `def`. Parameters that are not plain names are skipped. */
 function findParameterNames(text: string, region: Region, name: string): readonly string[] {
   const { end } = findNameRegion(text, region, name);
   const list = /^(?:\[[^(]*?\])?\(([^()]*(?:\([^()]*\)[^()]*)*)\)/.exec(
@@ -126,6 +128,6 @@ function formatSection(title: string, entries: readonly string[]): readonly stri
   return entries.length === 0 ? [] : [`## ${title}`, ...entries];
 }
 
-function formatEntry(code: string, about: string): string {
-  return `\`\`\`bosatsu\n${code}\n\`\`\`${about === "" ? "" : `\n\n${about}`}`;
+function formatEntry(code: string, docComment: string): string {
+  return `\`\`\`bosatsu\n${code}\n\`\`\`${docComment === "" ? "" : `\n\n${docComment}`}`;
 }

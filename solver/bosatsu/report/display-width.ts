@@ -1,7 +1,7 @@
 /**
- * Returns how many columns a terminal gives to a text in a fixed-width font: 2 for East Asian wide
- * characters and emoji (Unicode Standard Annex 11, classes W and F), 0 for combining marks and joiners,
- * else 1.
+ * Returns the number of terminal columns that a text occupies in a fixed-width font. East Asian wide characters and
+ * emoji (Unicode Standard Annex 11, classes W and F) take 2, combining marks and joiners take 0, and all others take
+ * 1.
  */
 export function displayWidth(text: string): number {
   let width = 0;

@@ -1,6 +1,6 @@
 import type { Kind, Variance } from "../tree/type.ts";
 
-/** Returns a kind as one would write it: `+* -> *`. */
+/** Formats a kind in source syntax, such as `+* -> *`. */
 export function formatKind(kind: Kind): string {
   if (kind.tag === "star") return "*";
   const argument = formatKind(kind.argument);

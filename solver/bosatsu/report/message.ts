@@ -3,7 +3,7 @@ import { getLineAndColumn, type Region } from "../tree/source.ts";
 
 /** The message for one problem, without its location. Sentences end with a full stop, and code is in backticks. */
 export type ProblemMessage = {
-  /** What is wrong, in one sentence, then what was needed and why. */
+  /** One sentence that says what is wrong, optionally followed by what was expected and why. */
   readonly message: string;
   /** How to fix it, if known. */
   readonly hint: string | undefined;

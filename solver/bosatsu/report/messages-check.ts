@@ -10,7 +10,7 @@ import {
 import { formatNameList } from "./suggest.ts";
 import { createTypeFormatter } from "./type-text.ts";
 
-/** The messages about totality, exports and lints. */
+/** The messages about exhaustiveness of matches, exports and lints. */
 export const checkMessages = {
   NonTotalMatch: describeMissingCases,
   InvalidPattern: describeAdjacentGlobs,
@@ -48,20 +48,20 @@ export const checkMessages = {
 // Matches
 
 function describeMissingCases(problem: ProblemOf<"NonTotalMatch">): ProblemMessage {
-  const { origin, missing, more, guarded, undecided } = problem;
-  const subject = subjects.get(origin) ?? "This pattern";
-  if (undecided) {
+  const { origin, missing, hasMoreMissing, hasGuardedBranch, undecided: isTooComplex } = problem;
+  const subject = subjectsByOrigin.get(origin) ?? "This pattern";
+  if (isTooComplex) {
     return createMessage(
       `${subject} is too complex to check for exhaustiveness.`,
       "Add a final `case _:` branch, or split the match in two.",
     );
   }
-  const others = more ? ", among others" : "";
+  const others = hasMoreMissing ? ", among others" : "";
   const message = `${subject} is not exhaustive: it does not cover ${formatNameList(missing, "or")}${others}.`;
-  return createMessage(message, guarded ? guardHint : getExhaustivenessHint(origin));
+  return createMessage(message, hasGuardedBranch ? guardHint : getExhaustivenessHint(origin));
 }
 
-const subjects: ReadonlyMap<MatchOrigin, string> = new Map([
+const subjectsByOrigin: ReadonlyMap<MatchOrigin, string> = new Map([
   ["match", "This `match`"],
   ["recur", "This `recur`"],
   ["loop", "This `loop`"],
@@ -82,22 +82,22 @@ function getExhaustivenessHint(origin: MatchOrigin): string {
 }
 
 function describeAdjacentGlobs(
-  { of, at }: ProblemOf<"InvalidPattern">,
+  { patternKind, globRegion }: ProblemOf<"InvalidPattern">,
   text: string,
 ): ProblemMessage {
-  const glob = of === "list" ? "`*`" : "`$" + "{}`";
+  const glob = patternKind === "list" ? "`*`" : "`$" + "{}`";
   return createMessage(
-    `The ${of} pattern on ${formatLineNumber(text, at)} has two adjacent ${glob} wildcards, so the split between them is ambiguous.`,
+    `The ${patternKind} pattern on ${formatLineNumber(text, globRegion)} has two adjacent ${glob} wildcards, so the split between them is ambiguous.`,
     "Merge them, or put a fixed part between them.",
   );
 }
 
 function describeUnreachable({ branches }: ProblemOf<"UnreachableBranches">): ProblemMessage {
   const patterns = branches.map(({ pattern }) => pattern);
-  const [only] = branches;
+  const [firstBranch] = branches;
   const message =
-    only !== undefined && branches.length === 1
-      ? `Branch ${only.index + 1}, \`${only.pattern}\`, is unreachable: earlier branches cover every value it matches.`
+    firstBranch !== undefined && branches.length === 1
+      ? `Branch ${firstBranch.index + 1}, \`${firstBranch.pattern}\`, is unreachable: earlier branches cover every value it matches.`
       : `The branches ${formatNameList(patterns)} are unreachable: earlier branches cover every value they match.`;
   return createMessage(message, "Remove unreachable branches, or move them earlier.");
 }
@@ -126,8 +126,8 @@ function describeExposesMismatch({
   return createMessage(`${description.charAt(0).toUpperCase()}${description.slice(1)}.`, hint);
 }
 
-function describeUnused({ name, what }: ProblemOf<"UnusedLet">): ProblemMessage {
-  switch (what) {
+function describeUnused({ name, bindingKind }: ProblemOf<"UnusedLet">): ProblemMessage {
+  switch (bindingKind) {
     case "binding":
       return createMessage(
         `\`${name}\` is bound but never used.`,

@@ -3,10 +3,12 @@ import { formatCount, formatNameList } from "./suggest.ts";
 
 /** The messages about invalid declarations. */
 export const declarationMessages = {
-  Duplication: ({ what, name, again }, text) =>
+  Duplication: ({ bindingKind: declarationKind, name, duplicateRegion }, text) =>
     createMessage(
-      `The ${what} \`${name}\` is defined again on ${formatLineNumber(text, again)}.`,
-      what === "field" ? "Rename one of them." : "Only non-external values can be redefined.",
+      `The ${declarationKind} \`${name}\` is defined again on ${formatLineNumber(text, duplicateRegion)}.`,
+      declarationKind === "field"
+        ? "Rename one of them."
+        : "Only non-external values can be redefined.",
     ),
   ExtDefShadow: ({ name }) =>
     createMessage(

@@ -30,7 +30,7 @@ export const kindMessages = {
       formatExample(type, kind),
     );
   },
-  KindInferenceError: ({ typeName, fault: error }) => describeDeclarationError(typeName, error),
+  KindInferenceError: ({ typeName, error }) => describeDeclarationError(typeName, error),
 } satisfies Partial<MessageFormatters>;
 
 function formatWithKind(type: Type, kind: Kind): string {
@@ -41,7 +41,7 @@ function getArity(kind: Kind): number {
   return kind.tag === "star" ? 0 : 1 + getArity(kind.result);
 }
 
-/** Returns the type with `Int` for each argument that it lacks. */
+/** Formats an example hint that completes the type with `Int` for each missing argument. */
 function formatExample(type: Type, kind: Kind): string {
   const missing = Array.from({ length: getArity(kind) }, () => intType);
   return `For example \`${formatType(applyType(type, ...missing))}\`.`;

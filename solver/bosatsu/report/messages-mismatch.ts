@@ -1,4 +1,9 @@
-import type { ExpectationReason, FormPart, TypeDetail, TypeProblem } from "../tree/problem-type.ts";
+import type {
+  DesugaredPart,
+  ExpectationReason,
+  MismatchDetail,
+  TypeProblem,
+} from "../tree/problem-type.ts";
 import type { Type } from "../tree/type.ts";
 import type { ProblemMessage } from "./message.ts";
 import { quoteCode } from "./message.ts";
@@ -9,7 +14,7 @@ import { createTypeFormatter } from "./type-text.ts";
 type Mismatch = Extract<TypeProblem, { readonly code: "NotUnifiable" | "ContextualTypeError" }>;
 
 /** Returns the message for a type mismatch: the actual type, the expected one, and why it is expected. */
-export function describeMismatch({ actual, expected, because, detail }: Mismatch): ProblemMessage {
+export function describeMismatch({ actual, expected, reason, detail }: Mismatch): ProblemMessage {
   const format = createTypeFormatter([
     actual,
     expected,
@@ -17,12 +22,10 @@ export function describeMismatch({ actual, expected, because, detail }: Mismatch
   ]);
   const types = { actual: quoteCode(format(actual)), expected: quoteCode(format(expected)) };
   const mainMessage =
-    because.from === "branch"
-      ? formatBranchMismatch(because, types)
-      : formatMismatch(because, types);
+    reason.from === "branch" ? formatBranchMismatch(reason, types) : formatMismatch(reason, types);
   return {
     message: `${mainMessage}${formatDetail(detail, format)}`,
-    hint: getMismatchHint(actual, expected, because),
+    hint: getMismatchHint(actual, expected, reason),
   };
 }
 
@@ -30,17 +33,17 @@ export function describeMismatch({ actual, expected, because, detail }: Mismatch
 type QuotedTypes = { readonly actual: string; readonly expected: string };
 
 function formatMismatch(
-  because: Exclude<ExpectationReason, { readonly from: "branch" }>,
+  reason: Exclude<ExpectationReason, { readonly from: "branch" }>,
   types: QuotedTypes,
 ): string {
   const { actual, expected } = types;
-  switch (because.from) {
+  switch (reason.from) {
     case "annotation":
       return `Expected ${expected} because of the type annotation, but found ${actual}.`;
     case "argument":
-      return `${formatArgumentName(because)} must have type ${expected}, but found ${actual}.`;
+      return `${formatArgumentName(reason)} must have type ${expected}, but found ${actual}.`;
     case "form":
-      return `${formParts[because.part]} must have type ${expected}, but found ${actual}.`;
+      return `${desugaredPartLabels[reason.part]} must have type ${expected}, but found ${actual}.`;
     case "other-branch":
       return `This branch has type ${actual}, but earlier branches have type ${expected}. All branches must have the same type.`;
     case "condition":
@@ -48,7 +51,7 @@ function formatMismatch(
     case "guard":
       return `A guard must have type ${expected}, but found ${actual}.`;
     case "item":
-      return `Item ${because.index + 1} of this list must have type ${expected}, but found ${actual}.`;
+      return `Item ${reason.index + 1} of this list must have type ${expected}, but found ${actual}.`;
     case "splice":
       return `A value spliced into this list with \`*\` must have type ${expected}, but found ${actual}.`;
     case "pattern":
@@ -56,17 +59,17 @@ function formatMismatch(
     case "pattern-annotation":
       return `The matched value has type ${actual}, but the pattern is annotated as ${expected}.`;
     case "alternative":
-      return `${quoteCode(because.name)} has type ${actual} in this alternative, but ${expected} in the first.`;
+      return `${quoteCode(reason.name)} has type ${actual} in this alternative, but ${expected} in the first.`;
     case "call":
-      return `This value is called with ${formatCount(because.count, "argument")}, but its type ${actual} is not a function type.`;
+      return `This value is called with ${formatCount(reason.count, "argument")}, but its type ${actual} is not a function type.`;
     case "parameter":
-      return `${quoteCode(because.name)} is annotated as ${expected}, but its argument has type ${actual}.`;
+      return `${quoteCode(reason.name)} is annotated as ${expected}, but its argument has type ${actual}.`;
     case "recursion":
-      return `${quoteCode(because.name)} has type ${actual}, but its recursive call requires ${expected}.`;
+      return `${quoteCode(reason.name)} has type ${actual}, but its recursive call requires ${expected}.`;
   }
 }
 
-const formParts: Readonly<Record<FormPart, string>> = {
+const desugaredPartLabels: Readonly<Record<DesugaredPart, string>> = {
   text: "An interpolated value",
   character: "A character interpolated with `$.{...}`",
   key: "A key of this dict",
@@ -76,37 +79,37 @@ const formParts: Readonly<Record<FormPart, string>> = {
 };
 
 function formatArgumentName({
-  of,
+  calleeName,
   index,
   count,
 }: Extract<ExpectationReason, { readonly from: "argument" }>) {
-  const which = count === 1 ? "The argument" : `Argument ${index + 1}`;
-  return `${which} of ${of === undefined ? "this call" : quoteCode(of)}`;
+  const argumentLabel = count === 1 ? "The argument" : `Argument ${index + 1}`;
+  return `${argumentLabel} of ${calleeName === undefined ? "this call" : quoteCode(calleeName)}`;
 }
 
 function formatBranchMismatch(
-  { origin, why: because }: Extract<ExpectationReason, { readonly from: "branch" }>,
+  { origin, matchReason: reason }: Extract<ExpectationReason, { readonly from: "branch" }>,
   { actual, expected }: QuotedTypes,
 ): string {
   const keyword = origin === "if" || origin === "if-matches" ? "if" : "match";
-  return `This branch has type ${actual}, but the \`${keyword}\` must have type ${expected}${formatReasonSuffix(because)}.`;
+  return `This branch has type ${actual}, but the \`${keyword}\` must have type ${expected}${formatReasonSuffix(reason)}.`;
 }
 
 /** Returns the end of the sentence that explains why a match must have its type. */
-function formatReasonSuffix(because: ExpectationReason): string {
-  switch (because.from) {
+function formatReasonSuffix(reason: ExpectationReason): string {
+  switch (reason.from) {
     case "annotation":
       return " because of its annotation";
     case "argument":
-      return `, as ${lowerFirst(formatArgumentName(because))}`;
+      return `, as ${lowerFirst(formatArgumentName(reason))}`;
     case "form":
-      return `, as ${lowerFirst(formParts[because.part])}`;
+      return `, as ${lowerFirst(desugaredPartLabels[reason.part])}`;
     case "condition":
       return ", as a condition";
     case "guard":
       return ", as a guard";
     case "item":
-      return `, as item ${because.index + 1} of a list`;
+      return `, as item ${reason.index + 1} of a list`;
     case "splice":
       return ", as a list splice";
     default:
@@ -118,7 +121,7 @@ function lowerFirst(text: string): string {
   return text.slice(0, 1).toLowerCase() + text.slice(1);
 }
 
-function formatDetail(detail: TypeDetail | undefined, format: (type: Type) => string): string {
+function formatDetail(detail: MismatchDetail | undefined, format: (type: Type) => string): string {
   if (detail === undefined) return "";
   return ` The mismatch is between ${quoteCode(format(detail.actual))} and ${quoteCode(format(detail.expected))}.`;
 }

@@ -3,13 +3,15 @@ import type { ProblemMessage } from "./message.ts";
 
 /** Returns the message for a syntax error. */
 export function describeSyntaxError(problem: ParseProblem): ProblemMessage {
-  const { expected, found, inside, hint } = problem;
-  const message = `Expected ${expected}, but found ${found}${describeEnclosingConstruct(inside)}.`;
+  const { expected, found, enclosingConstruct, hint } = problem;
+  const message = `Expected ${expected}, but found ${found}${describeEnclosingConstruct(enclosingConstruct)}.`;
   return { message, hint };
 }
 
-function describeEnclosingConstruct(inside: ParseProblem["inside"]): string {
-  if (inside === undefined) return "";
-  const { line, column } = inside.position;
-  return `, in ${inside.construct} starting at ${line}:${column}`;
+function describeEnclosingConstruct(
+  enclosingConstruct: ParseProblem["enclosingConstruct"],
+): string {
+  if (enclosingConstruct === undefined) return "";
+  const { line, column } = enclosingConstruct.position;
+  return `, in ${enclosingConstruct.construct} starting at ${line}:${column}`;
 }

@@ -53,10 +53,7 @@ export const recursionMessages = {
     ),
 } satisfies Partial<MessageFormatters>;
 
-function describeInvalidRecursion({
-  def,
-  why: reason,
-}: ProblemOf<"InvalidRecursion">): ProblemMessage {
+function describeInvalidRecursion({ def, reason }: ProblemOf<"InvalidRecursion">): ProblemMessage {
   switch (reason) {
     case "no-recur":
       return createMessage(
@@ -87,10 +84,7 @@ function getParamsHint(params: readonly string[]): string {
     : `Match on ${formatNameList(params, "or")}.`;
 }
 
-function describeUnexpectedRecur({
-  form,
-  why: reason,
-}: ProblemOf<"UnexpectedRecur">): ProblemMessage {
+function describeUnexpectedRecur({ form, reason }: ProblemOf<"UnexpectedRecur">): ProblemMessage {
   switch (reason) {
     case "outside-def":
       return createMessage(`\`${form}\` is only allowed inside a \`def\`.`, "Use `match`.");
@@ -113,57 +107,58 @@ function describeNotLexicographic({
   def,
   targets,
 }: ProblemOf<"RecursionNotLexicographic">): ProblemMessage {
-  const last = targets.at(-1);
-  const before = targets.slice(0, -1).map(({ target }) => target);
-  const unchanged = before.length === 0 ? "" : `${formatNameList(before)} unchanged and `;
+  const decidingComparison = targets.at(-1);
+  const unchangedTargets = targets.slice(0, -1).map(({ target }) => target);
+  const unchanged =
+    unchangedTargets.length === 0 ? "" : `${formatNameList(unchangedTargets)} unchanged and `;
   const hint =
-    last === undefined
+    decidingComparison === undefined
       ? undefined
-      : `Pass a variable that a \`case\` binds to a part of \`${last.target}\`. A newly constructed value or a function result is not known to be smaller.`;
+      : `Pass a variable that a \`case\` binds to a part of \`${decidingComparison.target}\`. A newly constructed value or a function result is not known to be smaller.`;
   return createMessage(
-    `\`${def}\` calls itself with ${unchanged}${describeComparison(last)}.`,
+    `\`${def}\` calls itself with ${unchanged}${describeComparison(decidingComparison)}.`,
     hint,
   );
 }
 
-function describeComparison(last: TargetComparison | undefined): string {
-  if (last === undefined) return "an argument that is not known to be smaller";
-  const { target, argument } = last;
+function describeComparison(decidingComparison: TargetComparison | undefined): string {
+  if (decidingComparison === undefined) return "an argument that is not known to be smaller";
+  const { target, argument } = decidingComparison;
   return argument === "equal"
     ? `the same \`${target}\`, so no argument decreases`
     : `an argument for \`${target}\` that is not known to be smaller`;
 }
 
 function describeIntObligation(problem: ProblemOf<"IntRecursionObligationFailed">): ProblemMessage {
-  const { def, target, why: reason } = problem;
-  const needed = `the argument must be at least 0 and less than \`${target}\``;
+  const { def, target, reason } = problem;
+  const requirement = `the argument must be at least 0 and less than \`${target}\``;
   if (reason === "not-expressible") {
     const hint = `Bind it to a name such as \`next\`, and guard the call with \`cmp_Int(next, 0) matches GT\` and \`cmp_Int(next, ${target}) matches LT\`.`;
-    if (problem.unfollowed !== undefined) {
+    if (problem.nonlinearOperation !== undefined) {
       return createMessage(
-        `\`${def}\` calls itself with a value for \`${target}\` that comes from \`${problem.unfollowed}\`, which the termination checker can analyze only with a literal argument such as \`2\`. It cannot prove that the recursion ends: ${needed}.`,
+        `\`${def}\` calls itself with a value for \`${target}\` that comes from \`${problem.nonlinearOperation}\`, which the termination checker can analyze only with a literal argument such as \`2\`. It cannot prove that the recursion ends: ${requirement}.`,
         hint,
       );
     }
     return createMessage(
-      `\`${def}\` calls itself with a value for \`${target}\` that the termination checker cannot analyze. It supports variables, literals, \`add\`, \`sub\`, \`mul\`, \`div\` and \`mod_Int\`, and ${needed}.`,
+      `\`${def}\` calls itself with a value for \`${target}\` that the termination checker cannot analyze. It supports variables, literals, \`add\`, \`sub\`, \`mul\`, \`div\` and \`mod_Int\`, and ${requirement}.`,
       hint,
     );
   }
   const argument = problem.argument === "" ? "the same value" : `\`${problem.argument}\``;
-  const message = `\`${def}\` calls itself with ${argument} for \`${target}\`, but ${needed}${formatCounterexample(problem)}.`;
-  const factsText = problem.argument === "" ? "" : formatKnownFacts(problem.known);
+  const message = `\`${def}\` calls itself with ${argument} for \`${target}\`, but ${requirement}${formatCounterexample(problem)}.`;
+  const factsText = problem.argument === "" ? "" : formatKnownFacts(problem.knownFacts);
   return createMessage(`${message}${factsText}`, getIntHint(problem));
 }
 
 function formatCounterexample({
-  fails,
+  violatedCondition,
   counterexample,
 }: ProblemOf<"IntRecursionObligationFailed">): string {
-  const what = fails === "negative" ? "negative" : "not smaller";
+  const failureText = violatedCondition === "negative" ? "negative" : "not smaller";
   const values = counterexample.map(({ name, value }) => `\`${name}\` = ${value}`);
-  if (fails === undefined || values.length === 0) return "";
-  return `. With ${values.join(", ")}, it is ${what}`;
+  if (violatedCondition === undefined || values.length === 0) return "";
+  return `. With ${values.join(", ")}, it is ${failureText}`;
 }
 
 function formatKnownFacts(facts: readonly string[]): string {
@@ -176,13 +171,14 @@ function formatKnownFacts(facts: readonly string[]): string {
 function getIntHint({
   target,
   argument,
-  fails,
+  violatedCondition,
 }: ProblemOf<"IntRecursionObligationFailed">): string {
   const [, name, step] = /^(\w+) - (\d+)$/.exec(argument) ?? [];
-  if (fails === "negative" && name === target && step !== undefined) {
+  if (violatedCondition === "negative" && name === target && step !== undefined) {
     const limit = BigInt(step) - 1n;
     return `Guard the branch with \`cmp_Int(${target}, ${limit}) matches GT\`; a \`case 0\` before it does not rule out negative numbers.`;
   }
-  if (fails === "negative") return "Check that the argument is at least 0 before the call.";
+  if (violatedCondition === "negative")
+    return "Check that the argument is at least 0 before the call.";
   return `Pass a smaller value, such as \`${target}.sub(1)\` where \`${target}\` is known to be positive.`;
 }

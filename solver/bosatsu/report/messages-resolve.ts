@@ -6,7 +6,7 @@ import {
   type ProblemOf,
 } from "./message.ts";
 import { getForeignNameHint, getForeignTypeName } from "./other-languages.ts";
-import { didYouMean, formatCount, formatNameList } from "./suggest.ts";
+import { formatCount, formatNameList, formatSuggestions } from "./suggest.ts";
 
 /** The messages about packages, names, patterns and records. */
 export const resolveMessages = {
@@ -20,7 +20,7 @@ export const resolveMessages = {
   UnknownImportPackage: ({ name, suggestions }) =>
     createMessage(
       `Cannot find package \`${name}\` in the given files or the library.`,
-      didYouMean(suggestions) ?? "Pass the file that declares it as well.",
+      formatSuggestions(suggestions) ?? "Pass the file that declares it as well.",
     ),
   CircularDependency: ({ packages }) =>
     createMessage(
@@ -45,15 +45,15 @@ export const resolveMessages = {
   VarNotInScope: ({ name, suggestions }) =>
     createMessage(
       `Cannot find name \`${name}\`.`,
-      getForeignNameHint(name) ?? didYouMean(suggestions),
+      getForeignNameHint(name) ?? formatSuggestions(suggestions),
     ),
   UsedBeforeDefined: describeUseBeforeDefinition,
   UnknownConstructor: describeUnknownConstructor,
   UnknownTypeName: (problem, text) =>
-    problem.later === undefined
+    problem.laterDefinition === undefined
       ? createMessage(`Cannot find type \`${problem.name}\`.`, getTypeHint(problem))
       : createMessage(
-          `The type \`${problem.name}\` is used before it is declared on ${formatLineNumber(text, problem.later)}.`,
+          `The type \`${problem.name}\` is used before it is declared on ${formatLineNumber(text, problem.laterDefinition)}.`,
           "A type can refer only to itself and to types declared above it.",
         ),
   PatternShadow: ({ names }) =>
@@ -81,11 +81,11 @@ export const resolveMessages = {
       `A function has at most ${formatCount(max, "parameter")}, and this one has ${actual}.`,
       "Group some of them in a struct.",
     ),
-  TooManyConstructorArgs: ({ of, max, actual }) =>
+  TooManyConstructorArgs: ({ patternKind: constructKind, max, actual }) =>
     createMessage(
-      `A ${of === "tuple" ? "tuple" : "constructor"} has at most ${formatCount(
+      `A ${constructKind === "tuple" ? "tuple" : "constructor"} has at most ${formatCount(
         max,
-        of === "tuple" ? "item" : "field",
+        constructKind === "tuple" ? "item" : "field",
       )}, and this one has ${actual}.`,
       "Group some of them in a struct.",
     ),
@@ -97,7 +97,7 @@ export const resolveMessages = {
         : undefined,
     ),
   MissingArg: (problem) =>
-    problem.in === "pattern"
+    problem.usedIn === "pattern"
       ? createMessage(
           `This \`${problem.constructor}\` pattern is missing ${formatNameList(problem.fields)}.`,
           "Add `...` at the end to ignore the rest.",
@@ -108,7 +108,7 @@ export const resolveMessages = {
   UnexpectedField: (problem) =>
     createMessage(
       `\`${problem.constructor}\` has no field \`${problem.field}\`.`,
-      didYouMean(problem.suggestions),
+      formatSuggestions(problem.suggestions),
     ),
   PatternDuplicateField: (problem) =>
     createMessage(`The field \`${problem.field}\` of \`${problem.constructor}\` is matched twice.`),
@@ -138,9 +138,9 @@ function describeOmitted({ count }: { readonly count: number }): ProblemMessage 
 }
 
 function describeUnknownImportName(problem: ProblemOf<"UnknownImportName">): ProblemMessage {
-  const { package: owner, name, hidden, suggestions, exported } = problem;
-  if (!hidden) {
-    const hint = [didYouMean(suggestions), formatExportsHint(exported)].filter(
+  const { package: owner, name, isPrivate, suggestions, exported } = problem;
+  if (!isPrivate) {
+    const hint = [formatSuggestions(suggestions), formatExportsHint(exported)].filter(
       (it) => it !== undefined,
     );
     return createMessage(
@@ -154,18 +154,19 @@ function describeUnknownImportName(problem: ProblemOf<"UnknownImportName">): Pro
   );
 }
 
-/** How many names a hint lists. */
-const listedMax = 40;
+/** The maximum number of exported names that a hint lists. */
+const listedExportsMax = 40;
 
 function formatExportsHint(names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined;
-  const more = names.length > listedMax ? `, and ${names.length - listedMax} more` : "";
-  return `It exports ${names.slice(0, listedMax).join(", ")}${more}.`;
+  const more =
+    names.length > listedExportsMax ? `, and ${names.length - listedExportsMax} more` : "";
+  return `It exports ${names.slice(0, listedExportsMax).join(", ")}${more}.`;
 }
 
 function describeUnknownExport({
   name,
-  upper,
+  isTypeName,
   imported,
   suggestions,
 }: ProblemOf<"UnknownExport">): ProblemMessage {
@@ -175,23 +176,23 @@ function describeUnknownExport({
       "Import it directly from the package that defines it.",
     );
   }
-  const what = upper ? "type" : "value";
+  const exportKind = isTypeName ? "type" : "value";
   return createMessage(
-    `Cannot export \`${name}\`: this package defines no such ${what}.`,
-    didYouMean(suggestions),
+    `Cannot export \`${name}\`: this package defines no such ${exportKind}.`,
+    formatSuggestions(suggestions),
   );
 }
 
 function getTypeHint({ name, suggestions }: ProblemOf<"UnknownTypeName">): string | undefined {
   const intendedName = getForeignTypeName(name);
-  return didYouMean(intendedName === undefined ? suggestions : [intendedName]);
+  return formatSuggestions(intendedName === undefined ? suggestions : [intendedName]);
 }
 
 function describeUseBeforeDefinition(
   problem: ProblemOf<"UsedBeforeDefined">,
   text: string,
 ): ProblemMessage {
-  const { name, later, own: isSelfReference, circle: mutualCaller } = problem;
+  const { name, laterDefinition, isSelfReference, mutualCaller } = problem;
   if (isSelfReference) {
     return createMessage(
       `\`${name}\` is used in its own definition.`,
@@ -200,12 +201,12 @@ function describeUseBeforeDefinition(
   }
   if (mutualCaller !== undefined) {
     return createMessage(
-      `\`${mutualCaller}\` uses \`${name}\`, which is defined on ${formatLineNumber(text, later)} and uses \`${mutualCaller}\`. Mutual recursion is not supported.`,
+      `\`${mutualCaller}\` uses \`${name}\`, which is defined on ${formatLineNumber(text, laterDefinition)} and uses \`${mutualCaller}\`. Mutual recursion is not supported.`,
       "Merge them into one recursive `def`, with a parameter that selects the case.",
     );
   }
   return createMessage(
-    `\`${name}\` is used before its definition on ${formatLineNumber(text, later)}.`,
+    `\`${name}\` is used before its definition on ${formatLineNumber(text, laterDefinition)}.`,
     "Move that definition above this one.",
   );
 }
@@ -214,20 +215,21 @@ function describeUnknownConstructor(
   problem: ProblemOf<"UnknownConstructor">,
   text: string,
 ): ProblemMessage {
-  const { name, later, opaque, suggestions } = problem;
-  if (later !== undefined) {
+  const { name, laterDefinition, opaque, suggestions } = problem;
+  if (laterDefinition !== undefined) {
     return createMessage(
-      `The constructor \`${name}\` is used before its type is declared on ${formatLineNumber(text, later)}.`,
+      `The constructor \`${name}\` is used before its type is declared on ${formatLineNumber(text, laterDefinition)}.`,
       "Move that declaration above this one.",
     );
   }
   if (opaque) {
     return createMessage(
       `\`${name}\` is a type, not a constructor.`,
-      didYouMean(suggestions) ?? "Import the constructors by name. The package must export them.",
+      formatSuggestions(suggestions) ??
+        "Import the constructors by name. The package must export them.",
     );
   }
-  return createMessage(`Cannot find constructor \`${name}\`.`, didYouMean(suggestions));
+  return createMessage(`Cannot find constructor \`${name}\`.`, formatSuggestions(suggestions));
 }
 
 function describeAlwaysTrue({ name }: ProblemOf<"MatchesPatternAlwaysTrue">): ProblemMessage {

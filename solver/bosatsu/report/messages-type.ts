@@ -31,11 +31,11 @@ export const typeMessages = {
       `The existential type \`${variable}\` would escape its scope.`,
       "The result of the match must not depend on this type. Use the value inside the branch, or wrap it again with `exists`.",
     ),
-  UnexpectedMeta: ({ part, whole }) => {
-    const format = createTypeFormatter([part, whole]);
+  UnexpectedMeta: ({ innerType, outerType }) => {
+    const format = createTypeFormatter([innerType, outerType]);
     return createMessage(
-      `Cannot construct an infinite type: \`${format(part)}\` would have to equal \`${format(whole)}\`.`,
-      asFunction(whole) === undefined
+      `Cannot construct an infinite type: \`${format(innerType)}\` would have to equal \`${format(outerType)}\`.`,
+      asFunction(outerType) === undefined
         ? "Only a named type can be recursive. Declare a `struct` or an `enum`, or use the same type throughout."
         : "A function cannot take itself as an argument. A parameter that is used at several types needs an annotation, such as `(f: forall a. a -> a)`.",
     );
@@ -52,7 +52,7 @@ export const typeMessages = {
 function describeNotPolymorphic({
   expected,
   variable,
-  known: forcedType,
+  knownFacts: forcedType,
 }: ProblemOf<"NotPolymorphicEnough">): ProblemMessage {
   const requirement = `This expression must have type \`${formatType(expected)}\`, so it must work for every \`${variable}\``;
   if (forcedType === undefined) {
@@ -62,7 +62,7 @@ function describeNotPolymorphic({
   const forcedTypeText = isVariable
     ? "the same as another type variable"
     : `\`${formatType(forcedType)}\``;
-  if (isErrorOfProg(expected, variable)) {
+  if (isProgErrorType(expected, variable)) {
     return createMessage(
       `This program can fail with an error of type ${forcedTypeText}, but it must have type \`${formatType(expected)}\`. All errors must be handled here, because no caller can handle them.`,
       "Handle the error with `program.recover(error -> ...)`. For an `IOError`, `show_error(program, 1)` from `Bosatsu/IO/Std` prints it and returns 1.",
@@ -76,10 +76,13 @@ function describeNotPolymorphic({
   );
 }
 
-/** Returns whether the type is a `Prog`, or a function that returns one, whose error type is `variable`. */
-function isErrorOfProg(type: Type, variable: string): boolean {
+/**
+ * Returns whether `variable` is the error type of a `Prog` (an effectful program), where `type` is that `Prog` or a
+ * function that returns it.
+ */
+function isProgErrorType(type: Type, variable: string): boolean {
   const inner = type.tag === "forall" ? type.body : asFunction(type)?.result;
-  if (inner !== undefined) return isErrorOfProg(inner, variable);
+  if (inner !== undefined) return isProgErrorType(inner, variable);
   const { head, args } = unapply(type);
   const isProg = head.tag === "constant" && head.package === "Bosatsu/Prog" && head.name === "Prog";
   return isProg && args[0]?.tag === "variable" && args[0].name === variable;
@@ -87,13 +90,13 @@ function isErrorOfProg(type: Type, variable: string): boolean {
 
 function describeFunctionArity({
   role,
-  of,
+  patternKind: calleeName,
   expected,
   actual,
 }: ProblemOf<"ArityMismatch">): ProblemMessage {
   switch (role) {
     case "call": {
-      const name = of === undefined ? "This function" : `\`${of}\``;
+      const name = calleeName === undefined ? "This function" : `\`${calleeName}\``;
       const hint =
         actual < expected
           ? "Functions are not curried. Use a lambda for partial application."

@@ -7,14 +7,14 @@ import { getForeignTypeName } from "./other-languages.ts";
 export function getMismatchHint(
   actual: Type,
   expected: Type,
-  because: ExpectationReason,
+  reason: ExpectationReason,
 ): string | undefined {
   return (
-    getConversionHint(actual, expected, because) ??
-    getOptionHint(actual, expected, because) ??
+    getConversionHint(actual, expected, reason) ??
+    getOptionHint(actual, expected, reason) ??
     getCallHint(actual, expected) ??
     getVariableHint(actual, expected) ??
-    getReasonHint(because)
+    getReasonHint(reason)
   );
 }
 
@@ -37,9 +37,9 @@ const conversions: ReadonlyMap<string, string> = new Map([
 function getConversionHint(
   actual: Type,
   expected: Type,
-  because: ExpectationReason,
+  reason: ExpectationReason,
 ): string | undefined {
-  if (isPattern(because)) return undefined;
+  if (isPattern(reason)) return undefined;
   return conversions.get(`${getPredefName(actual)} ${getPredefName(expected)}`);
 }
 
@@ -55,7 +55,7 @@ function getPredefName(type: Type): string {
 function getOptionHint(
   actual: Type,
   expected: Type,
-  because: ExpectationReason,
+  reason: ExpectationReason,
 ): string | undefined {
   const actualItem = getItemType("Option", actual);
   const expectedItem = getItemType("Option", expected);
@@ -66,7 +66,7 @@ function getOptionHint(
   ) {
     return "The value is an `Option`. Use `match` to handle `Some(x)` and `None`.";
   }
-  if (!isPattern(because) && expectedItem !== undefined && haveSameHead(actual, expectedItem)) {
+  if (!isPattern(reason) && expectedItem !== undefined && haveSameHead(actual, expectedItem)) {
     return "Wrap it with `Some(...)`.";
   }
   return undefined;
@@ -92,7 +92,7 @@ function getCallHint(actual: Type, expected: Type): string | undefined {
   return `This function returns the expected type. Call it with its ${fn.params.length === 1 ? "argument" : `${fn.params.length} arguments`}.`;
 }
 
-/** Explains why a rigid type variable fits no other type. */
+/** Returns a hint that explains why a rigid type variable matches no other type. */
 function getVariableHint(actual: Type, expected: Type): string | undefined {
   const variable = [expected, actual].find((it) => it.tag === "skolem");
   if (variable?.tag !== "skolem") return undefined;
@@ -106,7 +106,7 @@ function getVariableHint(actual: Type, expected: Type): string | undefined {
   return "An existential type differs from every other type, including that of another value.";
 }
 
-function getReasonHint(because: ExpectationReason): string | undefined {
-  if (because.from !== "recursion") return undefined;
+function getReasonHint(reason: ExpectationReason): string | undefined {
+  if (reason.from !== "recursion") return undefined;
   return "Polymorphic recursion requires annotations on all parameters and on the return type.";
 }

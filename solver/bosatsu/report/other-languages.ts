@@ -1,6 +1,6 @@
 /**
- * Returns a hint for a name or operator from another language. It is used only for unknown names, so a
- * program may still define them.
+ * Returns a hint for a name or operator that comes from another programming language. It is consulted only for names
+ * that are not in scope, so a program may still define them.
  */
 export function getForeignNameHint(name: string): string | undefined {
   return operatorHints.get(name) ?? nameHints.get(name);
@@ -8,10 +8,10 @@ export function getForeignNameHint(name: string): string | undefined {
 
 /** Returns the Bosatsu type for a type name from another language, such as `boolean` or lowercase `int`. */
 export function getForeignTypeName(name: string): string | undefined {
-  return types.get(name.toLowerCase());
+  return foreignTypeNames.get(name.toLowerCase());
 }
 
-const types: ReadonlyMap<string, string> = new Map([
+const foreignTypeNames: ReadonlyMap<string, string> = new Map([
   ["int", "Int"],
   ["integer", "Int"],
   ["string", "String"],
@@ -31,48 +31,52 @@ const types: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Builds the hint for an operator: what to write instead, and how to define it. */
-const operatorHint = (operator: string, replacement: string, fn: string) =>
+const formatOperatorHint = (operator: string, replacement: string, fn: string) =>
   `Write ${replacement}. Or define the operator: \`operator ${operator} = ${fn}\`.`;
 
-const comparisonHint = (operator: string, pattern: string) =>
-  operatorHint(
+const formatComparisonHint = (operator: string, pattern: string) =>
+  formatOperatorHint(
     operator,
     `\`cmp_Int(a, b) matches ${pattern}\`, or the same with \`cmp_String\` or \`cmp_Float64\``,
     `(a, b) -> cmp_Int(a, b) matches ${pattern}`,
   );
 
-const rebindHint = (fn: string) => `Values are immutable. Bind the name again: \`x = x.${fn}(1)\`.`;
+const formatRebindHint = (fn: string) =>
+  `Values are immutable. Bind the name again: \`x = x.${fn}(1)\`.`;
 
 const operatorHints: ReadonlyMap<string, string> = new Map([
   [
     "==",
-    operatorHint(
+    formatOperatorHint(
       "==",
       "`eq_Int(a, b)`, `eq_String(a, b)` or the `eq_` function of another type",
       "eq_Int",
     ),
   ],
   ["!=", "Negate a comparison: `not(eq_Int(a, b))`, or `not(eq_String(a, b))` for strings."],
-  ["<", comparisonHint("<", "LT")],
-  [">", comparisonHint(">", "GT")],
-  ["<=", comparisonHint("<=", "LT | EQ")],
-  [">=", comparisonHint(">=", "GT | EQ")],
+  ["<", formatComparisonHint("<", "LT")],
+  [">", formatComparisonHint(">", "GT")],
+  ["<=", formatComparisonHint("<=", "LT | EQ")],
+  [">=", formatComparisonHint(">=", "GT | EQ")],
   [
     "+",
-    operatorHint(
+    formatOperatorHint(
       "+",
       `\`add(a, b)\` (\`addf(a, b)\` for \`Float64\`, \`"\${a}\${b}"\` for strings)`,
       "add",
     ),
   ],
-  ["-", operatorHint("-", "`sub(a, b)` (`subf(a, b)` for `Float64`)", "sub")],
-  ["*", operatorHint("*", "`mul(a, b)` (`mulf(a, b)` for `Float64`)", "mul")],
-  ["/", operatorHint("/", "`div(a, b)`, which rounds down (`divf(a, b)` for `Float64`)", "div")],
-  ["%", operatorHint("%", "`mod_Int(a, b)`", "mod_Int")],
+  ["-", formatOperatorHint("-", "`sub(a, b)` (`subf(a, b)` for `Float64`)", "sub")],
+  ["*", formatOperatorHint("*", "`mul(a, b)` (`mulf(a, b)` for `Float64`)", "mul")],
+  [
+    "/",
+    formatOperatorHint("/", "`div(a, b)`, which rounds down (`divf(a, b)` for `Float64`)", "div"),
+  ],
+  ["%", formatOperatorHint("%", "`mod_Int(a, b)`", "mod_Int")],
   ["//", "For integer division, use `div(a, b)`. A comment starts with `#` on its own line."],
   ["=>", "Write a function as `x -> value`."],
-  ["+=", rebindHint("add")],
-  ["-=", rebindHint("sub")],
+  ["+=", formatRebindHint("add")],
+  ["-=", formatRebindHint("sub")],
   ["&&", "Write `and(a, b)`, which is an ordinary function."],
   ["||", "Write `or(a, b)`, which is an ordinary function."],
   [

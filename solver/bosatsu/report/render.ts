@@ -39,7 +39,7 @@ export function getProblemMessage<Code extends Problem["code"]>(
   return messageFormatters[code](problem, text);
 }
 
-/** The type checker ensures that every code has a message. */
+/** The formatter for each problem code. Its TypeScript type ensures that no code is missing. */
 export const messageFormatters: MessageFormatters = {
   ParseFailure: describeSyntaxError,
   ...resolveMessages,

@@ -19,7 +19,7 @@ describe("formatSnippet underlines the region marked with [ and ]", () => {
     ["x = [\u0007]y\r", "1 | x = \ufffdy", "  |     ^"],
   ] as const;
   for (const [marked, source, carets] of rows) {
-    test(JSON.stringify(marked), () => {
+    test(`in the source ${JSON.stringify(marked)}`, () => {
       const start = marked.indexOf("[");
       const end = marked.indexOf("]") - 1;
       const text = marked.replace("[", "").replace("]", "");
@@ -47,7 +47,8 @@ describe("display width", () => {
     ["", 0],
   ] as const;
   for (const [text, width] of rows) {
-    test(`${text} is ${width} columns wide`, () => expect(displayWidth(text)).toBe(width));
+    test(`the string "${text}" is ${width} terminal columns wide`, () =>
+      expect(displayWidth(text)).toBe(width));
   }
 });
 

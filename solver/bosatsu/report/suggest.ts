@@ -1,4 +1,4 @@
-/** Joins names as "`a`, `b` and `c`", or with another last word. */
+/** Joins names as "`a`, `b` and `c`". `conjunction` replaces the word "and". */
 export function formatNameList(names: readonly string[], conjunction = "and"): string {
   const quoted = names.map((name) => `\`${name}\``);
   const last = quoted.at(-1) ?? "nothing";
@@ -7,7 +7,7 @@ export function formatNameList(names: readonly string[], conjunction = "and"): s
 }
 
 /** Returns "Did you mean `fee`?", when there is anything to suggest. */
-export function didYouMean(suggestions: readonly string[]): string | undefined {
+export function formatSuggestions(suggestions: readonly string[]): string | undefined {
   return suggestions.length === 0
     ? undefined
     : `Did you mean ${formatNameList(suggestions, "or")}?`;

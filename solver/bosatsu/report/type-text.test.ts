@@ -36,7 +36,7 @@ describe("types are formatted in source syntax", () => {
     "Fix[List]",
     "Fix[Fn1[Int]]",
   ];
-  test.each(rows)("%s", (text) => {
+  test.each(rows)("`%s` is printed back unchanged", (text) => {
     const [type] = parseTypes(declarations, [text]);
     expect(type && formatType(type)).toBe(text);
   });

@@ -15,8 +15,8 @@ export function formatType(type: Type): string {
  */
 export function createTypeFormatter(types: readonly Type[]): (type: Type) => string {
   const names = assignNames(types.flatMap(collectLeaves));
-  const taken = new Set(names.values());
-  return (type) => formatWithNames(names, tidyType(type, taken));
+  const usedNames = new Set(names.values());
+  return (type) => formatWithNames(names, tidyType(type, usedNames));
 }
 
 function getLeafKey(type: TypeLeaf): string {
@@ -33,18 +33,20 @@ function getLeafKey(type: TypeLeaf): string {
 }
 
 function assignNames(leaves: readonly TypeLeaf[]): ReadonlyMap<string, string> {
-  const distinct = [...new Map(leaves.map((leaf) => [getLeafKey(leaf), leaf])).values()];
+  const distinctLeaves = [...new Map(leaves.map((leaf) => [getLeafKey(leaf), leaf])).values()];
   const names = new Map<string, string>();
-  const taken = new Set<string>();
-  const metas = distinct.filter(({ tag }) => tag === "meta");
-  for (const leaf of distinct) {
+  const usedNames = new Set<string>();
+  const metas = distinctLeaves.filter(({ tag }) => tag === "meta");
+  for (const leaf of distinctLeaves) {
     if (leaf.tag === "constant") {
-      const sameNamed = distinct.filter((it) => it.tag === "constant" && it.name === leaf.name);
+      const sameNamed = distinctLeaves.filter(
+        (it) => it.tag === "constant" && it.name === leaf.name,
+      );
       names.set(getLeafKey(leaf), sameNamed.length > 1 ? getLeafKey(leaf) : leaf.name);
     } else if (leaf.tag !== "meta") {
-      const name = findAvailableName(stripRenameSuffix(leaf.name), taken);
+      const name = findAvailableName(stripRenameSuffix(leaf.name), usedNames);
       names.set(getLeafKey(leaf), name);
-      taken.add(name);
+      usedNames.add(name);
     } else {
       names.set(getLeafKey(leaf), metas.length > 1 ? `_${metas.indexOf(leaf) + 1}` : "_");
     }
@@ -88,7 +90,10 @@ function formatParams(names: Names, params: readonly Type[]): string {
   return `(${params.map((param) => formatWithNames(names, param)).join(", ")})`;
 }
 
-/** A single parameter needs parentheses when its text would read as something else before `->`. */
+/**
+ * Formats a function's only parameter. It needs parentheses if it is a tuple, a function or a quantified type, which
+ * would otherwise be ambiguous before `->`.
+ */
 function formatSingleParam(names: Names, param: Type): string {
   const text = formatWithNames(names, param);
   const isTuple = param.tag === "apply" && getTupleItems(param) !== undefined;

@@ -8,13 +8,13 @@ import { resolveType } from "./type-ref.ts";
 type Annotation = { readonly ref: TypeRef; readonly type: Type };
 
 /** Splits `pattern: Type` into the pattern and the resolved type. */
-export function takeAnnotation(
+export function splitAnnotation(
   scope: ResolverScope,
   pattern: Pattern,
 ): { readonly bare: Pattern; readonly annotation: Annotation | undefined } {
   if (pattern.tag !== "annotated") return { bare: pattern, annotation: undefined };
-  const { type: ref, pattern: bare } = pattern;
-  return { bare, annotation: { ref, type: resolveType(scope, ref) } };
+  const { type: ref, pattern: barePattern } = pattern;
+  return { bare: barePattern, annotation: { ref, type: resolveType(scope, ref) } };
 }
 
 export function applyAnnotation(value: Expr, annotation: Annotation | undefined): Expr {

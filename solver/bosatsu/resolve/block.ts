@@ -1,14 +1,14 @@
 import type { Binding, CorePattern, Expr } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { BlockStatement } from "../tree/syntax.ts";
-import { applyAnnotation, takeAnnotation } from "./annotation.ts";
+import { applyAnnotation, splitAnnotation } from "./annotation.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { span } from "./context.ts";
+import { spanRegions } from "./context.ts";
 import { resolveDefinition } from "./definition.ts";
 import type { BoundParameter } from "./lambda.ts";
 import { bindParameters, buildLambda, buildSingleBranchMatch } from "./lambda.ts";
 import { resolvePattern } from "./pattern.ts";
-import { bind, freshLocal, withLocalScope } from "./scope.ts";
+import { bind, createLocal, withLocalScope } from "./scope.ts";
 
 /** A resolved statement that has not yet been joined with the rest of its block. */
 type Step =
@@ -22,16 +22,19 @@ type Step =
   | {
       readonly tag: "left-apply";
       readonly value: Expr;
-      readonly appends: boolean;
+      readonly appendsToCall: boolean;
       readonly params: readonly BoundParameter[];
       readonly region: Region;
     };
 
-/** Resolves the statements of a block, in loops, so that a long block needs no deep stack. */
+/**
+ * Resolves the statements of a block. It uses loops instead of recursion, so that a long block cannot overflow the
+ * stack.
+ */
 export function resolveBlock(context: ResolveContext, block: ExpressionOf<"block">): Expr {
   return withLocalScope(context.scope, () => {
     const steps = block.statements.map((statement) => resolveStatement(context, statement));
-    return joinSteps(steps, context.expression(block.result), block.region);
+    return joinSteps(steps, context.resolveExpression(block.result), block.region);
   });
 }
 
@@ -55,13 +58,13 @@ type StatementOf<Tag extends BlockStatement["tag"]> = Extract<
 function resolveBindingStep(context: ResolveContext, statement: StatementOf<"binding">): Step {
   const { scope } = context;
   const { region } = statement;
-  const resolved = context.expression(statement.value);
-  const { bare, annotation } = takeAnnotation(scope, statement.pattern);
+  const resolved = context.resolveExpression(statement.value);
+  const { bare, annotation } = splitAnnotation(scope, statement.pattern);
   const value = applyAnnotation(resolved, annotation);
   if (bare.tag !== "name" && bare.tag !== "wildcard") {
     return { tag: "match", value, pattern: resolvePattern(scope, bare), region };
   }
-  const local = freshLocal(scope, bare.tag === "name" ? bare.name : "_ignored", bare.region);
+  const local = createLocal(scope, bare.tag === "name" ? bare.name : "_ignored", bare.region);
   bind(scope, local);
   return {
     tag: "binding",
@@ -76,16 +79,16 @@ function resolveBindingStep(context: ResolveContext, statement: StatementOf<"bin
  */
 function resolveLeftApplyStep(context: ResolveContext, statement: StatementOf<"left-apply">): Step {
   const { pattern, value, region } = statement;
-  const resolved = context.expression(value);
-  const appends = value.tag === "apply" && value.style !== "operator";
+  const resolved = context.resolveExpression(value);
+  const appendsToCall = value.tag === "apply" && value.style !== "operator";
   const params = bindParameters(context.scope, [pattern], pattern.region);
-  return { tag: "left-apply", value: resolved, appends, params, region };
+  return { tag: "left-apply", value: resolved, appendsToCall, params, region };
 }
 
 function resolveDefStep(context: ResolveContext, { def }: StatementOf<"def">): Step {
   const { scope } = context;
   const { region } = def;
-  const local = freshLocal(scope, def.name.text, def.name.region);
+  const local = createLocal(scope, def.name.text, def.name.region);
   bind(scope, local);
   const value = resolveDefinition(context, def);
   const recursive = scope.usedLocals.has(local.id);
@@ -98,9 +101,14 @@ function joinSteps(steps: readonly Step[], result: Expr, region: Region): Expr {
   const flushBindings = (): Expr => {
     const first = bindings.at(-1);
     if (first === undefined) return body;
-    const closed = bindings.reverse();
+    const orderedBindings = bindings.reverse();
     bindings = [];
-    return { tag: "block", bindings: closed, body, region: span(first.region, region) };
+    return {
+      tag: "block",
+      bindings: orderedBindings,
+      body,
+      region: spanRegions(first.region, region),
+    };
   };
   for (const step of steps.toReversed()) {
     if (step.tag === "binding") bindings.push(step.binding);
@@ -119,10 +127,10 @@ function wrapWithStep(
     return buildSingleBranchMatch(value, step.pattern, rest, { origin: "bind", region });
   }
   const continuation = buildLambda(step.params, rest, {
-    region: span(region, block),
+    region: spanRegions(region, block),
     origin: "bind",
   });
-  if (step.appends && value.tag === "apply") {
+  if (step.appendsToCall && value.tag === "apply") {
     return { ...value, args: [...value.args, continuation] };
   }
   return { tag: "apply", fn: value, args: [continuation], region: value.region };

@@ -3,10 +3,10 @@ import type { Region } from "../tree/source.ts";
 import type { InterpolationPart, Pattern } from "../tree/syntax.ts";
 import { resolveConditional } from "./condition.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { span } from "./context.ts";
-import { localExpr, resolveLambda } from "./lambda.ts";
-import { predefValue } from "./lookup.ts";
-import { freshLocal } from "./scope.ts";
+import { spanRegions } from "./context.ts";
+import { buildLocalExpr, resolveLambda } from "./lambda.ts";
+import { buildPredefValue } from "./lookup.ts";
+import { createLocal } from "./scope.ts";
 
 // Desugars interpolated strings, lists, dicts and comprehensions.
 
@@ -18,7 +18,7 @@ export function resolveInterpolation(
   const items = parts.map(
     (part) => ({ tag: "item", value: resolveInterpolationPart(context, part, region) }) as const,
   );
-  return call("concat_String", [{ tag: "list", items, region }], region);
+  return buildPredefCall("concat_String", [{ tag: "list", items, region }], region);
 }
 
 function resolveInterpolationPart(
@@ -29,33 +29,41 @@ function resolveInterpolationPart(
   if (part.tag === "text") {
     return { tag: "literal", literal: { tag: "string", value: part.text }, region };
   }
-  const value = context.expression(part.value);
-  return part.tag === "string" ? value : call("char_to_String", [value], value.region);
+  const value = context.resolveExpression(part.value);
+  return part.tag === "string" ? value : buildPredefCall("char_to_String", [value], value.region);
 }
 
 export function resolveList(
   context: ResolveContext,
   { items, region }: ExpressionOf<"list">,
 ): Expr {
-  const resolved = items.map(({ tag, value }) => ({ tag, value: context.expression(value) }));
+  const resolved = items.map(({ tag, value }) => ({
+    tag,
+    value: context.resolveExpression(value),
+  }));
   return { tag: "list", items: resolved, region };
 }
 
-/** Desugars to `map_List` where each element yields one item, else `flat_map_List`. */
+/**
+ * Desugars a list comprehension to `map_List` if each element yields exactly one item, and to `flat_map_List`
+ * otherwise.
+ */
 export function resolveListComprehension(
   context: ResolveContext,
   expression: ExpressionOf<"list-comprehension">,
 ): Expr {
   const { splice, pattern, condition, region } = expression;
-  const source = context.expression(expression.source);
-  const element = (): Expr => context.expression(expression.element);
-  const items = (): Expr => (splice ? element() : singletonList(element()));
+  const source = context.resolveExpression(expression.source);
+  const resolveElement = (): Expr => context.resolveExpression(expression.element);
+  const resolveItems = (): Expr => (splice ? resolveElement() : singletonList(resolveElement()));
   const isPlainMap = !splice && condition === undefined;
-  const lambdaOrigin = { region: span(pattern.region, region), origin: "for" } as const;
+  const lambdaOrigin = { region: spanRegions(pattern.region, region), origin: "for" } as const;
   const fn = resolveLambda(context, [pattern], lambdaOrigin, () =>
-    isPlainMap ? element() : applyFilter(context, expression, items, () => emptyList(region)),
+    isPlainMap
+      ? resolveElement()
+      : applyFilter(context, expression, resolveItems, () => emptyList(region)),
   );
-  return call(isPlainMap ? "map_List" : "flat_map_List", [source, fn], region);
+  return buildPredefCall(isPlainMap ? "map_List" : "flat_map_List", [source, fn], region);
 }
 
 function applyFilter(
@@ -77,15 +85,19 @@ export function resolveDict(
   { entries, region }: ExpressionOf<"dict">,
 ): Expr {
   const resolved = entries.map(({ key, value }) => ({
-    key: context.expression(key),
-    value: context.expression(value),
+    key: context.resolveExpression(key),
+    value: context.resolveExpression(value),
   }));
   const bindings: Binding[] = [];
   let dict = emptyDict(region);
   for (const { key, value } of resolved.toReversed()) {
-    const local = freshLocal(context.scope, "_dict", region);
+    const local = createLocal(context.scope, "_dict", region);
     bindings.push({ local, value: dict, recursive: false, def: false, region });
-    dict = call("add_key", [localExpr(local, region), key, value], span(key.region, value.region));
+    dict = buildPredefCall(
+      "add_key",
+      [buildLocalExpr(local, region), key, value],
+      spanRegions(key.region, value.region),
+    );
   }
   return bindings.length === 0 ? dict : { tag: "block", bindings, body: dict, region };
 }
@@ -96,18 +108,22 @@ export function resolveDictComprehension(
   expression: ExpressionOf<"dict-comprehension">,
 ): Expr {
   const { region, pattern } = expression;
-  const source = context.expression(expression.source);
-  const dict = freshLocal(context.scope, "_dict", region);
-  const currentDict = (): Expr => localExpr(dict, region);
+  const source = context.resolveExpression(expression.source);
+  const dict = createLocal(context.scope, "_dict", region);
+  const currentDict = (): Expr => buildLocalExpr(dict, region);
   const addEntry = (): Expr => {
-    const key = context.expression(expression.key);
-    const value = context.expression(expression.value);
-    return call("add_key", [currentDict(), key, value], span(key.region, value.region));
+    const key = context.resolveExpression(expression.key);
+    const value = context.resolveExpression(expression.value);
+    return buildPredefCall(
+      "add_key",
+      [currentDict(), key, value],
+      spanRegions(key.region, value.region),
+    );
   };
   const step = buildFoldStep(context, dict, pattern, () =>
     applyFilter(context, expression, addEntry, currentDict),
   );
-  return call("foldl_List", [source, emptyDict(region), step], region);
+  return buildPredefCall("foldl_List", [source, emptyDict(region), step], region);
 }
 
 /** Builds `(dict, item) -> body`, where the item's pattern is matched inside. */
@@ -117,14 +133,14 @@ function buildFoldStep(
   pattern: Pattern,
   body: () => Expr,
 ): Expr {
-  const lambdaOrigin = { region: span(pattern.region, dict.region), origin: "for" } as const;
+  const lambdaOrigin = { region: spanRegions(pattern.region, dict.region), origin: "for" } as const;
   const item = resolveLambda(context, [pattern], lambdaOrigin, body);
   if (item.tag !== "lambda") throw new Error(`a lambda became ${item.tag}`);
   return { ...item, params: [{ local: dict, type: undefined }, ...item.params] };
 }
 
 function emptyDict(region: Region): Expr {
-  return call("empty_Dict", [predefValue("string_Order", region)], region);
+  return buildPredefCall("empty_Dict", [buildPredefValue("string_Order", region)], region);
 }
 
 function singletonList(value: Expr): Expr {
@@ -135,6 +151,6 @@ function emptyList(region: Region): Expr {
   return { tag: "list", items: [], region };
 }
 
-function call(name: string, args: readonly Expr[], region: Region): Expr {
-  return { tag: "apply", fn: predefValue(name, region), args, region };
+function buildPredefCall(name: string, args: readonly Expr[], region: Region): Expr {
+  return { tag: "apply", fn: buildPredefValue(name, region), args, region };
 }

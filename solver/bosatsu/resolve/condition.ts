@@ -2,16 +2,16 @@ import type { CoreBranch, CorePattern, Expr, Guard } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Expression } from "../tree/syntax.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { span } from "./context.ts";
-import { predefConstructor, predefRef } from "./lookup.ts";
+import { spanRegions } from "./context.ts";
+import { buildPredefConstructor, buildPredefRef } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
-import { getPatternNames, isVisiblyTotal } from "./pattern-names.ts";
+import { getPatternNames, isSyntacticallyIrrefutable } from "./pattern-names.ts";
 import { report, withLocalScope } from "./scope.ts";
 
 // Desugars `if`, ternaries and `matches` to `match`.
 
 /** The branches of a conditional. `whenTrue` is resolved with the condition's bindings in scope. */
-type Outcomes = { readonly whenTrue: () => Expr; readonly whenFalse: () => Expr };
+type ConditionalBranches = { readonly whenTrue: () => Expr; readonly whenFalse: () => Expr };
 
 /**
  * Resolves `if`, a ternary or a comprehension's condition. If the entire condition is `e matches p`, it becomes a
@@ -21,7 +21,7 @@ export function resolveConditional(
   context: ResolveContext,
   condition: Expression,
   region: Region,
-  { whenTrue, whenFalse }: Outcomes,
+  { whenTrue, whenFalse }: ConditionalBranches,
 ): Expr {
   const complete = startConditional(context, condition, region, whenTrue);
   return complete(whenFalse());
@@ -37,11 +37,11 @@ function startConditional(
   whenTrue: () => Expr,
 ): PendingConditional {
   if (condition.tag !== "matches") {
-    const scrutinee = context.expression(condition);
-    const then = whenTrue();
-    return (whenFalse) => buildBoolMatch(scrutinee, then, whenFalse, region);
+    const scrutinee = context.resolveExpression(condition);
+    const trueBranch = whenTrue();
+    return (whenFalse) => buildBoolMatch(scrutinee, trueBranch, whenFalse, region);
   }
-  if (condition.guard === undefined && isVisiblyTotal(condition.pattern)) {
+  if (condition.guard === undefined && isSyntacticallyIrrefutable(condition.pattern)) {
     reportAlwaysTrue(context, condition);
   }
   return startMatchesConditional(context, condition, { origin: "if-matches", region }, whenTrue);
@@ -57,18 +57,18 @@ function buildBoolMatch(scrutinee: Expr, whenTrue: Expr, whenFalse: Expr, region
 
 function buildBoolBranch(name: "True" | "False", body: Expr, scrutinee: Expr): CoreBranch {
   const { region } = scrutinee;
-  const pattern: CorePattern = { tag: "constructor", ref: predefRef(name), args: [], region };
+  const pattern: CorePattern = { tag: "constructor", ref: buildPredefRef(name), args: [], region };
   return { pattern, guard: undefined, body, patternRegion: region, region: body.region };
 }
 
 export function resolveIf(context: ResolveContext, expression: ExpressionOf<"if">): Expr {
   const branches = expression.branches.map(({ condition, body }, index) =>
     startConditional(context, condition, getRegionFromBranch(expression, index), () =>
-      context.expression(body),
+      context.resolveExpression(body),
     ),
   );
-  const otherwise = context.expression(expression.otherwise);
-  return branches.reduceRight((whenFalse, complete) => complete(whenFalse), otherwise);
+  const elseBranch = context.resolveExpression(expression.otherwise);
+  return branches.reduceRight((whenFalse, complete) => complete(whenFalse), elseBranch);
 }
 
 /** Returns the region from branch `index` to the end of the `if`. An `elif` starts at its condition. */
@@ -77,20 +77,20 @@ function getRegionFromBranch({ branches, region }: ExpressionOf<"if">, index: nu
   return { start: start ?? region.start, end: region.end };
 }
 
-/** Resolves a bare `e matches p [if g]`: True or False. */
+/** Resolves a standalone `e matches p [if g]` to a match that evaluates to True or False. */
 export function resolveMatches(context: ResolveContext, expression: ExpressionOf<"matches">): Expr {
   const { scope } = context;
   const { pattern, guard, region } = expression;
   const names = [...getPatternNames(pattern)];
-  if (guard === undefined && isVisiblyTotal(pattern)) {
+  if (guard === undefined && isSyntacticallyIrrefutable(pattern)) {
     reportAlwaysTrue(context, expression);
   } else if (guard === undefined && names.length > 0) {
     report(scope, region, { code: "MatchesPatternBinding", names });
   }
   const complete = startMatchesConditional(context, expression, { origin: "matches", region }, () =>
-    predefConstructor("True", region),
+    buildPredefConstructor("True", region),
   );
-  return complete(predefConstructor("False", region));
+  return complete(buildPredefConstructor("False", region));
 }
 
 function reportAlwaysTrue(
@@ -102,8 +102,9 @@ function reportAlwaysTrue(
 }
 
 /**
- * Reports a guarded `matches` without parentheses in the guard of another, where it is unclear which guard ends where.
- * Parentheses leave no node, so they are detected by the outer expression ending after the inner one.
+ * Reports a guarded `matches` that appears without parentheses in the guard of another `matches`, because it is then
+ * unclear where each guard ends. Parentheses leave no syntax node, so they are detected by the outer expression ending
+ * after the inner one.
  */
 function reportNestedGuard(
   { scope }: ResolveContext,
@@ -122,14 +123,14 @@ function startMatchesConditional(
   { origin, region }: { readonly origin: "matches" | "if-matches"; readonly region: Region },
   whenTrue: () => Expr,
 ): PendingConditional {
-  const scrutinee = context.expression(condition.value);
+  const scrutinee = context.resolveExpression(condition.value);
   reportNestedGuard(context, condition);
   const first = withLocalScope(context.scope, (): CoreBranch => {
     const pattern = resolvePattern(context.scope, condition.pattern);
     const guard = condition.guard && resolveGuard(context, condition.guard);
     const body = whenTrue();
     const patternRegion = pattern.region;
-    return { pattern, guard, body, patternRegion, region: span(patternRegion, body.region) };
+    return { pattern, guard, body, patternRegion, region: spanRegions(patternRegion, body.region) };
   });
   const pattern: CorePattern = { tag: "wildcard", region: condition.pattern.region };
   return (body) => {
@@ -142,12 +143,12 @@ function startMatchesConditional(
 export function resolveMatch(context: ResolveContext, expression: ExpressionOf<"match">): Expr {
   const { scope } = context;
   const { kind, branches, region } = expression;
-  const scrutinee = context.expression(expression.scrutinee);
+  const scrutinee = context.resolveExpression(expression.scrutinee);
   const resolved = branches.map((branch) =>
     withLocalScope(scope, (): CoreBranch => {
       const pattern = resolvePattern(scope, branch.pattern);
       const guard = branch.guard && resolveGuard(context, branch.guard);
-      const body = context.expression(branch.body);
+      const body = context.resolveExpression(branch.body);
       return { pattern, guard, body, patternRegion: branch.pattern.region, region: branch.region };
     }),
   );
@@ -159,8 +160,9 @@ export function resolveMatch(context: ResolveContext, expression: ExpressionOf<"
  * branch.
  */
 function resolveGuard(context: ResolveContext, guard: Expression): Guard {
-  if (guard.tag !== "matches") return { tag: "condition", condition: context.expression(guard) };
-  const value = context.expression(guard.value);
+  if (guard.tag !== "matches")
+    return { tag: "condition", condition: context.resolveExpression(guard) };
+  const value = context.resolveExpression(guard.value);
   reportNestedGuard(context, guard);
   const pattern = resolvePattern(context.scope, guard.pattern);
   const inner = guard.guard && resolveGuard(context, guard.guard);

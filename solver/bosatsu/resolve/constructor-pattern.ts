@@ -10,8 +10,8 @@ type Positional = Extract<PatternArguments, { readonly style: "positional" }>;
 type RecordArguments = Extract<PatternArguments, { readonly style: "record" }>;
 
 /**
- * Resolves a constructor pattern and puts its arguments in field order. After an error, uses a
- * wildcard.
+ * Resolves a constructor pattern and puts its arguments in field order. If the constructor is unknown, returns a
+ * wildcard pattern.
  */
 export function resolveConstructorPattern(
   scope: ResolverScope,
@@ -79,7 +79,7 @@ function resolveRecordArguments(
   const missing = names.filter((name) => !supplied.has(name));
   const misspelt = args.fields.some(({ name }) => !names.includes(name.text));
   if (missing.length > 0 && !args.rest && !misspelt) {
-    const subject = { constructor: variant.name, fields: missing, in: "pattern" } as const;
+    const subject = { constructor: variant.name, fields: missing, usedIn: "pattern" } as const;
     report(scope, pattern.region, { code: "MissingArg", ...subject });
   }
   const { region } = pattern;

@@ -6,7 +6,7 @@ import type { ResolverScope } from "./scope.ts";
 /** The context of desugaring: the scope, and the function that resolves subexpressions. */
 export type ResolveContext = {
   readonly scope: ResolverScope;
-  readonly expression: (expression: Expression) => Expr;
+  readonly resolveExpression: (expression: Expression) => Expr;
 };
 
 export type ExpressionOf<Tag extends Expression["tag"]> = Extract<
@@ -14,6 +14,6 @@ export type ExpressionOf<Tag extends Expression["tag"]> = Extract<
   { readonly tag: Tag }
 >;
 
-export function span(first: Region, last: Region): Region {
+export function spanRegions(first: Region, last: Region): Region {
   return { start: first.start, end: last.end };
 }

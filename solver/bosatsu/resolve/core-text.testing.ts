@@ -38,7 +38,7 @@ function formatValue(owner: string, value: TopLevel): string {
   return `${head} = ${formatExpr({ owner, ids: new Map() }, value.value)}`;
 }
 
-function list(...parts: readonly string[]): string {
+function formatSExpression(...parts: readonly string[]): string {
   return `(${parts.filter((part) => part !== "").join(" ")})`;
 }
 
@@ -68,24 +68,28 @@ function formatExpr(names: Names, node: Expr): string {
       return formatLiteral(node.literal);
     case "lambda": {
       const params = node.params.map((param) => formatParameter(names, param));
-      return list("fn", list(...params), format(node.body));
+      return formatSExpression("fn", formatSExpression(...params), format(node.body));
     }
     case "apply":
-      return list(format(node.fn), ...node.args.map(format));
+      return formatSExpression(format(node.fn), ...node.args.map(format));
     case "block":
-      return list("let", ...node.bindings.map((it) => formatBinding(names, it)), format(node.body));
+      return formatSExpression(
+        "let",
+        ...node.bindings.map((it) => formatBinding(names, it)),
+        format(node.body),
+      );
     case "list":
       return `[${node.items.map(({ tag, value }) => (tag === "item" ? "" : "*") + format(value)).join(" ")}]`;
     case "match":
-      return list(
+      return formatSExpression(
         node.origin,
         format(node.scrutinee),
         ...node.branches.map((branch) => formatBranch(names, branch)),
       );
     case "annotate":
-      return list(":", format(node.value), formatType(node.type));
+      return formatSExpression(":", format(node.value), formatType(node.type));
     case "generic":
-      return list("forall", `[${formatVariables(node.vars)}]`, format(node.body));
+      return formatSExpression("forall", `[${formatVariables(node.vars)}]`, format(node.body));
   }
 }
 
@@ -98,13 +102,13 @@ function formatBinding(names: Names, { local, value, recursive }: Binding): stri
   // A recursive value refers to its own name, so the name must be numbered first.
   const name = recursive ? formatLocal(names, local) : "";
   const text = formatExpr(names, value);
-  return list(recursive ? `rec ${name}` : formatLocal(names, local), text);
+  return formatSExpression(recursive ? `rec ${name}` : formatLocal(names, local), text);
 }
 
 function formatBranch(names: Names, { pattern, guard, body }: CoreBranch): string {
   const left = formatPattern(names, pattern);
-  const middle = guard === undefined ? "" : `if ${formatGuard(names, guard)}`;
-  return list(left, middle, formatExpr(names, body));
+  const guardText = guard === undefined ? "" : `if ${formatGuard(names, guard)}`;
+  return formatSExpression(left, guardText, formatExpr(names, body));
 }
 
 function formatGuard(names: Names, guard: Guard): string {
@@ -112,7 +116,7 @@ function formatGuard(names: Names, guard: Guard): string {
   const value = formatExpr(names, guard.value);
   const pattern = formatPattern(names, guard.pattern);
   const inner = guard.guard === undefined ? "" : `if ${formatGuard(names, guard.guard)}`;
-  return list("whole", value, pattern, inner);
+  return formatSExpression("whole", value, pattern, inner);
 }
 
 function formatPattern(names: Names, pattern: CorePattern): string {
@@ -127,17 +131,17 @@ function formatPattern(names: Names, pattern: CorePattern): string {
     case "constructor":
       return pattern.args.length === 0
         ? pattern.ref.name
-        : list(pattern.ref.name, ...pattern.args.map(format));
+        : formatSExpression(pattern.ref.name, ...pattern.args.map(format));
     case "list":
       return `[${pattern.items.map((it) => formatItem(names, it)).join(" ")}]`;
     case "string":
-      return list("string", ...pattern.parts.map((it) => formatStringPart(names, it)));
+      return formatSExpression("string", ...pattern.parts.map((it) => formatStringPart(names, it)));
     case "as":
-      return list(format(pattern.pattern), "as", formatLocal(names, pattern.local));
+      return formatSExpression(format(pattern.pattern), "as", formatLocal(names, pattern.local));
     case "union":
-      return list(pattern.alternatives.map(format).join(" | "));
+      return formatSExpression(pattern.alternatives.map(format).join(" | "));
     case "annotated":
-      return list(":", format(pattern.pattern), formatType(pattern.type));
+      return formatSExpression(":", format(pattern.pattern), formatType(pattern.type));
   }
 }
 
@@ -186,10 +190,10 @@ function formatType(type: Type): string {
 }
 
 function formatVariables(vars: readonly BoundVariable[]): string {
-  return vars.map(({ name, kind }) => name + kindSuffix(kind)).join(" ");
+  return vars.map(({ name, kind }) => name + formatKindSuffix(kind)).join(" ");
 }
 
-function kindSuffix(kind: Kind | undefined): string {
+function formatKindSuffix(kind: Kind | undefined): string {
   return kind === undefined || kind.tag === "star" ? "" : `: ${formatKind(kind)}`;
 }
 
@@ -201,18 +205,18 @@ function formatKind(kind: Kind): string {
 
 function formatTypeDeclaration({ name, params, body }: TypeDeclaration): string {
   const listed = params.map(
-    (param) => `${param.variance ?? ""}${param.name}${kindSuffix(param.kind)}`,
+    (param) => `${param.variance ?? ""}${param.name}${formatKindSuffix(param.kind)}`,
   );
   const head = `${name}[${listed.join(" ")}]`;
   if (body.tag === "external") return `${head} external`;
   if (body.tag === "alias") return `${head} = ${formatType(body.type)}`;
   const constructors = body.constructors.map((it) => {
-    const hidden = it.existentials.map((param) => param.name).join(" ");
+    const existentialNames = it.existentials.map((param) => param.name).join(" ");
     const fields = it.fields.map((field) => {
       const defaultText = field.default === undefined ? "" : ` = @${field.default.name}`;
       return `${field.name}: ${formatType(field.type)}${defaultText}`;
     });
-    return `${it.name}${hidden === "" ? "" : `[${hidden}]`}(${fields.join(", ")})`;
+    return `${it.name}${existentialNames === "" ? "" : `[${existentialNames}]`}(${fields.join(", ")})`;
   });
   return `${head} ${constructors.join(" | ")}`;
 }

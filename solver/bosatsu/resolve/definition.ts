@@ -25,15 +25,15 @@ function buildCurriedLambda(context: ResolveContext, def: Def): Expr {
   const { scope } = context;
   const groups = def.groups.map((group) => bindParameters(scope, group, def.region));
   const annotation = def.result && { ref: def.result, type: resolveType(scope, def.result) };
-  startBody(scope);
-  const typed = applyAnnotation(context.expression(def.body), annotation);
+  markSignatureEnd(scope);
+  const typed = applyAnnotation(context.resolveExpression(def.body), annotation);
   const lambdaOrigin = { region: def.region, origin: "parameter" } as const;
   return groups.reduceRight((rest, params) => buildLambda(params, rest, lambdaOrigin), typed);
 }
 
 /** Marks the end of a signature. Nested defs do not share type variables that first appear after it. */
-export function startBody(scope: ResolverScope): void {
-  const owner = scope.frames.findLast(({ open }) => open);
+export function markSignatureEnd(scope: ResolverScope): void {
+  const owner = scope.frames.findLast(({ allowsImplicitVariables }) => allowsImplicitVariables);
   if (owner !== undefined) owner.part = "body";
 }
 
@@ -43,13 +43,18 @@ export function reportUnusedVariables(
   { variables }: VariableFrame,
   repeated: readonly string[],
 ): void {
-  const unused = [...variables.values()].filter(({ used }) => !used).map(({ written }) => written);
+  const unused = [...variables.values()]
+    .filter(({ used }) => !used)
+    .map(({ sourceName }) => sourceName);
   if (unused.length === 0 && repeated.length === 0) return;
   const name = def.name.text;
   report(scope, def.region, { code: "InvalidDefTypeParameters", name, unused, repeated });
 }
 
-/** Quantifies variables over an expression, if there are any. */
+/**
+ * Wraps an expression in a `generic` node that quantifies the given type variables. Returns it unchanged if there are
+ * none.
+ */
 export function quantifyExpr(vars: readonly BoundVariable[], body: Expr): Expr {
   return vars.length === 0 ? body : { tag: "generic", vars, body, region: body.region };
 }

@@ -7,8 +7,8 @@ import { report } from "./scope.ts";
 type DefinedName = { readonly name: string; readonly region: Region };
 
 /**
- * Collects the positions of all names that a package defines. Of duplicate types and constructors, the
- * first counts.
+ * Collects the positions of all names that a package defines. If a type or constructor is defined twice, the first
+ * definition is used.
  */
 export function collectDefinitions({ statements }: PackageSyntax): Definitions {
   const values = new Map<string, Region[]>();
@@ -70,14 +70,20 @@ function collectDefinedNames(
 
 function reportDuplicate(
   scope: ResolverScope,
-  what: "type" | "constructor" | "external" | "field",
+  declarationKind: "type" | "constructor" | "external" | "field",
   defined: readonly DefinedName[],
 ): void {
   const first = new Map<string, Region>();
   for (const { name, region } of defined) {
     const firstRegion = first.get(name);
     if (firstRegion === undefined) first.set(name, region);
-    else report(scope, firstRegion, { code: "Duplication", what, name, again: region });
+    else
+      report(scope, firstRegion, {
+        code: "Duplication",
+        bindingKind: declarationKind,
+        name,
+        duplicateRegion: region,
+      });
   }
 }
 

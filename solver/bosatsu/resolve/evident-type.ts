@@ -1,9 +1,9 @@
 import type { CorePattern } from "../tree/core.ts";
-import { literalType } from "../tree/literal-type.ts";
+import { getLiteralType } from "../tree/literal-type.ts";
 import type { Type } from "../tree/type.ts";
 import { predef, stringType, tupleType, unitType } from "../tree/type.ts";
 
-/** Returns a pattern's type if it is known without inference. */
+/** Returns a pattern's type if it is evident from the pattern itself, without inference. */
 export function getEvidentType(pattern: CorePattern): Type | undefined {
   switch (pattern.tag) {
     case "annotated":
@@ -11,7 +11,7 @@ export function getEvidentType(pattern: CorePattern): Type | undefined {
     case "as":
       return getEvidentType(pattern.pattern);
     case "literal":
-      return literalType(pattern.literal);
+      return getLiteralType(pattern.literal);
     case "string":
       return stringType;
     case "constructor":

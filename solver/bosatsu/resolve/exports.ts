@@ -13,16 +13,22 @@ export function resolveExports(
   const names = new Set(types.map(({ name }) => name));
   return (exports?.items ?? []).flatMap((item): readonly ResolvedExport[] => {
     const { text: name, region } = item.name;
-    const upper = item.tag === "type";
-    if (upper && names.has(name))
+    const isTypeExport = item.tag === "type";
+    if (isTypeExport && names.has(name))
       return [{ tag: "type", name, constructors: item.constructors, region }];
-    const entry = (upper ? scope.types : scope.values).get(name);
+    const entry = (isTypeExport ? scope.types : scope.values).get(name);
     if (entry?.tag === "global" && entry.import === undefined) {
       return [{ tag: "value", name, global: entry.name, region }];
     }
     const imported = entry !== undefined;
-    const suggestions = findSimilarNames(name, upper ? names : scope.defined.values.keys());
-    report(scope, region, { code: "UnknownExport", name, upper, imported, suggestions });
+    const suggestions = findSimilarNames(name, isTypeExport ? names : scope.defined.values.keys());
+    report(scope, region, {
+      code: "UnknownExport",
+      name,
+      isTypeName: isTypeExport,
+      imported,
+      suggestions,
+    });
     return [];
   });
 }

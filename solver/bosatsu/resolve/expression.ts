@@ -11,17 +11,17 @@ import {
 import { resolveConditional, resolveIf, resolveMatch, resolveMatches } from "./condition.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { resolveLambda } from "./lambda.ts";
-import { lookUpConstructor, predefConstructor, resolveName } from "./lookup.ts";
+import { buildPredefConstructor, lookUpConstructor, resolveName } from "./lookup.ts";
 import { resolveRecord } from "./record.ts";
 import type { ResolverScope } from "./scope.ts";
-import { checkWidth, report } from "./scope.ts";
+import { checkArityLimit, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 /** Returns the context that resolves one package's expressions. */
 export function createResolveContext(scope: ResolverScope): ResolveContext {
   const context: ResolveContext = {
     scope,
-    expression: (expression) => resolveExpression(context, expression),
+    resolveExpression: (expression) => resolveExpression(context, expression),
   };
   return context;
 }
@@ -42,7 +42,7 @@ function resolveExpression(context: ResolveContext, expression: Expression): Exp
       return resolveApply(context, expression);
     case "lambda":
       return resolveLambda(context, expression.params, { region, origin: "parameter" }, () =>
-        context.expression(expression.body),
+        context.resolveExpression(expression.body),
       );
     case "tuple":
       return resolveTuple(context, expression);
@@ -72,7 +72,7 @@ function resolveControl(context: ResolveContext, expression: Control): Expr {
     case "ternary":
       return resolveConditional(context, expression.condition, region, {
         whenTrue: () => resolveThenBranch(context, expression),
-        whenFalse: () => context.expression(expression.otherwise),
+        whenFalse: () => context.resolveExpression(expression.otherwise),
       });
     case "match":
       return resolveMatch(context, expression);
@@ -81,7 +81,7 @@ function resolveControl(context: ResolveContext, expression: Control): Expr {
     case "annotated":
       return {
         tag: "annotate",
-        value: context.expression(expression.value),
+        value: context.resolveExpression(expression.value),
         type: resolveType(context.scope, expression.type),
         typeRegion: expression.type.region,
         region,
@@ -96,8 +96,8 @@ function resolveThenBranch(
   { then, condition }: ExpressionOf<"ternary">,
 ): Expr {
   return then === undefined
-    ? predefConstructor("True", condition.region)
-    : context.expression(then);
+    ? buildPredefConstructor("True", condition.region)
+    : context.resolveExpression(then);
 }
 
 function resolveConstructorValue(
@@ -126,7 +126,7 @@ function resolveApply(context: ResolveContext, expression: Apply): Expr {
   }
   return chain.reduceRight<Expr>(
     (left, apply) => buildCall(context, apply, left),
-    context.expression(first),
+    context.resolveExpression(first),
   );
 }
 
@@ -142,20 +142,20 @@ function buildCall(context: ResolveContext, apply: Apply, left: Expr): Expr {
     report(context.scope, region, { code: "ConstructorEmptyParens", constructor: fn.name });
   }
   if (getLeftmostPart(apply) === fn) {
-    return { tag: "apply", fn: left, args: args.map(context.expression), region };
+    return { tag: "apply", fn: left, args: args.map(context.resolveExpression), region };
   }
-  const rest = args.slice(1).map(context.expression);
-  return { tag: "apply", fn: context.expression(fn), args: [left, ...rest], region };
+  const rest = args.slice(1).map(context.resolveExpression);
+  return { tag: "apply", fn: context.resolveExpression(fn), args: [left, ...rest], region };
 }
 
 function resolveTuple(context: ResolveContext, expression: ExpressionOf<"tuple">): Expr {
   const { items, region } = expression;
-  if (items.length === 0) return predefConstructor("Unit", region);
-  checkWidth(context.scope, "tuple", items.length, region);
+  if (items.length === 0) return buildPredefConstructor("Unit", region);
+  checkArityLimit(context.scope, "tuple", items.length, region);
   return {
     tag: "apply",
-    fn: predefConstructor(`Tuple${items.length}`, region),
-    args: items.map(context.expression),
+    fn: buildPredefConstructor(`Tuple${items.length}`, region),
+    args: items.map(context.resolveExpression),
     region,
   };
 }

@@ -20,7 +20,10 @@ export type ResolvedField = Omit<FieldDeclaration, "type"> & {
   readonly defaultDefinition: TopLevel | undefined;
 };
 
-/** Resolves a field of a constructor; `names` are all of its fields, which no default may mention. */
+/**
+ * Resolves one field of the constructor `owner`. `names` lists all fields of that constructor, none of which a default
+ * value may mention.
+ */
 export function resolveField(
   context: ResolveContext,
   owner: string,
@@ -69,7 +72,9 @@ function buildDefaultValue(
   const problemsBefore = scope.problems.length;
   scope.broken = false;
   const frame = pushFrame(scope, true);
-  const { result: inner, used } = trackUsedVariables(scope, () => context.expression(source));
+  const { result: inner, used } = trackUsedVariables(scope, () =>
+    context.resolveExpression(source),
+  );
   popFrame(scope, frame);
   explainDefaultProblems(scope, field, names, problemsBefore);
   const { broken } = scope;
@@ -132,7 +137,7 @@ function createDefaultProblem(field: string, name: string, names: readonly strin
     : { code: "ConstructorDefaultOutOfScope", field, name };
 }
 
-/** Converts a written type parameter. `name` is its name in the core tree. */
+/** Converts a type parameter from the syntax tree. `name` is its name in the core tree. */
 export function toDeclaredParameter(param: TypeParameter, name: string): DeclaredParameter {
   return { name, variance: param.variance, kind: param.kind };
 }

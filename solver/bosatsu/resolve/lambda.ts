@@ -3,25 +3,25 @@ import type { Region } from "../tree/source.ts";
 import type { Pattern } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { arityMax } from "../tree/type.ts";
-import { takeAnnotation } from "./annotation.ts";
+import { splitAnnotation } from "./annotation.ts";
 import type { ResolveContext } from "./context.ts";
 import { getEvidentType } from "./evident-type.ts";
 import { resolvePattern } from "./pattern.ts";
 import type { ResolverScope } from "./scope.ts";
-import { bind, freshLocal, report, withLocalScope } from "./scope.ts";
+import { bind, createLocal, report, withLocalScope } from "./scope.ts";
 
 type PatternOrigin = Extract<MatchOrigin, "parameter" | "bind" | "for">;
 
 /** The source region of a function, and the construct that it comes from. */
 type LambdaOrigin = { readonly region: Region; readonly origin: PatternOrigin };
 
-/** A parameter and, when its pattern is more than a name, that pattern to match it with. */
+/** A parameter. If its source pattern is more than a plain name, `pattern` is the pattern to match it against. */
 export type BoundParameter = {
   readonly parameter: Parameter;
   readonly pattern: CorePattern | undefined;
 };
 
-/** Resolves a function of these patterns. `body` is resolved with their names in scope. */
+/** Resolves a lambda with the given parameter patterns. `body` is resolved with their names in scope. */
 export function resolveLambda(
   { scope }: ResolveContext,
   patterns: readonly Pattern[],
@@ -54,7 +54,7 @@ export function buildLambda(
 ): Expr {
   const inner = params.reduceRight<Expr>((rest, { parameter, pattern }) => {
     if (pattern === undefined) return rest;
-    return buildSingleBranchMatch(localExpr(parameter.local, pattern.region), pattern, rest, {
+    return buildSingleBranchMatch(buildLocalExpr(parameter.local, pattern.region), pattern, rest, {
       origin,
       region,
     });
@@ -63,9 +63,9 @@ export function buildLambda(
 }
 
 function bindParameter(scope: ResolverScope, pattern: Pattern): BoundParameter {
-  const { bare, annotation } = takeAnnotation(scope, pattern);
-  if (bare.tag !== "name") return bindPatternParameter(scope, bare, annotation?.type);
-  const local = freshLocal(scope, bare.name, bare.region);
+  const { bare: barePattern, annotation } = splitAnnotation(scope, pattern);
+  if (barePattern.tag !== "name") return bindPatternParameter(scope, barePattern, annotation?.type);
+  const local = createLocal(scope, barePattern.name, barePattern.region);
   bind(scope, local);
   return { parameter: { local, type: annotation?.type }, pattern: undefined };
 }
@@ -84,7 +84,7 @@ function bindPatternParameter(
   if (resolved.tag === "as") {
     return { parameter: { local: resolved.local, type }, pattern: omitWildcard(resolved.pattern) };
   }
-  const local = freshLocal(scope, "_argument", pattern.region);
+  const local = createLocal(scope, "_argument", pattern.region);
   return { parameter: { local, type }, pattern: omitWildcard(resolved) };
 }
 
@@ -94,7 +94,7 @@ function omitWildcard(pattern: CorePattern): CorePattern | undefined {
 }
 
 /** Builds a reference to a local, without marking it as used by the program. */
-export function localExpr(local: Local, region: Region): Expr {
+export function buildLocalExpr(local: Local, region: Region): Expr {
   return { tag: "local", id: local.id, name: local.name, region };
 }
 

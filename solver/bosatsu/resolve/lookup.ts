@@ -6,7 +6,10 @@ import type { ConstructorScopeEntry, ResolverScope } from "./scope.ts";
 import { findLocal, listVisibleValues, report } from "./scope.ts";
 import { findSimilarNames } from "./similar-names.ts";
 
-/** Resolves a value name to the innermost local, else to an earlier definition or an import. */
+/**
+ * Resolves a value name to the innermost local of that name or, if there is none, to an earlier definition or an
+ * import.
+ */
 export function resolveName(scope: ResolverScope, name: string, region: Region): Expr {
   const local = findLocal(scope, name);
   if (local !== undefined) {
@@ -29,8 +32,8 @@ function reportUnknownValue(scope: ResolverScope, name: string, region: Region):
   const enclosingDefinition = definitions.find(
     (it) => it.start <= region.start && region.end <= it.end,
   );
-  const later = enclosingDefinition ?? definitions.find((it) => it.start > region.start);
-  if (later !== undefined) {
+  const laterDefinition = enclosingDefinition ?? definitions.find((it) => it.start > region.start);
+  if (laterDefinition !== undefined) {
     const mutualCaller =
       enclosingDefinition === undefined
         ? findMutualRecursion(scope.defined.statements, name, region)
@@ -38,9 +41,9 @@ function reportUnknownValue(scope: ResolverScope, name: string, region: Region):
     report(scope, region, {
       code: "UsedBeforeDefined",
       name,
-      later,
-      own: enclosingDefinition !== undefined,
-      circle: mutualCaller,
+      laterDefinition,
+      isSelfReference: enclosingDefinition !== undefined,
+      mutualCaller,
     });
     return;
   }
@@ -54,7 +57,7 @@ function reportUnknownValue(scope: ResolverScope, name: string, region: Region):
 
 type KnownConstructor = Extract<ConstructorScopeEntry, { readonly tag: "constructor" }>;
 
-/** Returns the constructor of this name; an unknown one is reported at `region`. */
+/** Looks up a constructor by name. If it is unknown, reports a problem at `region`. */
 export function lookUpConstructor(
   scope: ResolverScope,
   name: string,
@@ -70,7 +73,7 @@ export function lookUpConstructor(
     report(scope, region, {
       code: "UnknownConstructor",
       name,
-      later: scope.defined.constructors.get(name),
+      laterDefinition: scope.defined.constructors.get(name),
       opaque: scope.types.has(name),
       suggestions: findSimilarNames(name, scope.constructors.keys()),
     });
@@ -79,15 +82,15 @@ export function lookUpConstructor(
 }
 
 /** Returns a reference to a Predef value for desugaring, even if the program shadows its name. */
-export function predefValue(name: string, region: Region): Expr {
-  return { tag: "global", ...predefRef(name), written: name, region };
+export function buildPredefValue(name: string, region: Region): Expr {
+  return { tag: "global", ...buildPredefRef(name), written: name, region };
 }
 
 /** Returns a reference to a Predef constructor, for desugaring. */
-export function predefConstructor(name: string, region: Region): Expr {
-  return { tag: "constructor", ref: predefRef(name), region };
+export function buildPredefConstructor(name: string, region: Region): Expr {
+  return { tag: "constructor", ref: buildPredefRef(name), region };
 }
 
-export function predefRef(name: string): GlobalRef {
+export function buildPredefRef(name: string): GlobalRef {
   return { package: predef, name };
 }

@@ -4,8 +4,8 @@ import { walkSyntax } from "../tree/syntax-parts.ts";
 import { getValueNames } from "./definitions.ts";
 
 /**
- * Detects mutual recursion, for a better message: returns the definition around `region` if the later
- * definition `name` depends on it.
+ * Detects mutual recursion, to give a better error message. Returns the name of the definition that contains `region`,
+ * if the later definition `name` depends on it.
  */
 export function findMutualRecursion(
   statements: readonly Statement[],
@@ -15,13 +15,13 @@ export function findMutualRecursion(
   const enclosing = statements.find(
     (it) => it.region.start <= region.start && region.end <= it.region.end,
   );
-  const owner = enclosing === undefined ? undefined : [...getValueNames(enclosing)][0];
-  if (owner === undefined) return undefined;
-  const reached = new Set([name]);
-  for (const next of reached) {
-    if (next === owner) return owner;
+  const enclosingName = enclosing === undefined ? undefined : [...getValueNames(enclosing)][0];
+  if (enclosingName === undefined) return undefined;
+  const reachableNames = new Set([name]);
+  for (const next of reachableNames) {
+    if (next === enclosingName) return enclosingName;
     const definitions = statements.filter((it) => [...getValueNames(it)].includes(next));
-    for (const used of listUsedNames(definitions)) reached.add(used);
+    for (const used of listUsedNames(definitions)) reachableNames.add(used);
   }
   return undefined;
 }

@@ -28,28 +28,28 @@ function createPackages(imports: readonly (readonly string[])[]): readonly Packa
 
 /** Returns the packages reachable through one or more imports, by iterating to a fixed point. */
 function findReachable(packages: readonly PackageSyntax[], from: string): ReadonlySet<string> {
-  const reached = new Set<string>();
+  const reachable = new Set<string>();
   let size = -1;
-  while (size !== reached.size) {
-    size = reached.size;
+  while (size !== reachable.size) {
+    size = reachable.size;
     for (const { name, imports } of packages) {
-      if (name.text !== from && !reached.has(name.text)) continue;
-      for (const it of imports) reached.add(it.package.text);
+      if (name.text !== from && !reachable.has(name.text)) continue;
+      for (const it of imports) reachable.add(it.package.text);
     }
   }
-  return reached;
+  return reachable;
 }
 
-test("property: every package outside a cycle is ordered once, after its imports", () => {
+test("property: orderPackages lists every package that is not in an import cycle exactly once, after its imports", () => {
   fc.assert(
     fc.property(graphs, (imports) => {
       const packages = createPackages(imports);
       const phase = orderPackages(packages);
-      const order = phase.ok ? phase.product.map(({ name }) => name.text) : [];
+      const order = phase.ok ? phase.output.map(({ name }) => name.text) : [];
       const acyclic = names.filter((name) => !findReachable(packages, name).has(name));
       expect([...order].sort()).toEqual(acyclic);
-      for (const { name, imports: needed } of phase.ok ? phase.product : []) {
-        for (const it of needed) {
+      for (const { name, imports: dependencies } of phase.ok ? phase.output : []) {
+        for (const it of dependencies) {
           expect(order.indexOf(it.package.text)).toBeLessThan(order.indexOf(name.text));
         }
       }
@@ -58,7 +58,7 @@ test("property: every package outside a cycle is ordered once, after its imports
   );
 });
 
-test("property: the order of the files does not matter", () => {
+test("property: the result of orderPackages does not depend on the order of its input", () => {
   const shuffled = graphs.chain((imports) =>
     fc.tuple(
       fc.constant(createPackages(imports)),
@@ -68,8 +68,8 @@ test("property: the order of the files does not matter", () => {
   fc.assert(
     fc.property(shuffled, ([packages, others]) => {
       const [left, right] = [orderPackages(packages), orderPackages(others)];
-      expect(left.ok && left.product.map(({ path }) => path)).toEqual(
-        right.ok && right.product.map(({ path }) => path),
+      expect(left.ok && left.output.map(({ path }) => path)).toEqual(
+        right.ok && right.output.map(({ path }) => path),
       );
     }),
   );

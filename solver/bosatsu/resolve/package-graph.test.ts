@@ -2,7 +2,10 @@ import { describe, expect, test } from "vitest";
 import type { PackageSyntax } from "../tree/syntax.ts";
 import { orderPackages } from "./package-graph.ts";
 
-/** `B: A C` is a package B that imports A and C. The path is the name, or what follows `@`. */
+/**
+ * Parses a test shorthand: `B: A C` is a package B that imports A and C. The file path is the package name, unless it
+ * is given as in `B@path`.
+ */
 function parsePackageLine(line: string): PackageSyntax {
   const [head = "", rest = ""] = line.split(":");
   const [text = "", path = text] = head.split("@");
@@ -28,7 +31,7 @@ function orderGraph(graph: string): {
   const phase = orderPackages(graph.split(", ").map(parsePackageLine));
   if (!phase.ok) throw new Error("orderPackages should always return an order");
   return {
-    order: phase.product.map(({ name }) => name.text).join(" "),
+    order: phase.output.map(({ name }) => name.text).join(" "),
     problems: phase.problems.map((problem) => {
       const where = `${problem.path}:${problem.region.start}`;
       if (problem.code === "CircularDependency") return `${where} ${problem.packages.join(" ")}`;

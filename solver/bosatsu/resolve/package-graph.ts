@@ -36,7 +36,7 @@ export function orderPackages(
     problems.push(createCycleProblem(graph, cycle));
     for (const name of cycle.members) graph.delete(name);
   }
-  return { ok: true, product: sortTopologically(graph), problems };
+  return { ok: true, output: sortTopologically(graph), problems };
 }
 
 function createDuplicateProblem({ name, path }: PackageSyntax, firstPath: string): Problem {
@@ -59,7 +59,7 @@ function findUnknownImports(
     });
 }
 
-/** Returns the packages that one package needs, as far as they exist, in code-unit order. */
+/** Returns the dependencies of a package that exist in the graph, sorted by code unit. */
 function getDependencies(graph: Graph, name: string): readonly string[] {
   const imports = graph.get(name)?.imports ?? [];
   const implied = name === predef ? [] : [predef];
@@ -69,24 +69,26 @@ function getDependencies(graph: Graph, name: string): readonly string[] {
 
 /** Repeatedly takes the first package by name whose dependencies are all placed (Kahn 1962). */
 function sortTopologically(graph: Graph): readonly PackageSyntax[] {
-  const waiting = new Map(
+  const pendingDependencyCounts = new Map(
     [...graph.keys()].map((name) => [name, getDependencies(graph, name).length]),
   );
-  const neededBy = new Map<string, string[]>();
+  const dependents = new Map<string, string[]>();
   for (const name of graph.keys()) {
-    for (const needed of getDependencies(graph, name)) {
-      neededBy.set(needed, [...(neededBy.get(needed) ?? []), name]);
+    for (const dependency of getDependencies(graph, name)) {
+      dependents.set(dependency, [...(dependents.get(dependency) ?? []), name]);
     }
   }
   const ordered: PackageSyntax[] = [];
-  const ready = [...waiting].filter(([, count]) => count === 0).map(([name]) => name);
+  const ready = [...pendingDependencyCounts]
+    .filter(([, count]) => count === 0)
+    .map(([name]) => name);
   while (ready.length > 0) {
     const [name = ""] = ready.sort().splice(0, 1);
     const syntax = graph.get(name);
     if (syntax !== undefined) ordered.push(syntax);
-    for (const next of neededBy.get(name) ?? []) {
-      const count = (waiting.get(next) ?? 0) - 1;
-      waiting.set(next, count);
+    for (const next of dependents.get(name) ?? []) {
+      const count = (pendingDependencyCounts.get(next) ?? 0) - 1;
+      pendingDependencyCounts.set(next, count);
       if (count === 0) ready.push(next);
     }
   }
@@ -96,21 +98,21 @@ function sortTopologically(graph: Graph): readonly PackageSyntax[] {
 type Cycle = {
   /** A shortest cycle through the member whose name sorts first. */
   readonly path: readonly string[];
-  /** All packages that reach each other. */
+  /** All packages in the cycle's strongly connected component. */
   readonly members: readonly string[];
 };
 
 function findCycles(graph: Graph): readonly Cycle[] {
   const cycles: Cycle[] = [];
-  const done = new Set<string>();
+  const visited = new Set<string>();
   for (const name of [...graph.keys()].sort()) {
-    if (done.has(name)) continue;
+    if (visited.has(name)) continue;
     const path = findShortestPath(graph, name, name);
     if (path === undefined) continue;
     const members = [...graph.keys()].filter(
       (other) => other === name || areMutuallyReachable(graph, name, other),
     );
-    for (const member of members) done.add(member);
+    for (const member of members) visited.add(member);
     cycles.push({ path, members });
   }
   return cycles;
@@ -152,7 +154,7 @@ function createCycleProblem(graph: Graph, { path: packages }: Cycle): Problem {
   const [first = "", second = ""] = packages;
   const syntax = graph.get(first);
   if (syntax === undefined) throw new Error(`a cycle through ${first}, which is no package`);
-  const link: Name =
+  const importName: Name =
     syntax.imports.find((it) => it.package.text === second)?.package ?? syntax.name;
-  return { code: "CircularDependency", packages, path: syntax.path, region: link.region };
+  return { code: "CircularDependency", packages, path: syntax.path, region: importName.region };
 }

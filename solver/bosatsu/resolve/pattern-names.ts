@@ -21,17 +21,17 @@ export function keepOnlyName(pattern: Pattern, nameToKeep: string): Pattern {
   return filterNames(pattern, (name) => name === nameToKeep);
 }
 
-/** True when the text alone shows that the pattern cannot fail. */
-export function isVisiblyTotal(pattern: Pattern): boolean {
+/** Returns whether the syntax alone shows that the pattern matches every value. */
+export function isSyntacticallyIrrefutable(pattern: Pattern): boolean {
   switch (pattern.tag) {
     case "wildcard":
     case "name":
       return true;
     case "as":
     case "annotated":
-      return isVisiblyTotal(pattern.pattern);
+      return isSyntacticallyIrrefutable(pattern.pattern);
     case "union":
-      return pattern.alternatives.some(isVisiblyTotal);
+      return pattern.alternatives.some(isSyntacticallyIrrefutable);
     default:
       return false;
   }

@@ -4,7 +4,7 @@ import type { Pattern } from "../tree/syntax.ts";
 import { predef } from "../tree/type.ts";
 import { resolveConstructorPattern } from "./constructor-pattern.ts";
 import type { ResolverScope } from "./scope.ts";
-import { bind, checkWidth, freshLocal, report } from "./scope.ts";
+import { bind, checkArityLimit, createLocal, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 type PatternOf<Tag extends Pattern["tag"]> = Extract<Pattern, { readonly tag: Tag }>;
@@ -78,14 +78,14 @@ function getOrCreateLocal(state: PatternState, name: string, region: Region): Lo
   state.boundNames.add(name);
   const existing = state.locals.get(name);
   if (existing !== undefined) return existing;
-  const local = freshLocal(state.scope, name, region);
+  const local = createLocal(state.scope, name, region);
   state.locals.set(name, local);
   return local;
 }
 
 function resolveTuplePattern(state: PatternState, pattern: PatternOf<"tuple">): CorePattern {
   const { items, region } = pattern;
-  checkWidth(state.scope, "tuple", items.length, region);
+  checkArityLimit(state.scope, "tuple", items.length, region);
   const name = items.length === 0 ? "Unit" : `Tuple${items.length}`;
   const args = items.map((item) => toCorePattern(state, item));
   return { tag: "constructor", ref: { package: predef, name }, args, region };

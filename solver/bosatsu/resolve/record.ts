@@ -1,22 +1,25 @@
 import type { ConstructorDeclaration, CorePattern, Expr, TypeDeclaration } from "../tree/core.ts";
 import type { ProblemData } from "../tree/problem.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { buildSingleBranchMatch, localExpr } from "./lambda.ts";
+import { buildLocalExpr, buildSingleBranchMatch } from "./lambda.ts";
 import { lookUpConstructor } from "./lookup.ts";
-import { freshLocal, report } from "./scope.ts";
+import { createLocal, report } from "./scope.ts";
 import { findSimilarNames } from "./similar-names.ts";
 
 type RecordExpression = ExpressionOf<"record">;
 
-/** Resolves `Money { cents: 5, ..base }`. After an error, returns the bare constructor. */
+/**
+ * Resolves a record expression such as `Money { cents: 5, ..base }`. If the constructor is unknown, returns a
+ * reference to it without arguments.
+ */
 export function resolveRecord(context: ResolveContext, record: RecordExpression): Expr {
   const { scope } = context;
   const { text } = record.constructor;
   const entry = lookUpConstructor(scope, text, record.constructor.region);
   const supplied = new Map(
-    record.fields.map(({ name, value }) => [name.text, context.expression(value)] as const),
+    record.fields.map(({ name, value }) => [name.text, context.resolveExpression(value)] as const),
   );
-  const base = record.base && context.expression(record.base);
+  const base = record.base && context.resolveExpression(record.base);
   if (entry === undefined) {
     return {
       tag: "constructor",
@@ -40,7 +43,10 @@ type RecordSite = {
  * Reports unknown fields. Returns whether there were any, so that a misspelt field is not also reported
  * missing.
  */
-function reportUnexpected({ scope }: ResolveContext, { record, variant }: RecordSite): boolean {
+function reportUnexpectedFields(
+  { scope }: ResolveContext,
+  { record, variant }: RecordSite,
+): boolean {
   const names = variant.fields.map(({ name }) => name);
   const unexpected = record.fields.filter(({ name }) => !names.includes(name.text));
   for (const { name } of unexpected) {
@@ -65,8 +71,8 @@ function resolveConstruction(context: ResolveContext, site: RecordSite): Expr {
     missing.push(field.name);
     return [];
   });
-  if (!reportUnexpected(context, site) && missing.length > 0) {
-    const details = { constructor: variant.name, fields: missing, in: "record" } as const;
+  if (!reportUnexpectedFields(context, site) && missing.length > 0) {
+    const details = { constructor: variant.name, fields: missing, usedIn: "record" } as const;
     report(context.scope, region, { code: "MissingArg", ...details });
   }
   return buildConstructorCall(record, variant, args);
@@ -87,14 +93,14 @@ function resolveUpdate(context: ResolveContext, site: RecordSite, base: Expr): E
   const { scope } = context;
   const { record, variant, supplied } = site;
   const { region } = record;
-  reportUnexpected(context, site);
+  reportUnexpectedFields(context, site);
   for (const problem of findUpdateProblems(site)) report(scope, region, problem);
   const parts = variant.fields.map(
     (field): { readonly pattern: CorePattern; readonly value: Expr } => {
       const value = supplied.get(field.name);
       if (value !== undefined) return { pattern: { tag: "wildcard", region }, value };
-      const local = freshLocal(scope, `_${field.name}`, region);
-      return { pattern: { tag: "bind", local, region }, value: localExpr(local, region) };
+      const local = createLocal(scope, `_${field.name}`, region);
+      return { pattern: { tag: "bind", local, region }, value: buildLocalExpr(local, region) };
     },
   );
   const ref = { package: variant.package, name: variant.name };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { libraryNames } from "../library-selection.ts";
+import { getLibraryPackageNames } from "../library-selection.ts";
 import { parse } from "../parse/parse.ts";
 import { loadLibraryPackage } from "../shipped-library.ts";
 import { getLineAndColumn } from "../tree/source.ts";
@@ -13,28 +13,28 @@ function resolveLast(...texts: readonly string[]) {
   const syntaxes = sources.map((source) => {
     const parsed = parse(source);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-    return parsed.product;
+    return parsed.output;
   });
   const ordered = orderPackages(syntaxes);
   if (!ordered.ok) throw new Error("no order");
   const resolvedPackages = new Map(
-    libraryNames().map((name) => [name, loadLibraryPackage(name).resolved]),
+    getLibraryPackageNames().map((name) => [name, loadLibraryPackage(name).resolved]),
   );
-  for (const syntax of ordered.product) {
+  for (const syntax of ordered.output) {
     const phase = resolve(syntax, resolvedPackages);
     if (syntax.path === sources.at(-1)?.path) return phase;
     if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-    resolvedPackages.set(syntax.name.text, phase.product);
+    resolvedPackages.set(syntax.name.text, phase.output);
   }
   throw new Error("the last package is not in the order");
 }
 
 /** Returns the printed core tree of some statements, with one string per value. */
-function core(body: string): readonly string[] {
+function printCoreTree(body: string): readonly string[] {
   const phase = resolveLast(`package T\n${body}`);
   if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-  const text = createCorePrinter(phase.product);
-  return phase.product.values.map(text.value);
+  const text = createCorePrinter(phase.output);
+  return phase.output.values.map(text.value);
 }
 
 type Row = readonly [source: string, ...core: readonly string[]];
@@ -42,7 +42,8 @@ type Row = readonly [source: string, ...core: readonly string[]];
 function describeDesugaring(name: string, table: readonly Row[]): void {
   describe(name, () => {
     for (const [source, ...expected] of table) {
-      test(source, () => expect(core(source)).toEqual(expected));
+      test(`produces the expected core tree for ${source}`, () =>
+        expect(printCoreTree(source)).toEqual(expected));
     }
   });
 }
@@ -279,7 +280,7 @@ describe("resolution of type declarations", () => {
     test(source, () => {
       const phase = resolveLast(`package T\n${source}`);
       if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-      expect(phase.product.types.map(createCorePrinter(phase.product).type).at(-1)).toBe(expected);
+      expect(phase.output.types.map(createCorePrinter(phase.output).type).at(-1)).toBe(expected);
     });
   }
 });
@@ -293,22 +294,22 @@ struct T(a: Int = 1)
 enum Opaque: O
 def f(y): y
 hidden = 2`;
-  const imported = (text: string): readonly string[] => {
+  const printWithImports = (text: string): readonly string[] => {
     const phase = resolveLast(exporter, text);
     if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-    return phase.product.values.map(createCorePrinter(phase.product).value);
+    return phase.output.values.map(createCorePrinter(phase.output).value);
   };
 
   test("an import refers to the last binding of the exported name", () => {
-    expect(imported("package B\nfrom A import x as z\ny = z")).toEqual(["y = A::x$1"]);
+    expect(printWithImports("package B\nfrom A import x as z\ny = z")).toEqual(["y = A::x$1"]);
   });
   test("a field default from another package resolves to a value of that package", () => {
-    expect(imported("package B\nfrom A import T as S\ny = S {}")).toEqual([
+    expect(printWithImports("package B\nfrom A import T as S\ny = S {}")).toEqual([
       "y = (T A::_default_T_a)",
     ]);
   });
   test("a local name may hide an imported one", () => {
-    expect(imported("package B\nfrom A import x\nz = x\nx = 1\ny = x")).toEqual([
+    expect(printWithImports("package B\nfrom A import x\nz = x\nx = 1\ny = x")).toEqual([
       "z = A::x$1",
       "x = 1",
       "y = @x",
@@ -322,7 +323,7 @@ y: Option[Opaque] = None
 z = S(1)`;
     const phase = resolveLast(exporter, text);
     if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-    const used = phase.product.imports.map((it) => `${it.local} ${it.used}`);
+    const used = phase.output.imports.map((it) => `${it.local} ${it.used}`);
     expect(used).toEqual(["x false", "S true", "Opaque true", "f false", "plus true"]);
   });
 });
@@ -416,30 +417,36 @@ describe("resolution problems", () => {
     test(source, () => expect(findProblems(exporter, source)).toEqual(expected));
   }
 
-  test("only the value that has an error is marked as broken", () => {
+  test("the resolver marks only the values that contain an unresolved name as broken", () => {
     const text = "package T\nfrom A import nope\na = nope\nb = 1\nc = zz\nd = c";
     const phase = resolveLast("package A", text);
     if (!phase.ok) throw new Error("an error in a value should not fail the package");
-    const broken = phase.product.values.map((it) => it.tag === "value" && it.broken);
+    const broken = phase.output.values.map((it) => it.tag === "value" && it.broken);
     expect(broken).toEqual([true, false, true, false]);
   });
 });
 
-describe("resolves a construct with 10,000 parts without overflowing the stack", () => {
+describe("the resolver handles 10,000 parts without overflowing the stack", () => {
   const count = 10_000;
-  const lines = (line: (index: number) => string): string =>
+  const repeatWithIndex = (line: (index: number) => string): string =>
     Array.from({ length: count }, (_, index) => line(index)).join("");
 
   const table = [
-    ["a list", `x = [${lines((i) => `${i}, `)}]`],
-    ["a dict", `x = {${lines((i) => `"${i}": ${i}, `)}}`],
-    ["a block", `x = (\n  x0 = 1\n${lines((i) => `  x${i + 1} = x${i}\n`)}  x1\n)`],
-    ["destructuring", `x = (\n${lines((i) => `  (x${i}, _) = 1\n`)}  x1\n)`],
-    ["left applies", `f = 1\nx = (\n${lines((i) => `  x${i} <- f(1)\n`)}  x1\n)`],
+    ["a list", `x = [${repeatWithIndex((i) => `${i}, `)}]`],
+    ["a dict", `x = {${repeatWithIndex((i) => `"${i}": ${i}, `)}}`],
+    ["a block", `x = (\n  x0 = 1\n${repeatWithIndex((i) => `  x${i + 1} = x${i}\n`)}  x1\n)`],
+    [
+      "a sequence of destructuring bindings",
+      `x = (\n${repeatWithIndex((i) => `  (x${i}, _) = 1\n`)}  x1\n)`,
+    ],
+    [
+      "a sequence of `<-` bindings",
+      `f = 1\nx = (\n${repeatWithIndex((i) => `  x${i} <- f(1)\n`)}  x1\n)`,
+    ],
     ["a method chain", `x = 1${".add(1)".repeat(count)}`],
     ["an operator chain", `operator + = add\nx = 1${" + 1".repeat(count)}`],
-    ["top-level values", lines((i) => `x${i} = ${i}\n`)],
-    ["string parts", `s = "a"\nx = "${"$.{s}".repeat(count)}"`],
+    ["top-level values", repeatWithIndex((i) => `x${i} = ${i}\n`)],
+    ["an interpolated string", `s = "a"\nx = "${"$.{s}".repeat(count)}"`],
   ] as const;
   for (const [name, source] of table) {
     test(name, () => expect(resolveLast(`package T\n${source}`).problems).toEqual([]));

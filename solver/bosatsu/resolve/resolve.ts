@@ -5,8 +5,8 @@ import type { ResolveContext } from "./context.ts";
 import { collectDefinitions, reportDuplications } from "./definitions.ts";
 import { resolveExports } from "./exports.ts";
 import { createResolveContext } from "./expression.ts";
-import { openImports } from "./imports.ts";
-import { listConstructors } from "./interface.ts";
+import { addImportsToScope } from "./imports.ts";
+import { listConstructors } from "./package-exports.ts";
 import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 import { resolveValueStatement } from "./top-level.ts";
@@ -14,16 +14,16 @@ import type { TypeStatement } from "./type-declaration.ts";
 import { resolveTypeStatement } from "./type-declaration.ts";
 
 /**
- * Resolves names and desugars a package into the core tree. `imports` holds its imports and Predef, by
- * name. An error in a value breaks only that value; one in a type declaration stops the package. All
- * errors are reported.
+ * Resolves names and desugars a package into the core tree. `imports` maps package names to the imported packages and
+ * Predef. An error in a value marks only that value as broken, but an error in a type declaration fails the whole
+ * package. All errors are reported.
  */
 export function resolve(
   syntax: PackageSyntax,
   imports: ReadonlyMap<string, ResolvedPackage>,
 ): PhaseResult<ResolvedPackage> {
   const scope = createEmptyScope(syntax);
-  const opened = openImports(scope, syntax, imports);
+  const trackedImports = addImportsToScope(scope, syntax, imports);
   const { types, values, declarationsValid } = resolveStatements(
     createResolveContext(scope),
     syntax,
@@ -34,10 +34,10 @@ export function resolve(
     report(scope, duplicateExposes.region, { code: "DuplicateExposes" });
   const { problems } = scope;
   if (!declarationsValid) return { ok: false, problems };
-  const product: ResolvedPackage = {
+  const resolvedPackage: ResolvedPackage = {
     path: syntax.path,
     name: syntax.name.text,
-    imports: opened.map(({ use, ...rest }) => ({ ...rest, used: use.used })),
+    imports: trackedImports.map(({ use, ...rest }) => ({ ...rest, used: use.used })),
     exports,
     exposes: exposes && {
       packages: exposes.packages.map(({ text }) => text),
@@ -47,7 +47,7 @@ export function resolve(
     types,
     values,
   };
-  return { ok: true, product, problems };
+  return { ok: true, output: resolvedPackage, problems };
 }
 
 function createEmptyScope(syntax: PackageSyntax): ResolverScope {

@@ -14,7 +14,7 @@ type Term =
   | {
       readonly tag: "match";
       readonly names: readonly string[];
-      readonly on: Term;
+      readonly scrutinee: Term;
       readonly body: Term;
     }
   | { readonly tag: "call"; readonly parts: readonly Term[] };
@@ -53,11 +53,11 @@ function printTerm(term: Term, scope: Environment, counter: { binder: number }):
       return { text, uses: [...value.uses, ...body.uses] };
     }
     case "match": {
-      const on = printTerm(term.on, scope, counter);
+      const scrutinee = printTerm(term.scrutinee, scope, counter);
       const inner = bindAll(term.names, scope);
       const body = printTerm(term.body, inner, counter);
-      const text = `(match ${on.text}: case [${term.names.join(", ")}, *_]: ${body.text})`;
-      return { text, uses: [...on.uses, ...body.uses] };
+      const text = `(match ${scrutinee.text}: case [${term.names.join(", ")}, *_]: ${body.text})`;
+      return { text, uses: [...scrutinee.uses, ...body.uses] };
     }
     case "call": {
       const parts = term.parts.map((part) => printTerm(part, scope, counter));
@@ -75,7 +75,12 @@ const { term } = fc.letrec<{ term: Term }>((tie) => ({
     fc.record({ tag: fc.constant("use" as const), name }),
     fc.record({ tag: fc.constant("lambda" as const), names, body: tie("term") }),
     fc.record({ tag: fc.constant("let" as const), name, value: tie("term"), body: tie("term") }),
-    fc.record({ tag: fc.constant("match" as const), names, on: tie("term"), body: tie("term") }),
+    fc.record({
+      tag: fc.constant("match" as const),
+      names,
+      scrutinee: tie("term"),
+      body: tie("term"),
+    }),
     fc.record({
       tag: fc.constant("call" as const),
       parts: fc.array(tie("term"), { minLength: 1, maxLength: 3 }),
@@ -87,12 +92,12 @@ const library = new Map<string, ResolvedPackage>();
 const order = orderPackages(
   librarySources.flatMap((source) => {
     const parsed = parse(source);
-    return parsed.ok ? [parsed.product] : [];
+    return parsed.ok ? [parsed.output] : [];
   }),
 );
-for (const syntax of order.ok ? order.product : []) {
+for (const syntax of order.ok ? order.output : []) {
   const phase = resolve(syntax, library);
-  if (phase.ok) library.set(syntax.name.text, phase.product);
+  if (phase.ok) library.set(syntax.name.text, phase.output);
 }
 
 /**
@@ -102,10 +107,10 @@ for (const syntax of order.ok ? order.product : []) {
 function getResolvedUses(text: string): readonly number[] {
   const parsed = parse({ path: "t", text });
   if (!parsed.ok) throw new Error(`${text}\n${JSON.stringify(parsed.problems)}`);
-  const phase = resolve(parsed.product, library);
+  const phase = resolve(parsed.output, library);
   if (!phase.ok || phase.problems.length > 0) throw new Error(JSON.stringify(phase.problems));
   const collected: CollectedNames = { binders: [], uses: [] };
-  for (const value of phase.product.values)
+  for (const value of phase.output.values)
     if (value.tag === "value") collect(value.value, collected);
   const ids = collected.binders.sort((left, right) => left.region.start - right.region.start);
   const uses = collected.uses.sort((left, right) => left.start - right.start);
@@ -136,7 +141,7 @@ function collect(node: Expr, collected: CollectedNames): void {
     case "match":
       collect(node.scrutinee, collected);
       for (const { pattern, body } of node.branches) {
-        collected.binders.push(...patternLocals(pattern));
+        collected.binders.push(...getPatternLocals(pattern));
         collect(body, collected);
       }
       break;
@@ -145,13 +150,13 @@ function collect(node: Expr, collected: CollectedNames): void {
   }
 }
 
-function patternLocals(pattern: CorePattern): readonly Local[] {
+function getPatternLocals(pattern: CorePattern): readonly Local[] {
   if (pattern.tag === "bind") return [pattern.local];
   if (pattern.tag !== "list") return [];
-  return pattern.items.flatMap((it) => (it.tag === "item" ? patternLocals(it.pattern) : []));
+  return pattern.items.flatMap((it) => (it.tag === "item" ? getPatternLocals(it.pattern) : []));
 }
 
-test("property: every use carries the id of the innermost binder of its name", () => {
+test("property: the resolver links every variable use to the innermost binding of that name", () => {
   fc.assert(
     fc.property(term, (generatedTerm) => {
       const { text, uses } = printTerm(generatedTerm, new Map(), { binder: 0 });

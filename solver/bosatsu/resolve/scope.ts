@@ -8,7 +8,10 @@ import { arityMax } from "../tree/type.ts";
 /** Records whether an import has been used. */
 export type ImportUse = { used: boolean };
 
-/** A top-level name. `poisoned` means that its import failed, which was reported there. */
+/**
+ * A top-level name. It is `poisoned` if its import failed. That failure is reported at the import, so uses of the name
+ * report nothing.
+ */
 type GlobalEntry =
   | {
       readonly tag: "global";
@@ -40,22 +43,26 @@ type TypeEntry =
   | { readonly tag: "poisoned" };
 
 /**
- * A type variable in scope. `name` is its name in the core tree, which differs from `written` if it clashes with an
- * outer variable.
+ * A type variable in scope. `name` is its name in the core tree, which differs from `sourceName` if that clashes with
+ * an outer variable.
  */
 export type TypeVariable = {
-  readonly written: string;
+  readonly sourceName: string;
   readonly name: string;
   readonly kind: Kind;
-  /** True for a variable first met in a body, which nested defs do not share. */
-  readonly loose: boolean;
+  /** True if the variable first appears in a body rather than in a signature. Nested defs do not share such a variable. */
+  readonly isFromBody: boolean;
   used: boolean;
 };
 
-/** A scope of type variables. An `open` frame implicitly declares the variables that are used without a declaration. */
+/**
+ * A scope of type variables. If `allowsImplicitVariables` is true, variables that are used without a declaration are
+ * added to it.
+ */
 export type VariableFrame = {
   readonly variables: Map<string, TypeVariable>;
-  readonly open: boolean;
+  readonly allowsImplicitVariables: boolean;
+  // The part of the definition that is being resolved.
   part: "signature" | "body";
 };
 
@@ -72,6 +79,7 @@ export type ResolverScope = {
   /** All definitions in the package, including later ones, to tell a use before definition from an unknown name. */
   readonly defined: Definitions;
   readonly locals: Map<string, Local[]>;
+  /** The names of the locals in binding order, so that leaving a scope can unbind them. */
   readonly trail: string[];
   readonly frames: VariableFrame[];
   /** Names of core type variables in the current top-level statement. */
@@ -81,7 +89,7 @@ export type ResolverScope = {
   /** The top-level names assigned so far. */
   readonly globalNames: Set<string>;
   readonly problems: Problem[];
-  /** True once the current top-level value cannot be given to later phases. */
+  /** True once the current top-level value has an error, so that later phases must skip it. */
   broken: boolean;
   localCount: number;
 };
@@ -100,7 +108,7 @@ export function report(scope: ResolverScope, region: Region, problem: ProblemDat
 }
 
 /** Creates a local variable. Generated names begin with `_`. */
-export function freshLocal(scope: ResolverScope, name: string, region: Region): Local {
+export function createLocal(scope: ResolverScope, name: string, region: Region): Local {
   scope.localCount += 1;
   return { id: scope.localCount, name, region };
 }
@@ -134,7 +142,10 @@ export function listVisibleValues(scope: ResolverScope): readonly string[] {
   return [...locals, ...scope.values.keys()].filter((name) => !name.startsWith("_"));
 }
 
-/** Returns a top-level name that is new in the package: `name`, else `name$1`, `name$2`, … */
+/**
+ * Reserves a top-level name that is unique in the package: `name` if it is free, and otherwise `name$1`, `name$2` and
+ * so on.
+ */
 export function reserveUniqueName(scope: ResolverScope, name: string): string {
   let unique = name;
   for (let count = 1; scope.globalNames.has(unique); count += 1) unique = `${name}$${count}`;
@@ -144,18 +155,24 @@ export function reserveUniqueName(scope: ResolverScope, name: string): string {
 
 /** Returns a name for a generated value that collides with no name in the source. */
 export function reserveGeneratedName(scope: ResolverScope, name: string): string {
-  let hidden = name;
-  for (let count = 1; scope.defined.values.has(hidden); count += 1) hidden = `${name}$${count}`;
-  return reserveUniqueName(scope, hidden);
+  let candidate = name;
+  for (let count = 1; scope.defined.values.has(candidate); count += 1)
+    candidate = `${name}$${count}`;
+  return reserveUniqueName(scope, candidate);
 }
 
 /** Reports a tuple or a constructor with more than `arityMax` parts. */
-export function checkWidth(
+export function checkArityLimit(
   scope: ResolverScope,
-  of: "tuple" | "fields",
+  constructKind: "tuple" | "fields",
   actual: number,
   region: Region,
 ): void {
   if (actual <= arityMax) return;
-  report(scope, region, { code: "TooManyConstructorArgs", of, actual, max: arityMax });
+  report(scope, region, {
+    code: "TooManyConstructorArgs",
+    patternKind: constructKind,
+    actual,
+    max: arityMax,
+  });
 }

@@ -2,17 +2,17 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { editDistance } from "./similar-names.ts";
 
-/** Computes the distance by its recursive definition, trying every last step. */
-function slowDistance(left: string, right: string): number {
+/** Computes the edit distance from its recursive definition, by trying every possible last edit. */
+function computeNaiveDistance(left: string, right: string): number {
   if (left === "" || right === "") return left.length + right.length;
   const cost = left.at(-1) === right.at(-1) ? 0 : 1;
   const steps = [
-    slowDistance(left.slice(0, -1), right) + 1,
-    slowDistance(left, right.slice(0, -1)) + 1,
-    slowDistance(left.slice(0, -1), right.slice(0, -1)) + cost,
+    computeNaiveDistance(left.slice(0, -1), right) + 1,
+    computeNaiveDistance(left, right.slice(0, -1)) + 1,
+    computeNaiveDistance(left.slice(0, -1), right.slice(0, -1)) + cost,
   ];
   if (left.length > 1 && left.at(-1) === right.at(-2) && left.at(-2) === right.at(-1)) {
-    steps.push(slowDistance(left.slice(0, -2), right.slice(0, -2)) + 1);
+    steps.push(computeNaiveDistance(left.slice(0, -2), right.slice(0, -2)) + 1);
   }
   return Math.min(...steps);
 }
@@ -22,7 +22,7 @@ const word = fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength: 6 });
 test("property: editDistance agrees with the recursive definition", () => {
   fc.assert(
     fc.property(word, word, (left, right) => {
-      expect(editDistance(left, right, 6)).toBe(slowDistance(left, right));
+      expect(editDistance(left, right, 6)).toBe(computeNaiveDistance(left, right));
     }),
   );
 });

@@ -27,7 +27,7 @@ const suggestions = [
   ["a_longer_name", ["b_longer_nam", "c_ligher_nam"], ["b_longer_nam"]],
 ] as const;
 for (const [name, candidates, expected] of suggestions) {
-  test(`suggests names near ${name} among ${candidates.join(" ")}`, () => {
+  test(`findSimilarNames suggests the closest spellings of "${name}" among ${candidates.join(" ")}`, () => {
     expect(findSimilarNames(name, [...candidates, ...candidates])).toEqual(expected);
   });
 }

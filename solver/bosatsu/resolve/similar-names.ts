@@ -36,9 +36,9 @@ function compareCodeUnits(
 }
 
 /**
- * Returns the fewest insertions, deletions, replacements and swaps of neighbours that turn one text
- * into the other (optimal string alignment, in UTF-16 units). Names whose lengths alone differ by more
- * than `limit` come out as `Infinity`.
+ * Returns the fewest insertions, deletions, replacements and swaps of adjacent characters that turn one text into the
+ * other (optimal string alignment, in UTF-16 code units). Returns `Infinity` if the lengths alone differ by more than
+ * `limit`.
  */
 export function editDistance(left: string, right: string, limit: number): number {
   if (Math.abs(left.length - right.length) > limit) return Number.POSITIVE_INFINITY;

@@ -2,11 +2,16 @@ import type { Expr, TopLevel } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Def, Pattern, Statement } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
-import { applyAnnotation, takeAnnotation } from "./annotation.ts";
+import { applyAnnotation, splitAnnotation } from "./annotation.ts";
 import type { ResolveContext } from "./context.ts";
-import { quantifyExpr, reportUnusedVariables, resolveDefinition, startBody } from "./definition.ts";
-import { buildSingleBranchMatch, localExpr } from "./lambda.ts";
-import { predefConstructor } from "./lookup.ts";
+import {
+  markSignatureEnd,
+  quantifyExpr,
+  reportUnusedVariables,
+  resolveDefinition,
+} from "./definition.ts";
+import { buildLocalExpr, buildSingleBranchMatch } from "./lambda.ts";
+import { buildPredefConstructor } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
 import { getPatternNames, keepOnlyName } from "./pattern-names.ts";
 import type { ResolverScope } from "./scope.ts";
@@ -33,21 +38,21 @@ export function resolveValueStatement(
 
 function resolveTopLevelDef(context: ResolveContext, def: Def, region: Region): TopLevel {
   const { scope } = context;
-  const written = def.name.text;
-  const name = reserveUniqueName(scope, written);
-  define(scope, written, name);
+  const sourceName = def.name.text;
+  const name = reserveUniqueName(scope, sourceName);
+  define(scope, sourceName, name);
   scope.usedGlobals.clear();
   const { value, broken } = quantifyFreeVariables(scope, () => resolveDefinition(context, def));
   const recursive = scope.usedGlobals.has(name);
-  return { tag: "value", name, written, value, recursive, def: true, region, broken };
+  return { tag: "value", name, written: sourceName, value, recursive, def: true, region, broken };
 }
 
-function define(scope: ResolverScope, written: string, name: string): void {
-  const meaning = { tag: "global", package: scope.package, name, import: undefined } as const;
-  scope.values.set(written, meaning);
+function define(scope: ResolverScope, sourceName: string, name: string): void {
+  const entry = { tag: "global", package: scope.package, name, import: undefined } as const;
+  scope.values.set(sourceName, entry);
 }
 
-/** Quantifies the type variables that nothing inside binds, once around the whole definition. */
+/** Resolves a definition, and adds one quantifier around it for all type variables that nothing inside it binds. */
 function quantifyFreeVariables(
   scope: ResolverScope,
   resolveBody: () => Expr,
@@ -76,11 +81,12 @@ function resolveBinding(
   const { scope } = context;
   const { region } = statement;
   const bound = bindPattern(context, statement);
-  for (const { written, name } of bound) if (written !== undefined) define(scope, written, name);
+  for (const { written: sourceName, name } of bound)
+    if (sourceName !== undefined) define(scope, sourceName, name);
   return bound.map((it) => ({ tag: "value", ...it, recursive: false, def: false, region }));
 }
 
-/** Resolves a top-level binding. A pattern with at most one name gives one value. */
+/** Resolves a top-level binding. A pattern that binds at most one name produces a single top-level value. */
 function bindPattern(
   context: ResolveContext,
   statement: StatementOf<"binding">,
@@ -90,9 +96,9 @@ function bindPattern(
   const [name, ...others] = getPatternNames(pattern);
   if (others.length > 0) return buildProjections(context, statement);
   const bound = quantifyFreeVariables(scope, () => {
-    const { bare, value } = resolveAnnotatedValue(context, statement);
-    if (bare.tag === "name" || bare.tag === "wildcard") return value;
-    return buildProjection(context, bare, value, { region, name });
+    const { bare: barePattern, value } = resolveAnnotatedValue(context, statement);
+    if (barePattern.tag === "name" || barePattern.tag === "wildcard") return value;
+    return buildProjection(context, barePattern, value, { region, name });
   });
   return [
     name === undefined
@@ -107,9 +113,12 @@ function resolveAnnotatedValue(
   { pattern, value }: StatementOf<"binding">,
 ): { readonly bare: Pattern; readonly value: Expr } {
   const { scope } = context;
-  const { bare, annotation } = takeAnnotation(scope, pattern);
-  startBody(scope);
-  return { bare, value: applyAnnotation(context.expression(value), annotation) };
+  const { bare: barePattern, annotation } = splitAnnotation(scope, pattern);
+  markSignatureEnd(scope);
+  return {
+    bare: barePattern,
+    value: applyAnnotation(context.resolveExpression(value), annotation),
+  };
 }
 
 /** Splits a pattern with several names into a hidden value and one projection for each name. */
@@ -119,22 +128,22 @@ function buildProjections(
 ): readonly BoundValue[] {
   const { scope } = context;
   const { region, value, pattern } = statement;
-  const hidden = reserveGeneratedName(scope, "_pattern");
+  const generatedName = reserveGeneratedName(scope, "_pattern");
   const generalized = quantifyFreeVariables(
     scope,
     () => resolveAnnotatedValue(context, statement).value,
   );
-  const owner = { package: scope.package, name: hidden };
-  const scrutinee: Expr = { tag: "global", ...owner, written: hidden, region: value.region };
-  const bare = pattern.tag === "annotated" ? pattern.pattern : pattern;
-  const projected = [...getPatternNames(bare)].map((name): BoundValue => {
-    const projectedPattern = keepOnlyName(bare, name);
+  const owner = { package: scope.package, name: generatedName };
+  const scrutinee: Expr = { tag: "global", ...owner, written: generatedName, region: value.region };
+  const barePattern = pattern.tag === "annotated" ? pattern.pattern : pattern;
+  const projected = [...getPatternNames(barePattern)].map((name): BoundValue => {
+    const projectedPattern = keepOnlyName(barePattern, name);
     const part = quantifyFreeVariables(scope, () =>
       buildProjection(context, projectedPattern, scrutinee, { region, name }),
     );
     return { name: reserveUniqueName(scope, name), written: name, ...part };
   });
-  return [{ name: hidden, written: undefined, ...generalized }, ...projected];
+  return [{ name: generatedName, written: undefined, ...generalized }, ...projected];
 }
 
 function buildProjection(
@@ -147,7 +156,9 @@ function buildProjection(
     const resolved = resolvePattern(scope, pattern);
     const local = name === undefined ? undefined : findLocal(scope, name);
     const body =
-      local === undefined ? predefConstructor("Unit", region) : localExpr(local, local.region);
+      local === undefined
+        ? buildPredefConstructor("Unit", region)
+        : buildLocalExpr(local, local.region);
     return buildSingleBranchMatch(scrutinee, resolved, body, { origin: "bind", region });
   });
 }
@@ -159,15 +170,15 @@ function resolveExternal(
   statement: StatementOf<"external-value">,
 ): TopLevel {
   const { region, typeParameters } = statement;
-  const written = statement.name.text;
+  const sourceName = statement.name.text;
   scope.variableNames.clear();
   const frame = pushFrame(scope, true);
   const repeated = declareVariables(scope, frame, typeParameters ?? []);
   const type = resolveType(scope, statement.type);
   popFrame(scope, frame);
   reportUnusedVariables(scope, statement, frame, repeated);
-  const name = reserveUniqueName(scope, written);
-  define(scope, written, name);
+  const name = reserveUniqueName(scope, sourceName);
+  define(scope, sourceName, name);
   const vars = getBoundVariables(frame);
   const generalized: Type = vars.length === 0 ? type : { tag: "forall", vars, body: type };
   return { tag: "external", name, type: generalized, region };

@@ -1,7 +1,7 @@
 import type { TypeDeclaration } from "../tree/core.ts";
 import { substitute } from "../tree/substitute.ts";
 import type { Type } from "../tree/type.ts";
-import { applyType, argumentsByName } from "../tree/type.ts";
+import { applyType, mapArgumentsByName } from "../tree/type.ts";
 import { freeVariables } from "../tree/type-leaves.ts";
 
 /**
@@ -16,11 +16,14 @@ export function expandAlias(declaration: TypeDeclaration, args: readonly Type[])
   const params = declaration.params.map(({ name }) => name);
   const body = dropTrailingVariables(declaration.body.type, params.slice(args.length));
   if (body === undefined) return undefined;
-  const typeArguments = argumentsByName(declaration.params, args);
+  const typeArguments = mapArgumentsByName(declaration.params, args);
   return applyType(substitute(body, typeArguments), ...args.slice(params.length));
 }
 
-/** Drops trailing arguments that are just these variables. */
+/**
+ * Drops the trailing arguments of a type if they are exactly the given variables. Returns `undefined` if they are not,
+ * or if the rest of the type still mentions one of them.
+ */
 function dropTrailingVariables(type: Type, variables: readonly string[]): Type | undefined {
   let rest = type;
   for (const variable of variables.toReversed()) {

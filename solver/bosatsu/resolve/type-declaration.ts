@@ -11,20 +11,20 @@ import type { ResolveContext } from "./context.ts";
 import type { ResolvedField } from "./field.ts";
 import { resolveField, toDeclaredParameter } from "./field.ts";
 import type { ConstructorScopeEntry, ResolverScope, VariableFrame } from "./scope.ts";
-import { checkWidth, report } from "./scope.ts";
+import { checkArityLimit, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { declareVariables, getParameterNames, popFrame, pushFrame } from "./type-variables.ts";
 
 type DeclarationOutcome = {
   readonly declaration: TypeDeclaration;
-  /** The hidden values of the field defaults. */
+  /** The generated top-level values that hold the fields' defaults. */
   readonly defaults: readonly TopLevel[];
 };
 
 type StatementOf<Tag extends Statement["tag"]> = Extract<Statement, { readonly tag: Tag }>;
 export type TypeStatement = StatementOf<"struct" | "enum" | "alias" | "external-struct">;
 
-/** Resolves the type that a statement declares. It may mention itself, unless it is an alias. */
+/** Resolves the type that a statement declares. The type may refer to itself, unless it is an alias. */
 export function resolveTypeStatement(
   context: ResolveContext,
   statement: TypeStatement,
@@ -38,21 +38,21 @@ export function resolveTypeStatement(
     scope.types.set(name, { ...self, import: undefined });
   }
   const frame = pushFrame(scope, true);
-  const outcome = declare(context, statement, frame);
+  const outcome = resolveDeclarationBody(context, statement, frame);
   popFrame(scope, frame);
   if (previous === undefined) scope.types.delete(statement.name.text);
   else scope.types.set(statement.name.text, previous);
   return outcome;
 }
 
-function declare(
+function resolveDeclarationBody(
   context: ResolveContext,
   statement: TypeStatement,
   frame: VariableFrame,
 ): DeclarationOutcome {
   const { scope } = context;
   const repeated = declareVariables(scope, frame, statement.typeParameters ?? []);
-  if (repeated.length > 0) reportRepeated(scope, statement, repeated);
+  if (repeated.length > 0) reportRepeatedParameters(scope, statement, repeated);
   switch (statement.tag) {
     case "struct":
       return resolveStruct(context, statement, frame);
@@ -68,7 +68,7 @@ function declare(
   }
 }
 
-function reportRepeated(
+function reportRepeatedParameters(
   scope: ResolverScope,
   statement: TypeStatement,
   repeated: readonly string[],
@@ -99,8 +99,8 @@ function collectParameters(
   frame: VariableFrame,
 ): readonly DeclaredParameter[] {
   const listed = new Map((statement.typeParameters ?? []).map((it) => [it.name.text, it] as const));
-  return [...frame.variables.values()].map(({ written, name }) => {
-    const param = listed.get(written);
+  return [...frame.variables.values()].map(({ sourceName, name }) => {
+    const param = listed.get(sourceName);
     return param === undefined
       ? { name, variance: undefined, kind: undefined }
       : toDeclaredParameter(param, name);
@@ -157,7 +157,7 @@ function resolveEnum(
   for (const [index, variant] of variants.entries()) {
     const variableCountBefore = frame.variables.size;
     outcomes.push(resolveVariant(context, statement, variant, index));
-    reportUnscoped(
+    reportUnscopedVariables(
       scope,
       statement,
       variant,
@@ -165,8 +165,8 @@ function resolveEnum(
     );
     if (hasDefaults) declareResolvedVariants(scope, statement, outcomes);
   }
-  for (const [name, entry] of previous) restore(scope, name, entry);
-  reportAmbiguous(scope, statement, frame);
+  for (const [name, entry] of previous) restoreConstructor(scope, name, entry);
+  reportAmbiguousParameters(scope, statement, frame);
   const constructors = addParametersForUntypedFields(frame, outcomes);
   const { declaration } = buildDeclaration(scope, statement, frame, { tag: "data", constructors });
   return { declaration, defaults: outcomes.flatMap(({ defaults }) => defaults) };
@@ -199,7 +199,7 @@ function declareResolvedVariants(
   }
 }
 
-function restore(
+function restoreConstructor(
   scope: ResolverScope,
   name: string,
   previous: ConstructorScopeEntry | undefined,
@@ -209,7 +209,7 @@ function restore(
 }
 
 /** Reports a variant's undeclared type variables, if the enum or any variant has a parameter list. */
-function reportUnscoped(
+function reportUnscopedVariables(
   scope: ResolverScope,
   statement: StatementOf<"enum">,
   variant: Variant,
@@ -228,7 +228,7 @@ function reportUnscoped(
  * Reports an enum with both an unused parameter and an untyped field, since the parameter may have been meant for that
  * field.
  */
-function reportAmbiguous(
+function reportAmbiguousParameters(
   scope: ResolverScope,
   statement: StatementOf<"enum">,
   { variables }: VariableFrame,
@@ -265,7 +265,7 @@ function resolveVariant(
   const { region } = variant;
   const ownParameters = variant.typeParameters ?? [];
   reportDuplicateParameters(scope, statement, variant, ownParameters);
-  checkWidth(scope, "fields", variant.fields.length, region);
+  checkArityLimit(scope, "fields", variant.fields.length, region);
   const frame = pushFrame(scope, false);
   declareVariables(scope, frame, ownParameters);
   const names = getParameterNames(variant.fields);
@@ -310,27 +310,36 @@ function addParametersForUntypedFields(
   frame: VariableFrame,
   outcomes: readonly VariantOutcome[],
 ): readonly ConstructorDeclaration[] {
-  const taken = new Set([
+  const usedNames = new Set([
     ...frame.variables.keys(),
     ...outcomes.flatMap(({ head }) => head.existentials.map(({ name }) => name)),
   ]);
-  const next = (): string => {
-    const name = findAvailableName("", taken);
-    taken.add(name);
+  const reserveNextName = (): string => {
+    const name = findAvailableName("", usedNames);
+    usedNames.add(name);
     return name;
   };
   return outcomes.map(({ head, fields }) => ({
     ...head,
     fields: fields.map((field) => {
       const { name, region } = field;
-      const type = field.type ?? { tag: "variable", name: addImplicitParameter(frame, next()) };
+      const type = field.type ?? {
+        tag: "variable",
+        name: addImplicitParameter(frame, reserveNextName()),
+      };
       return { name, type, default: field.default, region };
     }),
   }));
 }
 
-function addImplicitParameter(frame: VariableFrame, written: string): string {
+function addImplicitParameter(frame: VariableFrame, sourceName: string): string {
   const kind = { tag: "star" } as const;
-  frame.variables.set(written, { written, name: written, kind, loose: false, used: true });
-  return written;
+  frame.variables.set(sourceName, {
+    sourceName,
+    name: sourceName,
+    kind,
+    isFromBody: false,
+    used: true,
+  });
+  return sourceName;
 }

@@ -3,7 +3,7 @@ import type { TypeRef } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, arityMax, functionType, tupleType, unitType } from "../tree/type.ts";
 import type { ResolverScope } from "./scope.ts";
-import { checkWidth, report } from "./scope.ts";
+import { checkArityLimit, report } from "./scope.ts";
 import { findSimilarNames } from "./similar-names.ts";
 import { expandAlias } from "./type-alias.ts";
 import {
@@ -14,7 +14,7 @@ import {
   pushFrame,
 } from "./type-variables.ts";
 
-/** Resolves a written type and expands its aliases. After an error, uses Unit. */
+/** Resolves a type from the syntax tree and expands its aliases. A part that has an error is replaced with Unit. */
 export function resolveType(scope: ResolverScope, ref: TypeRef): Type {
   switch (ref.tag) {
     case "variable":
@@ -53,7 +53,7 @@ function resolveNamedType(
     report(scope, ref.region, {
       code: "UnknownTypeName",
       name: ref.name,
-      later: scope.defined.types.get(ref.name),
+      laterDefinition: scope.defined.types.get(ref.name),
       suggestions: findSimilarNames(ref.name, scope.types.keys()),
     });
     return unitType;
@@ -97,7 +97,7 @@ function resolveFunctionType(scope: ResolverScope, ref: TypeRefOf<"function">): 
 
 function resolveTupleType(scope: ResolverScope, ref: TypeRefOf<"tuple">): Type {
   const items = ref.items.map((item) => resolveType(scope, item));
-  checkWidth(scope, "tuple", items.length, ref.region);
+  checkArityLimit(scope, "tuple", items.length, ref.region);
   return items.length <= arityMax ? tupleType(items) : unitType;
 }
 

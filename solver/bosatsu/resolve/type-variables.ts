@@ -4,13 +4,13 @@ import { star } from "../tree/type.ts";
 import type { ResolverScope, TypeVariable, VariableFrame } from "./scope.ts";
 
 /**
- * Opens a scope of type variables. Type variables need no declaration: if no enclosing parameter list, quantifier or
- * def signature binds one, it belongs to the innermost open frame. That is a def without a type parameter list, or the
- * top-level statement.
+ * Opens a scope (frame) of type variables. Type variables need no declaration: one that no enclosing parameter list,
+ * quantifier or def signature binds is added to the innermost frame that allows implicit variables. Such a frame
+ * belongs to a def without a type parameter list, or to the top-level statement.
  */
 
-export function pushFrame(scope: ResolverScope, open: boolean): VariableFrame {
-  const frame: VariableFrame = { variables: new Map(), open, part: "signature" };
+export function pushFrame(scope: ResolverScope, allowsImplicitVariables: boolean): VariableFrame {
+  const frame: VariableFrame = { variables: new Map(), allowsImplicitVariables, part: "signature" };
   scope.frames.push(frame);
   return frame;
 }
@@ -36,20 +36,20 @@ export function declareVariables(
 /** Looks up a type variable, or declares it in the innermost open frame. */
 export function lookUpTypeVariable(
   scope: ResolverScope,
-  written: string,
+  sourceName: string,
 ): TypeVariable | undefined {
   let crossedOpenFrame = false;
   for (const frame of scope.frames.toReversed()) {
-    const existing = frame.variables.get(written);
-    if (existing !== undefined && !(existing.loose && crossedOpenFrame)) {
+    const existing = frame.variables.get(sourceName);
+    if (existing !== undefined && !(existing.isFromBody && crossedOpenFrame)) {
       existing.used = true;
       return existing;
     }
-    crossedOpenFrame ||= frame.open;
+    crossedOpenFrame ||= frame.allowsImplicitVariables;
   }
-  const owner = scope.frames.findLast(({ open }) => open);
+  const owner = scope.frames.findLast(({ allowsImplicitVariables }) => allowsImplicitVariables);
   if (owner === undefined) return undefined;
-  const added = addVariable(scope, owner, written, star);
+  const added = addVariable(scope, owner, sourceName, star);
   added.used = true;
   return added;
 }
@@ -57,36 +57,36 @@ export function lookUpTypeVariable(
 function addVariable(
   scope: ResolverScope,
   frame: VariableFrame,
-  written: string,
+  sourceName: string,
   kind: Kind,
 ): TypeVariable {
-  const loose = frame.part === "body";
+  const isFromBody = frame.part === "body";
   const variable = {
-    written,
-    name: chooseCoreName(scope, written, loose),
+    sourceName,
+    name: chooseCoreName(scope, sourceName, isFromBody),
     kind,
-    loose,
+    isFromBody,
     used: false,
   };
   scope.variableNames.add(variable.name);
-  frame.variables.set(written, variable);
+  frame.variables.set(sourceName, variable);
   return variable;
 }
 
 /**
- * Chooses a variable's name in the core tree, so that nested quantifiers never bind the same name. A `loose` variable
- * (one first used in a body) is quantified around code that is already resolved, so it must avoid the names in that
- * code too.
+ * Chooses a variable's name in the core tree, so that nested quantifiers never bind the same name. A variable that is
+ * first used in a body (`isFromBody`) is quantified around code that is already resolved, so it must avoid the names
+ * in that code too.
  */
-function chooseCoreName(scope: ResolverScope, written: string, loose: boolean): string {
+function chooseCoreName(scope: ResolverScope, sourceName: string, isFromBody: boolean): string {
   const enclosing = new Set(
     scope.frames.flatMap(({ variables }) => [...variables.values()].map(({ name }) => name)),
   );
-  const clashes = enclosing.has(written) || (loose && scope.variableNames.has(written));
-  if (!clashes) return written;
+  const clashes = enclosing.has(sourceName) || (isFromBody && scope.variableNames.has(sourceName));
+  if (!clashes) return sourceName;
   let count = 1;
-  while (scope.variableNames.has(`${written}$${count}`)) count += 1;
-  return `${written}$${count}`;
+  while (scope.variableNames.has(`${sourceName}$${count}`)) count += 1;
+  return `${sourceName}$${count}`;
 }
 
 /** Returns the variables of a frame, as a quantifier lists them. */

@@ -14,16 +14,17 @@ export type KindedType = {
 };
 
 /**
- * A package that has passed every check. Types are stored in maps keyed by tree node, and contain no unsolved metas. A
- * type variable of a signature appears as a skolem, so that two variables with the same name remain distinct.
+ * A package that has passed every check. Types are stored in maps keyed by tree node, and contain no unsolved metas
+ * (unification variables). A type variable of a signature appears as a skolem (a rigid variable with an id), so that
+ * two variables with the same name remain distinct.
  */
 export type CheckedPackage = {
   readonly resolved: ResolvedPackage;
-  /** By type name. */
+  /** The declared types, keyed by name. */
   readonly types: ReadonlyMap<string, KindedType>;
-  /** By unique top-level name: the generalised type of each value and external. */
+  /** The generalised type of each value and external, keyed by its unique top-level name. */
   readonly valueTypes: ReadonlyMap<string, Type>;
-  /** An expression that is bound to a name has its generalised type. */
+  /** The type of each expression. For an expression that is bound to a name, this is the generalised type. */
   readonly exprTypes: ReadonlyMap<Expr, Type>;
   readonly patternTypes: ReadonlyMap<CorePattern, Type>;
   /** The type of each local, which may be polymorphic. */

@@ -3,8 +3,8 @@ import type { Literal } from "./syntax.ts";
 import type { BoundVariable, Kind, Type, Variance } from "./type.ts";
 
 /**
- * The small language after resolve: every name is known, all sugar is gone. Lists and blocks stay
- * n-ary, so that no pass recurses once per item.
+ * The core language that name resolution produces: every name is resolved and all syntactic sugar is removed. Lists
+ * and blocks stay n-ary, so that no pass recurses once per item.
  */
 
 /** Unique within a package; a rebinding of a name gets a new one. */
@@ -13,7 +13,10 @@ export type LocalId = number;
 /** A local variable at its binding site. Generated names begin with `_`, and lints ignore them. */
 export type Local = { readonly id: LocalId; readonly name: string; readonly region: Region };
 
-/** A top-level value. Rebound top-level names are told apart by resolve: `name` is unique in its package. */
+/**
+ * A reference to a top-level value. `name` is unique in its package, because the resolver renames top-level names that
+ * are rebound.
+ */
 export type GlobalRef = { readonly package: string; readonly name: string };
 
 export type ConstructorRef = { readonly package: string; readonly name: string };
@@ -100,7 +103,10 @@ export type MatchOrigin =
  */
 export type Parameter = { readonly local: Local; readonly type: Type | undefined };
 
-/** `recursive` when a def mentions itself. `def` tells a def from an `=` binding. */
+/**
+ * A binding in a block. `def` is true for a function definition and false for an `=` binding. `recursive` is true if a
+ * def refers to itself.
+ */
 export type Binding = {
   readonly local: Local;
   readonly value: Expr;
@@ -110,7 +116,10 @@ export type Binding = {
   readonly region: Region;
 };
 
-/** A branch whose guard fails is passed over; a `matches` guard binds names for the body too. */
+/**
+ * A branch of a match. It is skipped if its guard fails. The names that a `matches` guard binds are also in scope in
+ * the body.
+ */
 export type CoreBranch = {
   readonly pattern: CorePattern;
   readonly guard: Guard | undefined;
@@ -149,7 +158,7 @@ export type CorePattern =
       readonly local: Local;
       readonly region: Region;
     }
-  /** Each alternative binds the same locals: resolve gives equal names equal ids. */
+  /** Each alternative binds the same locals, because the resolver gives equal names equal ids. */
   | {
       readonly tag: "union";
       readonly alternatives: readonly CorePattern[];
@@ -170,7 +179,7 @@ export type CoreStringPart =
   | { readonly tag: "text"; readonly text: string }
   | { readonly tag: "glob" | "char"; readonly local: Local | undefined; readonly region: Region };
 
-// What a package declares
+// Declarations
 
 /** A field. `default` names the top-level value that the resolver generates from the default expression. */
 export type FieldDeclaration = {
@@ -188,7 +197,10 @@ export type ConstructorDeclaration = {
   /** Position among the type's constructors. */
   readonly index: number;
   readonly fields: readonly FieldDeclaration[];
-  /** The constructor's own variables, hidden in the result type; a kind not written is `undefined`. */
+  /**
+   * The constructor's own type variables, which do not appear in its result type. Their `kind` is `undefined` unless
+   * the source states it.
+   */
   readonly existentials: readonly DeclaredParameter[];
   readonly region: Region;
 };
@@ -227,7 +239,8 @@ export type TopLevel =
       readonly def: boolean;
       readonly region: Region;
       /**
-       * True when a name in it could not be resolved: later phases skip it and what depends on it.
+       * True if a name in the value could not be resolved. Later phases skip the value and everything that depends on
+       * it.
        */
       readonly broken: boolean;
     }
@@ -242,6 +255,7 @@ export type ResolvedImport = {
   readonly package: string;
   readonly name: string;
   readonly local: string;
+  /** True if the name is capitalized, which means that it is a type or a constructor. */
   readonly upper: boolean;
   /** False when nothing in the package mentions it. */
   readonly used: boolean;
@@ -262,7 +276,7 @@ export type ResolvedExport =
       readonly region: Region;
     };
 
-/** A package whose names are known. In every `recursive` top-level value the self call is a `global`. */
+/** A package whose names are resolved. A `recursive` top-level value refers to itself with a `global` expression. */
 export type ResolvedPackage = {
   readonly path: string;
   readonly name: string;
@@ -270,10 +284,10 @@ export type ResolvedPackage = {
   readonly exports: readonly ResolvedExport[];
   /** `undefined` when the source has no `exposes` line, which means the same as an empty one. */
   readonly exposes: { readonly packages: readonly string[]; readonly region: Region } | undefined;
-  /** Where a package-wide problem points: the `package` line. */
+  /** The `package` line, at which problems with the whole package are reported. */
   readonly headerRegion: Region;
   readonly types: readonly TypeDeclaration[];
-  /** Types and values in one order: `types[i]` may mention only what precedes it. */
+  /** The top-level values, in source order. A value, like a type, may mention only the declarations that precede it. */
   readonly values: readonly TopLevel[];
 };
 

@@ -1,6 +1,6 @@
 import type { CoreBranch, Expr, Guard } from "./core.ts";
 
-/** Returns the direct parts of an expression, in the order of the source; guards included. */
+/** Returns the direct children of an expression in source order, including those in guards. */
 export function getChildren(expr: Expr): readonly Expr[] {
   switch (expr.tag) {
     case "local":
@@ -50,7 +50,7 @@ export function listExpressions(root: Expr): readonly Expr[] {
 }
 
 /** Returns an expression without the annotations and quantifiers around it. */
-export function withoutTypes(expr: Expr): Expr {
+export function stripTypeAnnotations(expr: Expr): Expr {
   let inner = expr;
   while (inner.tag === "annotate" || inner.tag === "generic") {
     inner = inner.tag === "annotate" ? inner.value : inner.body;

@@ -2,7 +2,7 @@ import type { Literal } from "./syntax.ts";
 import type { Type } from "./type.ts";
 import { charType, floatType, intType, stringType } from "./type.ts";
 
-export function literalType(literal: Literal): Type {
+export function getLiteralType(literal: Literal): Type {
   switch (literal.tag) {
     case "int":
       return intType;

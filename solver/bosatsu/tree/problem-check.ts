@@ -2,7 +2,7 @@ import type { MatchOrigin } from "./core.ts";
 import type { Region } from "./source.ts";
 import type { Type } from "./type.ts";
 
-/** Problems of totality, recursion, exports and lints. */
+/** Problems with the exhaustiveness of matches, recursion, imports and exports, and lints. */
 export type CheckProblem =
   | TotalityProblem
   | RecursionProblem
@@ -15,17 +15,21 @@ type TotalityProblem =
   | {
       readonly code: "NonTotalMatch";
       readonly origin: MatchOrigin;
-      /** The shortest few of the patterns that are missing. */
+      /** A few of the shortest missing patterns. */
       readonly missing: readonly string[];
       /** True when there are others besides `missing`. */
-      readonly more: boolean;
-      /** True when a guarded branch was passed over, since its guard may fail. */
-      readonly guarded: boolean;
+      readonly hasMoreMissing: boolean;
+      /** True if a guarded branch was not counted, because its guard may fail. */
+      readonly hasGuardedBranch: boolean;
       /** True when the match is too complex to check. `missing` is then `_`. */
       readonly undecided: boolean;
     }
-  /** Two globs side by side: where one ends and the other begins would be arbitrary. */
-  | { readonly code: "InvalidPattern"; readonly of: "list" | "string"; readonly at: Region }
+  /** Two adjacent globs (wildcards for any number of items), so it is ambiguous where the first one ends. */
+  | {
+      readonly code: "InvalidPattern";
+      readonly patternKind: "list" | "string";
+      readonly globRegion: Region;
+    }
   | { readonly code: "MatchesAlwaysTrue" }
   /** `index` counts the branches of the match from 0. */
   | {
@@ -38,7 +42,7 @@ type RecursionProblem =
   | {
       readonly code: "InvalidRecursion";
       readonly def: string;
-      readonly why: InvalidRecursionReason;
+      readonly reason: InvalidRecursionReason;
     }
   | {
       readonly code: "NotEnoughRecurArgs";
@@ -51,7 +55,7 @@ type RecursionProblem =
   | {
       readonly code: "UnexpectedRecur";
       readonly form: RecurForm;
-      readonly why: "outside-def" | "inside-recur" | "second";
+      readonly reason: "outside-def" | "inside-recur" | "second";
     }
   | {
       readonly code: "RecurNotOnArg";
@@ -71,7 +75,7 @@ type RecursionProblem =
   | {
       readonly code: "RecursionNotLexicographic";
       readonly def: string;
-      /** The targets in order, up to the one that decided. */
+      /** The comparison for each recursion target in order, up to and including the first that is not equal. */
       readonly targets: readonly TargetComparison[];
     }
   | { readonly code: "LoopRequiresTailRecursion"; readonly def: string; readonly call: Region }
@@ -87,7 +91,10 @@ export type RecurForm = "recur" | "loop";
  */
 export type InvalidRecursionReason = "no-recur" | "outside-recur" | "as-value" | "nested-def";
 
-/** What a call passes for a target: the same value, a part of it, or something else. */
+/**
+ * How a call's argument compares with a recursion target (a parameter named by `recur` or `loop`): it is the same
+ * value, a part of it, or something else.
+ */
 export type TargetComparison = {
   readonly target: string;
   readonly argument: "equal" | "smaller" | "other";
@@ -99,20 +106,20 @@ type IntRecursionProblem = {
   readonly def: string;
   readonly target: string;
   /** `not-expressible` when the argument uses operations that the prover cannot analyze. */
-  readonly why: "not-expressible" | "not-proved";
+  readonly reason: "not-expressible" | "not-proved";
   /** The arithmetic function in the argument that the prover can analyze only with a literal second argument. */
-  readonly unfollowed: string | undefined;
+  readonly nonlinearOperation: string | undefined;
   /** The argument as a sum, such as `n - 1`, or empty if it cannot be written as one. */
   readonly argument: string;
   /** The last few conditions that hold on the path to the call, such as `n >= 1`. */
-  readonly known: readonly string[];
+  readonly knownFacts: readonly string[];
   /**
    * Values that satisfy every condition on the path to the call but violate `0 <= argument < target`. Empty if none
    * were found.
    */
   readonly counterexample: readonly { readonly name: string; readonly value: string }[];
   /** Which half of `0 <= argument < target` fails in the counterexample. */
-  readonly fails: "negative" | "not-smaller" | undefined;
+  readonly violatedCondition: "negative" | "not-smaller" | undefined;
 };
 
 type ImportExportProblem =
@@ -122,7 +129,7 @@ type ImportExportProblem =
       readonly code: "ExposesMismatch";
       readonly declared: readonly string[];
       readonly required: readonly string[];
-      /** For each missing package the exports that show its types. */
+      /** For each package that `exposes` omits, the exports that mention its types. */
       readonly causes: readonly { readonly package: string; readonly exports: readonly string[] }[];
     }
   | { readonly code: "UnusedImport"; readonly package: string; readonly name: string }
@@ -133,7 +140,7 @@ type NameLint =
   | {
       readonly code: "UnusedLet";
       readonly name: string;
-      readonly what: "binding" | "def" | "parameter" | "pattern";
+      readonly bindingKind: "binding" | "def" | "parameter" | "pattern";
     }
   | {
       readonly code: "ShadowedBindingType";

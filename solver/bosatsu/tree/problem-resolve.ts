@@ -1,12 +1,12 @@
 import type { Region } from "./source.ts";
 
 /** Problems found by name resolution and desugaring. */
-export type ResolveProblem = PackageProblem | NameProblem | DeclarationProblem | FormProblem;
+export type ResolveProblem = PackageProblem | NameProblem | DeclarationProblem | DesugaringProblem;
 
 /** Names that were probably meant, best first. */
 type Suggestions = readonly string[];
 
-/** How packages refer to each other. */
+/** Problems with packages, imports and exports. */
 type PackageProblem =
   | { readonly code: "DuplicatedPackageError"; readonly name: string; readonly firstPath: string }
   | {
@@ -16,7 +16,7 @@ type PackageProblem =
     }
   /** `packages` starts and ends with the package in which the problem is reported. */
   | { readonly code: "CircularDependency"; readonly packages: readonly string[] }
-  /** Nothing was checked here, because of errors elsewhere. */
+  /** This package was not checked, because the imported package `name` has errors. */
   | { readonly code: "ImportHasErrors"; readonly name: string }
   /** The package is nested too deeply for the JavaScript stack. */
   | { readonly code: "NestedTooDeep" }
@@ -27,7 +27,7 @@ type PackageProblem =
       readonly package: string;
       readonly name: string;
       /** True if the package defines it, or has it as an opaque type, but does not export it. */
-      readonly hidden: boolean;
+      readonly isPrivate: boolean;
       readonly suggestions: Suggestions;
       /** The names that the package does export. */
       readonly exported: readonly string[];
@@ -36,29 +36,30 @@ type PackageProblem =
   | {
       readonly code: "UnknownExport";
       readonly name: string;
-      readonly upper: boolean;
-      /** True when the name is only imported: a package exports what it defines. */
+      /** True if the name is capitalized, as the names of types are. */
+      readonly isTypeName: boolean;
+      /** True if the name is only imported. A package can export only its own definitions. */
       readonly imported: boolean;
       readonly suggestions: Suggestions;
     }
   | { readonly code: "DuplicateExposes" };
 
-/** A name that is not in scope. `later` is the location of its later definition in the package. */
+/** A name that is not in scope. `laterDefinition` is the location of a definition further down in the package. */
 type NameProblem =
   | { readonly code: "VarNotInScope"; readonly name: string; readonly suggestions: Suggestions }
   | {
       readonly code: "UsedBeforeDefined";
       readonly name: string;
-      readonly later: Region;
-      /** True inside its own `=` binding, which cannot mention itself. */
-      readonly own: boolean;
+      readonly laterDefinition: Region;
+      /** True if the name is used inside its own `=` binding, which cannot refer to itself. */
+      readonly isSelfReference: boolean;
       /** For mutual recursion, the enclosing definition, on which `name` depends in turn. */
-      readonly circle: string | undefined;
+      readonly mutualCaller: string | undefined;
     }
   | {
       readonly code: "UnknownConstructor";
       readonly name: string;
-      readonly later: Region | undefined;
+      readonly laterDefinition: Region | undefined;
       /** True when there is a type of this name, but its constructors are not visible here. */
       readonly opaque: boolean;
       readonly suggestions: Suggestions;
@@ -66,21 +67,27 @@ type NameProblem =
   | {
       readonly code: "UnknownTypeName";
       readonly name: string;
-      readonly later: Region | undefined;
+      readonly laterDefinition: Region | undefined;
       readonly suggestions: Suggestions;
     };
 
 /** Errors in type declarations and externals. */
 type DeclarationProblem =
-  /** `again` is the later definition; the problem points at the first. */
+  /**
+   * A name that is defined twice. The problem is reported at the first definition, and `duplicateRegion` is the
+   * location of the second.
+   */
   | {
       readonly code: "Duplication";
-      readonly what: "type" | "constructor" | "external" | "field";
+      readonly bindingKind: "type" | "constructor" | "external" | "field";
       readonly name: string;
-      readonly again: Region;
+      readonly duplicateRegion: Region;
     }
   | { readonly code: "ExtDefShadow"; readonly name: string }
-  /** `missing` are used but not listed; with none missing, `repeated` is listed twice. */
+  /**
+   * `missing` lists the type variables that are used but not declared. If it is empty, `repeated` lists those that are
+   * declared twice.
+   */
   | {
       readonly code: "InvalidTypeParameters";
       readonly name: string;
@@ -110,7 +117,7 @@ type DeclarationProblem =
       readonly unused: readonly string[];
       readonly repeated: readonly string[];
     }
-  /** An alias written with fewer arguments than its right side needs to be a type. */
+  /** A type alias that is used with too few arguments to be expanded. */
   | {
       readonly code: "AliasNeedsArguments";
       readonly name: string;
@@ -125,7 +132,7 @@ type DeclarationProblem =
     };
 
 /** Errors in syntactic sugar. */
-type FormProblem =
+type DesugaringProblem =
   | { readonly code: "PatternShadow"; readonly names: readonly string[] }
   | { readonly code: "MatchesPatternBinding"; readonly names: readonly string[] }
   /** `name` is set if the pattern is a bare name. */
@@ -141,7 +148,7 @@ type FormProblem =
       readonly code: "MissingArg";
       readonly constructor: string;
       readonly fields: readonly string[];
-      readonly in: "record" | "pattern";
+      readonly usedIn: "record" | "pattern";
     }
   | {
       readonly code: "UnexpectedField";
@@ -170,7 +177,7 @@ type FormProblem =
   | { readonly code: "InvalidArity"; readonly actual: number; readonly max: number }
   | {
       readonly code: "TooManyConstructorArgs";
-      readonly of: "tuple" | "fields";
+      readonly patternKind: "tuple" | "fields";
       readonly actual: number;
       readonly max: number;
     };

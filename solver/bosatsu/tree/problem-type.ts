@@ -7,21 +7,21 @@ export type ExpectationReason =
   | { readonly from: "annotation" }
   | {
       readonly from: "argument";
-      /** The function's name as written, when it is a name. */
-      readonly of: string | undefined;
+      /** The name of the called function as written, if the callee is a name. */
+      readonly calleeName: string | undefined;
       /** Zero-based. */
       readonly index: number;
       readonly count: number;
       readonly call: Region;
     }
-  /** A part of syntax that is desugared to a call. */
-  | { readonly from: "form"; readonly part: FormPart }
-  /** A branch must have the type expected of its match. `why` is the reason for that type. */
+  /** An argument of a call that desugaring generated. `part` is its role in the original syntax. */
+  | { readonly from: "form"; readonly part: DesugaredPart }
+  /** A branch must have the type that is expected of its match. `matchReason` is the reason for that type. */
   | {
       readonly from: "branch";
       readonly origin: MatchOrigin;
       readonly index: number;
-      readonly why: ExpectationReason;
+      readonly matchReason: ExpectationReason;
     }
   /** The match has no expected type, so a branch must agree with the earlier branches. */
   | { readonly from: "other-branch"; readonly origin: MatchOrigin; readonly index: number }
@@ -47,19 +47,19 @@ export type ExpectationReason =
  * parts of a dict. `source` is the list that a comprehension iterates over, and `element` is the expression computed
  * for each item.
  */
-export type FormPart = "text" | "character" | "key" | "value" | "source" | "element";
+export type DesugaredPart = "text" | "character" | "key" | "value" | "source" | "element";
 
 /** The parts of two types that do not fit, when these are not the whole types. */
-export type TypeDetail = { readonly actual: Type; readonly expected: Type };
+export type MismatchDetail = { readonly actual: Type; readonly expected: Type };
 
 type Mismatch = {
   readonly actual: Type;
   readonly expected: Type;
-  readonly because: ExpectationReason;
-  readonly detail: TypeDetail | undefined;
+  readonly reason: ExpectationReason;
+  readonly detail: MismatchDetail | undefined;
 };
 
-/** Type and kind errors. Their types may contain unsolved metas, which stand for unknown parts. */
+/** Type and kind errors. Their types may contain unsolved metas (unification variables), which stand for unknown parts. */
 export type TypeProblem =
   | (Mismatch & { readonly code: "NotUnifiable" })
   | (Mismatch & {
@@ -72,7 +72,7 @@ export type TypeProblem =
       readonly expected: Type;
       readonly variable: string;
       /** The type that the variable would have to be, if there is a single one. */
-      readonly known: Type | undefined;
+      readonly knownFacts: Type | undefined;
     }
   | (Mismatch & { readonly code: "SubsumptionCheckFailure"; readonly variable: string })
   /** An existential type, from an `exists` or a constructor, would escape its scope. */
@@ -86,7 +86,8 @@ export type TypeProblem =
       readonly code: "ArityMismatch";
       /** What has the wrong arity: a `call`, a `lambda`, or a function `value` that is used as another function type. */
       readonly role: "call" | "lambda" | "value";
-      readonly of: string | undefined;
+      /** The name of the called function, if it has one. */
+      readonly patternKind: string | undefined;
       readonly expected: number;
       readonly actual: number;
     }
@@ -97,8 +98,8 @@ export type TypeProblem =
       readonly actual: number;
     }
   | { readonly code: "ArityTooLarge"; readonly actual: number; readonly max: number }
-  /** A type that contains itself. */
-  | { readonly code: "UnexpectedMeta"; readonly part: Type; readonly whole: Type }
+  /** An infinite type: `innerType` would have to equal `outerType`, which contains it. */
+  | { readonly code: "UnexpectedMeta"; readonly innerType: Type; readonly outerType: Type }
   | { readonly code: "UnionPatternBindMismatch"; readonly names: readonly string[] }
   /** An inferred type comes from a package that this package does not import. */
   | { readonly code: "UnknownDefined"; readonly package: string; readonly name: string }
@@ -118,14 +119,14 @@ export type KindProblem =
       readonly actual: Kind;
       readonly expected: Kind;
     }
-  /** Arguments for a type that takes none, or no more. */
+  /** A type is applied to more arguments than it takes. */
   | { readonly code: "KindCannotTyApply"; readonly fn: Type }
   /** A value's type must have all its arguments. */
   | { readonly code: "KindExpectedType"; readonly type: Type; readonly kind: Kind }
   | {
       readonly code: "KindInferenceError";
       readonly typeName: string;
-      readonly fault: DeclarationError;
+      readonly error: DeclarationError;
     };
 
 export type DeclarationError =

@@ -5,8 +5,8 @@ import type { TypeProblem } from "./problem-type.ts";
 import type { Region } from "./source.ts";
 
 /**
- * An error or lint in the user's program, as data. Its message is in report/. `code` is stable, because cases and
- * stored results refer to it.
+ * An error or lint in the user's program, as data. Its message is formatted in report/. `code` must not change,
+ * because test cases and stored results refer to it.
  */
 export type Problem = ProblemData & {
   readonly path: string;

@@ -2,8 +2,8 @@
 export type Source = { readonly path: string; readonly text: string };
 
 /**
- * Returns the source as the language reads it: without the byte order mark that some editors put first,
- * and with `\n` at each line end. Lines and columns stay what an editor shows.
+ * Normalizes a source for parsing: removes a leading byte order mark, and converts all line endings to LF. Lines and
+ * columns still match what an editor shows.
  */
 export function normalizeSource({ path, text }: Source): Source {
   const withoutBom = text.startsWith("\uFEFF") ? text.slice(1) : text;
@@ -19,7 +19,7 @@ export type Region = { readonly start: number; readonly end: number };
 /** A location that a message can point to: a region of a file. */
 export type SourceLocation = { readonly path: string; readonly region: Region };
 
-/** One-based line and column, for people. */
+/** A one-based line and column, for display. */
 export type Position = { readonly line: number; readonly column: number };
 
 /** Returns the line and column of an offset. A line ends at `\n` only. */

@@ -30,19 +30,19 @@ function substituteInside(type: Quantified, replacements: ReadonlyMap<string, Ty
   const inner = new Map(replacements);
   for (const { name } of type.vars) inner.delete(name);
   const capturable = new Set([...inner.values()].flatMap((it) => [...freeVariables(it)]));
-  const taken = new Set([...capturable, ...freeVariables(type.body)]);
+  const usedNames = new Set([...capturable, ...freeVariables(type.body)]);
   const vars = type.vars.map((bound) => {
     if (!capturable.has(bound.name)) return bound;
-    const name = freshName(bound.name, taken);
-    taken.add(name);
+    const name = freshName(bound.name, usedNames);
+    usedNames.add(name);
     inner.set(bound.name, { tag: "variable", name });
     return { ...bound, name };
   });
   return { tag: type.tag, vars, body: substitute(type.body, inner) };
 }
 
-function freshName(name: string, taken: ReadonlySet<string>): string {
+function freshName(name: string, usedNames: ReadonlySet<string>): string {
   let count = 1;
-  while (taken.has(`${name}$${count}`)) count += 1;
+  while (usedNames.has(`${name}$${count}`)) count += 1;
   return `${name}$${count}`;
 }

@@ -9,34 +9,34 @@ export type SyntaxNode =
 /** Yields every node in the statements, at any depth and in no particular order, without recursion. */
 export function* walkSyntax(statements: readonly Statement[]): Iterable<SyntaxNode> {
   const pending: SyntaxNode[] = statements.flatMap(getStatementChildren);
-  for (let part = pending.pop(); part !== undefined; part = pending.pop()) {
-    yield part;
-    pending.push(...getChildNodes(part));
+  for (let syntaxNode = pending.pop(); syntaxNode !== undefined; syntaxNode = pending.pop()) {
+    yield syntaxNode;
+    pending.push(...getChildNodes(syntaxNode));
   }
 }
 
-function getChildNodes(part: SyntaxNode): readonly SyntaxNode[] {
-  switch (part.tag) {
+function getChildNodes(syntaxNode: SyntaxNode): readonly SyntaxNode[] {
+  switch (syntaxNode.tag) {
     case "expression":
-      return getExpressionChildren(part.node);
+      return getExpressionChildren(syntaxNode.node);
     case "pattern":
-      return getPatternChildren(part.node);
+      return getPatternChildren(syntaxNode.node);
     case "type":
-      return getTypeChildren(part.node);
+      return getTypeChildren(syntaxNode.node);
   }
 }
 
 type ExpressionOf<Tag extends Expression["tag"]> = Extract<Expression, { readonly tag: Tag }>;
 
-function expressions(nodes: readonly (Expression | undefined)[]): readonly SyntaxNode[] {
+function toExpressionNodes(nodes: readonly (Expression | undefined)[]): readonly SyntaxNode[] {
   return nodes.flatMap((node) => (node === undefined ? [] : [{ tag: "expression", node }]));
 }
 
-function patterns(nodes: readonly Pattern[]): readonly SyntaxNode[] {
+function toPatternNodes(nodes: readonly Pattern[]): readonly SyntaxNode[] {
   return nodes.map((node) => ({ tag: "pattern", node }));
 }
 
-function types(nodes: readonly (TypeRef | undefined)[]): readonly SyntaxNode[] {
+function toTypeNodes(nodes: readonly (TypeRef | undefined)[]): readonly SyntaxNode[] {
   return nodes.flatMap((node) => (node === undefined ? [] : [{ tag: "type", node }]));
 }
 
@@ -51,14 +51,14 @@ function getStatementChildren(statement: Statement): readonly SyntaxNode[] {
       return statement.variants.flatMap((it) => it.fields.flatMap(getFieldChildren));
     case "alias":
     case "external-value":
-      return types([statement.type]);
+      return toTypeNodes([statement.type]);
     case "external-struct":
       return [];
   }
 }
 
 function getFieldChildren(field: Field): readonly SyntaxNode[] {
-  return [...types([field.type]), ...expressions([field.default])];
+  return [...toTypeNodes([field.type]), ...toExpressionNodes([field.default])];
 }
 
 function getTypeChildren(node: TypeRef): readonly SyntaxNode[] {
@@ -67,14 +67,14 @@ function getTypeChildren(node: TypeRef): readonly SyntaxNode[] {
     case "constant":
       return [];
     case "apply":
-      return types([node.fn, ...node.args]);
+      return toTypeNodes([node.fn, ...node.args]);
     case "function":
-      return types([...node.params, node.result]);
+      return toTypeNodes([...node.params, node.result]);
     case "tuple":
-      return types(node.items);
+      return toTypeNodes(node.items);
     case "forall":
     case "exists":
-      return types([node.body]);
+      return toTypeNodes([node.body]);
   }
 }
 
@@ -82,10 +82,10 @@ type Definition = BlockStatement | Extract<Statement, { readonly tag: "binding" 
 
 function getDefinitionChildren(statement: Definition): readonly SyntaxNode[] {
   if (statement.tag !== "def") {
-    return [...patterns([statement.pattern]), ...expressions([statement.value])];
+    return [...toPatternNodes([statement.pattern]), ...toExpressionNodes([statement.value])];
   }
   const { groups, result, body } = statement.def;
-  return [...patterns(groups.flat()), ...types([result]), ...expressions([body])];
+  return [...toPatternNodes(groups.flat()), ...toTypeNodes([result]), ...toExpressionNodes([body])];
 }
 
 function getExpressionChildren(node: Expression): readonly SyntaxNode[] {
@@ -95,19 +95,19 @@ function getExpressionChildren(node: Expression): readonly SyntaxNode[] {
     case "literal":
       return [];
     case "interpolation":
-      return expressions(node.parts.map((it) => (it.tag === "text" ? undefined : it.value)));
+      return toExpressionNodes(node.parts.map((it) => (it.tag === "text" ? undefined : it.value)));
     case "apply":
-      return expressions([node.fn, ...node.args]);
+      return toExpressionNodes([node.fn, ...node.args]);
     case "lambda":
-      return [...patterns(node.params), ...expressions([node.body])];
+      return [...toPatternNodes(node.params), ...toExpressionNodes([node.body])];
     case "tuple":
-      return expressions(node.items);
+      return toExpressionNodes(node.items);
     case "list":
-      return expressions(node.items.map(({ value }) => value));
+      return toExpressionNodes(node.items.map(({ value }) => value));
     case "dict":
-      return expressions(node.entries.flatMap(({ key, value }) => [key, value]));
+      return toExpressionNodes(node.entries.flatMap(({ key, value }) => [key, value]));
     case "record":
-      return expressions([...node.fields.map(({ value }) => value), node.base]);
+      return toExpressionNodes([...node.fields.map(({ value }) => value), node.base]);
     default:
       return getControlChildren(node);
   }
@@ -128,35 +128,38 @@ function getControlChildren(node: Control): readonly SyntaxNode[] {
   switch (node.tag) {
     case "list-comprehension":
       return [
-        ...patterns([node.pattern]),
-        ...expressions([node.element, node.source, node.condition]),
+        ...toPatternNodes([node.pattern]),
+        ...toExpressionNodes([node.element, node.source, node.condition]),
       ];
     case "dict-comprehension":
       return [
-        ...patterns([node.pattern]),
-        ...expressions([node.key, node.value, node.source, node.condition]),
+        ...toPatternNodes([node.pattern]),
+        ...toExpressionNodes([node.key, node.value, node.source, node.condition]),
       ];
     case "if":
-      return expressions([
+      return toExpressionNodes([
         ...node.branches.flatMap(({ condition, body }) => [condition, body]),
         node.otherwise,
       ]);
     case "ternary":
-      return expressions([node.condition, node.then, node.otherwise]);
+      return toExpressionNodes([node.condition, node.then, node.otherwise]);
     case "match":
       return [
-        ...patterns(node.branches.map(({ pattern }) => pattern)),
-        ...expressions([
+        ...toPatternNodes(node.branches.map(({ pattern }) => pattern)),
+        ...toExpressionNodes([
           node.scrutinee,
           ...node.branches.flatMap(({ guard, body }) => [guard, body]),
         ]),
       ];
     case "matches":
-      return [...patterns([node.pattern]), ...expressions([node.value, node.guard])];
+      return [...toPatternNodes([node.pattern]), ...toExpressionNodes([node.value, node.guard])];
     case "annotated":
-      return [...expressions([node.value]), ...types([node.type])];
+      return [...toExpressionNodes([node.value]), ...toTypeNodes([node.type])];
     case "block":
-      return [...node.statements.flatMap(getDefinitionChildren), ...expressions([node.result])];
+      return [
+        ...node.statements.flatMap(getDefinitionChildren),
+        ...toExpressionNodes([node.result]),
+      ];
   }
 }
 
@@ -168,20 +171,20 @@ function getPatternChildren(node: Pattern): readonly SyntaxNode[] {
     case "string":
       return [];
     case "tuple":
-      return patterns(node.items);
+      return toPatternNodes(node.items);
     case "constructor": {
       const { args } = node;
-      return patterns(
+      return toPatternNodes(
         args.style === "positional" ? args.items : args.fields.map(({ pattern }) => pattern),
       );
     }
     case "list":
-      return patterns(node.items.flatMap((it) => (it.tag === "item" ? [it.pattern] : [])));
+      return toPatternNodes(node.items.flatMap((it) => (it.tag === "item" ? [it.pattern] : [])));
     case "as":
-      return patterns([node.pattern]);
+      return toPatternNodes([node.pattern]);
     case "annotated":
-      return [...patterns([node.pattern]), ...types([node.type])];
+      return [...toPatternNodes([node.pattern]), ...toTypeNodes([node.type])];
     case "union":
-      return patterns(node.alternatives);
+      return toPatternNodes(node.alternatives);
   }
 }

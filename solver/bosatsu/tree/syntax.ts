@@ -1,7 +1,7 @@
 import type { Region } from "./source.ts";
 import type { Kind, Variance } from "./type.ts";
 
-/** The tree as written: nothing resolved, nothing desugared. Every node has its region. */
+/** A name in the syntax tree, which is the source as parsed, before resolution and desugaring. Every node has a region. */
 
 export type Name = { readonly text: string; readonly region: Region };
 
@@ -14,7 +14,10 @@ export type Literal =
 
 // Kinds and types
 
-/** `a`, `a: +*`, `f: * -> *`. Variance and kind are absent where the source says nothing. */
+/**
+ * A type parameter, such as `a`, `a: +*` or `f: * -> *`. The variance and kind are `undefined` unless the source
+ * states them.
+ */
 export type TypeParameter = {
   readonly name: Name;
   readonly variance: Variance | undefined;
@@ -36,7 +39,7 @@ export type TypeRef =
       readonly result: TypeRef;
       readonly region: Region;
     }
-  /** Zero items is Unit. */
+  /** A tuple with no items is the Unit type. */
   | { readonly tag: "tuple"; readonly items: readonly TypeRef[]; readonly region: Region }
   | {
       readonly tag: "forall" | "exists";
@@ -51,7 +54,10 @@ export type Pattern =
   | { readonly tag: "wildcard"; readonly region: Region }
   | { readonly tag: "name"; readonly name: string; readonly region: Region }
   | { readonly tag: "literal"; readonly literal: Literal; readonly region: Region }
-  /** Zero items is Unit; one item is `(p,)`. Plain grouping leaves no node. */
+  /**
+   * A tuple with no items is the Unit pattern, and one with a single item is written `(p,)`. Parentheses that only
+   * group leave no node.
+   */
   | { readonly tag: "tuple"; readonly items: readonly Pattern[]; readonly region: Region }
   | {
       readonly tag: "constructor";
@@ -60,7 +66,7 @@ export type Pattern =
       readonly region: Region;
     }
   | { readonly tag: "list"; readonly items: readonly ListPatternItem[]; readonly region: Region }
-  /** At least one part is not text; a string pattern of text alone is a literal. */
+  /** A string pattern with at least one part that is not text. One that consists only of text is a literal instead. */
   | {
       readonly tag: "string";
       readonly parts: readonly StringPatternPart[];
@@ -87,7 +93,7 @@ export type PatternArguments =
       readonly rest: boolean;
     };
 
-/** A glob without a name is `*_`. */
+/** An item of a list pattern. A glob, `*rest`, matches any number of items; without a name it is written `*_`. */
 export type ListPatternItem =
   | { readonly tag: "item"; readonly pattern: Pattern }
   | { readonly tag: "glob"; readonly name: Name | undefined; readonly region: Region };
@@ -125,7 +131,7 @@ export type Expression =
       readonly body: Expression;
       readonly region: Region;
     }
-  /** Zero items is Unit. */
+  /** A tuple with no items is the Unit value. */
   | { readonly tag: "tuple"; readonly items: readonly Expression[]; readonly region: Region }
   | { readonly tag: "list"; readonly items: readonly ListItem[]; readonly region: Region }
   | {
@@ -236,7 +242,10 @@ export type BlockStatement =
     }
   | { readonly tag: "def"; readonly def: Def };
 
-/** `def name[tps](p1)(p2) -> R: body`. A group `()` is one parameter, the unit pattern. */
+/**
+ * A function definition: `def name[typeParameters](group1)(group2) -> Result: body`. An empty group `()` counts as one
+ * parameter, the unit pattern.
+ */
 export type Def = {
   readonly name: Name;
   readonly typeParameters: readonly TypeParameter[] | undefined;
@@ -307,7 +316,10 @@ export type Statement =
       readonly region: Region;
     };
 
-/** `x as y`; `local` equals `name` when there is no `as`. `upper` for types and constructors. */
+/**
+ * An imported name, `x` or `x as y`. `local` equals `name` if there is no `as`. `upper` is true for a capitalized
+ * name, which is a type or a constructor.
+ */
 export type ImportItem = { readonly name: Name; readonly local: Name; readonly upper: boolean };
 
 export type Import = {
@@ -324,13 +336,13 @@ export type ExportItem =
 
 export type Exposes = { readonly packages: readonly Name[]; readonly region: Region };
 
-/** One file. */
+/** The syntax tree of one package, which is one file. */
 export type PackageSyntax = {
   readonly path: string;
   readonly name: Name;
   readonly imports: readonly Import[];
   readonly exports: { readonly items: readonly ExportItem[]; readonly region: Region } | undefined;
-  /** More than one is a problem that resolve reports. */
+  /** The `exposes` lines. The resolver reports a problem if there is more than one. */
   readonly exposes: readonly Exposes[];
   readonly statements: readonly Statement[];
 };

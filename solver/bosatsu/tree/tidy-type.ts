@@ -2,11 +2,11 @@ import type { Quantified, Type } from "./type.ts";
 import { freeVariables } from "./type-leaves.ts";
 
 /**
- * Prepares a type for display: orders bound variables by first use, drops unused ones, and gives them
- * short names outside `taken`. `forall b$7, $9. ($9, b$7) -> $9` becomes `forall a, b. (a, b) -> a`.
+ * Prepares a type for display: orders bound variables by first use, drops unused ones, and gives them short names that
+ * are not in `usedNames`. `forall b$7, $9. ($9, b$7) -> $9` becomes `forall a, b. (a, b) -> a`.
  */
-export function tidyType(type: Type, taken: ReadonlySet<string> = new Set()): Type {
-  return tidy(type, { names: new Map(), taken });
+export function tidyType(type: Type, usedNames: ReadonlySet<string> = new Set()): Type {
+  return tidy(type, { names: new Map(), usedNames });
 }
 
 /** Returns the source name of a variable, without the suffix that distinguishes renamed variables. */
@@ -16,12 +16,12 @@ export function stripRenameSuffix(name: string): string {
 }
 
 /** Returns `preferred` if it is non-empty and free, and otherwise the first free letter. */
-export function findAvailableName(preferred: string, taken: ReadonlySet<string>): string {
-  if (preferred !== "" && !taken.has(preferred)) return preferred;
+export function findAvailableName(preferred: string, usedNames: ReadonlySet<string>): string {
+  if (preferred !== "" && !usedNames.has(preferred)) return preferred;
   for (let round = 0; ; round += 1) {
     for (const letter of "abcdefghijklmnopqrstuvwxyz") {
       const name = round === 0 ? letter : `${letter}${round}`;
-      if (!taken.has(name)) return name;
+      if (!usedNames.has(name)) return name;
     }
   }
 }
@@ -29,7 +29,7 @@ export function findAvailableName(preferred: string, taken: ReadonlySet<string>)
 /** The display name of each enclosing bound variable, and the names already in use. */
 type Naming = {
   readonly names: ReadonlyMap<string, string>;
-  readonly taken: ReadonlySet<string>;
+  readonly usedNames: ReadonlySet<string>;
 };
 
 function tidy(type: Type, naming: Naming): Type {
@@ -52,17 +52,17 @@ function tidy(type: Type, naming: Naming): Type {
 function tidyQuantified({ tag, vars, body }: Quantified, naming: Naming): Type {
   const used = [...freeVariables(body)].flatMap((free) => vars.filter(({ name }) => name === free));
   const names = new Map(naming.names);
-  const taken = new Set(naming.taken);
+  const usedNames = new Set(naming.usedNames);
   // Names from the source take priority over generated ones.
   for (const named of [true, false]) {
     for (const { name } of used) {
       if ((stripRenameSuffix(name) !== "") !== named) continue;
-      const chosen = findAvailableName(stripRenameSuffix(name), taken);
+      const chosen = findAvailableName(stripRenameSuffix(name), usedNames);
       names.set(name, chosen);
-      taken.add(chosen);
+      usedNames.add(chosen);
     }
   }
-  const tidied = tidy(body, { names, taken });
+  const tidied = tidy(body, { names, usedNames });
   if (used.length === 0) return tidied;
   return {
     tag,

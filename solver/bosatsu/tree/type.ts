@@ -1,7 +1,13 @@
-/** Variance of a type parameter; `phantom` is unused, below both `co` and `contra`. */
+/**
+ * The variance of a type parameter. `phantom` means that the parameter is unused, so it is compatible with both `co`
+ * and `contra`.
+ */
 export type Variance = "phantom" | "co" | "contra" | "invariant";
 
-/** `*`, or an arrow whose argument carries its variance. */
+/**
+ * A kind: either `*`, the kind of value types, or the arrow kind of a type constructor, with the variance of its
+ * argument.
+ */
 export type Kind =
   | { readonly tag: "star" }
   | {
@@ -14,15 +20,16 @@ export type Kind =
 export type BoundVariable = { readonly name: string; readonly kind: Kind };
 
 /**
- * Types of any rank. A function `(a, b) -> c` is `apply(apply(apply(Fn2, a), b), c)`, with `Fn2` a
- * constant of `Bosatsu/Predef`. *Rho* has no outer `forall`; *tau* has no quantifier at all.
+ * A type of any rank. A function `(a, b) -> c` is `apply(apply(apply(Fn2, a), b), c)`, where `Fn2` is a constant of
+ * `Bosatsu/Predef`. As in the literature, a "rho" type has no outer `forall`, and a "tau" type has no quantifier at
+ * all.
  */
 export type Type =
   | { readonly tag: "forall"; readonly vars: readonly BoundVariable[]; readonly body: Type }
   | { readonly tag: "exists"; readonly vars: readonly BoundVariable[]; readonly body: Type }
   | { readonly tag: "apply"; readonly fn: Type; readonly argument: Type }
   | { readonly tag: "constant"; readonly package: string; readonly name: string }
-  /** Bound by a `forall`, an `exists`, a `generic` node of core or a type declaration. */
+  /** A variable that is bound by a `forall`, an `exists`, a `generic` node of the core tree, or a type declaration. */
   | { readonly tag: "variable"; readonly name: string }
   | {
       readonly tag: "skolem";
@@ -44,6 +51,7 @@ export type Meta = {
   solution: Type | undefined;
 };
 
+/** The name of the standard library package that every package imports implicitly. */
 export const predef = "Bosatsu/Predef";
 
 /** The maximum number of function parameters, constructor fields or tuple items. */
@@ -77,7 +85,7 @@ export const floatType: Type = constant("Float64");
 
 export type Quantified = Extract<Type, { readonly vars: readonly BoundVariable[] }>;
 
-/** Returns the type without solved metas at its root. */
+/** Follows solved metas at the root of a type, and returns the first type that is not one. */
 export function prune(type: Type): Type {
   let pruned = type;
   while (pruned.tag === "meta" && pruned.meta.solution !== undefined) pruned = pruned.meta.solution;
@@ -101,12 +109,12 @@ export type FunctionParts = { readonly params: readonly Type[]; readonly result:
 export function asFunction(type: Type): FunctionParts | undefined {
   const { head, args } = unapply(type);
   const result = args.at(-1);
-  if (result === undefined || functionArity(head) !== args.length - 1) return undefined;
+  if (result === undefined || getFunctionArity(head) !== args.length - 1) return undefined;
   return { params: args.slice(0, -1), result };
 }
 
 /** Returns the number of parameters when the type is one of the constants `Fn1`, `Fn2`, ... */
-export function functionArity(type: Type): number | undefined {
+export function getFunctionArity(type: Type): number | undefined {
   if (type.tag !== "constant" || type.package !== predef) return undefined;
   const digits = /^Fn(\d+)$/.exec(type.name)?.[1];
   return digits === undefined ? undefined : Number(digits);
@@ -119,19 +127,19 @@ export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[],
   return { tag, vars, body };
 }
 
-type Qualified = { readonly package: string; readonly name: string };
+type QualifiedName = { readonly package: string; readonly name: string };
 
 /** Returns whether two types, constructors or values have the same package and name. */
-export function sameName(one: Qualified, other: Qualified): boolean {
+export function isSameQualifiedName(one: QualifiedName, other: QualifiedName): boolean {
   return one.package === other.package && one.name === other.name;
 }
 
 export function isSameConstant(one: Type, other: Type): boolean {
-  return one.tag === "constant" && other.tag === "constant" && sameName(one, other);
+  return one.tag === "constant" && other.tag === "constant" && isSameQualifiedName(one, other);
 }
 
 /** Maps type parameter names to their arguments. Parameters without an argument are omitted. */
-export function argumentsByName(
+export function mapArgumentsByName(
   params: readonly { readonly name: string }[],
   args: readonly Type[],
 ): ReadonlyMap<string, Type> {

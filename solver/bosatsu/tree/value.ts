@@ -1,7 +1,7 @@
 import type { SourceLocation } from "./source.ts";
 
 /**
- * What evaluation yields. Which shape a value has follows from its static type:
+ * A runtime value. Its JavaScript representation depends on its static type:
  *
  * | type | shape |
  * |---|---|
@@ -15,22 +15,25 @@ import type { SourceLocation } from "./source.ts";
  */
 export type Value = number | bigint | string | boolean | Data | Fn | Opaque;
 
-/** Element 0 is the constructor's index in its type, the rest are its fields. Never mutated. */
+/**
+ * A value of a struct or enum. Element 0 is the constructor's index in its type, and the rest are its fields. It is
+ * never mutated.
+ */
 export type Data = readonly [number, ...Value[]];
 
 export type Fn = (...args: Value[]) => Value;
 
-/** A host's own object, such as a cell or an IO action. */
+/** An object that belongs to the host program, such as a cell or an IO action. */
 export type Opaque = { readonly opaque: string };
 
 /**
- * The native implementation of an `external`. A `located` one receives the source position of each use.
- * A `resumable` one calls back into the program by yielding each call, so that such calls can nest
- * beyond JavaScript's stack.
+ * The native implementation of an `external` declaration. A `plain` one is just a value. A `located` one is a function
+ * that creates the value from the source location of each use. A `resumable` one calls back into the program by
+ * yielding each call, so that such calls can nest deeper than the JavaScript stack allows.
  */
 export type External =
   | { readonly tag: "plain"; readonly value: Value }
-  | { readonly tag: "located"; readonly at: (location: SourceLocation) => Value }
+  | { readonly tag: "located"; readonly createValue: (location: SourceLocation) => Value }
   | { readonly tag: "resumable"; readonly start: Resumable };
 
 export type Resumable = (...args: Value[]) => Resumption;

@@ -1,5 +1,5 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
-import { valueToJson } from "../../bosatsu/evaluate/value-json.ts";
+import { valueToJson } from "../../bosatsu/evaluate/value-to-json.ts";
 import type { ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
@@ -15,16 +15,19 @@ import { createSourceError } from "../../program/input-error.ts";
 import { type ResultJson, toResultJson } from "../../program/result-json.ts";
 import { createShapeInterner } from "./shape-id.ts";
 
-/** A cell of the program. Each distinct value that it holds is interned as a number. */
+/**
+ * A cell (a shared mutable variable) of the program. Each distinct value that it holds is interned and gets an integer
+ * id.
+ */
 export type SharedCell = {
   readonly cell: Cell;
   readonly name: string;
   readonly valueType: Type;
   readonly exported: ExportedValue;
-  /** Returns the number of a value. Values with equal JSON get the same number. */
+  /** Returns the id of a value. Values with equal JSON get the same id. */
   readonly intern: (value: Value) => number;
-  readonly valueOf: (number: number) => Value;
-  readonly toJson: (number: number) => ResultJson;
+  readonly valueOf: (valueId: number) => Value;
+  readonly toJson: (valueId: number) => ResultJson;
 };
 
 /** Returns the cells that are top-level values, exported or not, in the order of their definitions. */
@@ -50,19 +53,19 @@ export function findCells(
   return cells;
 }
 
-function findTopLevelCells(checked: CheckedPackage): readonly ExportedValue[] {
-  return checked.resolved.values.flatMap(({ tag, name }) => {
-    const type = checked.valueTypes.get(name);
+function findTopLevelCells(checkedPackage: CheckedPackage): readonly ExportedValue[] {
+  return checkedPackage.resolved.values.flatMap(({ tag, name }) => {
+    const type = checkedPackage.valueTypes.get(name);
     if (tag !== "value" || type === undefined) return [];
     const [valueType] = getTypeArguments(type, ioPackage, "Cell") ?? [];
     if (valueType === undefined || !isClosed(valueType)) return [];
     return [
       {
-        package: checked,
+        package: checkedPackage,
         name,
         global: name,
         type,
-        location: getDefinitionLocation(checked, name),
+        location: getDefinitionLocation(checkedPackage, name),
       },
     ];
   });
@@ -71,14 +74,14 @@ function findTopLevelCells(checked: CheckedPackage): readonly ExportedValue[] {
 function createSharedCell(cell: Cell, exported: ExportedValue, types: ValueTypes): SharedCell {
   const [valueType] = getTypeArguments(exported.type, ioPackage, "Cell") ?? [];
   if (valueType === undefined) throw new TypeError(`${exported.name} has no type of a cell`);
-  const numbers = new Map<string, number>();
+  const idsByJson = new Map<string, number>();
   // Encoding a value as JSON costs more than most steps, so look it up by its structure first.
   const getShapeId = createShapeInterner();
-  const numbersByShape = new Map<number, number>();
+  const idsByShape = new Map<number, number>();
   const values: Value[] = [];
-  const getValue = (number: number): Value => {
-    const value = values[number];
-    if (value === undefined) throw new Error(`the cell "${cell.name}" never held a ${number}`);
+  const getValue = (valueId: number): Value => {
+    const value = values[valueId];
+    if (value === undefined) throw new Error(`the cell "${cell.name}" never held a ${valueId}`);
     return value;
   };
   return {
@@ -89,8 +92,8 @@ function createSharedCell(cell: Cell, exported: ExportedValue, types: ValueTypes
     valueOf: getValue,
     intern: (value) => {
       const shapeId = getShapeId(value);
-      const cachedNumber = shapeId === undefined ? undefined : numbersByShape.get(shapeId);
-      if (cachedNumber !== undefined) return cachedNumber;
+      const cachedId = shapeId === undefined ? undefined : idsByShape.get(shapeId);
+      if (cachedId !== undefined) return cachedId;
       const json = valueToJson(value, valueType, types);
       if (!json.ok) {
         throw createSourceError(
@@ -98,14 +101,14 @@ function createSharedCell(cell: Cell, exported: ExportedValue, types: ValueTypes
           `Two states cannot be compared: ${json.error.message}, which the cell "${cell.name}" holds.`,
         );
       }
-      const number = numbers.get(json.value) ?? values.length;
-      if (number === values.length) {
-        numbers.set(json.value, number);
+      const valueId = idsByJson.get(json.value) ?? values.length;
+      if (valueId === values.length) {
+        idsByJson.set(json.value, valueId);
         values.push(value);
       }
-      if (shapeId !== undefined) numbersByShape.set(shapeId, number);
-      return number;
+      if (shapeId !== undefined) idsByShape.set(shapeId, valueId);
+      return valueId;
     },
-    toJson: (number) => toResultJson(getValue(number), valueType, types),
+    toJson: (valueId) => toResultJson(getValue(valueId), valueType, types),
   };
 }

@@ -9,17 +9,18 @@ import {
   unsetEntry,
 } from "../../orders/trie.ts";
 
-/** Reports an access to a cell, with the interned number of the value. */
+/** Reports an access to a cell. `value` is the interned id of the value that was read or written. */
 export type AccessListener = (cell: number, access: "read" | "write", value: number) => void;
 
-/** Runs the atomic action numbered `action`: changes `cells` and returns a number. */
+/** Runs the atomic action whose id is `action`. It updates `cells` in place and returns an integer result. */
 type ActionRunner = (action: number, cells: Int32Array, onAccess: AccessListener) => number;
 
 /**
  * Memoizes `run` by the action and the values that it reads, which are its only inputs. Marks in `touched` every cell
  * that a run reads or writes.
  *
- * The memo is a trie of integers, since millions of small objects would cost more than running again.
+ * The cache is a trie of integers, because allocating millions of small objects would cost more than running the
+ * actions again.
  */
 export function memoizeAction(
   run: ActionRunner,
@@ -30,12 +31,15 @@ export function memoizeAction(
    * that offset.
    */
   const trie = createTrie();
-  /** An outcome is the result, the number of writes, then the cell and value of each write. */
+  /** Each outcome is stored as the result, the number of writes, and then the cell and the value of each write. */
   const outcomes = createIntList();
   // Offset 0 stays unused, since ~0 is `unsetEntry`.
   appendInt(outcomes, 0);
 
-  /** For each cell, the offset of the last outcome whose run touched it, and of the last one whose run wrote it. */
+  /**
+   * For each cell, these hold the offset of the last outcome that touched the cell, and of the last outcome that wrote
+   * it.
+   */
   const lastTouchedBy = new Int32Array(touched.length);
   const lastWrittenBy = new Int32Array(touched.length);
 
@@ -69,17 +73,17 @@ export function memoizeAction(
   return (action, cells) => {
     let node = getOrAddChild(trie, trieRoot, action);
     for (let cell = getEntry(trie, node); cell !== unsetEntry; cell = getEntry(trie, node)) {
-      if (cell < 0) return replay(outcomes.values, ~cell, cells);
+      if (cell < 0) return applyOutcome(outcomes.values, ~cell, cells);
       node = getOrAddChild(trie, node, getInt(cells, cell));
     }
     return runAndRecord(action, cells);
   };
 }
 
-function replay(outcomes: Int32Array, offset: number, cells: Int32Array): number {
+function applyOutcome(outcomes: Int32Array, offset: number, cells: Int32Array): number {
   const end = offset + 2 + 2 * getInt(outcomes, offset + 1);
-  for (let write = offset + 2; write < end; write += 2) {
-    cells[getInt(outcomes, write)] = getInt(outcomes, write + 1);
+  for (let writeOffset = offset + 2; writeOffset < end; writeOffset += 2) {
+    cells[getInt(outcomes, writeOffset)] = getInt(outcomes, writeOffset + 1);
   }
   return getInt(outcomes, offset);
 }

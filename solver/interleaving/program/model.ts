@@ -1,7 +1,7 @@
 import type { Json } from "@receipts/formats/json/canonical-json.ts";
 import { decodeScenario, type Scenario } from "@receipts/formats/solver/scenario.ts";
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
-import type { MeterOptions } from "../../bosatsu/evaluate/meter.ts";
+import type { MeterOptions } from "../../bosatsu/evaluate/step-meter.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { createValueTypes, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
@@ -11,31 +11,32 @@ import { findHandlers, type Handler } from "../../program/handlers.ts";
 import { createPointerError, InputError } from "../../program/input-error.ts";
 import { type ResultJson, toResultJson } from "../../program/result-json.ts";
 import { findCells, type SharedCell } from "./cells.ts";
-import { createMentionTest } from "./mentions.ts";
+import { createReferencePredicate } from "./global-references.ts";
 import { findProperties, type ModelProperty } from "./properties.ts";
-import { createProgramStepper, type ProgramStepper } from "./unfold.ts";
+import { createProgramStepper, type ProgramStepper } from "./stepper.ts";
 
 /** A program and a scenario, ready to be explored. */
 export type InterleavingModel = {
   readonly operations: readonly ModelOperation[];
   readonly cells: readonly SharedCell[];
-  /** For each cell, the interned number of its initial value. */
+  /** For each cell, the interned id of its initial value. */
   readonly initial: Int32Array;
   readonly properties: readonly ModelProperty[];
-  readonly unfolding: ProgramStepper;
-  /** Whether some operation may have to wait for another. */
-  readonly mayWait: boolean;
+  readonly stepper: ProgramStepper;
+  /** Whether some operation may block until another one changes a cell. */
+  readonly canBlock: boolean;
 };
 
 type ModelOperation = {
   readonly id: string;
   readonly handler: string;
   readonly input: ResultJson;
-  /** The symmetry class, which equal operations share. */
+  /** The index of the operation's symmetry class. Operations with the same handler and input share a class. */
   readonly class: number;
+  /** The operation's position (the id of its continuation) before its first step. */
   readonly start: number;
-  /** Returns whether the operation's code mentions the cell with this index. */
-  readonly mentions: (cell: number) => boolean;
+  /** Returns whether the operation's code references the cell with this index. */
+  readonly referencesCell: (cell: number) => boolean;
 };
 
 /** Builds the model. Throws if the scenario does not match the sources. */
@@ -49,8 +50,8 @@ export function loadModel(
   const evaluation = createEvaluation(packages, limits);
   const types = createValueTypes(packages, evaluation);
   const cells = findCells(userPackages, evaluation, types);
-  const unfolding = createProgramStepper(cells, evaluation);
-  const program = { packages, userPackages, evaluation, types, cells, unfolding };
+  const stepper = createProgramStepper(cells, evaluation);
+  const program = { packages, userPackages, evaluation, types, cells, stepper };
   const handlers = findHandlers(userPackages, evaluation);
   const operations = buildOperations(program, handlers, scenario);
   return {
@@ -58,12 +59,12 @@ export function loadModel(
     cells,
     initial: buildInitialState(program, scenario),
     properties: selectProperties(program, scenario),
-    unfolding,
-    mayWait: scenario.operations.some(({ operation }) => {
+    stepper,
+    canBlock: scenario.operations.some(({ operation }) => {
       const handler = handlers.get(operation);
       return (
         handler !== undefined &&
-        createHandlerMentionTest(handler, packages)({ package: ioPackage, name: "await" })
+        createHandlerReferencePredicate(handler, packages)({ package: ioPackage, name: "await" })
       );
     }),
   };
@@ -75,7 +76,7 @@ type LoadedProgram = {
   readonly evaluation: Evaluation;
   readonly types: ValueTypes;
   readonly cells: readonly SharedCell[];
-  readonly unfolding: ProgramStepper;
+  readonly stepper: ProgramStepper;
 };
 
 function readScenario(text: string): Scenario {
@@ -84,21 +85,21 @@ function readScenario(text: string): Scenario {
   const { position, pointer, message } = decoded.error;
   const location =
     position === undefined
-      ? ({ tag: "question", pointer } as const)
-      : ({ tag: "question text", ...position } as const);
-  throw new InputError({ at: location, message, hint: undefined });
+      ? ({ tag: "input pointer", pointer } as const)
+      : ({ tag: "input text", ...position } as const);
+  throw new InputError({ origin: location, message, hint: undefined });
 }
 
-function createHandlerMentionTest(
+function createHandlerReferencePredicate(
   { exported }: Handler,
   packages: readonly CheckedPackage[],
-): ReturnType<typeof createMentionTest> {
+): ReturnType<typeof createReferencePredicate> {
   const { package: checked, global } = exported;
-  return createMentionTest({ package: checked.resolved.name, name: global }, packages);
+  return createReferencePredicate({ package: checked.resolved.name, name: global }, packages);
 }
 
 function buildOperations(
-  { packages, evaluation, types, cells, unfolding }: LoadedProgram,
+  { packages, evaluation, types, cells, stepper }: LoadedProgram,
   handlers: ReadonlyMap<string, Handler>,
   scenario: Scenario,
 ): readonly ModelOperation[] {
@@ -114,28 +115,31 @@ function buildOperations(
     }
     const value = valueFromJson(input, handler.input, types);
     if (!value.ok) {
-      const [first] = value.error;
-      if (first === undefined) throw new Error("an input was refused without a problem");
-      throw createPointerError(`/operations/${index}/input${first.pointer}`, first.message);
+      const [firstProblem] = value.error;
+      if (firstProblem === undefined) throw new Error("an input was refused without a problem");
+      throw createPointerError(
+        `/operations/${index}/input${firstProblem.pointer}`,
+        firstProblem.message,
+      );
     }
     const inputJson = toResultJson(value.value, handler.input, types);
     const key = JSON.stringify([operation, inputJson]);
     const symmetryClass = classes.get(key) ?? {
       class: classes.size,
-      start: unfolding.start(evaluation.call(handler.run, value.value), handler.exported.location),
+      start: stepper.start(evaluation.call(handler.run, value.value), handler.exported.location),
     };
     classes.set(key, symmetryClass);
-    const isMentioned = createHandlerMentionTest(handler, packages);
+    const isReferenced = createHandlerReferencePredicate(handler, packages);
     return {
       id,
       handler: operation,
       input: inputJson,
       ...symmetryClass,
-      mentions: (cell) => {
+      referencesCell: (cell) => {
         const { exported } = cells[cell] ?? {};
         return (
           exported !== undefined &&
-          isMentioned({ package: exported.package.resolved.name, name: exported.global })
+          isReferenced({ package: exported.package.resolved.name, name: exported.global })
         );
       },
     };
@@ -157,8 +161,11 @@ function buildInitialState({ cells, types }: LoadedProgram, { initial }: Scenari
     if (json === undefined) return intern(cell.initial);
     const value = valueFromJson(json, valueType, types);
     if (value.ok) return intern(value.value);
-    const [first] = value.error;
-    throw createPointerError(`/initial/${name}${first?.pointer ?? ""}`, first?.message ?? "");
+    const [firstProblem] = value.error;
+    throw createPointerError(
+      `/initial/${name}${firstProblem?.pointer ?? ""}`,
+      firstProblem?.message ?? "",
+    );
   });
 }
 
@@ -166,25 +173,25 @@ function selectProperties(
   { userPackages, evaluation }: LoadedProgram,
   { properties: requested }: Scenario,
 ): readonly ModelProperty[] {
-  const all = findProperties(userPackages, evaluation);
+  const allProperties = findProperties(userPackages, evaluation);
   for (const [index, name] of (requested ?? []).entries()) {
-    if (all.some((property) => property.name === name)) continue;
+    if (allProperties.some((property) => property.name === name)) continue;
     throw createPointerError(
       `/properties/${index}`,
       `there is no property ${JSON.stringify(name)}`,
-      `The properties are ${all.map((property) => property.name).join(", ")}.`,
+      `The properties are ${allProperties.map((property) => property.name).join(", ")}.`,
     );
   }
-  return all.filter(({ name }) => requested === undefined || requested.includes(name));
+  return allProperties.filter(({ name }) => requested === undefined || requested.includes(name));
 }
 
-/** Returns each cell's name and value, as a result shows them. */
+/** Returns each cell's name and value, in the form that the result file uses. */
 export function formatCellValues(
   cells: readonly SharedCell[],
-  numbers: Int32Array,
+  valueIds: Int32Array,
 ): { cell: string; value: Json & ResultJson }[] {
   return cells.map(({ name, toJson }, index) => ({
     cell: name,
-    value: toJson(numbers[index] ?? 0),
+    value: toJson(valueIds[index] ?? 0),
   }));
 }

@@ -10,7 +10,7 @@ import { expectData, getDataField, getStringField, listToArray } from "../../pro
 /** The package that defines the type `Property`. */
 const propertyPackage = "Yichus/Interleaving";
 
-/** A condition on the shared cells that must hold always, or at some time. */
+/** A condition on the shared cells that must hold in every interleaving (`always`) or in at least one (`sometimes`). */
 export type ModelProperty = {
   readonly name: string;
   readonly expect: "always" | "sometimes";
@@ -36,8 +36,11 @@ export function findProperties(
 ): readonly ModelProperty[] {
   const properties: ModelProperty[] = [];
   for (const { type, location, global, package: checked } of getExportedValues(packages)) {
-    const [item] = getTypeArguments(type, predef, "List") ?? [];
-    if (item === undefined || getTypeArguments(item, propertyPackage, "Property") === undefined)
+    const [itemType] = getTypeArguments(type, predef, "List") ?? [];
+    if (
+      itemType === undefined ||
+      getTypeArguments(itemType, propertyPackage, "Property") === undefined
+    )
       continue;
     for (const value of listToArray(evaluation.value(checked.resolved.name, global))) {
       const property = decodeProperty(value, location);

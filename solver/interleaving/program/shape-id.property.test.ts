@@ -5,8 +5,11 @@ import type { Value } from "../../bosatsu/tree/value.ts";
 import { assertProperty } from "../../property.testing.ts";
 import { createShapeInterner } from "./shape-id.ts";
 
-/** Lists of optional pairs. Values that differ in length, depth or constructor may contain the same parts. */
-const values: fc.Arbitrary<Value> = fc
+/**
+ * Generates lists of optional pairs, so that values that differ in length, depth or constructor may contain the same
+ * parts.
+ */
+const valueArbitrary: fc.Arbitrary<Value> = fc
   .array(
     fc.oneof(
       fc.constant([0] as const),
@@ -21,26 +24,26 @@ const values: fc.Arbitrary<Value> = fc
 const serialize = (value: Value): string =>
   JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}n` : part));
 
-test("property: two values have the same shape id if and only if they are equal", () => {
+test("property: the shape interner gives two values the same id if and only if they are equal", () => {
   let equalPairCount = 0;
   assertProperty(
-    fc.property(fc.array(values, { minLength: 2, maxLength: 12 }), (all) => {
+    fc.property(fc.array(valueArbitrary, { minLength: 2, maxLength: 12 }), (generatedValues) => {
       const getShapeId = createShapeInterner();
-      const shapeIds = all.map(getShapeId);
-      for (const [index, one] of all.entries()) {
-        for (const [otherIndex, other] of all.slice(0, index).entries()) {
+      const shapeIds = generatedValues.map(getShapeId);
+      for (const [index, value] of generatedValues.entries()) {
+        for (const [otherIndex, other] of generatedValues.slice(0, index).entries()) {
           expect(shapeIds[index] === shapeIds[otherIndex]).toBe(
-            serialize(one) === serialize(other),
+            serialize(value) === serialize(other),
           );
-          if (serialize(one) === serialize(other)) equalPairCount += 1;
+          if (serialize(value) === serialize(other)) equalPairCount += 1;
         }
       }
     }),
-    { reached: () => expect(equalPairCount).toBeGreaterThan(20) },
+    { assertCoverage: () => expect(equalPairCount).toBeGreaterThan(20) },
   );
 });
 
-test("a value with several representations, or a function, has no shape id", () => {
+test("the shape interner returns no id for a function, or for a value that has several representations", () => {
   expect(createShapeInterner()([1, { opaque: "entries of a Dict" }])).toBeUndefined();
   expect(createShapeInterner()(-0)).toBeUndefined();
   expect(createShapeInterner()(() => 0)).toBeUndefined();

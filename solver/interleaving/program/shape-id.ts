@@ -3,12 +3,12 @@ import type { Data, Value } from "../../bosatsu/tree/value.ts";
 import { createTrie, getOrAddChild, trieRoot } from "../../orders/trie.ts";
 
 /**
- * Returns a function that numbers values of one type by their structure: equal numbers mean equal values. It
- * returns `undefined` for a value that contains a function or has several representations, as a dictionary
- * has.
+ * Returns a function that assigns ids to values of one type by their structure, so that equal ids mean equal values.
+ * The function returns `undefined` for a value that contains a function, or that has several representations, such as
+ * a dictionary.
  */
 export function createShapeInterner(): (value: Value) => number | undefined {
-  /** A value's id is the trie node that its parts lead to, in preorder. */
+  /** A value's id is the trie node that is reached by following the value's parts in preorder. */
   const trie = createTrie();
   const primitiveIds = new Map<Value, number>();
 

@@ -6,15 +6,15 @@ import type { Value } from "../../bosatsu/tree/value.ts";
 const partsMax = 1000;
 
 /**
- * Returns a function that gives each value a key. No program can distinguish values with equal keys, but equal
- * values may get different keys. A function's key consists of its code and the values that it captured.
+ * Returns a function that computes a string key for a value. No program can distinguish values with equal keys, but
+ * equal values may get different keys. A function's key consists of its code and the values that it captured.
  */
-export function createValueKeyer(): (value: Value) => string {
-  const numbers = new Map<Value | object, number>();
+export function createValueKeyFunction(): (value: Value) => string {
+  const ids = new Map<Value | object, number>();
   const getId = (item: Value | object): number => {
-    const number = numbers.get(item) ?? numbers.size;
-    numbers.set(item, number);
-    return number;
+    const id = ids.get(item) ?? ids.size;
+    ids.set(item, id);
+    return id;
   };
   return (value) => {
     const parts: string[] = [];

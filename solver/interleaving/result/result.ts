@@ -33,7 +33,7 @@ export function buildExplorationResult(
     ...buildHeader(model, files, exploration),
     properties,
     explored: {
-      states: exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0),
+      states: exploration.groups.reduce((sum, { graph }) => sum + graph.nodeCount, 0),
       steps: exploration.steps,
       interleavings: decisions.interleavings?.toString() ?? null,
       bound,
@@ -47,7 +47,7 @@ export function buildExplorationResult(
   };
 }
 
-/** Returns the result of a check that `precheck` stopped. */
+/** Returns the result for a model that was not explored, because `precheck` found defective properties. */
 export function buildInvalidPropertyResult(
   model: InterleavingModel,
   defects: readonly PropertyDefect[],
@@ -77,7 +77,7 @@ export function buildReplayResult(
   return {
     ...buildHeader(model, files, undefined),
     properties: model.properties.map((property, index) => {
-      const conditionValues = simulation.holds[index] ?? [];
+      const conditionValues = simulation.conditionValues[index] ?? [];
       const relevantValues =
         property.moment === "end"
           ? conditionValues.slice(simulation.ended ? -1 : conditionValues.length)
@@ -107,8 +107,8 @@ function getReplayVerdict(
   if (conditionValues.length === 0)
     return { verdict: "inconclusive", reason: "the schedule stops earlier" };
   if (expect === "always") {
-    const broken = conditionValues.includes(false);
-    return broken
+    const isViolated = conditionValues.includes(false);
+    return isViolated
       ? { verdict: "violated", reason: null }
       : { verdict: "holds", reason: replayOnlyReason };
   }
@@ -125,10 +125,12 @@ function buildHeader(
     schema: "yichus.interleaving/1",
     sources,
     scenario,
-    operations: model.operations.map(({ id, handler, input, mentions }, index) => {
+    operations: model.operations.map(({ id, handler, input, referencesCell }, index) => {
       const component = exploration?.groups.findIndex(({ members }) => members.includes(index));
       const touched = exploration?.groups[component ?? -1]?.touched;
-      const cells = model.cells.filter((_, cell) => mentions(cell) && touched?.[cell] !== false);
+      const cells = model.cells.filter(
+        (_, cell) => referencesCell(cell) && touched?.[cell] !== false,
+      );
       return {
         id,
         operation: handler,
@@ -171,13 +173,13 @@ function buildSchedule(
   { property, example }: PropertyVerdict,
 ): InterleavingSchedule | undefined {
   if (example === undefined) return undefined;
-  const { steps, stopped } = simulate(model, example.order);
+  const { steps, stopped } = simulate(model, example.operationIndexes);
   if (stopped !== undefined)
     throw new Error(`the schedule for "${property.name}" cannot be followed`);
   return {
     property: property.name,
     shows: property.expect === "always" ? "violation" : "witness",
-    fewest: example.fewest,
+    fewest: example.isMinimal,
     preemptions: example.preemptions,
     steps: [...steps],
   };

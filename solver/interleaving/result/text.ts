@@ -77,8 +77,8 @@ function formatHeading(interleaving: InterleavingResult, schedule: InterleavingS
   const isCheckedAtEnd = interleaving.properties.some(
     ({ name, moment }) => name === property && moment === "end",
   );
-  const moment = isCheckedAtEnd ? "fails at the end" : "is broken";
-  return `How "${property}" ${moment}: ${formatGroupedCount(steps.length, "step")}, ${preemptionText} (${minimality}).`;
+  const failureText = isCheckedAtEnd ? "fails at the end" : "is broken";
+  return `How "${property}" ${failureText}: ${formatGroupedCount(steps.length, "step")}, ${preemptionText} (${minimality}).`;
 }
 
 function formatSchedule(

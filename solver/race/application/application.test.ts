@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { getPasses } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
-const node = `'${process.execPath}'`;
+const nodeCommand = `'${process.execPath}'`;
 const soldOnceRule = "select count(*) <= 1 from orders";
 
 type RaceOverrides = Partial<ApplicationFlags & ApplicationOptions> & {
@@ -26,8 +26,14 @@ function raceRoute(
   route: string,
   { restart = false, ...overrides }: RaceOverrides = {},
 ): Promise<Race> {
-  const call = ["ana", "ben"].map((name) => `${name}: POST /${route}`);
-  const flags = { serve: `exec ${node} shop.mjs`, call, header: [], rule: [], ...overrides };
+  const callFlags = ["ana", "ben"].map((name) => `${name}: POST /${route}`);
+  const flags = {
+    serve: `exec ${nodeCommand} shop.mjs`,
+    call: callFlags,
+    header: [],
+    rule: [],
+    ...overrides,
+  };
   return raceApplication(
     server.directory,
     { ...parseSettingsFlags(flags), restart },
@@ -45,12 +51,12 @@ function raceRoute(
 const getCounts = ({ levels }: Race) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
-test("each isolation level applies to the connections that the application already has", async () => {
+test("each isolation level under test also applies to connections that the application opened earlier", async () => {
   vi.stubEnv("PGPORT", "1");
   vi.stubEnv("PGSSLMODE", "require");
   const levels = ["read committed", "serializable"] as const;
   const result = await raceRoute("buy", {
-    setup: `${node} shop.mjs setup`,
+    setup: `${nodeCommand} shop.mjs setup`,
     rule: [soldOnceRule],
     levels,
   });
@@ -60,7 +66,7 @@ test("each isolation level applies to the connections that the application alrea
   );
 });
 
-test("a passing race without a rule reports its HTTP statuses, and notes the varying columns and the state outside the database", async () => {
+test("a passing application race without a rule reports the HTTP statuses, with notes on varying columns and on state outside the database", async () => {
   const result = await raceRoute("locked");
   expect(getCounts(result)).toEqual(["0 of 8"]);
   expect(renderRaceText(result, 100)).toContain(
@@ -72,7 +78,7 @@ test("a passing race without a rule reports its HTTP statuses, and notes the var
   ]);
 });
 
-test("HTTP statuses that match no serial order fail a race, under the default rule and under a rule that reads them", async () => {
+test("an application race fails when the HTTP statuses match no serial order, both under the default rule and under a rule that checks the statuses", async () => {
   const result = await raceRoute("claim");
   expect(getCounts(result)).toEqual(["4 of 6"]);
   expect(renderRaceText(result, 100)).not.toContain("every query result");
@@ -96,7 +102,7 @@ test.for([
   ],
   ["early", [soldOnceRule], false, "BROKEN in 22 of 24"],
 ] as const)(
-  "a failing race on /%s with the rules %j reports its failure",
+  "racing two requests to the sample shop's /%s route with the rules %j reports the expected failure",
   async ([route, rule, isPass, expected]) => {
     const result = await raceRoute(route, { rule });
     expect(renderRaceText(result, 100)).toContain(expected);
@@ -104,12 +110,15 @@ test.for([
   },
 );
 
-test("the report notes a call that never wrote, and a failure that occurs in a serial order", async () => {
-  const call = ["ana: POST /locked", "ben: POST /read"];
-  expect(renderRaceText(await raceRoute("", { call }), 100)).toContain(
+test("the report adds a note when a call never writes to a table, and when the failing interleaving is serial", async () => {
+  const callFlags = ["ana: POST /locked", "ben: POST /read"];
+  expect(renderRaceText(await raceRoute("", { call: callFlags }), 100)).toContain(
     "Note: ben wrote to no table",
   );
-  const failedRace = await raceRoute("", { call, rule: ["select count(*) = 0 from orders"] });
+  const failedRace = await raceRoute("", {
+    call: callFlags,
+    rule: ["select count(*) = 0 from orders"],
+  });
   expect(renderRaceText(failedRace, 100)).toContain("Note: The interleaving shown is serial");
 });
 
@@ -119,7 +128,7 @@ test.for([
   ["polling/users", ["22 of 24"], "took no step"],
   ["polling/stock", [expect.stringContaining("on its own")], "housekeeping"],
 ] as const)(
-  "a background query in the route /%s is tolerated only if no call writes to its table",
+  "a background query from the sample shop's /%s route is tolerated only if no call writes to the queried table",
   async ([route, expected, note]) => {
     const result = await raceRoute(route, { rule: [soldOnceRule] });
     expect(getCounts(result)).toEqual(expected);
@@ -137,7 +146,7 @@ test("a table that looked read-only is included in the race once an interleaving
   expect(isPassingRace(result)).toBe(false);
 });
 
-test("requests carry their method, path, headers and body", async () => {
+test("the application receives each request with the configured method, path, headers and body", async () => {
   const result = await raceRoute("", {
     call: ['ana: put /echo?q=é {"a": 1}', "ben: POST /echo a=1&b=2"],
     header: ["Cookie: common", "ben: Cookie: own:1"],
@@ -148,7 +157,7 @@ test("requests carry their method, path, headers and body", async () => {
   ]);
 });
 
-test("a race fails with a hint when an in-memory cache hides the write, and the restart option then finds the violation", async () => {
+test("when an in-memory cache hides a write, the race throws an error that suggests --restart, and restarting finds the violation", async () => {
   await expect(raceRoute("cached", { rule: [soldOnceRule] })).rejects.toThrow(
     /nothing was tested.*Pass --restart/s,
   );
@@ -186,7 +195,7 @@ test.for([
   ],
   [
     "buy",
-    { setup: `${node} shop.mjs setup; echo oops >&2; exit 3` },
+    { setup: `${nodeCommand} shop.mjs setup; echo oops >&2; exit 3` },
     "The setup failed with exit code 3. Its output ends with:\n  oops",
   ],
   [
@@ -195,7 +204,7 @@ test.for([
     /^The server ended with exit code 1 before it listened.*no port$/s,
   ],
 ] as const)(
-  "a race on /%s with the options %j throws instead of passing",
+  "racing the sample shop's /%s route with the options %j throws an explanatory error instead of passing",
   async ([route, overrides, message]) => {
     await expect(raceRoute(route, overrides)).rejects.toThrow(message);
   },

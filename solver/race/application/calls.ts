@@ -9,21 +9,27 @@ import { findListener, type LoopbackAddress, reservePort } from "./ports.ts";
 import type { ProcessManager, RunningCommand } from "./processes.ts";
 import { getUnreachableHint } from "./sandbox.ts";
 
-/** An HTTP request with its own copy of the application, or a shell command. */
+/**
+ * One participant in an application race: either an HTTP request to a dedicated copy of the application, or a shell
+ * command.
+ */
 export type ApplicationCall = ProxiedWork & {
   /** Returns whether the call's server is not running and has to be started. */
-  readonly isDown: () => boolean;
+  readonly needsBoot: () => boolean;
   readonly boot: () => Promise<void>;
   readonly stop: () => Promise<void>;
-  /** Describes how the call last ended, with the response and the output, for an error message. */
+  /**
+   * Describes the call's most recent outcome, including the response and the process output, for use in an error
+   * message.
+   */
   readonly describeLastOutcome: () => string;
 };
 
 /** How the processes of one call are started. */
 export type CallLauncher = { readonly processes: ProcessManager; readonly env: NodeJS.ProcessEnv };
 
-/** How long a starting server may stay idle before it listens. */
-const sleepingMsMax = 2 * idleMsMax;
+/** How long a server that is starting up may stay idle without listening on its port. */
+const startupIdleMsMax = 2 * idleMsMax;
 
 export function createCommandCall(
   name: string,
@@ -34,7 +40,7 @@ export function createCommandCall(
   let outcome: 0 | string = 0;
   return {
     name,
-    disconnects: true,
+    waitsForDisconnect: true,
     start: async (context) => {
       child = processes.start(command, env);
       outcome = await child.exited;
@@ -42,7 +48,7 @@ export function createCommandCall(
       return toCallResult(0);
     },
     isComputing: () => child?.isComputing() === true,
-    isDown: () => false,
+    needsBoot: () => false,
     boot: async () => undefined,
     stop: async () => child?.stop(),
     describeLastOutcome: () => `${outcome === 0 ? "exit code 0" : outcome}.${formatOutput(child)}`,
@@ -51,7 +57,7 @@ export function createCommandCall(
 
 export function createRequestCall(
   call: RequestSettings,
-  serve: string,
+  serveCommand: string,
   launcher: CallLauncher,
 ): ApplicationCall {
   let server: RunningCommand | undefined;
@@ -59,7 +65,7 @@ export function createRequestCall(
   let outcome = "";
   return {
     name: call.name,
-    disconnects: false,
+    waitsForDisconnect: false,
     start: async (context) => {
       if (address === undefined) throw new Error(`the server of ${call.name} is not running`);
       const { status, excerpt } = await sendRequest(address, call);
@@ -71,11 +77,11 @@ export function createRequestCall(
       return toCallResult(status);
     },
     isComputing: () => server?.isComputing() === true,
-    isDown: () => address === undefined || server?.hasExited() === true,
+    needsBoot: () => address === undefined || server?.hasExited() === true,
     boot: async () => {
       await server?.stop();
       const { port, release } = await reservePort();
-      server = launcher.processes.start(serve, { ...launcher.env, PORT: String(port) });
+      server = launcher.processes.start(serveCommand, { ...launcher.env, PORT: String(port) });
       void server.exited.then(release);
       address = await waitUntilListening(server, port);
     },
@@ -88,11 +94,14 @@ export function createRequestCall(
 }
 
 /** Returns the HTTP status or the exit code that a successful call returned. */
-export function getCallStatus(returned: unknown): number {
-  return Number((returned as ColumnValues)["status"]?.text);
+export function getCallStatus(callResult: unknown): number {
+  return Number((callResult as ColumnValues)["status"]?.text);
 }
 
-/** Wraps a status so that a rule can refer to it like a column that a transaction has read. */
+/**
+ * Wraps a status as a column named `status`, so that a rule can refer to it in the same way as to a column that a
+ * transaction has read.
+ */
 function toCallResult(status: number): ColumnValues {
   return { status: { text: String(status), type: "integer" } };
 }
@@ -111,7 +120,7 @@ async function waitUntilListening(server: RunningCommand, port: number): Promise
   const startTime = performance.now();
   for (
     let [now, lastActiveTime] = [startTime, startTime];
-    now - startTime < computingMsMax && now - lastActiveTime < sleepingMsMax;
+    now - startTime < computingMsMax && now - lastActiveTime < startupIdleMsMax;
     now = performance.now()
   ) {
     if (server.hasExited()) {
@@ -131,6 +140,6 @@ async function waitUntilListening(server: RunningCommand, port: number): Promise
 }
 
 function formatOutput(child: RunningCommand | undefined): string {
-  const output = child?.output() ?? "";
+  const output = child?.getOutput() ?? "";
   return output === "" ? "" : ` Its output ends with:\n${output}`;
 }

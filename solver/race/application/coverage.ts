@@ -7,20 +7,26 @@ import type { ExecutedInterleaving, ExecutedStep } from "../run/run-interleaving
 import type { RaceSchema } from "../run/schema.ts";
 import { type ApplicationCall, getCallStatus } from "./calls.ts";
 
-/** Tracks what the calls did in the executed interleavings. A request that is rejected in all of them proves nothing. */
+/**
+ * Tracks what the calls (the racing requests or commands) did across the executed interleavings. If a request is
+ * rejected in every interleaving, a passing race proves nothing.
+ */
 export type CallCoverage = {
   readonly wrapChecker: (checkRules: RuleChecker) => RuleChecker;
-  /** Returns the reason why a pass would prove nothing, if there is one. */
+  /** Returns the reason why a passing result would prove nothing, or undefined if the result is meaningful. */
   readonly explainVacuousPass: () => string | undefined;
-  /** Names the calls that never wrote. Some APIs reject a request with the status 200. */
-  readonly notes: () => readonly string[];
+  /**
+   * Returns a note for each call that never wrote to a table. This matters because some APIs reject a request with
+   * status 200.
+   */
+  readonly getNotes: () => readonly string[];
 };
 
-export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
+export function trackCallCoverage(calls: readonly ApplicationCall[]): CallCoverage {
   const callStats = calls.map((call) => ({ call, statuses: new Set<number>(), hasWritten: false }));
-  const record = ({ ended, steps }: ExecutedInterleaving) => {
+  const record = ({ ended: callOutcomes, steps }: ExecutedInterleaving) => {
     for (const [participantIndex, stats] of callStats.entries()) {
-      const outcome = ended[participantIndex];
+      const outcome = callOutcomes[participantIndex];
       if (outcome?.ok === true) stats.statuses.add(getCallStatus(outcome.value));
       stats.hasWritten ||= steps.some((step) => hasWrittenInStep(step, participantIndex));
     }
@@ -31,7 +37,8 @@ export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
       return checkRules(executed);
     },
     explainVacuousPass: () => {
-      // A redirect without a write is how a login page rejects a request.
+      // Treat a redirect without a write as a rejection, because that is how an application sends a request to its
+      // login page.
       const { call } =
         callStats.find(({ statuses, hasWritten }) =>
           [...statuses].every((status) => status >= (hasWritten ? 400 : 300)),
@@ -42,7 +49,7 @@ export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
       if (callStats.some(({ hasWritten }) => hasWritten)) return undefined;
       return `No call writes to a table in any interleaving, so nothing was tested. ${calls[0]?.name} last ended with ${calls[0]?.describeLastOutcome()}`;
     },
-    notes: () =>
+    getNotes: () =>
       callStats.flatMap(({ call, hasWritten }) =>
         hasWritten
           ? []
@@ -51,14 +58,17 @@ export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
   };
 }
 
-/** Names the columns that the default rule does not compare because they vary, apart from serial ids. */
+/**
+ * Returns a note that lists the columns which the default rule ignores because their values vary between runs. Serial
+ * id columns are not listed.
+ */
 export function getMaskedColumnsNote(
   { tables, serialColumns }: RaceSchema,
   { columns }: VaryingValues,
 ): readonly string[] {
-  const names = tables.flatMap(({ name, oid, numbers, columns: tableColumns }) =>
+  const names = tables.flatMap(({ name, oid, numbers: columnNumbers, columns: tableColumns }) =>
     tableColumns.flatMap((column, index) => {
-      const key = toColumnKey(oid, numbers[index] ?? 0);
+      const key = toColumnKey(oid, columnNumbers[index] ?? 0);
       return columns.has(key) && !serialColumns.has(key) ? `${name}.${column}` : [];
     }),
   );
@@ -69,19 +79,21 @@ export function getMaskedColumnsNote(
 }
 
 /**
- * Returns whether a participant wrote in a step. The command tag reveals a write that changes no value, and the rows
- * reveal a write made by a function.
+ * Returns whether a participant wrote to a table in a step. PostgreSQL's command tag (`done`) reveals a write that
+ * changes no value, and comparing the rows reveals a write made inside a function.
  */
 function hasWrittenInStep(
-  { answers, observation }: ExecutedStep,
+  { responses, observation }: ExecutedStep,
   participantIndex: number,
 ): boolean {
-  const tag = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
+  const writeTagPattern = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
   const { before = [], after = [] } = observation?.committed ?? {};
-  const ownAnswers = answers.filter(([responderIndex]) => responderIndex === participantIndex);
+  const ownResponses = responses.filter(([responderIndex]) => responderIndex === participantIndex);
   return (
-    ownAnswers.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
-    (ownAnswers.length > 0 &&
+    ownResponses.some(
+      ([, response]) => "done" in response && writeTagPattern.test(response.done),
+    ) ||
+    (ownResponses.length > 0 &&
       after.some(
         (rows, index) =>
           rows !== before[index] && Object.values(diffRows(before[index], rows)).flat().length > 0,

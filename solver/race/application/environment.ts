@@ -2,8 +2,8 @@ import { type ProxyPort, toConnectionUrl } from "../proxy/listen.ts";
 import { noSandboxVariable, sandboxVariable } from "./sandbox.ts";
 
 /**
- * Returns this process's environment with a port of the proxy as the database. It drops the other variables of
- * libpq, since PGSERVICE or PGHOSTADDR would take precedence.
+ * Returns a copy of this process's environment whose database settings point to a port of the race's proxy. All other
+ * libpq variables are removed, because PGSERVICE or PGHOSTADDR would take precedence.
  */
 export function createChildEnv(port: ProxyPort, database: string): NodeJS.ProcessEnv {
   const inherited = Object.entries(process.env).filter(

@@ -8,7 +8,10 @@ import {
 } from "node:fs";
 import { isAbsolute, join, resolve } from "node:path";
 
-/** Where servers keep their sockets, with the depth to search. A container may have some mounted from outside. */
+/**
+ * The directories in which database servers keep their sockets, each with the depth to search. In a container, some of
+ * them may be mounted from the host.
+ */
 const socketDirectories: readonly (readonly [string, number])[] = [
   ["/run", 2],
   ["/var/run", 2],
@@ -29,19 +32,19 @@ export function findHostSockets(): readonly string[] {
   ];
   // Skip the servers of other races, which hold no real data and are short-lived.
   const realPaths = paths
-    .flatMap((path) => getRealPathIf(path, (stats) => stats.isSocket()))
+    .flatMap((path) => resolveIfMatching(path, (stats) => stats.isSocket()))
     .filter((path) => !/\/yichus-race-\w+\/[^/]+$/.test(path));
   return [...new Set(realPaths)].sort();
 }
 
 /**
- * Returns the SQLite files near the top of a directory. They are the usual database of a new Django, Rails or
- * Prisma project that does not read DATABASE_URL.
+ * Returns the SQLite files in the top three levels of a directory. A new Django, Rails or Prisma project that does not
+ * read DATABASE_URL usually keeps its data in such a file.
  */
 export function findSqliteFiles(directory: string): readonly string[] {
   return listFiles(resolve(directory), 3)
     .filter((path) => /\.(?:sqlite3?|db)$/i.test(path))
-    .flatMap((path) => getRealPathIf(path, (stats) => stats.isFile()));
+    .flatMap((path) => resolveIfMatching(path, (stats) => stats.isFile()));
 }
 
 /** Lists the bound sockets. The last column of `/proc/net/unix` is the path. See proc_net(5). */
@@ -72,8 +75,11 @@ function readEntries(directory: string): readonly Dirent[] {
   }
 }
 
-/** Returns the real path if it passes the filter. A path that this user cannot reach needs no protection. */
-function getRealPathIf(path: string, predicate: (stats: Stats) => boolean): readonly string[] {
+/**
+ * Returns the real path in an array if the file's stats satisfy the predicate, and otherwise an empty array. A path
+ * that this user cannot access is skipped, because the sandbox does not need to protect it.
+ */
+function resolveIfMatching(path: string, predicate: (stats: Stats) => boolean): readonly string[] {
   try {
     return predicate(statSync(path)) ? [realpathSync(path)] : [];
   } catch {

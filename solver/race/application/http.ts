@@ -8,7 +8,7 @@ export type HttpResponse = { readonly status: number | undefined; readonly excer
 const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
 
-/** Sends a request on a new connection, and reads the whole response. It follows no redirect. */
+/** Sends a request on a new connection and reads the whole response. Redirects are not followed. */
 export function sendRequest(
   address: LoopbackAddress,
   { method, path, headers, body }: RequestSettings,
@@ -17,7 +17,8 @@ export function sendRequest(
     ? "application/json"
     : "application/x-www-form-urlencoded";
   const allHeaders = {
-    // The port differs between runs, and must not reach the database through a URL that the application builds.
+    // Omit the port from the Host header. It differs between runs, and could otherwise end up in the database inside a
+    // URL that the application builds.
     host: "localhost",
     ...(body === ""
       ? {}

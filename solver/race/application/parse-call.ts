@@ -1,7 +1,7 @@
 import { METHODS } from "node:http";
 import { RaceProblem } from "../problem.ts";
 
-/** Names in lower case, with their values. A later header replaces an earlier one. */
+/** HTTP headers as pairs of a lowercase name and a value. A later header replaces an earlier one with the same name. */
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 
 export type RequestSettings = {
@@ -44,7 +44,7 @@ export function parseHeader(line: string): HeaderList[number] {
   return [name.toLowerCase(), value.trim()];
 }
 
-/** Unlike `encodeURI`, this does not throw on a lone surrogate. */
+/** Percent-encodes every byte of a text. Unlike `encodeURI`, it does not throw on a lone surrogate. */
 function percentEncode(text: string): string {
   return Buffer.from(text).toString("hex").toUpperCase().replace(/../g, "%$&");
 }

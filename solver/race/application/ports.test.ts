@@ -3,8 +3,8 @@ import { createServer } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { reservePort } from "./ports.ts";
 
-async function reserveForTest(first?: number): Promise<number> {
-  const { port, release } = await reservePort(first);
+async function reserveForTest(firstPort?: number): Promise<number> {
+  const { port, release } = await reservePort(firstPort);
   onTestFinished(release);
   return port;
 }
@@ -13,13 +13,13 @@ test("a reserved port is below the default ephemeral range of Linux", async () =
   expect(await reserveForTest()).toBeLessThan(32_768);
 });
 
-test("a reserved port is not reserved again, although no server listens on it yet", async () => {
-  const first = await reserveForTest();
-  const others = await Promise.all([first, first, first].map(reserveForTest));
-  expect(new Set([first, ...others]).size).toBe(4);
+test("a reserved port is not handed out again, even before a server listens on it", async () => {
+  const firstPort = await reserveForTest();
+  const others = await Promise.all([firstPort, firstPort, firstPort].map(reserveForTest));
+  expect(new Set([firstPort, ...others]).size).toBe(4);
 });
 
-test("a port on which another server listens is skipped without a connection to it", async () => {
+test("reservePort skips a port on which another server listens, without connecting to that server", async () => {
   const { port, release } = await reservePort();
   let connections = 0;
   const other = createServer(() => {

@@ -11,7 +11,7 @@ export type LoopbackAddress = { readonly host: string; readonly port: number };
 export type PortReservation = { readonly port: number; readonly release: () => void };
 
 /** `localhost` may resolve to either address. */
-const loopback = ["127.0.0.1", "::1"];
+const loopbackHosts = ["127.0.0.1", "::1"];
 
 /**
  * These ports are below the default ephemeral range of Linux and macOS. The kernel could give an ephemeral port to
@@ -19,12 +19,12 @@ const loopback = ["127.0.0.1", "::1"];
  */
 const [portMin, portCount] = [20_000, 5000];
 
-/** Reserves an unused port for a server. The search begins at `first`. */
+/** Reserves an unused port for a server. The search begins at `firstInstancePort`. */
 export async function reservePort(
-  first = portMin + randomInt(portCount),
+  firstPort = portMin + randomInt(portCount),
 ): Promise<PortReservation> {
   for (let offset = 0; offset < portCount; offset += 1) {
-    const port = portMin + ((first - portMin + offset) % portCount);
+    const port = portMin + ((firstPort - portMin + offset) % portCount);
     const release = await lockPort(port);
     if (release === undefined) continue;
     if (await isUnused(port)) return { port, release };
@@ -37,7 +37,7 @@ export async function reservePort(
 
 /** Returns the loopback address on which a port accepts connections. */
 export async function findListener(port: number): Promise<LoopbackAddress | undefined> {
-  for (const host of loopback) {
+  for (const host of loopbackHosts) {
     const socket = connect(port, host);
     const isOpen = await succeeds(once(socket, "connect"));
     socket.destroy();
@@ -47,8 +47,9 @@ export async function findListener(port: number): Promise<LoopbackAddress | unde
 }
 
 /**
- * Takes a machine-wide lock that ends with the process, by binding a UDP port. The UDP port has a different number,
- * since an HTTP/3 server also binds `$PORT` for UDP.
+ * Locks a port number across the whole machine by binding a UDP port, so that the lock is released when the process
+ * exits. The UDP port has a different number than the locked port, because an HTTP/3 server also binds `$PORT` for
+ * UDP.
  */
 async function lockPort(port: number): Promise<(() => void) | undefined> {
   const socket = createSocket("udp4").unref();
@@ -60,7 +61,7 @@ async function lockPort(port: number): Promise<(() => void) | undefined> {
 }
 
 async function isUnused(port: number): Promise<boolean> {
-  for (const host of loopback) {
+  for (const host of loopbackHosts) {
     const server = createServer();
     try {
       await once(server.listen(port, host), "listening");
@@ -70,7 +71,8 @@ async function isUnused(port: number): Promise<boolean> {
       if ((error as NodeJS.ErrnoException).code === "EADDRINUSE") return false;
     }
   }
-  // On macOS, binding a loopback address succeeds beside a listener on all addresses.
+  // On macOS, binding a loopback address succeeds even if another server listens on all addresses, so also try to
+  // connect.
   return (await findListener(port)) === undefined;
 }
 

@@ -6,14 +6,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 /** A shell command in a process group of its own. */
 export type RunningCommand = {
-  /** Resolves when the shell has exited: with 0, or a text such as `exit code 1`. */
+  /** Resolves when the shell has exited, with 0 on success and otherwise with a description such as `exit code 1`. */
   readonly exited: Promise<0 | string>;
   readonly hasExited: () => boolean;
-  /** Returns the end of its standard output and error, indented. */
-  readonly output: () => string;
-  /** Returns whether a thread in its session can run. Always false without `/proc`. */
+  /** Returns the last part of the command's standard output and standard error, indented. */
+  readonly getOutput: () => string;
+  /**
+   * Returns whether any thread in the command's process session is running or waiting for a disk. Always returns false
+   * on a system without `/proc`.
+   */
   readonly isComputing: () => boolean;
-  /** Ends the whole group. */
+  /** Terminates the whole process group. */
   readonly stop: () => Promise<void>;
 };
 
@@ -23,8 +26,8 @@ export type ProcessManager = {
 };
 
 /**
- * A shell script that reads lists of process groups, and kills those in the last list when its input closes, however
- * this process exits.
+ * A shell script that reads one list of process groups per line, and kills the groups in the last list when its input
+ * closes. The input closes no matter how the Node process exits.
  */
 const watchdogScript =
   'while read -r line; do groups=$line; done; [ -z "$groups" ] || kill -s KILL -- $groups';
@@ -34,7 +37,7 @@ const outputCharactersMax = 2000;
 /** How long a process group has to exit after SIGTERM. */
 const stopMsMax = 1000;
 
-/** Creates a manager that starts commands in a directory. None of them outlives this process. */
+/** Creates a manager that starts commands in a directory. The commands are killed when this process exits. */
 export function createProcessManager(directory: string): ProcessManager {
   const groups = new Set<number>();
   const watchdog = spawn("/bin/sh", ["-c", watchdogScript], {
@@ -81,11 +84,13 @@ export function createProcessManager(directory: string): ProcessManager {
   };
 }
 
-function watchChild(child: ChildProcess): Pick<RunningCommand, "exited" | "hasExited" | "output"> {
+function watchChild(
+  child: ChildProcess,
+): Pick<RunningCommand, "exited" | "hasExited" | "getOutput"> {
   let output = "";
   let hasExited = false;
   for (const stream of [child.stdout, child.stderr]) {
-    // A process that has left the group must not keep this one alive through the pipe.
+    // Unreference the pipe, so that a process that has left the group cannot keep the Node process alive.
     (stream as Socket | null)
       ?.unref()
       .setEncoding("utf8")
@@ -95,13 +100,13 @@ function watchChild(child: ChildProcess): Pick<RunningCommand, "exited" | "hasEx
   }
   const closed = once(child, "close").catch(() => undefined);
   const exited = once(child, "exit").then(
-    async ([code, name]) => {
+    async ([code, signal]) => {
       hasExited = true;
       if (code === 0) return 0;
       // Wait briefly for the remaining output. The wait is bounded, because a background process can keep the pipes
       // open.
       await Promise.race([closed, sleep(100)]);
-      return code === null ? `signal ${name}` : `exit code ${code}`;
+      return code === null ? `signal ${signal}` : `exit code ${code}`;
     },
     (error: unknown) => {
       [hasExited, output] = [true, String(error)];
@@ -111,13 +116,13 @@ function watchChild(child: ChildProcess): Pick<RunningCommand, "exited" | "hasEx
   return {
     exited,
     hasExited: () => hasExited,
-    output: () => output.trimEnd().replace(/^(?=.)/gm, "  "),
+    getOutput: () => output.trimEnd().replace(/^(?=.)/gm, "  "),
   };
 }
 
-function signalGroup(group: number, name: NodeJS.Signals | 0): boolean {
+function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean {
   try {
-    return process.kill(-group, name);
+    return process.kill(-group, signal);
   } catch {
     return false;
   }
@@ -142,7 +147,7 @@ function listNumericEntries(directory: string): readonly string[] {
   }
 }
 
-/** Returns the fields after the command's name, or none if the process has exited. */
+/** Returns the fields of a `/proc` stat file that follow the command name, or an empty array if the process has exited. */
 function readProcStat(directory: string): readonly string[] {
   try {
     const text = readFileSync(`${directory}/stat`, "utf8");

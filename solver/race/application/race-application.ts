@@ -23,7 +23,7 @@ import {
   withErrorRule,
 } from "../serial.ts";
 import { type ApplicationCall, createCommandCall, createRequestCall } from "./calls.ts";
-import { formatCallStatus, getMaskedColumnsNote, watchCoverage } from "./coverage.ts";
+import { formatCallStatus, getMaskedColumnsNote, trackCallCoverage } from "./coverage.ts";
 import { createChildEnv } from "./environment.ts";
 import { createProcessManager } from "./processes.ts";
 import { runSetup } from "./run-setup.ts";
@@ -35,25 +35,28 @@ export type ApplicationOptions = Omit<RaceFileOptions, "logs" | "onViolation"> &
   readonly onViolation?: (() => void) | undefined;
   /** The working directory of the commands. */
   readonly directory: string;
-  /** How long the idle application is watched for background queries. Tests shorten it. */
+  /** How long to watch the idle application for background queries, in milliseconds. Tests use a shorter time. */
   readonly watchMs?: number;
-  /** Called when a stage before the first interleaving begins. */
+  /** Called at the start of each preparation stage, such as running the setup or warming up. */
   readonly onStage?: ((stage: string) => void) | undefined;
 };
 
 const externalStateNote =
   "Only the database was reset and raced. State in the application's memory, in files or in other services was not.";
 
-/** How long a server that already listens may keep computing before the race begins. */
+/** How long to wait for a server that is already listening to finish its CPU work before the race begins. */
 const bootMsMax = computingMsMax / 4;
 
-/** Sets up an application in a temporary database, races its calls through the proxy, and stops its processes. */
+/**
+ * Sets up an application in a temporary database, runs every interleaving of its calls (requests or commands) through
+ * a PostgreSQL proxy, and then stops its processes.
+ */
 export function raceApplication(
-  host: string,
+  socketDirectory: string,
   settings: ApplicationSettings,
   options: ApplicationOptions,
 ): Promise<Race> {
-  return withTemporaryDatabase(host, async (address) => {
+  return withTemporaryDatabase(socketDirectory, async (address) => {
     const processes = createProcessManager(options.directory);
     const proxy = createProxyState(address);
     const ports: ProxyPort[] = [];
@@ -78,8 +81,8 @@ export function raceApplication(
         ...createProxyOptions(proxy, calls, settings),
         watchMs: options.watchMs ?? watchMs.application,
       };
-      return await raceThroughProxy(proxy, proxyOptions, (proxied) =>
-        raceLevels(proxied, calls, settings, options),
+      return await raceThroughProxy(proxy, proxyOptions, (proxiedRace) =>
+        raceLevels(proxiedRace, calls, settings, options),
       );
     } finally {
       await processes.stopAll();
@@ -90,7 +93,7 @@ export function raceApplication(
 
 /** Starts the servers that are not running, one at a time, since each may migrate the database when it starts. */
 async function bootServers(proxy: ProxyState, calls: readonly ApplicationCall[]): Promise<void> {
-  for (const call of calls.filter(({ isDown }) => isDown())) {
+  for (const call of calls.filter(({ needsBoot }) => needsBoot())) {
     await call.boot();
     // A server may listen before its workers have loaded the application.
     await waitUntilSilent(proxy, call.isComputing, bootMsMax);
@@ -106,11 +109,11 @@ function createProxyOptions(
     proxiedCalls: calls,
     hasSeparateMemory: true,
     logs,
-    restarts: restart,
+    restartsApplication: restart,
     before: async ({ unfinished, reset }) => {
-      const stopping = calls.filter(({ name }) => restart || unfinished.includes(name));
-      await Promise.all(stopping.map(({ stop }) => stop()));
-      if (!calls.some(({ isDown }) => isDown())) return;
+      const callsToStop = calls.filter(({ name }) => restart || unfinished.includes(name));
+      await Promise.all(callsToStop.map(({ stop }) => stop()));
+      if (!calls.some(({ needsBoot }) => needsBoot())) return;
       // A server may load rows when it starts.
       await reset();
       await bootServers(proxy, calls);
@@ -124,56 +127,56 @@ function createProxyOptions(
 }
 
 async function raceLevels(
-  proxied: ProxiedRace,
+  proxiedRace: ProxiedRace,
   calls: readonly ApplicationCall[],
   { title, rules }: ApplicationSettings,
   options: ApplicationOptions,
 ): Promise<Race> {
-  const { source, levels, onRun, runsMax, stopsAtFirst, isEach = false } = options;
-  const { dbState, before } = proxied;
-  const varying: VaryingValues = { columns: new Set(), places: new Set() };
+  const { source, levels, onRun, runsMax, stopsAtFirst, isExhaustive = false } = options;
+  const { dbState, before } = proxiedRace;
+  const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   const transactions = calls.map(({ name }) => name);
-  const head = {
+  const resultHeader = {
     source,
     title,
     transactions,
     rules: rules.map(({ name, text }) => ({ name, sql: text })),
   };
   const buildResult = (exploredLevels: Parameters<typeof buildRaceResult>[2]) => {
-    const race = withChangedTables(buildRaceResult(dbState, head, exploredLevels, varying));
+    const race = withChangedTables(buildRaceResult(dbState, resultHeader, exploredLevels, varying));
     return rules.length > 0 ? withErrorRule(race) : withDefaultRules(race);
   };
   const levelResults = [];
   for (const level of levels) {
-    const coverage = watchCoverage(calls);
-    const checker = createChecker(proxied, rules, {
+    const coverage = trackCallCoverage(calls);
+    const checker = createChecker(proxiedRace, rules, {
       level,
       varying,
       before,
       comparesResults: true,
     });
     const stuckReasons = new Set<string>();
-    const levelResult = await proxied.explore({
+    const levelResult = await proxiedRace.explore({
       runsMax,
       stopsAtFirst,
-      isEach,
+      isExhaustive,
       level,
       varying,
       before,
-      statusOf: formatCallStatus,
+      formatStatus: formatCallStatus,
       checkRules: coverage.wrapChecker(checker.checkRules),
-      onStuck: (reasons) => reasons.forEach((each) => void stuckReasons.add(`${each}.`)),
+      onStuck: (reasons) => reasons.forEach((reason) => void stuckReasons.add(`${reason}.`)),
       onRun: (runs) => onRun?.(level, runs),
       onViolation: options.onViolation,
     });
-    const isPass = isPassingRace(buildResult([{ level, ...levelResult }]));
-    const vacuousReason = isPass ? coverage.explainVacuousPass() : undefined;
+    const isPassing = isPassingRace(buildResult([{ level, ...levelResult }]));
+    const vacuousReason = isPassing ? coverage.explainVacuousPass() : undefined;
     if (vacuousReason !== undefined)
       throw new RaceProblem(`${vacuousReason}${renderNotes(levelResult.notes ?? [])}`.trimEnd());
     const notes = [
       ...[...stuckReasons].sort(),
       ...(levelResult.notes ?? []),
-      ...(isPass ? [...coverage.notes(), ...checker.notes(), externalStateNote] : []),
+      ...(isPassing ? [...coverage.getNotes(), ...checker.getNotes(), externalStateNote] : []),
     ];
     levelResults.push({ level, ...levelResult, notes });
     if (levelResult.isBroken && stopsAtFirst === true) break;
@@ -189,27 +192,29 @@ function createChecker(
   { dbState, calls }: ProxiedRace,
   rules: ApplicationSettings["rules"],
   serialOptions: SerialOptions,
-): { readonly checkRules: RuleChecker; readonly notes: () => readonly string[] } {
+): { readonly checkRules: RuleChecker; readonly getNotes: () => readonly string[] } {
   if (rules.length === 0) {
     return {
       checkRules: createSerialChecker(dbState, calls, serialOptions),
-      notes: () => getMaskedColumnsNote(dbState.schema, serialOptions.varying),
+      getNotes: () => getMaskedColumnsNote(dbState.schema, serialOptions.varying),
     };
   }
-  // A rule's index stands in for its line number in a file.
+  // These rules have no line numbers, so each rule's index is used as its line number.
   const numberedRules = rules.map((rule, line) => ({ ...rule, line }));
   const checker = createFileRuleChecker(
     dbState.observer,
     calls.map(({ name }) => name),
     numberedRules,
   );
-  const isUnexpected = createExceptionCheck(dbState, calls, serialOptions);
+  const hasUnexpectedError = createExceptionCheck(dbState, calls, serialOptions);
   const checkRules: RuleChecker = async (executed) => {
-    const broken = await checker.checkRules(executed).catch((error: unknown) => {
+    const brokenRules = await checker.checkRules(executed).catch((error: unknown) => {
       if (!(error instanceof RaceProblem)) throw error;
       throw new RaceProblem(`The rule "${rules[error.line ?? 0]?.name}": ${error.message}`);
     });
-    return broken.length === 0 && (await isUnexpected(executed)) ? [rules.length] : broken;
+    return brokenRules.length === 0 && (await hasUnexpectedError(executed))
+      ? [rules.length]
+      : brokenRules;
   };
-  return { checkRules, notes: checker.notes };
+  return { checkRules, getNotes: checker.getNotes };
 }

@@ -18,12 +18,14 @@ export async function runSetup(
   const setup = processes.start(command, createChildEnv(port, database));
   const exitStatus = await setup.exited;
   port.close();
-  const output = setup.output() === "" ? "" : ` Its output ends with:\n${setup.output()}`;
+  const output = setup.getOutput() === "" ? "" : ` Its output ends with:\n${setup.getOutput()}`;
   if (!hasConnected) {
-    const failed = exitStatus === 0 ? "" : `failed with ${exitStatus}, and `;
-    const risk = isSandboxed() ? getUnreachableHint() : " It may have changed another database.";
+    const failureClause = exitStatus === 0 ? "" : `failed with ${exitStatus}, and `;
+    const riskHint = isSandboxed()
+      ? getUnreachableHint()
+      : " It may have changed another database.";
     throw new RaceProblem(
-      `The setup ${failed}never connected to the race's database. Make the application read DATABASE_URL or the PG* variables.${risk}${output}`,
+      `The setup ${failureClause}never connected to the race's database. Make the application read DATABASE_URL or the PG* variables.${riskHint}${output}`,
     );
   }
   if (exitStatus !== 0) throw new RaceProblem(`The setup failed with ${exitStatus}.${output}`);

@@ -19,9 +19,9 @@ import { findInstallation } from "@receipts/postgres/installations.ts";
 import { afterAll, expect, test } from "vitest";
 import { canSandbox } from "../../../tests/support/can-sandbox.ts";
 
-const main = fileURLToPath(new URL("../../main.ts", import.meta.url));
-const shop = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
-const node = `'${process.execPath}'`;
+const mainPath = fileURLToPath(new URL("../../main.ts", import.meta.url));
+const shopPath = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
+const nodeCommand = `'${process.execPath}'`;
 
 const root = mkdtempSync(join(tmpdir(), "race-sandbox-"));
 chmodSync(root, 0o755);
@@ -41,22 +41,28 @@ function spawnRace(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv 
     cwd,
     env: { ...process.env, TMPDIR: join(cwd, "tmp"), NODE_DISABLE_COMPILE_CACHE: "1", ...env },
   };
-  const child = spawn(process.execPath, [main, "race", ...args], options);
-  const ended = Promise.all([once(child, "close"), text(child.stdout), text(child.stderr)]);
-  return { child, ended: ended.then(([[status], stdout, stderr]) => ({ status, stdout, stderr })) };
+  const child = spawn(process.execPath, [mainPath, "race", ...args], options);
+  const exited = Promise.all([once(child, "close"), text(child.stdout), text(child.stderr)]);
+  return {
+    child,
+    exited: exited.then(([[status], stdout, stderr]) => ({ status, stdout, stderr })),
+  };
 }
 
-const commands = ["--call", "ana: $ true", "--call", "ben: $ true"];
+const noopCallFlags = ["--call", "ana: $ true", "--call", "ben: $ true"];
 
-/** Runs a setup that ignores DATABASE_URL, and returns which of three stand-ins for real data it reached. */
+/**
+ * Runs a setup command that ignores DATABASE_URL, and returns the decoys that it reached. The three decoys stand in
+ * for a user's real data: a TCP port, a Unix socket and a SQLite file.
+ */
 async function findDecoysReachedBySetup(flags: readonly string[]) {
   const cwd = createProject();
-  const reached: string[] = [];
+  const reachedDecoys: string[] = [];
   const createDecoyServer = (name: string) =>
-    createServer((socket) => void (reached.push(name) && socket.end()));
+    createServer((socket) => void (reachedDecoys.push(name) && socket.end()));
   const tcp = createDecoyServer("tcp").listen(0, "127.0.0.1");
   const servers = [tcp, createDecoyServer("socket").listen(join(cwd, ".s.PGSQL.5432"))];
-  await Promise.all(servers.map((each) => once(each, "listening")));
+  await Promise.all(servers.map((decoyServer) => once(decoyServer, "listening")));
   const { port } = tcp.address() as AddressInfo;
   writeFileSync(join(cwd, "db.sqlite3"), "real");
   writeFileSync(
@@ -64,35 +70,35 @@ async function findDecoysReachedBySetup(flags: readonly string[]) {
     `for (const to of [{ host: "127.0.0.1", port: ${port} }, { path: ".s.PGSQL.5432" }])
     require("net").connect(to).on("error", () => {}).resume()`,
   );
-  const setup = `${node} migrate.cjs; echo migrated > db.sqlite3; touch ran`;
-  const ended = await spawnRace(cwd, [
+  const setup = `${nodeCommand} migrate.cjs; echo migrated > db.sqlite3; touch ran`;
+  const exited = await spawnRace(cwd, [
     "--setup",
     setup,
-    ...commands,
+    ...noopCallFlags,
     "--result",
     "r.json",
     ...flags,
-  ]).ended;
-  for (const each of servers) each.close();
-  if (readFileSync(join(cwd, "db.sqlite3"), "utf8") !== "real") reached.push("sqlite");
+  ]).exited;
+  for (const decoyServer of servers) decoyServer.close();
+  if (readFileSync(join(cwd, "db.sqlite3"), "utf8") !== "real") reachedDecoys.push("sqlite");
   expect(["ran", "r.json"].map((name) => existsSync(join(cwd, name)))).toEqual([true, false]);
-  expect(ended).toMatchObject({
+  expect(exited).toMatchObject({
     status: 2,
     stdout: "",
     stderr: expect.stringContaining("The setup never connected"),
   });
-  return { reached: reached.sort(), stderr: ended.stderr };
+  return { reachedDecoys: reachedDecoys.sort(), stderr: exited.stderr };
 }
 
 test.skipIf(!canSandbox())(
-  "in bubblewrap, a setup that ignores DATABASE_URL reaches no port, socket or SQLite file",
+  "inside the bubblewrap sandbox, a setup command that ignores DATABASE_URL cannot reach a host port, socket or SQLite file",
   async () => {
-    expect((await findDecoysReachedBySetup([])).reached).toEqual([]);
+    expect((await findDecoysReachedBySetup([])).reachedDecoys).toEqual([]);
   },
 );
 
 test.skipIf(!canSandbox())(
-  "in bubblewrap, a settings file in a subdirectory still protects the project's SQLite file",
+  "inside the bubblewrap sandbox, the project's SQLite file is protected even if the settings file is in a subdirectory",
   async () => {
     const cwd = createProject();
     mkdirSync(join(cwd, "races"));
@@ -102,35 +108,35 @@ test.skipIf(!canSandbox())(
       join(cwd, "races/shop.json"),
       JSON.stringify({ setup, calls: { ana: "$ true", ben: "$ true" } }),
     );
-    await spawnRace(cwd, ["races/shop.json"]).ended;
+    await spawnRace(cwd, ["races/shop.json"]).exited;
     expect(existsSync(join(cwd, "ran"))).toBe(true);
     expect(readFileSync(join(cwd, "db.sqlite3"), "utf8")).toBe("real");
   },
 );
 
 test.skipIf(!canSandbox())(
-  "in bubblewrap, a socket that vanishes before it is hidden leaves no file behind",
+  "a host socket that is removed just before the bubblewrap sandbox hides it is not recreated as a file",
   async () => {
     const cwd = createProject();
     const vanishingDirectory = join(cwd, "gone");
     mkdirSync(vanishingDirectory);
     const server = createServer().listen(join(vanishingDirectory, "socket"));
     await once(server, "listening");
-    // Removes the socket after yichus has listed it, and starts the real bwrap.
+    // This wrapper removes the socket after yichus has listed it, and then starts the real bwrap.
     const wrapper = `#!/bin/sh
 case "$*" in *"${vanishingDirectory}"*) rm -r '${vanishingDirectory}' ;; esac
 PATH=\${PATH#*:} exec bwrap "$@"`;
     writeFileSync(join(cwd, "bwrap"), wrapper, { mode: 0o755 });
     const env = { PATH: `${cwd}:${process.env["PATH"]}` };
-    await spawnRace(cwd, ["--setup", "touch ran", ...commands], env).ended;
+    await spawnRace(cwd, ["--setup", "touch ran", ...noopCallFlags], env).exited;
     server.close();
     expect(readdirSync(cwd).sort()).toEqual(["bwrap", "ran", "tmp"]);
   },
 );
 
-test("with --no-sandbox, a setup that ignores DATABASE_URL reaches the port, the socket and the SQLite file, after a warning", async () => {
-  const { reached, stderr } = await findDecoysReachedBySetup(["--no-sandbox"]);
-  expect(reached).toEqual(["socket", "sqlite", "tcp"]);
+test("with --no-sandbox, a warning is printed and a setup command that ignores DATABASE_URL can reach a host port, socket and SQLite file", async () => {
+  const { reachedDecoys, stderr } = await findDecoysReachedBySetup(["--no-sandbox"]);
+  expect(reachedDecoys).toEqual(["socket", "sqlite", "tcp"]);
   expect(stderr).toMatch(/^warning: --no-sandbox.*It may have changed another database/s);
 });
 
@@ -146,13 +152,16 @@ test.for([
     YICHUS_RACE_SANDBOX: "1",
     POSTGRES_BINDIR: join(findInstallation()?.postgres ?? "", ".."),
   };
-  const { status, stderr } = await spawnRace(cwd, ["--setup", "echo > ran", ...commands], env)
-    .ended;
+  const { status, stderr } = await spawnRace(cwd, ["--setup", "echo > ran", ...noopCallFlags], env)
+    .exited;
   expect({ status, ran: existsSync(join(cwd, "ran")) }).toEqual({ status: 2, ran: false });
   expect(stderr).toMatch(new RegExp(`\\(${reason}\\).*pass --no-sandbox`));
 });
 
-/** Returns the command lines of the live processes that work in a project or in a cluster of its race. */
+/**
+ * Returns the command lines of the running processes that mention the project directory, including the race's
+ * PostgreSQL server.
+ */
 function listProjectProcesses(cwd: string): readonly string[] {
   const { stdout } = spawnSync("ps", ["-A", "-o", "stat=,args="], { encoding: "utf8" });
   return stdout.split("\n").filter((line) => line.includes(basename(cwd)) && !line.startsWith("Z"));
@@ -160,20 +169,20 @@ function listProjectProcesses(cwd: string): readonly string[] {
 
 async function expectNothingLeft(flags: readonly string[], signal: NodeJS.Signals | undefined) {
   const cwd = createProject();
-  const endlessCommand = `${node} -e 'process.on("SIGTERM", () => {}); setInterval(() => {}, 1000)' ${cwd}`;
-  const { child, ended } = spawnRace(cwd, [
+  const endlessCommand = `${nodeCommand} -e 'process.on("SIGTERM", () => {}); setInterval(() => {}, 1000)' ${cwd}`;
+  const { child, exited } = spawnRace(cwd, [
     ...[
       "--setup",
-      `${endlessCommand} & ${flags.length === 0 ? `setsid ${endlessCommand} &` : ""} ${node} '${shop}' setup`,
+      `${endlessCommand} & ${flags.length === 0 ? `setsid ${endlessCommand} &` : ""} ${nodeCommand} '${shopPath}' setup`,
       "--serve",
-      `touch serving; ${node} '${shop}' ${cwd}`,
+      `touch serving; ${nodeCommand} '${shopPath}' ${cwd}`,
     ],
     ...["--call", "ana: POST /locked", "--call", "ben: POST /locked", ...flags],
   ]);
   await expect.poll(() => existsSync(join(cwd, "serving"))).toBe(true);
   expect(listProjectProcesses(cwd).length).toBeGreaterThan(2);
   if (signal !== undefined) child.kill(signal);
-  const { status } = await ended;
+  const { status } = await exited;
   if (signal === undefined) expect(status).toBe(0);
   await expect
     .poll(() => [...listProjectProcesses(cwd), ...readdirSync(join(cwd, "tmp"))])
@@ -183,13 +192,15 @@ async function expectNothingLeft(flags: readonly string[], signal: NodeJS.Signal
 test.for([
   ["finishes", undefined],
   ["is killed", "SIGKILL"],
-] as const)("without a sandbox, no process or cluster outlives a race that %s", ([, signal]) =>
-  expectNothingLeft(["--no-sandbox"], signal),
+] as const)(
+  "without a sandbox, no process or PostgreSQL data directory is left behind after a race that %s",
+  ([, signal]) => expectNothingLeft(["--no-sandbox"], signal),
 );
 
 test.skipIf(!canSandbox()).for([
   ["finishes", undefined],
   ["is killed", "SIGKILL"],
-] as const)("in bubblewrap, not even a daemon outlives a race that %s", ([, signal]) =>
-  expectNothingLeft([], signal),
+] as const)(
+  "inside the bubblewrap sandbox, no process, including a daemon, is left running after a race that %s",
+  ([, signal]) => expectNothingLeft([], signal),
 );

@@ -7,10 +7,13 @@ import { findHostSockets, findSqliteFiles } from "./host-databases.ts";
 /** Set for the copy of this program that runs inside the sandbox. */
 export const sandboxVariable = "YICHUS_RACE_SANDBOX";
 
-/** Setting this variable to 1 acts as `--no-sandbox` without the warning, for callers that compare standard error. */
+/**
+ * Setting this variable to 1 has the same effect as `--no-sandbox` but prints no warning. It is for callers that
+ * compare standard error with an expected text.
+ */
 export const noSandboxVariable = "YICHUS_RACE_NO_SANDBOX";
 
-/** A private file system in the sandbox, which vanishes with it. */
+/** A temporary file system that is private to the sandbox and is discarded when the sandbox exits. */
 export const sandboxTmpDirectory = "/dev/shm";
 
 /**
@@ -26,9 +29,12 @@ const isolationArgs = [
  * The argument lists to try, in order. The first adds a PID namespace, which also ends processes that have left their
  * group. The second is for containers that forbid mounting `/proc`.
  */
-const variants = [[...isolationArgs, "--unshare-pid", "--proc", "/proc"], isolationArgs];
+const isolationVariants = [[...isolationArgs, "--unshare-pid", "--proc", "/proc"], isolationArgs];
 
-/** A socket can vanish between the listing and the mount. */
+/**
+ * How many times to try starting the sandbox. An attempt fails if a host socket is removed after it was listed and
+ * before it is hidden by a mount.
+ */
 const attemptsMax = 10;
 
 /** Returns whether this process is the copy inside the sandbox. */
@@ -45,12 +51,15 @@ export function getUnreachableHint(): string {
 }
 
 /**
- * Runs this command line again in a network namespace, with the machine's Unix sockets hidden and the SQLite files
- * in the working directory and in `directory` read-only.
- * Returns its exit code. Throws if bubblewrap does not work.
+ * Runs this process's command line again in a bubblewrap sandbox, and returns its exit code. The sandbox has its own
+ * network namespace, hides the machine's Unix sockets, and makes the SQLite files in the working directory and in
+ * `directory` read-only. Throws if bubblewrap does not work.
  */
 export async function rerunInSandbox(directory: string): Promise<number> {
-  const probes = variants.map((variant) => ({ variant, reason: findSandboxError(variant) }));
+  const probes = isolationVariants.map((variant) => ({
+    variant,
+    reason: findSandboxError(variant),
+  }));
   const { variant } = probes.find(({ reason }) => reason === undefined) ?? {};
   if (variant === undefined) throw createNoSandboxError(probes.at(-1)?.reason);
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
@@ -75,7 +84,10 @@ function createNoSandboxError(reason: string | undefined): RaceProblem {
   );
 }
 
-/** Returns `undefined` if bubblewrap failed before it started the command. */
+/**
+ * Runs this process's command line in the sandbox and returns its exit code. Returns `undefined` if bubblewrap failed
+ * before it started the command.
+ */
 async function runInSandbox(
   variant: readonly string[],
   directory: string,
@@ -83,17 +95,18 @@ async function runInSandbox(
   const files = new Set([".", directory].flatMap(findSqliteFiles));
   // A bind mount creates a missing target on the host. Each socket is therefore bound to itself first, which fails if
   // the socket has vanished.
-  const masks = [
+  const mountArgs = [
     ...[...files].flatMap(toReadOnlyBindArgs),
     ...findHostSockets()
       // The sandbox has a /dev of its own.
       .filter((path) => !path.startsWith("/dev/"))
       .flatMap((path) => [...toReadOnlyBindArgs(path), "--ro-bind", "/dev/null", path]),
   ];
-  // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
+  // The shell writes to file descriptor 3 to signal that the sandbox is set up, and then runs the command with its
+  // standard error redirected to descriptor 4.
   const entryCommand = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
   const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const child = spawn("bwrap", [...variant, ...masks, ...entryCommand, ...command], {
+  const child = spawn("bwrap", [...variant, ...mountArgs, ...entryCommand, ...command], {
     env: { ...process.env, [sandboxVariable]: "1" },
     stdio: ["ignore", "inherit", "ignore", "pipe", 2],
   });

@@ -6,13 +6,14 @@ import { RaceProblem } from "../problem.ts";
 import { type CallSettings, type HeaderList, parseCall, parseHeader } from "./parse-call.ts";
 import "@receipts/formats/json/zod-messages.ts";
 
-/** What to race, from the command line or from a settings file. */
+/** The application to test and the calls to run concurrently, as given on the command line or in a settings file. */
 export type ApplicationSettings = {
   readonly title: string;
   readonly setup: string | undefined;
   readonly serve: string | undefined;
   readonly calls: readonly CallSettings[];
   readonly rules: readonly { readonly name: string; readonly text: string }[];
+  /** The names of log tables, in which the order of inserted rows does not matter. */
   readonly logs: readonly string[];
   /** Whether to restart the servers for every interleaving. */
   readonly restart: boolean;
@@ -68,15 +69,15 @@ export function parseSettingsFlags({
     const line = owner === undefined ? text : text.slice(owner.name.length + 1);
     return { owner, header: withLocation(`--header '${text}'`, () => parseHeader(line)) };
   });
-  const calls = namedCalls.map((each) => {
-    const callHeaders = [undefined, each].flatMap((owner) =>
-      headers.filter((it) => it.owner === owner),
+  const calls = namedCalls.map((namedCall) => {
+    const callHeaders = [undefined, namedCall].flatMap((owner) =>
+      headers.filter((entry) => entry.owner === owner),
     );
-    return withLocation(`--call ${each.name}`, () =>
+    return withLocation(`--call ${namedCall.name}`, () =>
       parseCall(
-        each.name,
-        each.rest,
-        callHeaders.map((it) => it.header),
+        namedCall.name,
+        namedCall.rest,
+        callHeaders.map((entry) => entry.header),
       ),
     );
   });
@@ -160,7 +161,10 @@ function parseWithSchema<Value>(
   throw new RaceProblem(`${[pointer, ...path].join("/") || "/"}: ${message}`);
 }
 
-/** Validates the settings. `prefix` turns the name of a setting into the name of its flag. */
+/**
+ * Validates the settings. `prefix` is put before a setting's name in error messages: `--` for flags, and an empty
+ * string for a settings file.
+ */
 function validateSettings(settings: ApplicationSettings, prefix: string): ApplicationSettings {
   const { calls, serve, rules } = settings;
   const names = calls.map(({ name }) => name);
@@ -190,7 +194,10 @@ function validateSettings(settings: ApplicationSettings, prefix: string): Applic
   return settings;
 }
 
-/** Checks the placeholders in a rule, since one that is not replaced would leave its sample value in the query. */
+/**
+ * Returns an error message if a rule has an invalid placeholder. Such a placeholder would not be replaced, so the
+ * query would silently use its sample value.
+ */
 function findPlaceholderError(text: string, names: readonly string[]): string | undefined {
   for (const [placeholder, callName = "", column = ""] of text.matchAll(
     /\/\*\s*([^\s*]+)\.(\w+)\s*\*\/\S*/g,
@@ -200,7 +207,7 @@ function findPlaceholderError(text: string, names: readonly string[]): string | 
     if (!isStatus && !isPlaceholder) continue;
     if (!isStatus || findName(names, callName) === undefined)
       return `${callName}.${column} is not the status of a call`;
-    if (findPlaceholders(text).every((each) => each.transactionName !== callName)) {
+    if (findPlaceholders(text).every((candidate) => candidate.transactionName !== callName)) {
       return `${callName}.status needs a call name of letters, digits and _, and a sample value, as in /*ana.status*/0`;
     }
   }

@@ -2,31 +2,34 @@ import { type AccessSet, intersects } from "../run/footprint.ts";
 
 /** The facts about a race that decide which steps depend on each other. */
 export type DependenceStrictness = {
-  /** Whether the raced code reads transaction ids or snapshots, which reveal the order of first writes. */
+  /**
+   * Whether the code under test reads transaction ids or snapshots, which reveal the order in which transactions first
+   * wrote.
+   */
   readonly areIdsRead: boolean;
-  /** Whether the raced code reads `now()`, which reveals the order in which transactions began. */
+  /** Whether the code under test reads `now()`, which reveals the order in which transactions began. */
   readonly areStartsRead: boolean;
 };
 
-/** Returns whether swapping two adjacent steps may change the outcome; true when in doubt. */
+/** Returns whether swapping two adjacent steps may change the outcome. Returns true when in doubt. */
 export function isDependent(
   one: readonly AccessSet[],
   other: readonly AccessSet[],
   strictness: DependenceStrictness,
 ): boolean {
   const dependsOnAll = (access: AccessSet) =>
-    access.dependsOnAll || (strictness.areIdsRead && access.movesId);
-  const isTimed = (access: AccessSet) =>
-    access.readsClock || (strictness.areStartsRead && access.starts);
+    access.dependsOnAll || (strictness.areIdsRead && access.changesTransactionIds);
+  const dependsOnTime = (access: AccessSet) =>
+    access.readsClock || (strictness.areStartsRead && access.startsTransaction);
   return one.some((access) =>
     other.some(
       (otherAccess) =>
         access.participantIndex === otherAccess.participantIndex ||
         dependsOnAll(access) ||
         dependsOnAll(otherAccess) ||
-        (isTimed(access) && isTimed(otherAccess)) ||
+        (dependsOnTime(access) && dependsOnTime(otherAccess)) ||
         // The order of waits decides which session resumes first, and which one completes a deadlock.
-        (access.queues && otherAccess.queues) ||
+        (access.affectsLockQueue && otherAccess.affectsLockQueue) ||
         conflicts(access, otherAccess) ||
         conflicts(otherAccess, access),
     ),
@@ -45,9 +48,11 @@ function conflicts(one: AccessSet, other: AccessSet): boolean {
 function conflictsOnTables(one: AccessSet, other: AccessSet): boolean {
   // Without deferred checks, two transaction ends only release locks and publish their writes.
   if (one.kind === "end" && other.kind === "end") return false;
-  if (intersects(one.excludes, other.reads) || intersects(one.excludes, other.appends)) return true;
+  if (intersects(one.exclusiveLocks, other.reads) || intersects(one.exclusiveLocks, other.appends))
+    return true;
   if (other.kind === "end") return false;
-  if (intersects(one.writes, other.writes) || intersects(one.writes, other.shares)) return true;
+  if (intersects(one.writes, other.writes) || intersects(one.writes, other.keyShareLocks))
+    return true;
   if (one.kind === "statement") return intersects(one.writes, other.appends);
   if (one.writes.size > 0 && other.keepsSnapshot) return true;
   return other.takesSnapshot && intersects(one.writes, other.reads);

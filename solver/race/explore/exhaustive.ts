@@ -9,7 +9,10 @@ type TreeNode = {
   end: RaceEnd | undefined;
 };
 
-/** Runs every interleaving. This is the slow, simple oracle whose result `exploreClasses` must match byte for byte. */
+/**
+ * Runs every interleaving. This is the slow, simple reference implementation, whose result `exploreClasses` must match
+ * byte for byte.
+ */
 export async function exploreExhaustively(
   run: InterleavingRunner,
   runsMax: number,

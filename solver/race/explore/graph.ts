@@ -1,5 +1,5 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { ExecutedStep } from "../run/run-interleaving.ts";
 import type { UndecidedReason } from "../undecided.ts";
 
@@ -19,15 +19,24 @@ export type ExplorationResult = {
   readonly undecided: UndecidedReason | undefined;
   /** How many interleavings were run. */
   readonly runs: number;
-  /** In an incomplete graph: every interleaving with at most this many preemptions is in it. */
+  /**
+   * Set only for an incomplete graph, which contains every interleaving with at most this many preemptions (switches
+   * away from a participant that could have continued).
+   */
   readonly preemptions?: number | undefined;
 };
 
 /** Compares a step with an earlier run of it. */
 export type StepComparer = {
-  /** Records the values that differ as varying. Returns a reason when more than values differ. */
+  /**
+   * Records the values that differ between the two runs as varying. If the runs differ in more than values, returns
+   * the reason why the race cannot be decided.
+   */
   readonly learn: (before: ExecutedStep, current: ExecutedStep) => UndecidedReason | undefined;
-  /** Returns what differs, apart from the values that are known to vary. */
+  /**
+   * Returns how the two runs differ, ignoring values that are known to vary: in `nothing`, only in `values`, or in
+   * `more` than values.
+   */
   readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
   /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */
   readonly hasPartiallyVaryingValues: () => boolean;
@@ -35,6 +44,7 @@ export type StepComparer = {
 
 /** An executed interleaving with its outcome. */
 export type CheckedInterleaving = {
+  /** For each participant, whether it can take the first step. */
   readonly enabled: readonly boolean[];
   readonly steps: readonly ExecutedStep[];
   readonly end: RaceEnd;
@@ -43,7 +53,8 @@ export type CheckedInterleaving = {
 };
 
 /**
- * Runs one interleaving. `choose` may be called again from step 0. The leading steps in `knownSteps` are not observed
+ * Runs one interleaving. `choose` picks the participant for each step, and is called again from step 0 if the run
+ * restarts. `knownSteps` are the leading steps whose effects an earlier run has observed, so they are not observed
  * again.
  */
 export type InterleavingRunner = (
@@ -51,7 +62,7 @@ export type InterleavingRunner = (
   knownSteps: readonly ExecutedStep[],
 ) => Promise<CheckedInterleaving>;
 
-/** Returns whether any interleaving in a graph breaks a rule. */
+/** Returns whether any interleaving in a graph violates a rule. */
 export function hasViolation(graph: StepGraph): boolean {
   const nodes = new Set([graph]);
   for (const { steps, end } of nodes) {

@@ -1,7 +1,10 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import fc from "fast-check";
 
-/** A small race. `:n` in a statement stands for the first number that its participant last read. */
+/**
+ * A small generated race, with the SQL statements of each participant. `:n` in a statement stands for the first number
+ * in the participant's most recent result that contained one.
+ */
 export type RaceProgram = {
   readonly level: RaceLevel["level"];
   readonly participants: readonly (readonly string[])[];
@@ -39,7 +42,7 @@ export const programSchema = `
   create function total() returns int language plpgsql stable as
     $$ begin return (select sum(n) from b); end $$`;
 
-/** A rule that is broken when the rows' timestamps are in a certain order. */
+/** The condition that is checked after each interleaving. It fails when the rows' timestamps are in a certain order. */
 export const programRule = `select coalesce((select min(at) from early) < (select max(at) from exact), true)`;
 
 const basicSnippets = [
@@ -49,8 +52,8 @@ const basicSnippets = [
   ["update b set n = n * 2 + 1 where id = 1"],
 ];
 
-/** Each feature is a list of snippets, and a snippet is one or more statements. */
-export const features: Readonly<Record<string, readonly (readonly string[])[]>> = {
+/** The SQL snippets that exercise each PostgreSQL feature. A snippet is one or more statements. */
+export const snippetsByFeature: Readonly<Record<string, readonly (readonly string[])[]>> = {
   "row locks": [
     ["select n from a where id = 2 for update"],
     ["select n from a order by id limit 1 for update skip locked"],
@@ -125,8 +128,8 @@ export const features: Readonly<Record<string, readonly (readonly string[])[]>> 
 
 const levels = ["read committed", "repeatable read", "serializable"] as const;
 
-/** A snippet that needs a transaction block. */
-const needsBlock = /^(?:savepoint|lock|commit)|; commit/;
+/** Matches the statements that need a transaction block. */
+const needsTransactionPattern = /^(?:savepoint|lock|commit)|; commit/;
 
 /** Returns programs that mix a feature's snippets with those of one other feature and with plain statements. */
 export function createProgramArbitrary(
@@ -134,11 +137,11 @@ export function createProgramArbitrary(
   interleavingsMax: number,
 ): fc.Arbitrary<RaceProgram> {
   // DDL makes every interleaving slow, so it is not mixed into the other features.
-  const others = Object.keys(features).filter((name) => name !== "DDL");
+  const others = Object.keys(snippetsByFeature).filter((name) => name !== "DDL");
   return fc.constantFrom(...others).chain((other) => {
     const snippet = fc.oneof(
-      { arbitrary: fc.constantFrom(...(features[feature] ?? [])), weight: 3 },
-      { arbitrary: fc.constantFrom(...(features[other] ?? [])), weight: 1 },
+      { arbitrary: fc.constantFrom(...(snippetsByFeature[feature] ?? [])), weight: 3 },
+      { arbitrary: fc.constantFrom(...(snippetsByFeature[other] ?? [])), weight: 1 },
       { arbitrary: fc.constantFrom(...basicSnippets), weight: 3 },
     );
     const participant = fc
@@ -155,15 +158,16 @@ export function createProgramArbitrary(
       )
       .map(([snippets, begin, end]) => {
         const statements = snippets.flat();
-        const isAutocommit = begin === "" && !statements.some((text) => needsBlock.test(text));
+        const isAutocommit =
+          begin === "" && !statements.some((text) => needsTransactionPattern.test(text));
         return isAutocommit ? statements : [begin || "begin", ...statements, end];
       });
     const participants = fc
       .array(participant, { minLength: 2, maxLength: 3 })
       .filter(
-        (all) =>
-          countInterleavings(all) <= interleavingsMax &&
-          countInterleavings(all) * 8 > interleavingsMax,
+        (candidates) =>
+          countInterleavings(candidates) <= interleavingsMax &&
+          countInterleavings(candidates) * 8 > interleavingsMax,
       );
     return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), participants }));
   });

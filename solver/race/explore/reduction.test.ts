@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { getPasses, getStepsAt } from "@receipts/formats/solver/race-walk.ts";
+import { getOutgoingSteps, getPasses } from "@receipts/formats/solver/race-graph.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { raceLevel } from "../race-level.ts";
@@ -12,10 +12,10 @@ import { connect, isServerError, textTypeParsers } from "../run/session.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import {
   createProgramArbitrary,
-  features,
   programRule,
   programSchema,
   type RaceProgram,
+  snippetsByFeature,
 } from "./programs.testing.ts";
 
 // The nightly workflow sets RACE_PROGRAMS and TEST_SEED to try more and larger programs.
@@ -28,12 +28,12 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-test.for(Object.keys(features))(
-  "partial-order reduction finds the same tree as exhaustive search, for generated programs with %s",
+test.for(Object.keys(snippetsByFeature))(
+  "partial-order reduction finds the same tree of interleavings as exhaustive search, for generated programs with %s",
   async (feature) => {
     // Each feature gets its own seed, so that the features do not share their choices.
     const seed =
-      (fc.readConfigureGlobal().seed ?? 0) * 100 + Object.keys(features).indexOf(feature);
+      (fc.readConfigureGlobal().seed ?? 0) * 100 + Object.keys(snippetsByFeature).indexOf(feature);
     const property = fc.asyncProperty(
       createProgramArbitrary(feature, interleavingsMax),
       expectSameTree,
@@ -42,7 +42,7 @@ test.for(Object.keys(features))(
   },
 );
 
-test("the reduction and the exhaustive search agree on the rows of a table that is written and then locked against readers", () =>
+test("partial-order reduction and exhaustive search agree on the rows of a table that is written and then locked against readers", () =>
   expectSameTree({
     level: "read committed",
     participants: [
@@ -55,13 +55,14 @@ test.for([
   ["an autocommit write", ["update b set n = 9", "begin", "select n from a", "commit"]],
   ["COMMIT", ["begin", "update b set n = 9", "commit", "begin", "select n from a", "commit"]],
 ] as const)(
-  "the reduction and the exhaustive search agree when %s is followed at once by BEGIN",
+  "partial-order reduction and exhaustive search agree when %s is immediately followed by BEGIN",
   ([, first]) =>
     expectSameTree({ level: "read committed", participants: [first, ["select n from b"]] }),
 );
 
-// A failed statement in `programSchema` could have read transaction ids, which makes all commits dependent.
-const deferredKeys = `create table b (n int); create table early (at timestamptz); create table exact (at timestamptz);
+// These tests use a smaller schema. With `programSchema`, a failed statement is assumed to have possibly read
+// transaction ids, which makes all commits depend on each other.
+const deferredKeySchema = `create table b (n int); create table early (at timestamptz); create table exact (at timestamptz);
   create table loose (id int primary key); create table tied (loose int references loose initially deferred);
   insert into loose values (1), (2); insert into tied values (2)`;
 
@@ -71,24 +72,24 @@ test.for([
   ["delete from tied", "delete from loose where id = 2"],
   ["insert into tied values (1)", "select id from loose order by id for update skip locked"],
 ])(
-  "the reduction and the exhaustive search agree on a deferred foreign key for %s against %s",
+  "partial-order reduction and exhaustive search agree on a deferred foreign key when %s races with %s",
   async (statements) => {
-    const inBlocks = statements.map((text) => ["begin", text, "select n from b", "commit"]);
-    for (const participants of [inBlocks, [inBlocks[0] ?? [], statements.slice(1)]]) {
-      await expectSameTree({ level: "read committed", participants, schema: deferredKeys });
+    const transactions = statements.map((text) => ["begin", text, "select n from b", "commit"]);
+    for (const participants of [transactions, [transactions[0] ?? [], statements.slice(1)]]) {
+      await expectSameTree({ level: "read committed", participants, schema: deferredKeySchema });
     }
   },
 );
 
 async function expectSameTree(program: RaceProgram): Promise<void> {
-  const [reduced, exhaustive] = await raceBothWays(program);
+  const [reduced, exhaustive] = await runReducedAndExhaustive(program);
   // This note would mean that a misprediction was detected and the reduction was disabled.
   expect(String(reduced.levels[0]?.notes)).not.toContain("No interleaving was skipped");
   expect(exhaustive.levels[0]?.undecided).toBeNull();
   expect(summarizeRace(reduced)).toEqual(summarizeRace(exhaustive));
 }
 
-function raceBothWays({
+function runReducedAndExhaustive({
   level,
   participants,
   schema = programSchema,
@@ -103,13 +104,13 @@ function raceBothWays({
       const { rows } = await dbState.observer.query({ text: programRule, rowMode: "array" });
       return rows[0]?.[0] === true ? [] : [0];
     };
-    const race = async (isEach: boolean) => {
-      const varying = { columns: new Set<string>(), places: new Set<string>() };
+    const runRace = async (isExhaustive: boolean) => {
+      const varying = { columns: new Set<string>(), positions: new Set<string>() };
       const levelResult = await raceLevel(dbState, calls, {
         level,
         checkRules,
         varying,
-        isEach,
+        isExhaustive,
         runsMax: 2000,
       });
       const source = { path: "", sha256: "" };
@@ -117,14 +118,14 @@ function raceBothWays({
       return buildRaceResult(dbState, head, [{ level, ...levelResult }], varying);
     };
     try {
-      return [await race(false), await race(true)];
+      return [await runRace(false), await runRace(true)];
     } finally {
       await dbState.close();
     }
   });
 }
 
-/** Returns a call that goes on after an error, so that failed transactions are explored too. */
+/** Returns a participant that continues after an error, so that failed transactions are explored too. */
 function createCall(statements: readonly string[], participantIndex: number): RaceCall {
   return {
     name: `side ${participantIndex}`,
@@ -143,18 +144,21 @@ function createCall(statements: readonly string[], participantIndex: number): Ra
   };
 }
 
-/** Returns the counts of each pass, and a digest of every statement, answer and committed row in its tree. */
+/**
+ * Returns the counts of each exploration pass, and a digest of every statement, response and committed row in its
+ * tree.
+ */
 function summarizeRace(race: Race) {
   const digests = new Map<number, string>();
   const getDigest = (node: number): string => {
     const cachedDigest = digests.get(node);
     if (cachedDigest !== undefined) return cachedDigest;
-    const steps = getStepsAt(race, node).map(({ committed, next, ...step }) => ({
+    const steps = getOutgoingSteps(race, node).map(({ committed, nextNode, ...step }) => ({
       ...step,
       // Times and ids are masked only where an interleaving was repeated, so only the number of these rows is
       // compared.
       committed: committed.map(({ name, rows }) => (/early|exact/.test(name) ? rows.length : rows)),
-      next: getDigest(next),
+      next: getDigest(nextNode),
     }));
     const text = JSON.stringify(steps.length > 0 ? steps : race.nodes[node]);
     digests.set(node, createHash("sha256").update(text).digest("hex"));

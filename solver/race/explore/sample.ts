@@ -1,20 +1,27 @@
 import { type ExplorationState, getEnabledParticipants } from "./states.ts";
 
 /** Chooses the next participant from the enabled ones, given the participant of the last step or -1. */
-type SchedulingPolicy = (enabled: readonly number[], last: number) => number | undefined;
+type SchedulingPolicy = (enabled: readonly number[], lastParticipant: number) => number | undefined;
 
-/** The policies that differ most from the interleavings run first: all participants in lockstep, and in reverse order. */
+/**
+ * The policies whose schedules are least like those that the search has already run. They are tried before random
+ * ones: round-robin, reverse round-robin, and always the last enabled participant.
+ */
 const extremePolicies: readonly SchedulingPolicy[] = [
-  (enabled, last) => enabled.find((participantIndex) => participantIndex > last) ?? enabled[0],
-  (enabled, last) =>
-    enabled.findLast((participantIndex) => participantIndex < last) ?? enabled.at(-1),
+  (enabled, lastParticipant) =>
+    enabled.find((participantIndex) => participantIndex > lastParticipant) ?? enabled[0],
+  (enabled, lastParticipant) =>
+    enabled.findLast((participantIndex) => participantIndex < lastParticipant) ?? enabled.at(-1),
   (enabled) => enabled.at(-1),
 ];
 
-/** How many random interleavings are drawn for each one that is wanted, since some have been run already. */
+/** The maximum number of attempts per requested sample. An attempt may yield an interleaving that has already been run. */
 const drawsPerSample = 8;
 
-/** Returns up to `count` interleavings of a complete graph that were not run. The choice is the same every time. */
+/**
+ * Picks up to `count` interleavings that have not been run yet from a complete state graph. The choice is
+ * deterministic.
+ */
 export function sampleInterleavings(
   root: ExplorationState,
   count: number,
@@ -28,13 +35,13 @@ export function sampleInterleavings(
   };
   const interleavings = new Map<string, readonly number[]>();
   for (let index = 0; index < count * drawsPerSample && interleavings.size < count; index += 1) {
-    const interleaving = walk(root, extremePolicies[index] ?? random);
+    const interleaving = buildInterleaving(root, extremePolicies[index] ?? random);
     if (!wasRun(interleaving)) interleavings.set(interleaving.join(), interleaving);
   }
   return [...interleavings.values()];
 }
 
-function walk(root: ExplorationState, policy: SchedulingPolicy): readonly number[] {
+function buildInterleaving(root: ExplorationState, policy: SchedulingPolicy): readonly number[] {
   const interleaving: number[] = [];
   for (let state: ExplorationState | undefined = root; state !== undefined; ) {
     const participantIndex = policy(getEnabledParticipants(state), interleaving.at(-1) ?? -1);

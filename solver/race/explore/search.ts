@@ -1,6 +1,6 @@
 import { type ExplorationState, getEnabledParticipants, type StateEdge } from "./states.ts";
 
-/** A prefix of an interleaving, as a list linked from its end. */
+/** A prefix of an interleaving, as a linked list from its last step back to its first. */
 type Path = {
   readonly state: ExplorationState;
   readonly participantIndex: number;
@@ -10,8 +10,8 @@ type Path = {
 /** A prefix of an interleaving, and the participant that goes next. */
 type Move = readonly [Path, number];
 
-/** Maps each state to the participants whose step has led to it. */
-type ReachedStates = Map<ExplorationState, Set<number>>;
+/** Maps each visited state to the participants that took the last step on some path to it. */
+type VisitedStates = Map<ExplorationState, Set<number>>;
 
 /** What the search needs from an exploration. */
 export type SearchContext = {
@@ -29,29 +29,32 @@ export type SearchContext = {
  */
 export async function searchByPreemptions(context: SearchContext): Promise<void> {
   const start: Path = { state: context.root, participantIndex: -1, previous: undefined };
-  const reached: ReachedStates = new Map();
+  const visitedStates: VisitedStates = new Map();
   let moves = getEnabledParticipants(start.state).map(
     (participantIndex): Move => [start, participantIndex],
   );
   for (let preemptions = 0; moves.length > 0; preemptions += 1) {
-    moves = await visitAll(context, moves.toReversed(), reached);
+    moves = await visitAll(context, moves.toReversed(), visitedStates);
     context.onBound(preemptions);
   }
 }
 
-/** Takes the moves on a stack and all that follow without a preemption. Returns the preempting moves that it found. */
+/**
+ * Applies the moves on the stack, and all moves that follow from them without a preemption. Returns the moves that
+ * would need a preemption.
+ */
 async function visitAll(
   context: SearchContext,
   stack: Move[],
-  reached: ReachedStates,
+  visitedStates: VisitedStates,
 ): Promise<Move[]> {
   const preemptingMoves: Move[] = [];
   for (let move = stack.pop(); move !== undefined; move = stack.pop()) {
-    const path = await takeMove(context, move);
+    const path = await applyMove(context, move);
     const { state, participantIndex } = path;
-    const lastParticipants = reached.get(state) ?? new Set();
+    const lastParticipants = visitedStates.get(state) ?? new Set();
     if (lastParticipants.has(participantIndex)) continue;
-    reached.set(state, lastParticipants.add(participantIndex));
+    visitedStates.set(state, lastParticipants.add(participantIndex));
     const enabled = getEnabledParticipants(state);
     for (const next of enabled.toReversed()) {
       (next !== participantIndex && enabled.includes(participantIndex)
@@ -63,8 +66,11 @@ async function visitAll(
   return preemptingMoves;
 }
 
-/** Extends an interleaving by one step, and runs it if that step or the end after it is not known. */
-async function takeMove(
+/**
+ * Extends an interleaving by one step. Runs the interleaving if that step cannot be predicted, or if it reaches a
+ * final state whose outcome is unknown.
+ */
+async function applyMove(
   { predict, runPrefix }: SearchContext,
   [previous, participantIndex]: Move,
 ): Promise<Path> {

@@ -4,8 +4,8 @@ import type { ExecutedStep } from "../run/run-interleaving.ts";
 import type { StepGraph } from "./graph.ts";
 
 /**
- * A step, identified by its participant and by the earlier steps that it depends on. It behaves the same in every
- * interleaving with these causes.
+ * A step, identified by its participant and by its causes: the earlier steps that it depends on. It behaves the same
+ * in every interleaving in which it has these causes.
  */
 export type StepEvent = {
   readonly id: number;
@@ -18,7 +18,7 @@ export type StepEvent = {
 
 /** A set of events that have happened. Every ordering of these events that respects their causes leads to this state. */
 export type ExplorationState = {
-  /** The last event of one such ordering, and the state before it. */
+  /** The last event of one such ordering, and the state before that event. It is `undefined` for the initial state. */
   readonly last: StateEdge | undefined;
   /** For each participant: the id of its last event, or -1. This identifies the state. */
   readonly frontier: readonly number[];
@@ -56,11 +56,14 @@ export function createStateSpace(
     end: undefined,
   };
   const states = new Map<string, ExplorationState>();
-  /** The events that may be a participant's next one, by the participant and its last event. */
+  /** The events that may be a participant's next event, keyed by the participant's index and the id of its last event. */
   const candidates = new Map<string, StepEvent[]>();
   const getKey = (state: ExplorationState, participantIndex: number) =>
     `${participantIndex} ${state.frontier[participantIndex]}`;
-  /** By event id: the ids of other events, and whether it depends on them. */
+  /**
+   * A cache of `isDependent`: `dependence[a].get(b)` tells whether the event with id `a` depends on the event with id
+   * `b`.
+   */
   const dependence: Map<number, boolean>[] = [];
   const dependsOn = (event: StepEvent, other: StepEvent) => {
     const cached = dependence[event.id];
@@ -69,7 +72,7 @@ export function createStateSpace(
     cached?.set(other.id, isDependentOnOther);
     return isDependentOnOther;
   };
-  const link = (previousState: ExplorationState, event: StepEvent): StateEdge => {
+  const addEdge = (previousState: ExplorationState, event: StepEvent): StateEdge => {
     const didRun = (participantIndex: number) =>
       event.accessSets.some((access) => access.participantIndex === participantIndex);
     const frontier = previousState.frontier.map((id, participantIndex) =>
@@ -89,7 +92,7 @@ export function createStateSpace(
     previousState.next[event.step.participantIndex] = edge;
     return edge;
   };
-  const isNext = (event: StepEvent, pastEvents: readonly StepEvent[]) => {
+  const hasMatchingCauses = (event: StepEvent, pastEvents: readonly StepEvent[]) => {
     const causes = pastEvents.filter((other) => dependsOn(event, other));
     return causes.length === event.causes.size && causes.every((cause) => event.causes.has(cause));
   };
@@ -101,8 +104,8 @@ export function createStateSpace(
       const pastEvents = getPastEvents(state);
       const event = candidates
         .get(getKey(state, participantIndex))
-        ?.find((each) => isNext(each, pastEvents));
-      return event === undefined ? undefined : link(state, event);
+        ?.find((candidate) => hasMatchingCauses(candidate, pastEvents));
+      return event === undefined ? undefined : addEdge(state, event);
     },
     add: (state, step, origin) => {
       const accessSets = step.observation?.accessSets;
@@ -114,7 +117,7 @@ export function createStateSpace(
       const event = { id: dependence.push(new Map()) - 1, causes, step, accessSets, origin };
       const key = getKey(state, step.participantIndex);
       candidates.set(key, [...(candidates.get(key) ?? []), event]);
-      return link(state, event);
+      return addEdge(state, event);
     },
   };
 }

@@ -14,7 +14,7 @@ test.for([
   ["[1]", "[1, 2]", undefined],
   ["a", "b", undefined],
 ] as const)(
-  "the parts in which %s and %s differ are masked, giving %s",
+  "masking the parts in which the values %s and %s differ gives %s",
   ([one, other, expected]) => {
     const paths = findVaryingPaths(one, other);
     const mask = (value: string) => paths && maskPaths(value, (path) => paths.includes(path));

@@ -1,12 +1,17 @@
 // One random value in a JSON document or an array must not hide the rest of it from comparisons. A path names a part
-// of such a value: `/"name"` is a member, `/[]` is every element, and `/*` is every member with a random key.
+// of such a value: `/"name"` is an object member, `/[]` is every array element, and `/*` is every member with a random
+// key. In addition, `/keys` marks an object that has random keys, and `/stable-key "name"` marks a key of that object
+// that is not random.
 
 /** A parsed value. A leaf is its source text, so that no digit of a number is lost. */
 type ValueNode = string | readonly ValueNode[] | ReadonlyMap<string, ValueNode>;
 
 const variesMarker = '"(varies)"';
 
-/** Returns the paths at which two values differ; `undefined` unless both are documents or arrays. */
+/**
+ * Returns the paths at which two values differ. Returns `undefined` unless both are JSON documents or arrays whose top
+ * levels can be matched.
+ */
 export function findVaryingPaths(one: string, other: string): readonly string[] | undefined {
   const [first, second] = [parse(one), parse(other)];
   if (first === undefined || second === undefined) return undefined;
@@ -28,7 +33,7 @@ export function maskPaths(value: string, isVarying: (path: string) => boolean): 
     }
     const hasRandomKeys = isVarying(`${path}/keys`);
     const members = [...node].map(([key, member]) =>
-      hasRandomKeys && !isVarying(`${path}/keeps ${key}`)
+      hasRandomKeys && !isVarying(`${path}/stable-key ${key}`)
         ? `${variesMarker}: ${print(member, `${path}/*`)}`
         : `${key}: ${print(member, `${path}/${key}`)}`,
     );
@@ -53,7 +58,7 @@ function findDifferences(one: ValueNode, other: ValueNode, path: string): readon
   const [first, second] = [getExclusiveMembers(one, other), getExclusiveMembers(other, one)];
   return [
     `${path}/keys`,
-    ...shared.map(([key]) => `${path}/keeps ${key}`),
+    ...shared.map(([key]) => `${path}/stable-key ${key}`),
     ...sharedDifferences,
     ...first.flatMap((member, index) => findDifferences(member, second[index] ?? "", `${path}/*`)),
   ];

@@ -7,16 +7,17 @@ import { diffRows, type Rows } from "./row-diff.ts";
 import { findVaryingPaths, maskPaths } from "./value-paths.ts";
 
 /**
- * The values that differ between runs, such as timestamps. `columns` is keyed by table column, and `places` by
- * position in a statement. Where only a part of a JSON document or an array varies, the key is followed by a NUL and
- * that part's path.
+ * The values that differ between runs, such as timestamps. `columns` holds keys for table columns, and `positions`
+ * holds keys for positions in a statement. Where only a part of a JSON document or an array varies, the key is
+ * followed by a NUL character and that part's path.
  */
 export type VaryingValues = {
   readonly columns: Set<string>;
-  readonly places: Set<string>;
+  readonly positions: Set<string>;
 };
 
-export const toColumnKey = (table: number, number: number): string => `${table} ${number}`;
+export const toColumnKey = (table: number, columnNumber: number): string =>
+  `${table} ${columnNumber}`;
 export const toPositionKey = (
   text: string,
   kind: "column" | "parameter" | "literal",
@@ -37,16 +38,16 @@ export function maskValue(value: string | null, keys: ReadonlySet<string>, key: 
 }
 
 /** Returns a statement's text with the varying values replaced. */
-export function maskStatementText(text: string, { places }: VaryingValues): string {
-  if (places.size === 0) return text;
+export function maskStatementText(text: string, { positions }: VaryingValues): string {
+  if (positions.size === 0) return text;
   return replaceLiterals(text, (value, index) =>
-    places.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
+    positions.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
   );
 }
 
 /** Returns whether `observed` has a varying value that `masked` does not cover. */
 export function hasUnmaskedValues(observed: VaryingValues, masked: VaryingValues): boolean {
-  return (["columns", "places"] as const).some((kind) =>
+  return (["columns", "positions"] as const).some((kind) =>
     [...observed[kind]].some(
       (key) => !masked[kind].has(key) && !masked[kind].has(key.split("\0")[0] ?? ""),
     ),
@@ -54,8 +55,8 @@ export function hasUnmaskedValues(observed: VaryingValues, masked: VaryingValues
 }
 
 /** Returns whether only a part of some value varies. */
-export function hasPartiallyVaryingValues({ columns, places }: VaryingValues): boolean {
-  return [...columns, ...places].some((key) => key.endsWith("\0"));
+export function hasPartiallyVaryingValues({ columns, positions }: VaryingValues): boolean {
+  return [...columns, ...positions].some((key) => key.endsWith("\0"));
 }
 
 /** Records the parts in which two values differ. */
@@ -98,23 +99,23 @@ export function compareSteps(
   tables: readonly SchemaTable[],
 ): string | undefined {
   const { text } = before.statement;
-  if (!areTextsAlike(text, current.statement.text, varying)) {
+  if (!compareStatementTexts(text, current.statement.text, varying)) {
     return `it sent another statement the next time: ${text}, then ${current.statement.text}`;
   }
   for (const [index, value] of before.statement.parameters.entries()) {
     if (formatParameter(value) !== formatParameter(current.statement.parameters[index])) {
-      varying.places.add(toPositionKey(text, "parameter", index));
+      varying.positions.add(toPositionKey(text, "parameter", index));
     }
   }
-  const answers = before.answers.map(([participantIndex, answer], index): boolean => {
-    const [responderIndex, other] = current.answers[index] ?? [];
+  const responseMatches = before.responses.map(([participantIndex, response], index): boolean => {
+    const [responderIndex, other] = current.responses[index] ?? [];
     return (
       participantIndex === responderIndex &&
       other !== undefined &&
-      areResponsesAlike(text, [answer, other], varying)
+      compareResponses(text, [response, other], varying)
     );
   });
-  if (before.answers.length !== current.answers.length || answers.includes(false)) {
+  if (before.responses.length !== current.responses.length || responseMatches.includes(false)) {
     return `it got a different answer the next time: ${text}`;
   }
   const [one, other] = [before.observation?.committed, current.observation?.committed];
@@ -137,21 +138,24 @@ export function compareSteps(
   return `it left other rows the next time: ${text}`;
 }
 
-function areTextsAlike(one: string, other: string, { places }: VaryingValues): boolean {
+/** Returns whether two statements are equal apart from their literals, and records the literals that differ as varying. */
+function compareStatementTexts(one: string, other: string, { positions }: VaryingValues): boolean {
   if (one === other) return true;
   if (toStatementShape(one) !== toStatementShape(other)) return false;
   const others = getLiterals(other);
   for (const [index, value] of getLiterals(one).entries()) {
-    if (value !== others[index]) places.add(toPositionKey(one, "literal", index));
+    if (value !== others[index]) positions.add(toPositionKey(one, "literal", index));
   }
   return true;
 }
 
-function areResponsesAlike(
+/** Returns whether two responses are equal apart from their values, and records the values that differ as varying. */
+function compareResponses(
   text: string,
   [one, other]: readonly [QueryResponse, QueryResponse],
   varying: VaryingValues,
 ): boolean {
+  // An error response has the key `refused`, which holds its SQLSTATE. In a successful one, `done` is the command tag.
   if ("refused" in one || "refused" in other) {
     return "refused" in one && "refused" in other && one.refused === other.refused;
   }
@@ -175,7 +179,7 @@ export function locateColumn(
 ): readonly [Set<string>, string] {
   const column = columns?.[index];
   return column === undefined || column.table === 0
-    ? [varying.places, toPositionKey(text, "column", index)]
+    ? [varying.positions, toPositionKey(text, "column", index)]
     : [varying.columns, toColumnKey(column.table, column.number)];
 }
 

@@ -4,17 +4,21 @@ import { formatSqlState } from "../report/format.ts";
 import type { FileTransaction } from "./race-file.ts";
 import { getTransactionControl } from "./statements.ts";
 
-/** Throws when no transaction commits in any interleaving, since the rules then check only the setup. */
+/**
+ * Throws if no transaction commits in any interleaving, because the rules would then check only the data from the
+ * setup.
+ */
 export function assertSomethingCommits(
   transactions: readonly FileTransaction[],
   { levels }: Race,
 ): void {
-  if (levels.some(({ orders }) => orders === null)) return;
+  if (levels.some(({ orders: interleavingCount }) => interleavingCount === null)) return;
   const outcomes = levels.flatMap((level) => level.outcomes);
   const reasons = transactions.map((transaction, participantIndex) => {
-    const ends = outcomes.map((outcome) => outcome.ends[participantIndex] ?? "");
-    if (ends.includes("waits")) return undefined;
-    if (!ends.includes("ok")) return `${transaction.name} ${formatSqlState(ends[0] ?? "")}`;
+    const finalStatuses = outcomes.map((outcome) => outcome.ends[participantIndex] ?? "");
+    if (finalStatuses.includes("waits")) return undefined;
+    if (!finalStatuses.includes("ok"))
+      return `${transaction.name} ${formatSqlState(finalStatuses[0] ?? "")}`;
     return canCommit(transaction) ? undefined : `${transaction.name} rolled back`;
   });
   if (reasons.includes(undefined)) return;

@@ -1,9 +1,9 @@
 import type { Result } from "@receipts/formats/result.ts";
 
-/** The error completes the message "cannot be read: ". */
+/** The decoded text, or a reason that is printed after "cannot be read: ". */
 export type DecodeResult = Result<string, string>;
 
-/** Reads a text as editors save it: UTF-8, or UTF-16 with or without a byte order mark. */
+/** Decodes a text file in one of the encodings that editors use: UTF-8 or UTF-16, with or without a byte order mark. */
 export function decodeText(bytes: Uint8Array): DecodeResult {
   const encoding = detectEncoding(bytes);
   try {
@@ -13,7 +13,10 @@ export function decodeText(bytes: Uint8Array): DecodeResult {
   }
 }
 
-/** Detects the encoding by its byte order mark, or by the zero byte of a first ASCII character in UTF-16. */
+/**
+ * Detects the encoding from the byte order mark. Without one, it recognizes UTF-16 by the zero byte that an ASCII
+ * first character has in that encoding.
+ */
 function detectEncoding([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";

@@ -72,10 +72,13 @@ const fileVariants: readonly (readonly [string, Uint8Array])[] = [
   ],
 ];
 
-test.for(fileVariants)("a file with %s parses to the same race", ([, bytes]) => {
-  const decoded = decodeText(bytes);
-  expect(parseAndSummarize(decoded.ok ? decoded.value : decoded.error)).toEqual(expected);
-});
+test.for(fileVariants)(
+  "a race file with %s parses to the same race as the plain file",
+  ([, bytes]) => {
+    const decoded = decodeText(bytes);
+    expect(parseAndSummarize(decoded.ok ? decoded.value : decoded.error)).toEqual(expected);
+  },
+);
 
 /** Each case has a name, the text to replace, its replacement, and the expected error with its line number. */
 const invalidFiles: readonly (readonly [string, string | RegExp, string, string])[] = [
@@ -185,13 +188,16 @@ const comments: readonly (readonly [string, string])[] = [
   ["-- setup done", "update t"],
 ];
 
-test.for(comments)("the comment %j before %j is not a marker", ([comment, before]) => {
-  const text = baseFile.replace(before, `${comment}\n${before}`);
-  expect(parseAndSummarize(text)).toEqual(expected);
-  expect(parseRaceFile(text)).toMatchObject({ value: { warnings: [] } });
-});
+test.for(comments)(
+  "the comment %j before %j is not mistaken for a section marker",
+  ([comment, before]) => {
+    const text = baseFile.replace(before, `${comment}\n${before}`);
+    expect(parseAndSummarize(text)).toEqual(expected);
+    expect(parseRaceFile(text)).toMatchObject({ value: { warnings: [] } });
+  },
+);
 
-test("a marker inside a function body, a column list or COPY data is not a marker", () => {
+test("a comment that looks like a section marker is ignored inside a function body, a column list or COPY data", () => {
   const setup = `create table u (\n-- transaction id\nid int);
 do $$ begin\n-- transaction body\nend $$;
 copy u from stdin;\n-- transaction row\n\\.\n`;
@@ -203,16 +209,19 @@ copy u from stdin;\n-- transaction row\n\\.\n`;
 test.for([
   ["-- Transaction history\ninsert into t values (1);\n", "-- transaction ana", 2, "is read as an"],
   ["-- Transaction clara\nselect 1;\n", "-- rule", 3, "starts a transaction"],
-] as const)("the ambiguous line %j gets a warning", ([lines, before, count, warning]) => {
-  const text = baseFile.replace(before, `${lines}${before}`);
-  expect(parseAndSummarize(text).transactions).toHaveLength(count);
-  expect(parseRaceFile(text)).toMatchObject({
-    value: { warnings: [{ message: expect.stringContaining(warning) }] },
-  });
-});
+] as const)(
+  "the text %j, which could be a section marker or a comment, produces a warning",
+  ([lines, before, count, warning]) => {
+    const text = baseFile.replace(before, `${lines}${before}`);
+    expect(parseAndSummarize(text).transactions).toHaveLength(count);
+    expect(parseRaceFile(text)).toMatchObject({
+      value: { warnings: [{ message: expect.stringContaining(warning) }] },
+    });
+  },
+);
 
 test.for(invalidFiles)(
-  "a file with %s is rejected with the line number",
+  "a race file with %s is rejected with the line number",
   ([, from, to, expectedError]) => {
     const result = parseRaceFile(baseFile.replace(from, to));
     const errors = result.ok ? [] : result.error.map(({ line, message }) => `${line}: ${message}`);
@@ -247,7 +256,7 @@ test.for(splitCases)("readScript splits %s into statements", ([sql, statements])
   expect(splitStatements(sql).map(({ text }) => text)).toEqual(statements);
 });
 
-test("a statement's line number is that of its first word", () => {
+test("a statement's line number is the line of its first word, not of a comment before it", () => {
   const statements = splitStatements("\n-- first\nselect 1;\n\n  select\n 2;");
   expect(statements.map(({ line }) => line)).toEqual([3, 5]);
 });

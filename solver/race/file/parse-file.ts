@@ -10,51 +10,60 @@ import {
   transactionMarkerPattern,
 } from "./sections.ts";
 
-export type ParsedFile = Result<
+export type RaceFileParseResult = Result<
   { readonly file: RaceFile; readonly warnings: readonly FileProblem[] },
   readonly FileProblem[]
 >;
 
 type ReportProblem = (line: number, message: string) => void;
 
-/** Reads a race from SQL whose sections are marked by comments. */
-export function parseRaceFile(source: string): ParsedFile {
+/**
+ * Parses a race file: a SQL script that marker comments such as `-- setup` and `-- transaction NAME` divide into
+ * sections.
+ */
+export function parseRaceFile(source: string): RaceFileParseResult {
   const splitResult = splitSections(source.replace(/\r\n?/g, "\n"));
   const { sections, warnings } = splitResult;
   const problems = [...splitResult.problems, ...findNullCharacters(source)];
   if (problems.length > 0) return toFailure(problems);
-  const report: ReportProblem = (line, message) => {
+  const reportProblem: ReportProblem = (line, message) => {
     problems.push({ line, message });
   };
   const getSections = (kind: SectionKind) => sections.filter((section) => section.kind === kind);
   const transactions = getSections("transaction").map((section) =>
-    parseTransaction(section, report),
+    parseTransaction(section, reportProblem),
   );
   const rules = getSections("rule").flatMap(
-    (section) => parseRule(section, transactions, report) ?? [],
+    (section) => parseRule(section, transactions, reportProblem) ?? [],
   );
-  const [race] = getSections("race");
-  const [setup, second] = getSections("setup");
-  if (second !== undefined)
-    report(second.line, `duplicate setup; the first is on line ${setup?.line}`);
-  for (const names of [transactions, rules]) reportDuplicateNames(names, report);
+  const [titleSection] = getSections("race");
+  const [setup, duplicateSetup] = getSections("setup");
+  if (duplicateSetup !== undefined)
+    reportProblem(duplicateSetup.line, `duplicate setup; the first is on line ${setup?.line}`);
+  for (const namedEntries of [transactions, rules])
+    reportDuplicateNames(namedEntries, reportProblem);
   if (problems.length === 0 && transactions.length < 2) {
     const countText = transactions.length === 0 ? "no transactions" : "only one transaction";
-    report(
+    reportProblem(
       sections.at(-1)?.line ?? 1,
       `found ${countText}; a race needs at least two, each after ${markerSyntax.transaction}`,
     );
   }
   if (problems.length > 0) return toFailure(problems);
-  const file = { title: race?.rest ?? "", setup: setup?.statements ?? [], transactions, rules };
+  const file = {
+    title: titleSection?.argument ?? "",
+    setup: setup?.statements ?? [],
+    transactions,
+    rules,
+  };
   return { ok: true, value: { file, warnings } };
 }
 
-function toFailure(problems: readonly FileProblem[]): ParsedFile {
-  return { ok: false, error: problems.toSorted((one, other) => one.line - other.line) };
+function toFailure(problems: readonly FileProblem[]): RaceFileParseResult {
+  return { ok: false, error: problems.toSorted((entry, other) => entry.line - other.line) };
 }
 
-/** Reports a null character, since the wire protocol would end the statement there. */
+/** Reports the first null character, because the PostgreSQL wire protocol would treat it as the end of the statement. */
 function findNullCharacters(source: string): readonly FileProblem[] {
   const index = source.indexOf("\0");
   if (index < 0) return [];
@@ -63,22 +72,23 @@ function findNullCharacters(source: string): readonly FileProblem[] {
 }
 
 function parseTransaction(
-  { rest, line, statements }: Section,
-  report: ReportProblem,
+  { argument, line, statements }: Section,
+  reportProblem: ReportProblem,
 ): FileTransaction {
-  const [, name = "", retries = "0"] = transactionMarkerPattern.exec(rest) ?? [];
-  if (Number(retries) > retriesMax) report(line, `at most ${retriesMax} retries are allowed`);
-  if (statements.length === 0) report(line, `the transaction ${name} has no statements`);
+  const [, name = "", retries = "0"] = transactionMarkerPattern.exec(argument) ?? [];
+  if (Number(retries) > retriesMax)
+    reportProblem(line, `at most ${retriesMax} retries are allowed`);
+  if (statements.length === 0) reportProblem(line, `the transaction ${name} has no statements`);
   for (const statement of statements) {
-    if (statement.data !== undefined) {
-      report(statement.line, "COPY FROM stdin is supported only in the setup; use INSERT");
+    if (statement.copyData !== undefined) {
+      reportProblem(statement.line, "COPY FROM stdin is supported only in the setup; use INSERT");
     }
     const qualifiedPlaceholder = findPlaceholders(statement.text).find(
       ({ transactionName, isSampleAdjacent }) => transactionName !== undefined && isSampleAdjacent,
     );
     if (qualifiedPlaceholder === undefined) continue;
     const suggestion = `/*${qualifiedPlaceholder.column}*/`;
-    report(
+    reportProblem(
       statement.line,
       `a transaction can use only values that it read itself; write ${suggestion}`,
     );
@@ -87,12 +97,15 @@ function parseTransaction(
 }
 
 function parseRule(
-  { rest, line, statements: [statement, second] }: Section,
+  { argument, line, statements: [statement, extraStatement] }: Section,
   transactions: readonly FileTransaction[],
-  report: ReportProblem,
+  reportProblem: ReportProblem,
 ): RaceFile["rules"][number] | undefined {
-  if (statement === undefined || second !== undefined) {
-    report(second?.line ?? line, "expected one query that returns true when the rule holds");
+  if (statement === undefined || extraStatement !== undefined) {
+    reportProblem(
+      extraStatement?.line ?? line,
+      "expected one query that returns true when the rule holds",
+    );
     return undefined;
   }
   const names = transactions.map(({ name }) => name);
@@ -104,18 +117,21 @@ function parseRule(
     )
       continue;
     const suggestions = names.map((name) => `/*${name}.${column}*/`).join(" or ");
-    report(statement.line, `in a rule, name the transaction that read ${column}: ${suggestions}`);
+    reportProblem(
+      statement.line,
+      `in a rule, name the transaction that read ${column}: ${suggestions}`,
+    );
   }
-  return { text: statement.text, line: statement.line, name: rest };
+  return { text: statement.text, line: statement.line, name: argument };
 }
 
 function reportDuplicateNames(
   entries: readonly { readonly name: string; readonly line: number }[],
-  report: ReportProblem,
+  reportProblem: ReportProblem,
 ): void {
   for (const [index, { name, line }] of entries.entries()) {
-    const firstEntry = entries.slice(0, index).find((one) => one.name === name);
+    const firstEntry = entries.slice(0, index).find((entry) => entry.name === name);
     if (firstEntry !== undefined)
-      report(line, `duplicate name ${name}; the first is on line ${firstEntry.line}`);
+      reportProblem(line, `duplicate name ${name}; the first is on line ${firstEntry.line}`);
   }
 }

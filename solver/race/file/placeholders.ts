@@ -1,9 +1,9 @@
 /**
- * A placeholder such as `/*stock*\/1`. It stands for the value of a column that was read earlier, and includes a
- * sample value.
+ * A placeholder such as `/*stock*\/1`. The comment names a column that was read earlier, and the literal after it is a
+ * sample value. Both are replaced with the value that was read.
  */
 export type Placeholder = {
-  /** The transaction that read the column. Only rules name one. */
+  /** The transaction that read the column. Only placeholders in rules specify a transaction. */
   readonly transactionName: string | undefined;
   readonly column: string;
   /**
@@ -13,10 +13,10 @@ export type Placeholder = {
   readonly isSampleAdjacent: boolean;
 };
 
-const name = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
-const sample = String.raw`'(?:[^']|'')*'|-?\d+(?:\.\d+)?(?![\w.])|(?:true|false|null)\b`;
+const identifierPattern = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
+const samplePattern = String.raw`'(?:[^']|'')*'|-?\d+(?:\.\d+)?(?![\w.])|(?:true|false|null)\b`;
 const placeholderPattern = new RegExp(
-  String.raw`/\*\s*(?:(${name})\.)?(${name})\s*\*/(\s*)(?:${sample})`,
+  String.raw`/\*\s*(?:(${identifierPattern})\.)?(${identifierPattern})\s*\*/(\s*)(?:${samplePattern})`,
   "giu",
 );
 
@@ -48,26 +48,26 @@ export function fillPlaceholders(
     if (value === undefined) continue;
     filled += text.slice(offset, index);
     offset = index + match.length;
-    const neighbors = `${filled.trimEnd().slice(-1)}${text.slice(offset).trimStart().slice(0, 1)}`;
+    const adjacentCharacters = `${filled.trimEnd().slice(-1)}${text.slice(offset).trimStart().slice(0, 1)}`;
     // The comment may have been the only separator, as in `limit/*n*/1`.
-    filled += `${/[\w']$/.test(filled) ? " " : ""}${toSqlLiteral(value, neighbors)}`;
+    filled += `${/[\w']$/.test(filled) ? " " : ""}${toSqlLiteral(value, adjacentCharacters)}`;
   }
   return `${filled}${text.slice(offset)}`;
 }
 
-/** Finds a name exactly, or else without regard to case, as SQL does for unquoted names. */
+/** Finds a name by exact match, or failing that case-insensitively, as SQL does for unquoted names. */
 export function findName(names: readonly string[], requested: string): string | undefined {
   if (names.includes(requested)) return requested;
-  return names.find((each) => each.toLowerCase() === requested.toLowerCase());
+  return names.find((candidate) => candidate.toLowerCase() === requested.toLowerCase());
 }
 
-/** Below this magnitude a `bigint` needs no cast, since it behaves like an `integer` except in a product. */
+/** A `bigint` below this magnitude needs no cast, because it behaves like an `integer` except in a multiplication. */
 const uncastBigintMax = 2 ** 15;
 
-/** Returns a constant with a value's text and type. It omits the cast where that changes nothing. */
-function toSqlLiteral({ text, type }: TypedValue, neighbors: string): string {
+/** Converts a value to a SQL literal of the same type. The cast is omitted where it would make no difference. */
+function toSqlLiteral({ text, type }: TypedValue, adjacentCharacters: string): string {
   if (text === null) {
-    return type !== undefined && /[-+*/%]/.test(neighbors) ? `null::${type}` : "null";
+    return type !== undefined && /[-+*/%]/.test(adjacentCharacters) ? `null::${type}` : "null";
   }
   const quoted = `'${text.replaceAll("'", "''")}'`;
   const numeral = text.startsWith("-") ? `(${text})` : text;
@@ -82,7 +82,7 @@ function toSqlLiteral({ text, type }: TypedValue, neighbors: string): string {
     case "integer":
       return numeral;
     case "bigint":
-      return Math.abs(Number(text)) < uncastBigintMax && !neighbors.includes("*")
+      return Math.abs(Number(text)) < uncastBigintMax && !adjacentCharacters.includes("*")
         ? numeral
         : `${numeral}::bigint`;
     default:

@@ -2,21 +2,21 @@
 type FileStatement = { readonly text: string; readonly line: number };
 
 export type ScriptStatement = FileStatement & {
-  /** Its first words outside parentheses, in lower case. */
-  readonly words: readonly string[];
+  /** The statement's first few words outside parentheses, in lowercase. */
+  readonly leadingWords: readonly string[];
   /** The rows that follow `COPY … FROM stdin`. */
-  readonly data?: string;
+  readonly copyData?: string;
 };
 
 export type FileTransaction = {
   readonly line: number;
   readonly name: string;
-  /** How often it is retried after a serialization failure or a deadlock. */
+  /** How many times the transaction is retried after a serialization failure or a deadlock. */
   readonly retries: number;
   readonly statements: readonly ScriptStatement[];
 };
 
-/** A parsed race file: SQL whose parts are marked by comments. */
+/** A parsed race file, which is a SQL script that marker comments divide into sections. */
 export type RaceFile = {
   readonly title: string;
   readonly setup: readonly ScriptStatement[];
@@ -24,5 +24,5 @@ export type RaceFile = {
   readonly rules: readonly (FileStatement & { readonly name: string })[];
 };
 
-/** What is wrong with a file, and where. */
+/** An error or a warning about a race file, with its line number. */
 export type FileProblem = { readonly line: number; readonly message: string };

@@ -8,49 +8,57 @@ import { type ColumnValues, getColumnValue } from "./transaction-call.ts";
 export type FileRuleChecker = {
   readonly checkRules: RuleChecker;
   /** Returns a note for each rule that has only ever returned null. */
-  readonly notes: () => readonly string[];
+  readonly getNotes: () => readonly string[];
 };
 
-/** Creates a checker for a file's rules. As in a CHECK constraint, false in any row breaks a rule, and null does not. */
+/**
+ * Creates a checker for a race file's rules, which are SQL queries. As with a CHECK constraint, a rule is broken if
+ * any row is false, but not if it is null.
+ */
 export function createFileRuleChecker(
   observer: ObserverClient,
-  names: readonly string[],
+  transactionNames: readonly string[],
   rules: RaceFile["rules"],
 ): FileRuleChecker {
   const hasNonNullResult = rules.map(() => false);
-  /** The values that each transaction read when it last succeeded. They supply the types of the nulls when it fails. */
+  /**
+   * The values that each transaction read the last time that it succeeded. When a transaction fails, its placeholders
+   * become null, and these values supply the SQL types of those nulls.
+   */
   const lastValues = new Map<number, ColumnValues>();
-  const checkRules: RuleChecker = async ({ ended }) => {
+  const checkRules: RuleChecker = async ({ ended: callOutcomes }) => {
     const getValueReadBy = (transactionName: string, column: string, line: number): TypedValue => {
-      const participantIndex = names.indexOf(findName(names, transactionName) ?? "");
-      const outcome = ended[participantIndex];
+      const participantIndex = transactionNames.indexOf(
+        findName(transactionNames, transactionName) ?? "",
+      );
+      const outcome = callOutcomes[participantIndex];
       if (outcome?.ok === true) lastValues.set(participantIndex, outcome.value as ColumnValues);
       const values = lastValues.get(participantIndex);
       if (values === undefined) return { text: null, type: undefined };
       const value = getColumnValue(
         values,
         column,
-        `no statement of ${names[participantIndex]}`,
+        `no statement of ${transactionNames[participantIndex]}`,
         line,
       );
       return outcome?.ok === true ? value : { ...value, text: null };
     };
-    const broken: number[] = [];
+    const brokenRules: number[] = [];
     for (const [index, { text, line }] of rules.entries()) {
       const sql = fillPlaceholders(text, ({ transactionName, column }) =>
         transactionName === undefined ? undefined : getValueReadBy(transactionName, column, line),
       );
       const rows = await queryRule(observer, sql, line);
       hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
-      if (rows.some((row) => row.includes(false))) broken.push(index);
+      if (rows.some((row) => row.includes(false))) brokenRules.push(index);
     }
-    return broken;
+    return brokenRules;
   };
-  const notes = () =>
+  const getNotes = () =>
     rules
       .filter((_, index) => !hasNonNullResult[index])
       .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
-  return { checkRules, notes };
+  return { checkRules, getNotes };
 }
 
 async function queryRule(

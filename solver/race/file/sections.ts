@@ -11,9 +11,9 @@ export type SectionKind = "race" | "setup" | "transaction" | "rule";
 /** A marker comment and the statements that follow it. */
 export type Section = {
   readonly kind: SectionKind;
-  /** The keyword as it is spelled, and the text after it. */
+  /** The marker's keyword, spelled as in the file. `argument` is the text after it. */
   readonly keyword: string;
-  readonly rest: string;
+  readonly argument: string;
   readonly line: number;
   readonly statements: ScriptStatement[];
 };
@@ -21,11 +21,11 @@ export type Section = {
 export type SplitResult = {
   readonly sections: readonly Section[];
   readonly problems: readonly FileProblem[];
-  /** Comments that could be read either way. */
+  /** Warnings about comments that could be either a section marker or an ordinary comment. */
   readonly warnings: readonly FileProblem[];
 };
 
-/** How each marker is written. */
+/** The syntax of each section marker, as shown in error messages. */
 export const markerSyntax: Readonly<Record<SectionKind, string>> = {
   race: "-- race: TITLE",
   setup: "-- setup",
@@ -40,23 +40,23 @@ export const transactionMarkerPattern =
 /** A comment that starts like a section marker. `isExact` is true if it also has the marker's full syntax. */
 type MarkerCandidate = Omit<Section, "statements"> & { readonly isExact: boolean };
 
-/** The surroundings of a comment. */
+/** The context that is used to decide whether a comment is a section marker. */
 type CandidateContext = {
   readonly sections: readonly Section[];
-  /** The statements up to the next comment that has the form of a marker. */
-  readonly following: readonly ScriptStatement[];
-  /** Whether it is between a `begin` and the end of that block. */
-  readonly isInBlock: boolean;
+  /** The statements between this comment and the next comment that has the syntax of a marker. */
+  readonly followingStatements: readonly ScriptStatement[];
+  /** Whether the comment is between a `begin` and the end of that transaction block. */
+  readonly isInTransactionBlock: boolean;
   /** The spelling of the keyword in the file's transaction markers, if they agree on one. */
   readonly spelling: string | undefined;
   /** Whether the file has fewer than two well-formed transaction markers. */
   readonly hasTooFewMarkers: boolean;
 };
 
-/** How a comment is interpreted. A doubtful marker or comment gets a warning, and a mistyped marker gets an error. */
-type Classification = "marker" | "comment" | "doubtful marker" | "doubtful comment" | "mistyped";
+/** How a comment is interpreted. An ambiguous marker or comment gets a warning, and a mistyped marker gets an error. */
+type Classification = "marker" | "comment" | "ambiguous marker" | "ambiguous comment" | "mistyped";
 
-/** Divides a race file at its markers. */
+/** Splits a race file into sections at its marker comments, such as `-- setup` and `-- transaction NAME`. */
 export function splitSections(source: string): SplitResult {
   const script = readScript(
     source,
@@ -72,12 +72,12 @@ export function splitSections(source: string): SplitResult {
     "kind" in item && item.kind === "transaction" && item.isExact ? [item.keyword] : [],
   );
   const spelling = ["transaction", "TRANSACTION"].find(
-    (each) => keywords.filter((keyword) => keyword === each).length >= 2,
+    (variant) => keywords.filter((keyword) => keyword === variant).length >= 2,
   );
-  const file = { sections, spelling, hasTooFewMarkers: keywords.length < 2 };
+  const fileContext = { sections, spelling, hasTooFewMarkers: keywords.length < 2 };
   const handleCandidate = (candidate: MarkerCandidate, index: number) => {
     const classification = classifyCandidate(candidate, {
-      ...file,
+      ...fileContext,
       ...getLocalContext(items, index),
     });
     if (classification.endsWith("marker")) sections.push({ ...candidate, statements: [] });
@@ -103,55 +103,61 @@ export function splitSections(source: string): SplitResult {
 
 function parseCandidate({ comment, line }: ScriptComment): MarkerCandidate | undefined {
   const normalized = comment.replace(/\s+/g, " ").trim();
-  const [, keyword = "", colon, rest = ""] = /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(normalized) ?? [];
+  const [, keyword = "", colon, argument = ""] =
+    /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(normalized) ?? [];
   const word = keyword.toLowerCase();
   const toCandidate = (kind: SectionKind, isExact: boolean) => ({
     kind,
     keyword,
-    rest,
+    argument,
     line,
     isExact,
   });
-  if (word === "setup") return toCandidate(word, rest === "");
-  if (word === "race" || word === "rule") return toCandidate(word, colon === ":" && rest !== "");
+  if (word === "setup") return toCandidate(word, argument === "");
+  if (word === "race" || word === "rule")
+    return toCandidate(word, colon === ":" && argument !== "");
   if (word === "rules") return toCandidate("rule", false);
-  if (word === "transaction") return toCandidate(word, transactionMarkerPattern.test(rest));
-  return isMisspelled(word) && transactionMarkerPattern.test(rest)
+  if (word === "transaction") return toCandidate(word, transactionMarkerPattern.test(argument));
+  return isMisspelled(word) && transactionMarkerPattern.test(argument)
     ? toCandidate("transaction", false)
     : undefined;
 }
 
 /** Returns whether a word looks like a misspelling of "transaction". */
 function isMisspelled(word: string): boolean {
-  const missing = [..."transaction"];
-  if (Math.abs(word.length - missing.length) > 2 || !word.startsWith("t")) return false;
+  const unmatchedLetters = [..."transaction"];
+  if (Math.abs(word.length - unmatchedLetters.length) > 2 || !word.startsWith("t")) return false;
   for (const letter of word) {
-    const index = missing.indexOf(letter);
-    if (index >= 0) missing.splice(index, 1);
+    const index = unmatchedLetters.indexOf(letter);
+    if (index >= 0) unmatchedLetters.splice(index, 1);
   }
-  return missing.length <= 1 && !/^(translations?|transactional)$/.test(word);
+  return unmatchedLetters.length <= 1 && !/^(translations?|transactional)$/.test(word);
 }
 
 function getLocalContext(
   items: readonly (ScriptStatement | MarkerCandidate)[],
   index: number,
-): Pick<CandidateContext, "following" | "isInBlock"> {
+): Pick<CandidateContext, "followingStatements" | "isInTransactionBlock"> {
   const end = items.findIndex(
     (item, itemIndex) => itemIndex > index && "kind" in item && item.isExact,
   );
-  const following = items
+  const followingStatements = items
     .slice(index + 1, end < 0 ? undefined : end)
     .filter((item) => "text" in item);
   const controls = items.map((item) => ("text" in item ? getTransactionControl(item) : undefined));
-  const before = controls.slice(0, index).findLast((control) => control !== undefined);
-  const after = controls.slice(index).find((control) => control !== undefined);
-  return { following, isInBlock: before === "begin" && after !== undefined && after !== "begin" };
+  const previousControl = controls.slice(0, index).findLast((control) => control !== undefined);
+  const nextControl = controls.slice(index).find((control) => control !== undefined);
+  return {
+    followingStatements,
+    isInTransactionBlock:
+      previousControl === "begin" && nextControl !== undefined && nextControl !== "begin",
+  };
 }
 
 function classifyCandidate(candidate: MarkerCandidate, context: CandidateContext): Classification {
   const { kind } = candidate;
-  const { isInBlock, hasTooFewMarkers } = context;
-  if (isInBlock && !(kind === "transaction" && hasTooFewMarkers)) return "comment";
+  const { isInTransactionBlock, hasTooFewMarkers } = context;
+  if (isInTransactionBlock && !(kind === "transaction" && hasTooFewMarkers)) return "comment";
   if (kind === "transaction") return classifyTransaction(candidate, context);
   return kind === "rule" ? classifyRule(candidate, context) : classifyHeader(candidate, context);
 }
@@ -161,14 +167,15 @@ function classifyHeader(
   { kind, keyword, isExact }: MarkerCandidate,
   context: CandidateContext,
 ): Classification {
-  const { sections, following } = context;
-  const isHeader = sections.every((section) => section.kind === "race");
+  const { sections, followingStatements } = context;
+  const isAtFileStart = sections.every((section) => section.kind === "race");
   const first = sections.find((section) => section.kind === kind);
   if (kind === "race") {
-    const isTitle = isExact && first === undefined && (isHeader || following.length === 0);
+    const isTitle =
+      isExact && first === undefined && (isAtFileStart || followingStatements.length === 0);
     return isTitle ? "marker" : "comment";
   }
-  if (!isExact) return isHeader && following.length > 0 ? "mistyped" : "comment";
+  if (!isExact) return isAtFileStart && followingStatements.length > 0 ? "mistyped" : "comment";
   return first === undefined || first.keyword === keyword ? "marker" : "comment";
 }
 
@@ -176,17 +183,19 @@ function classifyTransaction(
   { keyword, isExact }: MarkerCandidate,
   context: CandidateContext,
 ): Classification {
-  const { following, spelling = keyword, hasTooFewMarkers } = context;
-  const precedesNonDdlStatement = following.slice(0, 1).some((next) => !isDefinition(next));
+  const { followingStatements, spelling = keyword, hasTooFewMarkers } = context;
+  const precedesNonDdlStatement = followingStatements
+    .slice(0, 1)
+    .some((next) => !isDdlStatement(next));
   if (isExact && keyword === spelling) return "marker";
-  if (isExact && mayStartTransaction(context)) return "doubtful marker";
-  if (isExact) return precedesNonDdlStatement ? "doubtful comment" : "comment";
+  if (isExact && mayStartTransaction(context)) return "ambiguous marker";
+  if (isExact) return precedesNonDdlStatement ? "ambiguous comment" : "comment";
   if (hasTooFewMarkers && precedesNonDdlStatement) return "mistyped";
   if (!mayStartTransaction(context)) return "comment";
-  return isCapitalized(keyword) ? "doubtful comment" : "mistyped";
+  return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
 }
 
-function mayStartTransaction({ sections, following: [next] }: CandidateContext): boolean {
+function mayStartTransaction({ sections, followingStatements: [next] }: CandidateContext): boolean {
   if (next === undefined) return false;
   return (
     getTransactionControl(next) === "begin" || sections.some(({ kind }) => kind === "transaction")
@@ -195,21 +204,23 @@ function mayStartTransaction({ sections, following: [next] }: CandidateContext):
 
 function classifyRule(
   { keyword, isExact }: MarkerCandidate,
-  { sections, following }: CandidateContext,
+  { sections, followingStatements }: CandidateContext,
 ): Classification {
-  const [next] = following;
-  const isQuery = next !== undefined && /^(select|with|values|table|)$/.test(next.words[0] ?? "");
+  const [next] = followingStatements;
+  const isQuery =
+    next !== undefined && /^(select|with|values|table|)$/.test(next.leadingWords[0] ?? "");
   const isInSetup = sections.at(-1)?.kind === "setup";
   if (isExact) {
-    const precedesNonRule = next !== undefined && !isQuery && (isInSetup || following.length > 1);
+    const precedesNonRule =
+      next !== undefined && !isQuery && (isInSetup || followingStatements.length > 1);
     if (!precedesNonRule) return "marker";
-    return isInSetup ? "comment" : "doubtful comment";
+    return isInSetup ? "comment" : "ambiguous comment";
   }
-  if (!isQuery || following.length > 1 || isInSetup) return "comment";
-  return isCapitalized(keyword) ? "doubtful comment" : "mistyped";
+  if (!isQuery || followingStatements.length > 1 || isInSetup) return "comment";
+  return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
 }
 
-function isDefinition({ words: [first = ""] }: ScriptStatement): boolean {
+function isDdlStatement({ leadingWords: [first = ""] }: ScriptStatement): boolean {
   return ["create", "alter", "drop", "comment", "grant", "copy"].includes(first);
 }
 
@@ -225,9 +236,9 @@ function getDiagnostic(
   switch (classification) {
     case "mistyped":
       return `expected ${markerSyntax[kind]}; if this is an ordinary comment, write it as /* … */`;
-    case "doubtful comment":
+    case "ambiguous comment":
       return `this line is read as an ordinary comment; to start a ${kind}, write ${markerSyntax[kind]}`;
-    case "doubtful marker":
+    case "ambiguous marker":
       return `this line starts a ${kind}; if it is an ordinary comment, write it as /* … */`;
     default:
       return undefined;

@@ -1,7 +1,7 @@
 import type { FileProblem, ScriptStatement } from "./race-file.ts";
 import { readToken, type SqlToken } from "./tokens.ts";
 
-/** A line comment that has its line to itself, and is not inside a statement. */
+/** A line comment that is alone on its line and is not inside a statement. */
 export type ScriptComment = { readonly comment: string; readonly line: number };
 
 export type ParsedScript = {
@@ -13,19 +13,19 @@ export type ParsedScript = {
 type PartialStatement = {
   text: string;
   line: number;
-  /** Its first words outside parentheses, in lower case. */
-  readonly words: string[];
+  /** The statement's first few words outside parentheses, in lowercase. */
+  readonly leadingWords: string[];
   isEmpty: boolean;
-  parentheses: number;
-  /** The open `begin atomic` and `case` blocks of a function body. */
-  blocks: number;
-  previous: string;
+  parenthesisDepth: number;
+  /** The number of `begin atomic` and `case` blocks that are open in a function body. */
+  blockDepth: number;
+  previousWord: string;
 };
 
-const wordsMax = 12;
+const leadingWordsMax = 12;
 
 /** Matches the first word of a statement, after any line comments. */
-const statementStart =
+const statementStartPattern =
   /(?:\s|--[^\n]*\n)*(?:$|(?:begin|start|select|with|insert|update|delete|merge|create|call|do|lock|set|table|values)\b)/iy;
 
 /**
@@ -41,12 +41,12 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
     offset += text.length;
     line += text.split("\n").length - 1;
   };
-  const finish = () => {
-    const { text, words, isEmpty } = draft;
-    const statement = { text: text.trimEnd(), line: draft.line, words };
+  const finishStatement = () => {
+    const { text, leadingWords, isEmpty } = draft;
+    const statement = { text: text.trimEnd(), line: draft.line, leadingWords };
     draft = createDraft();
     if (isEmpty) return;
-    if (words[0] !== "copy" || !words.join(" ").includes("from stdin")) {
+    if (leadingWords[0] !== "copy" || !leadingWords.join(" ").includes("from stdin")) {
       items.push(statement);
       return;
     }
@@ -54,32 +54,32 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
     if (rows === undefined) {
       problems.push({ line: statement.line, message: "the COPY data must end with the line \\." });
     }
-    items.push({ ...statement, data: rows?.data ?? "" });
+    items.push({ ...statement, copyData: rows?.data ?? "" });
     advance(sql.slice(offset, rows?.end));
   };
-  const takeComment = (comment: string) => {
+  const handleComment = (comment: string) => {
     const isBetweenStatements =
       draft.isEmpty || (isOutermost(draft) && isDivider(comment) && startsStatement(sql, offset));
     if (!isLineStart || !isBetweenStatements) {
       draft.text = draft.text.replace(/(?<![ \t])[ \t]+$/, "");
       return;
     }
-    finish();
+    finishStatement();
     items.push({ comment, line });
   };
   while (offset < sql.length) {
     const token = readToken(sql, offset);
-    const start = line;
+    const startLine = line;
     advance(token.text);
     const message = getTokenError(token);
-    if (message !== undefined) problems.push({ line: start, message });
-    if (token.kind === "lineComment") takeComment(token.text);
-    else if (token.text === ";" && isOutermost(draft)) finish();
-    else if (token.kind !== "meta") append(draft, token, start);
+    if (message !== undefined) problems.push({ line: startLine, message });
+    if (token.kind === "lineComment") handleComment(token.text);
+    else if (token.text === ";" && isOutermost(draft)) finishStatement();
+    else if (token.kind !== "meta") appendToken(draft, token, startLine);
     isLineStart = token.kind === "space" && (isLineStart || token.text.includes("\n"));
   }
   if (!isOutermost(draft) && problems.length === 0) problems.push(createUnclosedProblem(draft));
-  finish();
+  finishStatement();
   return { items, problems };
 }
 
@@ -89,40 +89,50 @@ export function isStatement(item: ScriptStatement | ScriptComment): item is Scri
 
 /** Returns whether a statement opens, commits or rolls back a transaction block. */
 export function getTransactionControl({
-  words,
+  leadingWords,
 }: ScriptStatement): "begin" | "commit" | "rollback" | undefined {
-  const [first] = words;
+  const [first] = leadingWords;
   if (first === "begin" || first === "start") return "begin";
   if (first === "commit" || first === "end") return "commit";
-  const isRollback = first === "abort" || (first === "rollback" && !words.includes("to"));
+  const isRollback = first === "abort" || (first === "rollback" && !leadingWords.includes("to"));
   return isRollback ? "rollback" : undefined;
 }
 
 /** Returns whether one of the statements in a query's text is LISTEN. */
 export function isListen(text: string): boolean {
   if (!/\blisten\b/i.test(text)) return false;
-  return readScript(text).items.some((item) => isStatement(item) && item.words[0] === "listen");
+  return readScript(text).items.some(
+    (item) => isStatement(item) && item.leadingWords[0] === "listen",
+  );
 }
 
 function createDraft(): PartialStatement {
-  return { text: "", line: 0, words: [], isEmpty: true, parentheses: 0, blocks: 0, previous: "" };
+  return {
+    text: "",
+    line: 0,
+    leadingWords: [],
+    isEmpty: true,
+    parenthesisDepth: 0,
+    blockDepth: 0,
+    previousWord: "",
+  };
 }
 
-function isOutermost({ parentheses, blocks }: PartialStatement): boolean {
-  return parentheses === 0 && blocks === 0;
+function isOutermost({ parenthesisDepth, blockDepth }: PartialStatement): boolean {
+  return parenthesisDepth === 0 && blockDepth === 0;
 }
 
-function createUnclosedProblem({ line, parentheses }: PartialStatement): FileProblem {
-  const construct = parentheses > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
+function createUnclosedProblem({ line, parenthesisDepth }: PartialStatement): FileProblem {
+  const construct = parenthesisDepth > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
   return { line, message: `this statement has ${construct} that is not closed` };
 }
 
 function startsStatement(sql: string, offset: number): boolean {
-  statementStart.lastIndex = offset;
-  return statementStart.test(sql);
+  statementStartPattern.lastIndex = offset;
+  return statementStartPattern.test(sql);
 }
 
-function append(draft: PartialStatement, { kind, text }: SqlToken, line: number): void {
+function appendToken(draft: PartialStatement, { kind, text }: SqlToken, line: number): void {
   if (kind === "space") {
     const normalized = text.replace(/[^\n\t]/g, " ").replace(/(?<![ \t])[ \t]+\n/g, "\n");
     if (draft.text !== "") draft.text += normalized;
@@ -132,18 +142,18 @@ function append(draft: PartialStatement, { kind, text }: SqlToken, line: number)
   draft.text += text;
   if (kind === "blockComment") return;
   draft.isEmpty = false;
-  if (text === "(") draft.parentheses += 1;
-  if (text === ")" && draft.parentheses > 0) draft.parentheses -= 1;
+  if (text === "(") draft.parenthesisDepth += 1;
+  if (text === ")" && draft.parenthesisDepth > 0) draft.parenthesisDepth -= 1;
   const word = kind === "word" ? text.toLowerCase() : "";
-  if (word !== "" && draft.parentheses === 0) appendWord(draft, word);
-  draft.previous = word;
+  if (word !== "" && draft.parenthesisDepth === 0) appendWord(draft, word);
+  draft.previousWord = word;
 }
 
 function appendWord(draft: PartialStatement, word: string): void {
-  if (draft.words.length < wordsMax) draft.words.push(word);
-  if (word === "atomic" && draft.previous === "begin") draft.blocks += 1;
-  else if (draft.blocks > 0 && word === "case") draft.blocks += 1;
-  else if (draft.blocks > 0 && word === "end") draft.blocks -= 1;
+  if (draft.leadingWords.length < leadingWordsMax) draft.leadingWords.push(word);
+  if (word === "atomic" && draft.previousWord === "begin") draft.blockDepth += 1;
+  else if (draft.blockDepth > 0 && word === "case") draft.blockDepth += 1;
+  else if (draft.blockDepth > 0 && word === "end") draft.blockDepth -= 1;
 }
 
 function getTokenError({ kind, text, isUnclosed }: SqlToken): string | undefined {
@@ -159,7 +169,7 @@ function getTokenError({ kind, text, isUnclosed }: SqlToken): string | undefined
   return "psql meta-commands are not supported; use plain SQL";
 }
 
-/** Returns the lines between a COPY statement that ends at `from` and the end-of-data marker. */
+/** Returns the data lines of a COPY statement that ends at offset `from`, up to the end-of-data marker. */
 function readCopyRows(sql: string, from: number) {
   const marker = /\n\\\.\r?(?=\n|$)/g;
   marker.lastIndex = from;

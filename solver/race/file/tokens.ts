@@ -1,12 +1,18 @@
-/** A token of SQL. `meta` is a psql meta-command, and `quoted` a string or a quoted name. */
+/**
+ * A SQL token. The kind `meta` is a psql meta-command, and the kind `quoted` is a string literal or a quoted
+ * identifier.
+ */
 export type SqlToken = {
   readonly kind: "space" | "lineComment" | "blockComment" | "meta" | "quoted" | "word" | "symbol";
   readonly text: string;
-  /** Whether the text ends before the closing quote or the end of the comment. */
+  /** Whether the input ends before the token's closing quote or closing comment delimiter. */
   readonly isUnclosed: boolean;
 };
 
-/** `\s` covers no-break spaces and the byte order mark, which come from web pages and word processors. */
+/**
+ * The pattern for each kind of token. `\s` also matches no-break spaces and the byte order mark, which appear in SQL
+ * that was copied from web pages and word processors.
+ */
 const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
   ["space", /[\s\u200B]+/y],
   ["lineComment", /--[^\n\r]*/y],
@@ -36,7 +42,10 @@ function matchAt(pattern: RegExp, sql: string, start: number): string | undefine
   return pattern.exec(sql)?.[0];
 }
 
-/** Returns the offset after the delimiter that closes `open`. A doubled quote reads as two adjacent tokens. */
+/**
+ * Returns the offset just after the delimiter that closes `openingDelimiter`, or undefined if there is none. A string
+ * with a doubled quote inside is read as two adjacent tokens.
+ */
 function findClosingOffset(
   openingDelimiter: string,
   sql: string,

@@ -9,13 +9,13 @@ import { getTransactionControl } from "./statements.ts";
 /** The values that a transaction has read: the first row of each result, by column. */
 export type ColumnValues = Readonly<Record<string, TypedValue>>;
 
-/** The names of types by oid, as a cast spells them. */
+/** Maps each type's oid to its name, as it is written in a cast. */
 export type TypeNames = ReadonlyMap<number, string>;
 
 /** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
 const retryableCodes = ["40001", "40P01"];
 
-/** Reads the names of the types that a constant can have. */
+/** Reads the names of all types that a SQL literal can be cast to. */
 export async function readTypeNames(client: ObserverClient): Promise<TypeNames> {
   // Without the modifier -1, `bpchar` would be named `character`, which means `character(1)`.
   const { rows } = await client.query<{ oid: number; name: string }>(
@@ -25,8 +25,9 @@ export async function readTypeNames(client: ObserverClient): Promise<TypeNames> 
 }
 
 /**
- * Creates a call that sends a transaction's statements, with its placeholders filled in. At the first error it rolls
- * back and stops, as psql does with ON_ERROR_STOP, unless it may retry.
+ * Creates a race participant that sends a transaction's statements with their placeholders filled in. At the first
+ * error it rolls back and stops, as psql does with ON_ERROR_STOP, unless the error is retryable and the transaction
+ * has retries left.
  */
 export function createTransactionCall(transaction: FileTransaction, types: TypeNames): RaceCall {
   const { name, retries } = transaction;
@@ -47,18 +48,24 @@ export function createTransactionCall(transaction: FileTransaction, types: TypeN
   };
 }
 
-/** Returns the value of a column that was read. Throws when there is no such column. */
+/**
+ * Returns the value of a column that was read earlier. Throws if there is no such column, with a message that begins
+ * with `errorSubject`.
+ */
 export function getColumnValue(
   values: ColumnValues,
   column: string,
-  reader: string,
+  errorSubject: string,
   line: number,
 ): TypedValue {
   const name = findName(Object.keys(values), column);
   const value = name === undefined ? undefined : values[name];
   if (value !== undefined) return value;
   const columnList = Object.keys(values).join(", ") || "none";
-  throw new RaceProblem(`${reader} read a column ${column} (columns read: ${columnList})`, line);
+  throw new RaceProblem(
+    `${errorSubject} read a column ${column} (columns read: ${columnList})`,
+    line,
+  );
 }
 
 async function attemptTransaction(
@@ -86,7 +93,10 @@ async function attemptTransaction(
   }
 }
 
-/** Rethrows an error. One of SQLSTATE class 42, such as a syntax error, is reported as a mistake in the file. */
+/**
+ * Rethrows a query error. An error in SQLSTATE class 42, such as a syntax error, is converted to a `RaceProblem` with
+ * the line number, because it is a mistake in the race file.
+ */
 function rethrowQueryError(error: unknown, line: number): never {
   if (isServerError(error) && error.code.startsWith("42"))
     throw new RaceProblem(error.message, line);
@@ -101,7 +111,7 @@ function fillStatement(text: string, line: number, values: ColumnValues): string
   );
 }
 
-/** Returns the first row of a result, or nulls when it has no rows. */
+/** Returns the first row of a result by column name. If the result has no rows, every column is null. */
 function getFirstRow(result: unknown, types: TypeNames): ColumnValues {
   const last: unknown = Array.isArray(result) ? result.at(-1) : result;
   if (typeof last !== "object" || last === null || !("fields" in last) || !("rows" in last))

@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 const sampleSpec = `
-# Two who count up.
+# Two sessions increment the same counter.
 setup { create table sums (n int); insert into sums values (1); }
 teardown { drop table sums; }
 session one
@@ -35,7 +35,7 @@ test("running an isolation spec reports the steps that wait, resume and fail", a
   const errorMessage = "could not serialize access due to concurrent update";
   expect(actual).toEqual([
     [errorMessage, "end1", "up1", "up2"],
-    ["end1", "up1", "up2 goes on", "up2 waits"],
+    ["end1", "up1", "up2 resumes", "up2 waits"],
   ]);
   const expected = `Parsed test spec with 2 sessions
 
@@ -57,13 +57,16 @@ step up2: <... completed>
 const directory = process.env["ISOLATION_SPECS"] ?? "";
 const names = directory === "" ? [] : readdirSync(path.join(directory, "specs")).sort();
 
-// A table without rows declares no test, so this one makes the skip visible.
-test.skipIf(directory === "")("PostgreSQL's isolation specs are found in ISOLATION_SPECS", () => {
-  expect(names).not.toEqual([]);
-});
+// `test.for` with an empty list declares no test, so this test makes the skip visible in the report.
+test.skipIf(directory === "")(
+  "the directory in ISOLATION_SPECS contains PostgreSQL's isolation specs",
+  () => {
+    expect(names).not.toEqual([]);
+  },
+);
 
 test.for(names)(
-  "PostgreSQL's isolation specs give the expected output: %s",
+  "PostgreSQL's isolation spec %s gives its expected output",
   async (file, { skip }) => {
     const spec = readSpec(readFileSync(path.join(directory, "specs", file), "utf8"));
     const reason = getSkipReason(spec);
@@ -71,7 +74,7 @@ test.for(names)(
     const output = path.join(directory, "expected", file.replace(/spec$/, "out"));
     const beginSteps = new Set(
       spec.sessions.flatMap(({ steps }) =>
-        steps.filter(({ sql }) => isBegin(sql)).map((it) => it.name),
+        steps.filter(({ sql }) => isBegin(sql)).map((step) => step.name),
       ),
     );
     const expected = readExpected(readFileSync(output, "utf8")).map((events) =>

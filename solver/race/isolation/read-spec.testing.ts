@@ -25,30 +25,30 @@ export function readSpec(text: string): IsolationSpec {
   const sessions: { name: string; setup: string; steps: { name: string; sql: string }[] }[] = [];
   const permutations: string[][] = [];
   let hasConditions = false;
-  const next = (tokenKind: "sql" | "word"): string => {
+  const takeToken = (tokenKind: "sql" | "word"): string => {
     const token: Readonly<Record<string, string>> = remaining.shift() ?? {};
     const value = token[tokenKind];
     if (value === undefined) throw new Error(`${JSON.stringify(token)} is no ${tokenKind}`);
     return value;
   };
   const readers: Readonly<Record<string, () => void>> = {
-    session: () => sessions.push({ name: next("word"), setup: "", steps: [] }),
+    session: () => sessions.push({ name: takeToken("word"), setup: "", steps: [] }),
     setup: () => {
       const session = sessions.at(-1);
-      if (session === undefined) setup.push(next("sql"));
-      else session.setup = next("sql");
+      if (session === undefined) setup.push(takeToken("sql"));
+      else session.setup = takeToken("sql");
     },
-    teardown: () => next("sql"),
-    step: () => sessions.at(-1)?.steps.push({ name: next("word"), sql: next("sql") }),
+    teardown: () => takeToken("sql"),
+    step: () => sessions.at(-1)?.steps.push({ name: takeToken("word"), sql: takeToken("sql") }),
     permutation: () => {
-      const end = remaining.findIndex(isPermutation);
+      const end = remaining.findIndex(isPermutationKeyword);
       const permutationTokens = remaining.splice(0, end < 0 ? remaining.length : end);
-      permutations.push(permutationTokens.flatMap((it) => ("word" in it ? it.word : [])));
-      hasConditions ||= permutationTokens.some((it) => "condition" in it);
+      permutations.push(permutationTokens.flatMap((token) => ("word" in token ? token.word : [])));
+      hasConditions ||= permutationTokens.some((token) => "condition" in token);
     },
   };
   while (remaining.length > 0) {
-    const kind = next("word");
+    const kind = takeToken("word");
     const read = readers[kind];
     if (read === undefined) throw new Error(`a spec has no ${kind}`);
     read();
@@ -73,7 +73,7 @@ function tokenize(text: string): Token[] {
   );
 }
 
-function isPermutation(token: Token): boolean {
+function isPermutationKeyword(token: Token): boolean {
   return "word" in token && token.word === "permutation";
 }
 
@@ -89,9 +89,9 @@ function listPermutations(
 }
 
 /**
- * Parses the expected output into the events of each permutation: `s1`, `s2 waits`, `s2 goes on`, and error messages.
- * The output of older servers does not say which of two steps failed, so errors are separate events. The events are
- * sorted, since the order of the lines varies.
+ * Parses the expected output into the events of each permutation. For a step `s1`, the events are `s1` (it completed),
+ * `s1 waits` and `s1 resumes`. The output of older servers does not say which of two steps failed, so each error
+ * message is a separate event. The events are sorted, since the order of the lines varies.
  */
 export function readExpected(text: string): readonly (readonly string[])[] {
   const sections = text.split(/^starting permutation: .*\n/m).slice(1);
@@ -104,7 +104,7 @@ function parseEvents(section: string): string[] {
   const events: string[] = [];
   for (const line of section.split("\n")) {
     const step = /^step (\S+?): (<\.\.\. completed>)?/.exec(line);
-    if (step !== null) events.push(`${step[1]}${step[2] === undefined ? "" : " goes on"}`);
+    if (step !== null) events.push(`${step[1]}${step[2] === undefined ? "" : " resumes"}`);
     // A multi-line statement has this marker on its last line.
     if (line.endsWith("<waiting ...>")) events.push(`${events.pop()} waits`);
     const error = /^(?:error in steps? [^:]*: )?(?:\S+: )?(?:ERROR|FATAL): +(.*)$/.exec(line);

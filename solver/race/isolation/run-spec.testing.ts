@@ -13,12 +13,13 @@ export function runSpec(
   return withTemporaryDatabase(directory, async (address) => {
     const client = await connect(address);
     // Send them one by one, since some cannot run inside a transaction.
-    for (const each of setup) await client.query(each);
+    for (const sql of setup) await client.query(sql);
     await client.end();
     const dbState = await openDatabaseState(address, { participantCount: sessions.length });
     try {
       const results: (readonly string[])[] = [];
-      for (const each of permutations) results.push(await runPermutation(dbState, sessions, each));
+      for (const permutation of permutations)
+        results.push(await runPermutation(dbState, sessions, permutation));
       return results;
     } finally {
       await dbState.close();
@@ -46,7 +47,9 @@ async function runPermutation(
       run: async (connect) => {
         const { query } = await connect();
         if (setup !== "") await query({ text: setup });
-        for (const step of permutation.filter((it) => findSessionIndex(it) === sessionIndex)) {
+        for (const step of permutation.filter(
+          (stepName) => findSessionIndex(stepName) === sessionIndex,
+        )) {
           // A failed step does not end its session.
           await query({ text: getStepSql(step) }).catch((error: unknown) => {
             if (!(error instanceof Error && "code" in error)) throw error;
@@ -77,7 +80,12 @@ async function runPermutation(
     isInvalid = true;
     return enabled[0] ?? -1;
   };
-  const options = { level: "read committed", choose, known: [], connectionsMax: 10 } as const;
+  const options = {
+    level: "read committed",
+    choose,
+    observedSteps: [],
+    connectionsMax: 10,
+  } as const;
   const { steps: executedSteps } = await runInterleaving(dbState, calls, options);
   return isInvalid ? ["invalid"] : toEvents(executedSteps, chosenSteps).toSorted();
 }
@@ -87,15 +95,16 @@ function toEvents(
   steps: readonly (string | undefined)[],
 ): readonly string[] {
   const current = new Map<number, string>();
-  return executedSteps.flatMap(({ participantIndex, answers }, stepIndex) => {
+  return executedSteps.flatMap(({ participantIndex, responses }, stepIndex) => {
     const step = steps[stepIndex];
     if (step === undefined) return [];
     current.set(participantIndex, step);
-    const events = answers.flatMap(([responderIndex, answer]) => [
-      `${current.get(responderIndex)}${responderIndex === participantIndex ? "" : " goes on"}`,
-      ...("refused" in answer ? [answer.message] : []),
+    const events = responses.flatMap(([responderIndex, response]) => [
+      `${current.get(responderIndex)}${responderIndex === participantIndex ? "" : " resumes"}`,
+      // An error response has the key `refused`, which holds its SQLSTATE.
+      ...("refused" in response ? [response.message] : []),
     ]);
-    return answers.some(([responderIndex]) => responderIndex === participantIndex)
+    return responses.some(([responderIndex]) => responderIndex === participantIndex)
       ? events
       : [`${step} waits`, ...events];
   });

@@ -1,12 +1,12 @@
 import { createHook } from "node:async_hooks";
 import { type CurrentCall, currentCall } from "./current-call.ts";
 
-/** Tracks the timers and the I/O that the calls of a race start. */
+/** Tracks the timers and I/O operations that are started by the calls (the concurrent functions) of a race. */
 export type ActivityTracker = {
-  /** Returns whether a call has a timer or an operation that will resume it. */
+  /** Returns whether a call has a pending timer or I/O operation that will resume it. */
   readonly isPending: (call: CurrentCall) => boolean;
-  /** Forgets a call's operations other than timers, since the call has made progress. */
-  readonly settle: (call: CurrentCall) => void;
+  /** Forgets a call's pending operations, except for timers. It is called whenever the call makes progress. */
+  readonly clearPendingIo: (call: CurrentCall) => void;
   /** Returns whether a timer, a file or the network has resumed a call. */
   readonly hasWaited: (call: CurrentCall) => boolean;
   readonly stop: () => void;
@@ -16,7 +16,7 @@ type Resource = { readonly call: CurrentCall; readonly type: string; readonly ob
 
 const microtaskTypes = new Set(["PROMISE", "TickObject", "Microtask"]);
 const timerTypes = new Set(["Timeout", "Immediate"]);
-const externalTypes = /^(Timeout|FS|FILEHANDLE|TCP|PIPE|UDP|TLS|HTTP|GETADDR|PROCESS)/;
+const externalTypePattern = /^(Timeout|FS|FILEHANDLE|TCP|PIPE|UDP|TLS|HTTP|GETADDR|PROCESS)/;
 
 export function createActivityTracker(): ActivityTracker {
   const pending = new Map<number, Resource>();
@@ -30,14 +30,16 @@ export function createActivityTracker(): ActivityTracker {
       const resource = pending.get(id);
       if (resource === undefined) return;
       pending.delete(id);
-      if (externalTypes.test(resource.type)) resumedCalls.add(resource.call);
+      if (externalTypePattern.test(resource.type)) resumedCalls.add(resource.call);
     },
   }).enable();
   return {
-    isPending: (call) => [...pending.values()].some((each) => each.call === call && isLive(each)),
-    settle: (call) => {
-      for (const [id, each] of pending) {
-        if (!isLive(each) || (each.call === call && !timerTypes.has(each.type))) pending.delete(id);
+    isPending: (call) =>
+      [...pending.values()].some((resource) => resource.call === call && isLive(resource)),
+    clearPendingIo: (call) => {
+      for (const [id, resource] of pending) {
+        if (!isLive(resource) || (resource.call === call && !timerTypes.has(resource.type)))
+          pending.delete(id);
       }
     },
     hasWaited: (call) => resumedCalls.has(call),
@@ -46,8 +48,8 @@ export function createActivityTracker(): ActivityTracker {
 }
 
 /**
- * Returns false for a cleared timer, on which Node sets `_destroyed`. The `destroy` async hook would report that too,
- * but it slows down promises.
+ * Returns whether a resource is still active. Node sets `_destroyed` on a timer that was cleared. The `destroy` async
+ * hook would report the same thing, but enabling it slows down promises.
  */
 function isLive({ object }: Resource): boolean {
   return Reflect.get(object, "_destroyed") !== true;

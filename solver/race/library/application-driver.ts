@@ -5,8 +5,8 @@ import pg from "pg";
 export type PgDriver = Pick<typeof pg, "Pool" | "Client" | "DatabaseError">;
 
 /**
- * Returns the application's `pg` module, which may be a different copy from ours. The application tests against that
- * copy's classes with `instanceof`, and may have configured its type parsers.
+ * Returns the application's `pg` module, which may be a different copy from ours. That copy is needed because the
+ * application uses `instanceof` with its classes, and may have configured its type parsers.
  */
 export function loadApplicationDriver(): PgDriver {
   try {
@@ -15,7 +15,7 @@ export function loadApplicationDriver(): PgDriver {
       return driver as PgDriver;
     }
   } catch {
-    // The application uses another driver, or its query builder brings one.
+    // The application has no `pg` of its own: it uses another driver, or its query builder bundles one.
   }
   return pg;
 }

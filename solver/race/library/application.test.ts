@@ -10,9 +10,11 @@ const schema = "create table t (id int primary key, n int); insert into t values
 const incrementSql = "update t set n = n + 1 where id = 1";
 const readCounter = async (db: pg.Pool): Promise<number> =>
   (await db.query("select n from t where id = 1")).rows[0].n;
-const isTwo = async (db: pg.Pool) => (await readCounter(db)) === 2;
-const raceTwoCopies = (work: CallFunction, overrides: Partial<RaceOptions> = { rule: isTwo }) =>
-  expectNoRace({ schema, calls: { ana: work, ben: work }, ...overrides });
+const isCounterTwo = async (db: pg.Pool) => (await readCounter(db)) === 2;
+const raceTwoCopies = (
+  work: CallFunction,
+  overrides: Partial<RaceOptions> = { rule: isCounterTwo },
+) => expectNoRace({ schema, calls: { ana: work, ben: work }, ...overrides });
 
 const withClient =
   (work: (client: pg.PoolClient) => Promise<unknown>, error?: Error | boolean) =>
@@ -21,10 +23,10 @@ const withClient =
     await work(client).finally(() => client.release(error));
   };
 
-let printed: unknown[] = [];
+let warnings: unknown[] = [];
 beforeEach(() => {
-  printed = [];
-  vi.spyOn(console, "warn").mockImplementation((text) => printed.push(text));
+  warnings = [];
+  vi.spyOn(console, "warn").mockImplementation((text) => warnings.push(text));
   vi.stubEnv("PGHOST", "/nonexistent/yichus");
 });
 afterEach(() => {
@@ -32,7 +34,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-describe("errors thrown by calls", () => {
+describe("expectNoRace with calls that throw", () => {
   const insert: CallFunction = (pool) =>
     pool.query("insert into t values (3, 0)").catch((cause: unknown) => {
       throw new Error("Failed query", { cause });
@@ -42,17 +44,17 @@ describe("errors thrown by calls", () => {
   };
   const rule = () => true;
 
-  test("a wrapped database error is reported when the rule holds, and fails the race in strict mode", async () => {
+  test("a database error that the application wraps is reported as a warning if the rule holds, and fails the race in strict mode", async () => {
     expect((await raceTwoCopies(insertOnce, { rule })).errors).toEqual([
       { code: "23505", orders: "4" },
     ]);
-    expect(printed.join()).toContain("the rule holds in all 6 interleavings; 4 end in 23505");
+    expect(warnings.join()).toContain("the rule holds in all 6 interleavings; 4 end in 23505");
     await expect(raceTwoCopies(insertOnce, { rule, strict: true })).rejects.toThrow(
       "4 of 6 interleavings",
     );
   });
 
-  test("an exception that no serial order throws fails although the rule holds", async () => {
+  test("an exception that occurs in no serial order fails the race, even though the rule holds", async () => {
     const getOrCreate: CallFunction = async (pool) => {
       if ((await pool.query("select from t where id = 3")).rowCount === 1) return 3;
       const created = await pool.query(
@@ -74,7 +76,7 @@ describe("errors thrown by calls", () => {
     expect((await raceTwoCopies(claim, {})).orders).toBe("2");
   });
 
-  test("the before hook also runs for the serial orders", async () => {
+  test("the `before` hook also runs before each serial order that is used for comparison", async () => {
     let quota = 0;
     const send: CallFunction = (pool) => pool.query(quota-- > 0 ? incrementSql : "select 1");
     const before = () => {
@@ -84,8 +86,8 @@ describe("errors thrown by calls", () => {
   });
 });
 
-describe("state outside the database", () => {
-  const cacheRace = (wait: () => Promise<unknown>) => {
+describe("expectNoRace with state outside the database", () => {
+  const raceWithCache = (wait: () => Promise<unknown>) => {
     let cached: number | undefined;
     const reader: CallFunction = async (pool) => {
       const { rows } = await pool.query("select n, $1::text from t where id = 1", [Math.random()]);
@@ -103,21 +105,21 @@ describe("state outside the database", () => {
   };
 
   test("a fake cache that awaits step() exposes a stale cache entry", async () => {
-    await expect(cacheRace(() => step("cache.set"))).rejects.toThrow(
+    await expect(raceWithCache(() => step("cache.set"))).rejects.toThrow(
       /^1 of 3 interleavings[\s\S]*\$1 = \(varies\)[\s\S]*3 {2}step: cache.set/,
     );
     await expect(step("outside a race")).resolves.toBeUndefined();
   });
 
   test("a call that awaits a timer gets a note in the result", async () => {
-    const { notes } = await cacheRace(() => setTimeout(1));
+    const { notes } = await raceWithCache(() => setTimeout(1));
     expect(notes?.join()).toContain("reader waited for a timer");
-    expect(printed.join()).toContain("reader waited for a timer");
+    expect(warnings.join()).toContain("reader waited for a timer");
   });
 
-  test("calls behind a mutex pass, and a step() before the mutex explores both acquisition orders", async () => {
+  test("calls that share a mutex pass, and awaiting step() before the mutex explores both acquisition orders", async () => {
     let queue: Promise<unknown> = Promise.resolve();
-    const count: CallFunction = async (pool) => {
+    const incrementWithMutex: CallFunction = async (pool) => {
       await step("lock");
       queue = queue.then(async () => {
         const n = await readCounter(pool);
@@ -129,16 +131,19 @@ describe("state outside the database", () => {
     const before = () => {
       queue = Promise.resolve();
     };
-    const { orders, notes } = await raceTwoCopies(count, { before, rule: isTwo });
+    const { orders, notes } = await raceTwoCopies(incrementWithMutex, {
+      before,
+      rule: isCounterTwo,
+    });
     // The second call's step comes before, between or after the two statements of the first.
     expect(orders).toBe(String(2 * 3));
     expect(notes?.join()).toContain("ana and ben waited for another call");
   });
 
   test("parallel queries are also run in reverse order", async () => {
-    const copy = "update t set n = (select n from t where id = 1) where id = 2";
+    const copySql = "update t set n = (select n from t where id = 1) where id = 2";
     const calls: RaceOptions["calls"] = {
-      ana: (pool) => Promise.all([pool.query(incrementSql), pool.query(copy)]),
+      ana: (pool) => Promise.all([pool.query(incrementSql), pool.query(copySql)]),
       ben: readCounter,
     };
     const rule = async (db: pg.Pool) =>
@@ -157,8 +162,8 @@ describe("state outside the database", () => {
   });
 });
 
-describe("the pool that a call receives", () => {
-  class Tagged {
+describe("the pg.Pool that expectNoRace passes to a call", () => {
+  class TaggedQuery {
     get text() {
       return "update t set n = n + $1 where id = 1";
     }
@@ -169,7 +174,7 @@ describe("the pool that a call receives", () => {
 
   test.for<readonly [string, CallFunction]>([
     [
-      "uses the classes of the application's driver",
+      "is an instance of the application's own pg classes, as are its clients and errors",
       async (pool) => {
         expect(pool).toBeInstanceOf(pg.Pool);
         await withClient(async (client) => {
@@ -180,12 +185,15 @@ describe("the pool that a call receives", () => {
       },
     ],
     [
-      "routes a second pool to the race when it is passed as that pool's options",
+      "can be passed as the options of a second pool, whose queries then also take part in the race",
       (pool) => new pg.Pool(pool as never).query(incrementSql),
     ],
-    ["reads a query's getters", (pool) => pool.query(new Tagged())],
     [
-      "calls a query's callback field",
+      "accepts a query object whose text and values are getters",
+      (pool) => pool.query(new TaggedQuery()),
+    ],
+    [
+      "invokes the `callback` property of a query object",
       withClient(
         (client) =>
           new Promise((callback) => client.query({ text: incrementSql, callback } as never)),
@@ -198,7 +206,7 @@ describe("the pool that a call receives", () => {
       },
     ],
     [
-      "rolls back and unlocks at release(error)",
+      "rolls back the transaction and releases advisory locks when a client is released with an error",
       async (pool) => {
         const abandon = (client: pg.PoolClient) =>
           client.query(`select pg_advisory_lock(1); begin; ${incrementSql}`);
@@ -207,7 +215,7 @@ describe("the pool that a call receives", () => {
       },
     ],
     [
-      "emits its events and notices",
+      "emits the connect, acquire, release and notice events",
       async (pool) => {
         const events: string[] = [];
         for (const name of ["connect", "acquire", "release"] as const) {
@@ -225,7 +233,7 @@ describe("the pool that a call receives", () => {
     await expect(raceTwoCopies(work)).resolves.not.toHaveProperty("errors");
   });
 
-  test("routes a second pool to the race's server when migrations pass it as that pool's options", async () => {
+  test("can be spread into the options of a second pool during migrations, which then connects to the race's server", async () => {
     const migrate = async (pool: pg.Pool) => {
       const other = new pg.Pool({ ...pool, Promise: undefined } as never);
       await other.query(schema).finally(() => other.end());

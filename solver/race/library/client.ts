@@ -5,7 +5,10 @@ import type { PgDriver } from "./application-driver.ts";
 
 export type QueryCallback = (error: unknown, ...results: readonly unknown[]) => void;
 
-/** Connection settings that reach no server, in case a library copies them to open its own connection. */
+/**
+ * Connection settings that point to no server. If a library copies them to open its own connection, that connection
+ * fails.
+ */
 export const unreachableConfig = {
   host: "/dev/null/use-the-pool-of-the-race",
   port: 5432,
@@ -29,8 +32,10 @@ export function routeQueries(
     const connection = getConnection();
     const pending = connection instanceof Promise ? connection.then(send) : send(connection);
     const result = pending.catch((error: unknown) => {
-      const type = driver.DatabaseError;
-      throw isServerError(error) && type ? Object.setPrototypeOf(error, type.prototype) : error;
+      const errorClass = driver.DatabaseError;
+      throw isServerError(error) && errorClass
+        ? Object.setPrototypeOf(error, errorClass.prototype)
+        : error;
     });
     return toCallbackOrPromise(result, callback);
   };
@@ -46,12 +51,18 @@ export function routeEvents(client: pg.Client, connection: WatchedConnection): v
   connection.watchListeners?.(client);
 }
 
-/** A connection that can reject a client which waits for notifications. */
+/**
+ * A connection that can monitor a client for `notification` listeners, so that the race can reject a call which
+ * depends on LISTEN.
+ */
 export type WatchedConnection = CallConnection & {
   readonly watchListeners?: (client: pg.Client) => void;
 };
 
-/** Parses the arguments of `query`: a text or a configuration, then values, then a callback. */
+/**
+ * Parses the arguments of `query`: the SQL text or a config object, followed by optional values and an optional
+ * callback.
+ */
 export function parseQueryArgs([first, ...rest]: readonly unknown[]): {
   readonly config: pg.QueryConfig;
   readonly callback: QueryCallback | undefined;
@@ -66,9 +77,9 @@ export function parseQueryArgs([first, ...rest]: readonly unknown[]): {
     .map((name) => [name, Reflect.get(queryObject, name)])
     .filter(([, value]) => value !== undefined);
   const config: pg.QueryConfig = { text: "", ...Object.fromEntries(fields) };
-  const values = rest.find((each) => Array.isArray(each));
+  const values = rest.find((arg) => Array.isArray(arg));
   const callback = [...rest, Reflect.get(queryObject, "callback")].find(
-    (each): each is QueryCallback => typeof each === "function",
+    (arg): arg is QueryCallback => typeof arg === "function",
   );
   return { config: values === undefined ? config : { ...config, values }, callback };
 }

@@ -3,18 +3,21 @@ import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 
-/** An application's own functions, which know nothing about races. */
+/** The schema and functions of a sample application, which is written without any knowledge of the race tester. */
 
 const schema = `
   create table products (id int primary key, stock int not null);
   create table orders (id serial primary key, buyer text not null, at timestamptz default now());
   insert into products values (1, 1)`;
 
-async function buyTicket(pool: pg.Pool, buyer: string, lock = ""): Promise<string> {
+async function buyTicket(pool: pg.Pool, buyer: string, lockClause = ""): Promise<string> {
   const client = await pool.connect();
   try {
     await client.query("begin");
-    const { rows } = await client.query(`select stock from products where id = $1 ${lock}`, [1]);
+    const { rows } = await client.query(
+      `select stock from products where id = $1 ${lockClause}`,
+      [1],
+    );
     if (rows[0].stock < 1) {
       await client.query("rollback");
       return "sold out";
@@ -33,12 +36,12 @@ async function buyTicket(pool: pg.Pool, buyer: string, lock = ""): Promise<strin
   }
 }
 
-const buyers = (lock?: string): RaceOptions["calls"] => ({
-  ana: (pool) => buyTicket(pool, "ana", lock),
-  ben: (pool) => buyTicket(pool, "ben", lock),
+const createBuyerCalls = (lockClause?: string): RaceOptions["calls"] => ({
+  ana: (pool) => buyTicket(pool, "ana", lockClause),
+  ben: (pool) => buyTicket(pool, "ben", lockClause),
 });
 
-const soldOnce: RaceOptions["rule"] = async (db) => {
+const soldOnceRule: RaceOptions["rule"] = async (db) => {
   const { rows } = await db.query("select count(*)::int as sold from orders");
   expect(rows[0].sold, "orders for one ticket").toBeLessThanOrEqual(1);
 };
@@ -51,8 +54,12 @@ async function getFailureMessage(race: RaceOptions): Promise<string> {
   return thrown instanceof Error ? thrown.message : "nothing was thrown";
 }
 
-test("without a lock the last ticket is sold twice, and the error message shows the interleaving", async () => {
-  const message = await getFailureMessage({ schema, calls: buyers(), rule: soldOnce });
+test("two buyers without a row lock both buy the last ticket, and the error message shows the failing interleaving", async () => {
+  const message = await getFailureMessage({
+    schema,
+    calls: createBuyerCalls(),
+    rule: soldOnceRule,
+  });
   expect(message).toMatchInlineSnapshot(`
     "22 of 24 interleavings of ana and ben fail at read committed
       22: "orders for one ticket: expected 2 to be less than or equal to 1" is broken
@@ -89,23 +96,27 @@ test("without a lock the last ticket is sold twice, and the error message shows 
   `);
 });
 
-test("with a row lock the last ticket is sold once in every interleaving", async () => {
-  const result = await expectNoRace({ schema, calls: buyers("for update"), rule: soldOnce });
+test("two buyers with a row lock buy the last ticket only once in every interleaving", async () => {
+  const result = await expectNoRace({
+    schema,
+    calls: createBuyerCalls("for update"),
+    rule: soldOnceRule,
+  });
   expect(result.orders).toBe("8");
 });
 
 test("a rule can check what the calls returned", async () => {
   const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
-  expect(await getFailureMessage({ schema, calls: buyers(), rule })).toContain(
+  expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
     "22 of 24 interleavings of ana and ben fail at read committed",
   );
 });
 
 test("without a rule, every interleaving must be serializable", async () => {
-  expect(await getFailureMessage({ schema, calls: buyers() })).toContain(
+  expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
     '"the outcome matches a serial order" is broken',
   );
-  expect(await expectNoRace({ schema, calls: buyers("for update") })).toMatchObject({
+  expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
     orders: "8",
   });
 });
@@ -130,8 +141,8 @@ test("calls that branch on a result and send parallel queries are explored", asy
     calls: { ana: buyIfInStock, ben: buyIfInStock },
     rule,
   });
-  // One call reads first. The other reads either at once, which leaves all six interleavings of their writes, or
-  // later.
+  // Either call can read first. The other call then reads either immediately, which allows all six interleavings of
+  // their writes, or at one of two later points.
   expect(result.orders).toBe(String(2 * (6 + 1 + 1)));
 });
 
@@ -157,28 +168,33 @@ test("a call that queries the pool inside its own transaction is reported as blo
 });
 
 test("a pool that is too small is reported as exhausted", async () => {
-  const nested = async (pool: pg.Pool) => {
+  const queryWhileHoldingClient = async (pool: pg.Pool) => {
     const client = await pool.connect();
     await client.query("select stock from products");
     await pool.query("select 1");
     client.release();
   };
-  const race: RaceOptions = { schema, calls: { ana: nested, ben: nested }, rule: () => true };
+  const race: RaceOptions = {
+    schema,
+    calls: { ana: queryWhileHoldingClient, ben: queryWhileHoldingClient },
+    rule: () => true,
+  };
   expect(await getFailureMessage({ ...race, max: 2 })).toContain(
     "ana is waiting for a connection: the pool (size 2) is exhausted",
   );
-  // The second call to request another connection gets it when the first call is done.
+  // With three connections, the second call that requests an extra connection gets it once the first call has
+  // finished.
   expect(await expectNoRace({ ...race, max: 3 })).toMatchObject({ orders: "4" });
 });
 
 test("a nondeterministic call leaves the race undecided", async () => {
-  let calls = 0;
+  let callCount = 0;
   const message = await getFailureMessage({
     schema,
     calls: {
       ana: (pool) => {
-        calls += 1;
-        return pool.query(`select ${calls} as n`);
+        callCount += 1;
+        return pool.query(`select ${callCount} as n`);
       },
       ben: (pool) => pool.query("select 1"),
     },

@@ -1,9 +1,9 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { getPasses } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem } from "../problem.ts";
 import { getRaceNotes } from "../report/notes.ts";
-import { overlapLabel } from "../report/search-text.ts";
-import { formatPassVerdict, renderFailureText, renderNotes } from "../report/text.ts";
+import { formatPassingVerdict, renderFailureText, renderNotes } from "../report/text.ts";
+import { overlapLabel } from "../report/undecided-text.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
@@ -23,7 +23,7 @@ let server: Promise<RaceServer> | undefined;
 export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   server ??= startServer();
   const { directory } = await server;
-  const { runs, race, notes, unexplored, silentCallError, failingCallError } = await raceCalls(
+  const { runs, race, notes, unexploredNotes, silentCallError, failingCallError } = await raceCalls(
     directory,
     {
       ...options,
@@ -34,9 +34,9 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   const [level] = race.levels;
   if (level?.orders && isPassingRace(race) && failingCallError !== undefined)
     throw new RaceProblem(failingCallError);
-  const allNotes = [...getRaceNotes(race), ...unexplored];
+  const allNotes = [...getRaceNotes(race), ...unexploredNotes];
   if (level?.orders && isPassingRace(race, options.strict)) {
-    return { orders: level.orders, runs, ...reportPass(race, level, allNotes) };
+    return { orders: level.orders, runs, ...reportPassingRace(race, level, allNotes) };
   }
   const message = [renderFailureText(race, reportWidth, options.strict), ...notes].join("\n");
   const error = new Error(`${message}${renderNotes(getRaceNotes(race))}`);
@@ -54,34 +54,40 @@ export async function raceDatabase(): Promise<RaceDatabase> {
   return openRaceDatabase((await server).directory);
 }
 
-/** Prints and returns the errors and notes that qualify a pass, if there are any. */
-function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Partial<RaceSummary> {
-  const [, overlap] = getPasses(level);
-  const errors = countErrors(countErrors(level).length > 0 ? level : (overlap ?? level));
+/** Prints and returns the database errors and notes of a race that passed, if there are any. */
+function reportPassingRace(
+  race: Race,
+  level: RaceLevel,
+  notes: readonly string[],
+): Partial<RaceSummary> {
+  const [, overlapPass] = getPasses(level);
+  const errors = countErrors(countErrors(level).length > 0 ? level : (overlapPass ?? level));
   if (errors.length > 0 || notes.length > 0) {
     const overlapText =
-      overlap === undefined ? "" : `; ${overlapLabel}: ${formatPassVerdict(race, overlap)}`;
-    const verdict = `${race.transactions.join(" and ")}: ${formatPassVerdict(race, level)}${overlapText}`;
+      overlapPass === undefined
+        ? ""
+        : `; ${overlapLabel}: ${formatPassingVerdict(race, overlapPass)}`;
+    const verdict = `${race.transactions.join(" and ")}: ${formatPassingVerdict(race, level)}${overlapText}`;
     // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
     console.warn(`yichus: ${verdict}${renderNotes(notes)}`.trimEnd());
   }
   return {
-    ...(overlap?.orders ? { overlapping: overlap.orders } : {}),
+    ...(overlapPass?.orders ? { overlapping: overlapPass.orders } : {}),
     ...(errors.length === 0 ? {} : { errors }),
     ...(notes.length === 0 ? {} : { notes }),
   };
 }
 
-/** Prints a violation before the race ends, since a test runner's timeout may come first. */
+/** Prints a violation as soon as it is found, because the test runner may time out before the race ends. */
 function onViolation(race: Race): void {
   // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
   console.warn(`yichus: ${renderFailureText(race, reportWidth)}`);
 }
 
 /**
- * Waits until the scheduler lets the current call take a step. Await it in a fake, such as a cache or a payment
- * service, just before the fake reads or changes its state. The race then tries that access before and after every
- * step of the other calls. Outside a call of a race, it resolves at once.
+ * Waits until the scheduler lets the current call take a step. Await it in a fake service, such as a fake cache or
+ * payment provider, just before the fake reads or changes its state. The race then tries that access before and after
+ * every step of the other calls. When it is called outside a race, it resolves immediately.
  */
 export async function step(name = "step"): Promise<void> {
   await currentCall.getStore()?.step(name);

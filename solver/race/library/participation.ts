@@ -3,9 +3,9 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { RuleChecker } from "../race-level.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 
-/** What a call did in the executed interleavings. */
+/** What one call (a concurrent function of the race) did across the executed interleavings. */
 type CallStats = {
-  isSilent: boolean;
+  hasSentNothing: boolean;
   hasSucceeded: boolean;
   thrown: { readonly error: unknown } | undefined;
 };
@@ -22,23 +22,29 @@ export function trackParticipation(names: readonly string[]): {
   readonly getFailingCallError: () => string | undefined;
 } {
   const callStats = names.map(
-    (): CallStats => ({ isSilent: true, hasSucceeded: false, thrown: undefined }),
+    (): CallStats => ({ hasSentNothing: true, hasSucceeded: false, thrown: undefined }),
   );
-  const record = (call: CallStats, { ended, steps }: ExecutedInterleaving, index: number): void => {
-    const outcome = ended[index];
+  const record = (
+    stats: CallStats,
+    { ended: callOutcomes, steps }: ExecutedInterleaving,
+    index: number,
+  ): void => {
+    const outcome = callOutcomes[index];
     // A call that waits forever is reported elsewhere.
     if (outcome === undefined || steps.some(({ participantIndex }) => participantIndex === index))
-      call.isSilent = false;
-    if (outcome === undefined || outcome.ok) call.hasSucceeded = true;
-    else call.thrown ??= { error: outcome.error };
+      stats.hasSentNothing = false;
+    if (outcome === undefined || outcome.ok) stats.hasSucceeded = true;
+    else stats.thrown ??= { error: outcome.error };
   };
   return {
     wrapChecker: (checkRules) => (executed) => {
-      for (const [index, call] of callStats.entries()) record(call, executed, index);
+      for (const [index, stats] of callStats.entries()) record(stats, executed, index);
       return checkRules(executed);
     },
     getSilentCallError: () => {
-      const index = callStats.findIndex(({ isSilent, hasSucceeded }) => isSilent && hasSucceeded);
+      const index = callStats.findIndex(
+        ({ hasSentNothing, hasSucceeded }) => hasSentNothing && hasSucceeded,
+      );
       if (index === -1) return undefined;
       return `"${names[index]}" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.`;
     },

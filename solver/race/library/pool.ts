@@ -12,50 +12,54 @@ import {
 
 type OpenConnection = () => Promise<WatchedConnection>;
 
-/** A client of the pool with its session, which it keeps from one checkout to the next. */
-type PoolMember = { readonly client: pg.Client; connection: WatchedConnection };
+/** A pooled client and its database connection. The client keeps the connection from one checkout to the next. */
+type PoolEntry = { readonly client: pg.Client; connection: WatchedConnection };
 
 type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
 
 /**
- * Returns a `pg.Pool` of the application's driver that sends its statements to the race's scheduler.
+ * Returns a `pg.Pool` from the application's copy of `pg` that sends its statements to the race's scheduler.
  *
- * A library with another copy of the driver, such as Prisma's adapter, does not recognize the pool and passes it to
- * `new Pool()` as options. The pool therefore also carries options that route the second pool to the race.
+ * A library with another copy of `pg`, such as Prisma's adapter, does not recognize the pool and passes it to `new
+ * Pool()` as options. The pool therefore also carries options that route that second pool to the race.
  */
-export function createRacePool(driver: PgDriver, open: OpenConnection, max: number): pg.Pool {
+export function createRacePool(
+  driver: PgDriver,
+  openConnection: OpenConnection,
+  poolSize: number,
+): pg.Pool {
   const options = {
     ...unreachableConfig,
-    Client: createClientClass(driver, open),
-    max,
+    Client: createClientClass(driver, openConnection),
+    max: poolSize,
     maxUses: 1,
   };
   const pool = new driver.Pool(options);
-  const members = new Map<number, PoolMember>();
+  const poolEntries = new Map<number, PoolEntry>();
   const counts = { used: 0, waiting: 0 };
-  const getMember = (connection: WatchedConnection): PoolMember => {
-    const member = members.get(connection.number) ?? {
+  const getPoolEntry = (connection: WatchedConnection): PoolEntry => {
+    const entry = poolEntries.get(connection.number) ?? {
       client: new driver.Client(unreachableConfig),
       connection,
     };
-    member.connection = connection;
-    routeEvents(member.client, connection);
-    if (members.has(connection.number)) return member;
-    members.set(connection.number, member);
-    routeQueries(driver, member.client, () => member.connection);
-    Object.assign(member.client, {
+    entry.connection = connection;
+    routeEvents(entry.client, connection);
+    if (poolEntries.has(connection.number)) return entry;
+    poolEntries.set(connection.number, entry);
+    routeQueries(driver, entry.client, () => entry.connection);
+    Object.assign(entry.client, {
       end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),
     });
-    pool.emit("connect", member.client);
-    return member;
+    pool.emit("connect", entry.client);
+    return entry;
   };
-  const checkOut = async (): Promise<PoolMember & { readonly client: PoolClient }> => {
+  const checkOut = async (): Promise<PoolEntry & { readonly client: PoolClient }> => {
     counts.waiting += 1;
-    const connection = await open().finally(() => {
+    const connection = await openConnection().finally(() => {
       counts.waiting -= 1;
     });
     counts.used += 1;
-    const { client } = getMember(connection);
+    const { client } = getPoolEntry(connection);
     let isReleased = false;
     const release = (error?: unknown) => {
       if (isReleased) {
@@ -66,7 +70,7 @@ export function createRacePool(driver: PgDriver, open: OpenConnection, max: numb
       pool.emit("release", error, client);
       connection.release(Boolean(error));
       if (!error) return;
-      members.delete(connection.number);
+      poolEntries.delete(connection.number);
       pool.emit("remove", client);
     };
     pool.emit("acquire", client);
@@ -85,8 +89,8 @@ export function createRacePool(driver: PgDriver, open: OpenConnection, max: numb
     return result;
   };
   Object.defineProperties(pool, {
-    totalCount: { get: () => members.size },
-    idleCount: { get: () => Math.max(0, members.size - counts.used) },
+    totalCount: { get: () => poolEntries.size },
+    idleCount: { get: () => Math.max(0, poolEntries.size - counts.used) },
     waitingCount: { get: () => counts.waiting },
   });
   return Object.assign(pool, options, {
@@ -105,23 +109,23 @@ export function createRacePool(driver: PgDriver, open: OpenConnection, max: numb
   });
 }
 
-/** Returns a subclass of `pg.Client` that connects to the race, whatever its settings. */
-function createClientClass(driver: PgDriver, open: OpenConnection): new () => pg.Client {
+/** Returns a subclass of `pg.Client` that ignores its connection settings and always connects to the race. */
+function createClientClass(driver: PgDriver, openConnection: OpenConnection): new () => pg.Client {
   return class Client extends driver.Client {
     constructor() {
       super(unreachableConfig);
-      let opened: Promise<WatchedConnection> | undefined;
+      let connectionPromise: Promise<WatchedConnection> | undefined;
       const getConnection = () => {
-        opened ??= open().then((connection) => {
+        connectionPromise ??= openConnection().then((connection) => {
           routeEvents(this, connection);
           return connection;
         });
-        return opened;
+        return connectionPromise;
       };
       const end = async () => {
-        const closing = opened;
-        opened = undefined;
-        const connection = await closing?.catch(() => undefined);
+        const connectionToClose = connectionPromise;
+        connectionPromise = undefined;
+        const connection = await connectionToClose?.catch(() => undefined);
         connection?.release(connection.isInTransaction());
       };
       routeQueries(driver, this, getConnection);

@@ -7,7 +7,7 @@ import { createActivityTracker } from "./activity.ts";
 import { loadApplicationDriver, type PgDriver } from "./application-driver.ts";
 import {
   type CallsRaceResult,
-  connectionsDefault,
+  defaultPoolSize,
   type RaceBackend,
   type RaceCallsOptions,
   type RaceLabels,
@@ -22,7 +22,7 @@ import {
   createListenError,
 } from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
-import { getUnexploredNotes } from "./unexplored.ts";
+import { getUnexploredNotes } from "./unexplored-notes.ts";
 import { createWaitDetector } from "./wait-detector.ts";
 
 /** Runs the calls in every interleaving of their statements, on the server whose socket is in `directory`. */
@@ -47,15 +47,15 @@ export async function raceCalls(
   });
 }
 
-/** Races the calls, and once more with their parallel queries reversed if they have any. */
+/** Runs the race. If it passes and any call sends parallel queries, runs it again with those queries in reverse order. */
 async function raceInDatabase(
   dbState: RaceDatabaseState,
   request: RaceRequest,
   driver: PgDriver,
-  mayBlock: boolean,
+  detectsBlockedCalls: boolean,
 ): Promise<CallsRaceResult> {
   const activity = createActivityTracker();
-  const waitDetector = createWaitDetector(activity, mayBlock);
+  const waitDetector = createWaitDetector(activity, detectsBlockedCalls);
   const observations: CallObservations = {
     sentParallelQueries: new Set(),
     waitedForIo: new Set(),
@@ -64,7 +64,7 @@ async function raceInDatabase(
   };
   const options = {
     driver,
-    max: request.max ?? connectionsDefault,
+    max: request.max ?? defaultPoolSize,
     activity,
     waitDetector,
     observations,
@@ -74,21 +74,25 @@ async function raceInDatabase(
   const runBothPasses = async () => {
     const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
       isPassingRace(race, request.strict);
-    const forward = await runPass(false);
-    if (observations.sentParallelQueries.size === 0 || !isPassing(forward)) return forward;
-    const reversed = await runPass(true);
-    const runs = forward.runs + reversed.runs;
-    if (isPassing(reversed)) return { ...forward, runs };
-    return { ...reversed, runs, notes: [reversedNote, ...reversed.notes] };
+    const forwardResult = await runPass(false);
+    if (observations.sentParallelQueries.size === 0 || !isPassing(forwardResult))
+      return forwardResult;
+    const reversedResult = await runPass(true);
+    const runs = forwardResult.runs + reversedResult.runs;
+    if (isPassing(reversedResult)) return { ...forwardResult, runs };
+    return { ...reversedResult, runs, notes: [reversedNote, ...reversedResult.notes] };
   };
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
   waitDetector.clear();
-  const [listener] = observations.usedListen;
-  if (listener !== undefined) throw createListenError(listener);
+  const [listeningCall] = observations.usedListen;
+  if (listeningCall !== undefined) throw createListenError(listeningCall);
   if (waitDetector.hasFalsePositive()) return raceInDatabase(dbState, request, driver, false);
   if (settled.status === "rejected") throw settled.reason;
-  return { ...settled.value, unexplored: getUnexploredNotes(observations, waitDetector.blocked) };
+  return {
+    ...settled.value,
+    unexploredNotes: getUnexploredNotes(observations, waitDetector.blockedCallNames),
+  };
 }
 
 const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
@@ -107,6 +111,6 @@ function createPoolBackend(
     waitDetector.clear();
     return request.before?.();
   };
-  const explore: RaceBackend["explore"] = (level) => raceLevel(dbState, calls, level);
+  const explore: RaceBackend["explore"] = (levelOptions) => raceLevel(dbState, calls, levelOptions);
   return { calls, before, explore, driver, connectionsMax: max };
 }

@@ -14,7 +14,7 @@ export type DatabaseProxy = {
 
 const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
 
-/** The first oid of a type that initdb did not create. */
+/** The lowest oid that PostgreSQL gives to a user-defined type. Lower oids belong to the types that initdb creates. */
 const firstUserOid = 16384;
 
 /** Creates a database that lasts as long as the server, with a proxy in front of it. */
@@ -32,8 +32,8 @@ export async function openRaceDatabase(directory: string): Promise<RaceDatabase>
   return database;
 }
 
-/** Runs `work` with the database emptied before and after. The application's connections stay open. */
-export function inRaceDatabase<Result>(
+/** Runs `work`, and empties the database before and after it. The application's connections stay open. */
+export function withRaceDatabase<Result>(
   database: RaceDatabase,
   work: (databaseProxy: DatabaseProxy) => Promise<Result>,
 ): Promise<Result> {
@@ -57,9 +57,9 @@ export function inRaceDatabase<Result>(
  * cannot outlive the types that it uses.
  */
 function mustDisconnect({ channel: { transaction, prepared } }: ProxyLink): boolean {
-  const hasOwnTypes = [...prepared.statements].some(
+  const usesUserDefinedTypes = [...prepared.statements].some(
     ([name, { parameters, types }]) =>
       name !== "" && [...parameters, ...types].some((oid) => oid >= firstUserOid),
   );
-  return transaction.isUsed || hasOwnTypes;
+  return transaction.isUsed || usesUserDefinedTypes;
 }

@@ -18,9 +18,10 @@ import { trackParticipation } from "./participation.ts";
 import { createRuleCheck } from "./rule.ts";
 import type { RaceOptions } from "./types.ts";
 
-export const connectionsDefault = 10;
+/** The default size of the pool that each call receives, as in `pg`. */
+export const defaultPoolSize = 10;
 
-/** The source and labels of a published race. */
+/** The source file, title and rule name to record in the result of a race that is published on the site. */
 export type RaceLabels = Pick<Race, "source" | "title"> & {
   /** The rule's name. */
   readonly rule: string;
@@ -32,20 +33,26 @@ export type CallsRaceResult = {
   /** The reasons why calls are blocked indefinitely. */
   readonly notes: readonly string[];
   /** Notes on behavior of the calls that the race does not fully explore. */
-  readonly unexplored: readonly string[];
-  /** Errors that make the race prove nothing: a call sends no statement, or always fails. */
+  readonly unexploredNotes: readonly string[];
+  /**
+   * An error message if a call sent no statement, in which case the race proves nothing. `failingCallError` is the
+   * same for a call that failed in every interleaving.
+   */
   readonly silentCallError: string | undefined;
   readonly failingCallError: string | undefined;
 };
 
 export type RaceCallsOptions = RaceOptions & {
-  /** Called with the result so far, when an interleaving fails and the race goes on. */
+  /** Called with the partial result when an interleaving fails while the race is still running. */
   readonly onViolation?: (race: Race) => void;
 };
 
 export type RaceRequest = RaceCallsOptions & { readonly labels: RaceLabels | undefined };
 
-/** How the calls reach the scheduler: through the pool that they are given, or through the proxy. */
+/**
+ * How the calls' statements reach the scheduler: through the pool that each call is given, or through the PostgreSQL
+ * proxy.
+ */
 export type RaceBackend = {
   readonly calls: readonly RaceCall[];
   readonly before: () => unknown;
@@ -59,46 +66,53 @@ export async function runRacePass(
   dbState: RaceDatabaseState,
   request: RaceRequest,
   { calls, before, explore, driver, ...limits }: RaceBackend,
-): Promise<Omit<CallsRaceResult, "unexplored">> {
+): Promise<Omit<CallsRaceResult, "unexploredNotes">> {
   const { labels, rule, isolation = "read committed", runs: runsMax = runsMaxDefault } = request;
-  const names = Object.keys(request.calls);
-  const varying: VaryingValues = { columns: new Set(), places: new Set() };
+  const callNames = Object.keys(request.calls);
+  const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   const serialOptions = { level: isolation, varying, before, ...limits };
   const failureMessages: string[] = [];
   const notes = new Set<string>();
-  const title = labels?.rule ?? "the rule";
-  const check = rule && createRuleCheck(dbState.observer, { names, rule, title, driver });
+  const ruleName = labels?.rule ?? "the rule";
+  const checkRule =
+    rule &&
+    createRuleCheck(dbState.observer, { callNames, rule, failureMessage: ruleName, driver });
   const checkRules =
-    check === undefined
+    checkRule === undefined
       ? createSerialChecker(dbState, calls, serialOptions)
-      : createChecker(dbState, calls, { ...serialOptions, check, failureMessages });
-  const participation = trackParticipation(names);
+      : createChecker(dbState, calls, { ...serialOptions, checkRule, failureMessages });
+  const participation = trackParticipation(callNames);
   const buildResult = (levelResult: ExploredLevel) => {
-    const head = {
-      source: labels?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
+    const resultHeader = {
+      source: labels?.source ?? { path: callNames.join(", "), sha256: "0".repeat(64) },
       title: labels?.title ?? "",
-      transactions: names,
+      transactions: callNames,
       rules: failureMessages.map((name) => ({ name, sql: null })),
     };
-    const result = buildRaceResult(dbState, head, [{ level: isolation, ...levelResult }], varying);
+    const result = buildRaceResult(
+      dbState,
+      resultHeader,
+      [{ level: isolation, ...levelResult }],
+      varying,
+    );
     return rule === undefined ? withDefaultRules(result) : result;
   };
-  const explored = await explore({
+  const exploredLevel = await explore({
     ...serialOptions,
     checkRules: participation.wrapChecker(checkRules),
-    isEach: false,
+    isExhaustive: false,
     runsMax,
     stopsAtFirst: request.first,
     onViolation: (levelResult) => request.onViolation?.(buildResult(levelResult)),
     onStuck: (reasons) => {
-      for (const each of reasons) notes.add(each);
+      for (const reason of reasons) notes.add(reason);
     },
   });
   if (labels !== undefined && failureMessages.length === 0) failureMessages.push(labels.rule);
-  const race = buildResult(explored);
+  const race = buildResult(exploredLevel);
   return {
     race: labels === undefined ? race : withChangedTables(race),
-    runs: explored.runs,
+    runs: exploredLevel.runs,
     notes: [...notes],
     silentCallError: participation.getSilentCallError(),
     failingCallError: participation.getFailingCallError(),
@@ -106,7 +120,7 @@ export async function runRacePass(
 }
 
 type CheckerOptions = SerialOptions & {
-  readonly check: ReturnType<typeof createRuleCheck>;
+  readonly checkRule: ReturnType<typeof createRuleCheck>;
   /** Collects the distinct failure messages, which serve as the rule names. */
   readonly failureMessages: string[];
 };
@@ -117,12 +131,12 @@ function createChecker(
   calls: readonly RaceCall[],
   options: CheckerOptions,
 ): RuleChecker {
-  const { check, failureMessages } = options;
-  const isUnexpected = createExceptionCheck(dbState, calls, options);
+  const { checkRule, failureMessages } = options;
+  const hasUnexpectedError = createExceptionCheck(dbState, calls, options);
   return async (executed) => {
-    // The rule goes first, because the serial orders reset the database.
+    // Check the rule first, because running the serial orders for comparison resets the database.
     const failureMessage =
-      (await check(executed)) ?? ((await isUnexpected(executed)) ? errorRule : undefined);
+      (await checkRule(executed)) ?? ((await hasUnexpectedError(executed)) ? errorRule : undefined);
     if (failureMessage === undefined) return [];
     if (!failureMessages.includes(failureMessage)) failureMessages.push(failureMessage);
     return [failureMessages.indexOf(failureMessage)];

@@ -13,10 +13,10 @@ import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 import { getStatementKind } from "../run/sql-text.ts";
 import type { PgDriver } from "./application-driver.ts";
 import { currentCall } from "./current-call.ts";
-import { inRaceDatabase } from "./race-database.ts";
+import { withRaceDatabase } from "./race-database.ts";
 import {
   type CallsRaceResult,
-  connectionsDefault,
+  defaultPoolSize,
   type RaceRequest,
   runRacePass,
 } from "./race-pass.ts";
@@ -26,14 +26,17 @@ import type { RaceDatabase } from "./types.ts";
 const externalStateNote =
   "State outside the database is not explored unless its fake awaits step().";
 
-/** Races calls whose clients connect to a race database by its connection string. */
+/**
+ * Runs a race between calls whose own database clients connect through the proxy, using the connection string from
+ * `raceDatabase()`.
+ */
 export function raceProxiedCalls(
   database: RaceDatabase,
   request: RaceRequest,
   driver: PgDriver,
 ): Promise<CallsRaceResult> {
-  return inRaceDatabase(database, async ({ proxy, urlFor }) => {
-    const { rule, logs, max = connectionsDefault } = request;
+  return withRaceDatabase(database, async ({ proxy, urlFor }) => {
+    const { rule, logs, max = defaultPoolSize } = request;
     await loadSchema(proxy.address, request.schema, driver);
     const pools: pg.Pool[] = [];
     const proxiedCalls: ProxiedWork[] = [];
@@ -42,7 +45,7 @@ export function raceProxiedCalls(
       pools.push(pool.on("error", () => undefined));
       const start: ProxiedWork["start"] = async ({ step }) =>
         currentCall.run({ step }, () => call(pool));
-      proxiedCalls.push({ name, start, isComputing: () => false, disconnects: false });
+      proxiedCalls.push({ name, start, isComputing: () => false, waitsForDisconnect: false });
     }
     const options = {
       proxiedCalls,
@@ -70,18 +73,18 @@ export function raceProxiedCalls(
           { ...request, ...(readOnlyRule && { rule: readOnlyRule }) },
           { ...backend, driver },
         );
-        return { ...result, unexplored: [externalStateNote] };
+        return { ...result, unexploredNotes: [externalStateNote] };
       });
     } finally {
-      // `pool.end` waits for the clients that a call has not released.
+      // Do not await `pool.end`, because it waits for any clients that a call has not released.
       for (const pool of pools) if (!pool.ending) void pool.end();
     }
   });
 }
 
 /**
- * Runs a test's hook, which may read through the application's client. A write fails the race, because it may be late
- * work from a call.
+ * Runs a test's `rule` or `before` hook, which may read through the application's client. A write during the hook
+ * fails the race, because it could be delayed work from one of the calls.
  */
 function runReadOnlyHook(
   proxy: ProxyState,

@@ -10,10 +10,13 @@ import { currentCall } from "./current-call.ts";
 import { createRacePool } from "./pool.ts";
 import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
-/** The names of the calls that did something which a race explores only in part. */
+/**
+ * The names of the calls (the race's concurrent functions) that did something which the race cannot fully explore,
+ * grouped by behavior.
+ */
 export type CallObservations = {
   readonly sentParallelQueries: Set<string>;
-  /** The calls that waited for a timer, a file or the network, and took no explicit step. */
+  /** The calls that waited for a timer, a file or the network without ever calling `step()`. */
   readonly waitedForIo: Set<string>;
   /** The calls that threw with a transaction still open. */
   readonly leakedTransaction: Set<string>;
@@ -24,14 +27,14 @@ export type CallObservations = {
 export type CallOptions = {
   readonly driver: PgDriver;
   readonly max: number;
-  /** Whether statements that a call sends together reach the scheduler in reverse order. */
+  /** Whether statements that a call sends in parallel are passed to the scheduler in reverse order. */
   readonly isReversed: boolean;
   readonly activity: ActivityTracker;
   readonly waitDetector: WaitDetector;
   readonly observations: CallObservations;
 };
 
-/** Returns a call that runs one of the application's functions with a pool. */
+/** Wraps one of the application's functions as a race participant, which runs the function with a pool. */
 export function createApplicationCall(
   name: string,
   work: (pool: pg.Pool) => unknown,
@@ -42,17 +45,17 @@ export function createApplicationCall(
     name,
     run: async (connect, controls) => {
       const call = startCall(name, connect, controls, options);
-      const running = currentCall.run(call.runner, async () =>
+      const running = currentCall.run(call.runningCall, async () =>
         work(createRacePool(driver, call.open, max)),
       );
-      const [result] = await Promise.allSettled([Promise.race([running, call.rejected])]);
-      const { isOpen, hasStepped } = await call.finish();
-      if (activity.hasWaited(call.runner) && !hasStepped) observations.waitedForIo.add(name);
+      const [result] = await Promise.allSettled([Promise.race([running, call.abortPromise])]);
+      const { hasOpenTransaction, hasStepped } = await call.finish();
+      if (activity.hasWaited(call.runningCall) && !hasStepped) observations.waitedForIo.add(name);
       if (result.status === "rejected") {
-        if (isOpen) observations.leakedTransaction.add(name);
+        if (hasOpenTransaction) observations.leakedTransaction.add(name);
         throw result.reason;
       }
-      if (!isOpen) return result.value;
+      if (!hasOpenTransaction) return result.value;
       throw new RaceProblem(
         `"${name}" returned with a transaction still open. Commit or roll back on every path, on the client that sent BEGIN.`,
       );
@@ -60,7 +63,7 @@ export function createApplicationCall(
   };
 }
 
-/** The error for a call that depends on notifications. */
+/** Creates the error for a call that waits for LISTEN notifications. */
 export function createListenError(name: string): RaceProblem {
   return new RaceProblem(
     `The race is not decided: "${name}" waits for notifications, and LISTEN is not explored. Race the code that handles a notification as a call of its own.`,
@@ -74,9 +77,9 @@ function startCall(
   options: CallOptions,
 ) {
   let hasStepped = false;
-  const runner: RunningCall = {
+  const runningCall: RunningCall = {
     name,
-    requests: 0,
+    pendingRequestCount: 0,
     isEnded: false,
     setRunning: controls.setRunning,
     step: (label) => {
@@ -84,12 +87,12 @@ function startCall(
       return requests.send(Symbol(label), () => controls.step(label));
     },
   };
-  const requests = createRequestQueue(runner, options);
-  /** The latest checkout of each session that is not closed. */
+  const requests = createRequestQueue(runningCall, options);
+  /** The most recently checked-out connection of each open session, by session number. */
   const sessions = new Map<number, CallConnection>();
-  let rejectCall: (problem: RaceProblem) => void = () => undefined;
-  const rejected = new Promise<never>((_, reject) => {
-    rejectCall = reject;
+  let abortCall: (problem: RaceProblem) => void = () => undefined;
+  const abortPromise = new Promise<never>((_, reject) => {
+    abortCall = reject;
   });
   const open = async (): Promise<WatchedConnection> => {
     const connection = await requests.run(connect);
@@ -98,8 +101,8 @@ function startCall(
     let client: pg.Client | undefined;
     return {
       ...connection,
-      watchListeners: (each) => {
-        client = each;
+      watchListeners: (watchedClient) => {
+        client = watchedClient;
       },
       query: async (query) => {
         const result = await requests.send(number, () => connection.query(query));
@@ -108,51 +111,57 @@ function startCall(
           requests.runSoon(() => {
             if (!client?.listenerCount("notification")) return;
             options.observations.usedListen.add(name);
-            rejectCall(createListenError(name));
+            abortCall(createListenError(name));
           });
         return result;
       },
       release: (isClosed) => {
         if (!isClosed) return connection.release();
         sessions.delete(number);
-        requests.defer(() => close(connection));
+        requests.defer(() => simulateDisconnect(connection));
       },
     };
   };
   const finish = async () => {
     await requests.drain();
-    runner.isEnded = true;
-    options.waitDetector.onProgress(runner);
-    return { hasStepped, isOpen: [...sessions.values()].some((each) => each.isInTransaction()) };
+    runningCall.isEnded = true;
+    options.waitDetector.onProgress(runningCall);
+    return {
+      hasStepped,
+      hasOpenTransaction: [...sessions.values()].some((session) => session.isInTransaction()),
+    };
   };
-  options.waitDetector.add(runner);
-  options.waitDetector.onProgress(runner);
-  return { runner, open, rejected, finish };
+  options.waitDetector.add(runningCall);
+  options.waitDetector.onProgress(runningCall);
+  return { runningCall, open, abortPromise, finish };
 }
 
-/** Does what the server does when a connection closes. This can unblock other calls, so it takes a step. */
-async function close(connection: CallConnection): Promise<void> {
+/**
+ * Simulates a disconnect by rolling back and releasing advisory locks, as the server would. This can unblock other
+ * calls, so it is scheduled as a step.
+ */
+async function simulateDisconnect(connection: CallConnection): Promise<void> {
   const rollback = connection.isInTransaction() ? "rollback; " : "";
   const text = `${rollback}select pg_advisory_unlock_all() /* the connection closes */`;
   await connection.query({ text }).finally(() => connection.release(true));
 }
 
-/** Passes a call's requests to the scheduler, and keeps count of them. */
+/** Creates a queue that passes a call's requests to the scheduler and counts those that are pending. */
 function createRequestQueue(
-  runner: RunningCall,
+  runningCall: RunningCall,
   { waitDetector, observations, isReversed }: CallOptions,
 ) {
   const pendingRequests = new Set<Promise<unknown>>();
   /**
-   * The lanes that have a pending statement, once per statement. A lane is a session number, or the symbol of an
-   * explicit step.
+   * One entry for each pending statement, naming the channel that it was sent on. A channel is a session number, or
+   * the unique symbol of a `step()` call.
    */
-  const busyLanes: (number | symbol)[] = [];
+  const busyChannels: (number | symbol)[] = [];
   const deferredRequests: (() => Promise<void>)[] = [];
   const batch = new Map<number | symbol, (() => void)[]>();
   const adjustCount = (change: number) => {
-    runner.requests += change;
-    if (!runner.isEnded) waitDetector.onProgress(runner);
+    runningCall.pendingRequestCount += change;
+    if (!runningCall.isEnded) waitDetector.onProgress(runningCall);
   };
   const track = (promise: Promise<unknown>) => {
     const forget = () => pendingRequests.delete(promise);
@@ -163,8 +172,11 @@ function createRequestQueue(
   const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
     currentCall.run(undefined, () => {
       adjustCount(1);
-      const closing = deferredRequests.splice(0).map((each) => each());
-      const result = closing.length === 0 ? request() : Promise.all(closing).then(request);
+      const deferredResults = deferredRequests
+        .splice(0)
+        .map((deferredRequest) => deferredRequest());
+      const result =
+        deferredResults.length === 0 ? request() : Promise.all(deferredResults).then(request);
       const trackedResult = result.finally(() => adjustCount(-1));
       track(trackedResult);
       return trackedResult;
@@ -174,21 +186,21 @@ function createRequestQueue(
     batch.clear();
     for (const release of groups.flat()) release();
   };
-  const waitForReversedBatch = (lane: number | symbol) =>
+  const waitForReversedBatch = (channel: number | symbol) =>
     new Promise<void>((release) => {
       if (batch.size === 0) void setImmediate().then(flush);
-      batch.set(lane, [...(batch.get(lane) ?? []), release]);
+      batch.set(channel, [...(batch.get(channel) ?? []), release]);
     });
   return {
     run,
-    /** Sends a statement. Statements in the same lane keep their order. */
-    send: <Result>(lane: number | symbol, request: () => Promise<Result>): Promise<Result> => {
-      if (busyLanes.some((other) => other !== lane))
-        observations.sentParallelQueries.add(runner.name);
-      busyLanes.push(lane);
+    /** Sends a statement. Statements on the same channel keep their order. */
+    send: <Result>(channel: number | symbol, request: () => Promise<Result>): Promise<Result> => {
+      if (busyChannels.some((other) => other !== channel))
+        observations.sentParallelQueries.add(runningCall.name);
+      busyChannels.push(channel);
       return run(() => {
-        const result = isReversed ? waitForReversedBatch(lane).then(request) : request();
-        return result.finally(() => busyLanes.splice(busyLanes.indexOf(lane), 1));
+        const result = isReversed ? waitForReversedBatch(channel).then(request) : request();
+        return result.finally(() => busyChannels.splice(busyChannels.indexOf(channel), 1));
       });
     },
     /**

@@ -5,7 +5,10 @@ type CallResults = Readonly<Record<string, unknown>>;
 
 /** A temporary database that any PostgreSQL client can connect to. It lasts until the process exits. */
 export type RaceDatabase = {
-  /** The connection string for a client that the calls share. A race that uses it runs every interleaving. */
+  /**
+   * The connection string for a client that all calls share. A race that uses it has to run every interleaving, and
+   * cannot skip equivalent ones.
+   */
   readonly url: string;
   /** Resolves to the connection string for a client that only the named call uses. */
   readonly urlFor: (call: string) => Promise<string>;
@@ -23,8 +26,9 @@ export type RaceOptions = {
   /** The application's functions that run concurrently. Each receives a `pg` pool. */
   readonly calls: Readonly<Record<string, (pool: Pool) => unknown>>;
   /**
-   * Checks the final state of every interleaving. The interleaving fails if this throws or returns false. By default,
-   * it fails if no serial order of the calls ends the same way, with the same errors.
+   * Checks the final state after each interleaving. The interleaving fails if this function throws or returns false.
+   * Without a rule, an interleaving fails unless running the calls one after another, in some order, gives the same
+   * outcome and the same errors.
    */
   readonly rule?: (db: Pool, results: CallResults) => unknown;
   /** The isolation level of transactions that do not set one. Default: `read committed`, as in PostgreSQL. */
@@ -45,13 +49,19 @@ export type RaceOptions = {
 
 /** The result of a race that passed. */
 export type RaceSummary = {
-  /** The number of interleavings, as a decimal string. */
+  /** The total number of interleavings, as a decimal string. */
   readonly orders: string;
-  /** The number of interleavings that had to be run. */
+  /** The number of interleavings that were actually run. The others were skipped as equivalent. */
   readonly runs: number;
-  /** The number of interleavings in the second pass, where autocommit writes overlap. Absent without such writes. */
+  /**
+   * The number of interleavings in a second exploration, in which an autocommit write and its commit are separate
+   * steps. Absent if the calls make no autocommit writes.
+   */
   readonly overlapping?: string;
-  /** The database errors that ended a call, each with its SQLSTATE and number of interleavings. Absent if none did. */
+  /**
+   * The database errors that ended a call. Each has its SQLSTATE (`code`) and the number of interleavings in which it
+   * occurred (`orders`). Absent if no call ended in a database error.
+   */
   readonly errors?: readonly { readonly code: string; readonly orders: string }[];
   /** Notes on behavior of the calls that was not fully explored. Absent if there are none. */
   readonly notes?: readonly string[];

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 
-/** Mistakes in a user's test that would otherwise make it pass, or fail with a confusing message. */
+/**
+ * These tests cover mistakes in a user's test that, if undetected, would make it pass wrongly or fail with a confusing
+ * message.
+ */
 
 const schema = "create table products (id int primary key, stock int not null)";
 const decrementStock = (pool: pg.Pool) => pool.query("update products set stock = stock - 1");
@@ -17,12 +20,12 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
     '"ben" fails in every interleaving, so nothing was tested: relation "product" does not exist',
   ],
   [
-    "a call that uses a pool of its own",
+    "a call that creates its own pool instead of using the one it is given",
     { calls: { ana: decrementStock, ben: () => new pg.Pool() } },
     '"ben" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
   [
-    "calls that send no statement, under a rule that fails",
+    "calls that send no statement, even when the rule fails too",
     { calls: { ana: () => "bought", ben: () => "bought" }, rule: () => false },
     '"ana" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
@@ -32,7 +35,7 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
     'Schema setup failed on line 2, "create tabel orders (buyer text);": syntax error at or near "tabel"',
   ],
   [
-    "the path of a schema in place of its text",
+    "a file path passed as the schema instead of SQL text",
     { schema: "schema.sql" },
     'Schema setup failed on line 1, "schema.sql": syntax error at or near "schema"',
   ],

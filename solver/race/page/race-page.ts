@@ -10,18 +10,19 @@ import { buildRaceReport } from "./report-data.ts";
 /** The line width of the text report, in characters. */
 const textWidth = 110;
 
+/** The page's headline for each CSS class of the verdict badge. */
 const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
 
 /** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */
 export function renderRacePage(result: Race, isStrict = false): string {
-  // The canonical form fixes the order of the keys.
+  // Round-trip through the canonical encoding, so that the page does not depend on the order of the result's keys.
   const race: Race = JSON.parse(encodeRace(result));
   const report = buildRaceReport(race, isStrict);
   const [script, style] = [player.script.join("\n"), player.style.join("\n")];
   const title = escapeHtmlContent(
     race.title || `the race between ${race.transactions.join(" and ")}`,
   );
-  const kind = getVerdictKind(report);
+  const badgeClass = getOverallBadgeClass(report);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -29,13 +30,13 @@ export function renderRacePage(result: Race, isStrict = false): string {
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${toCspHash(script)}; style-src ${toCspHash(style)}; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="yichus race">
-<title>${headlines[kind]}: ${title}</title>
+<title>${headlines[badgeClass]}: ${title}</title>
 <style>${style}</style>
 </head>
 <body>
 <main class="page">
 <p class="crumbs">yichus race · ${escapeHtmlContent(race.source.path)}</p>
-<h1><span class="mark ${kind}">${headlines[kind]}:</span> ${title}</h1>
+<h1><span class="mark ${badgeClass}">${headlines[badgeClass]}:</span> ${title}</h1>
 ${renderSummary(report, getRaceNotes(race))}
 <section id="player" class="race" hidden></section>
 <h2 id="text">Text report</h2>
@@ -50,14 +51,18 @@ ${escapeHtmlContent(renderRaceText(race, textWidth, isStrict))}</pre>
 `;
 }
 
-function getVerdictKind({ passes }: RaceReport): keyof typeof headlines {
-  if (passes.some(({ kind }) => kind === "bad")) return "bad";
-  return passes.length > 0 && passes.every(({ kind }) => kind === "good") ? "good" : "unknown";
+function getOverallBadgeClass({ passes }: RaceReport): keyof typeof headlines {
+  if (passes.some(({ badgeClass }) => badgeClass === "bad")) return "bad";
+  return passes.length > 0 && passes.every(({ badgeClass }) => badgeClass === "good")
+    ? "good"
+    : "unknown";
 }
 
 function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): string {
-  const verdicts = passes.map(({ label, kind, verdict }) =>
-    renderEntry(label, [`<span class="mark ${kind}">${escapeHtmlContent(verdict)}</span>`]),
+  const verdicts = passes.map(({ label, badgeClass, verdictText }) =>
+    renderEntry(label, [
+      `<span class="mark ${badgeClass}">${escapeHtmlContent(verdictText)}</span>`,
+    ]),
   );
   const rules = race.rules.map(({ name, sql }) => {
     const code = sql === null ? "" : `<code>${escapeHtmlContent(sql)}</code>`;
@@ -71,17 +76,17 @@ function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): 
   return `<dl class="summary">\n${entries.join("")}</dl>`;
 }
 
-/** Renders a term with its descriptions, which are HTML. */
+/** Renders one entry of a description list. The descriptions must already be escaped HTML. */
 function renderEntry(term: string, descriptions: readonly string[]): string {
   if (descriptions.length === 0) return "";
-  return `<div><dt>${escapeHtmlContent(term)}</dt>${descriptions.map((it) => `<dd>${it}</dd>`).join("")}</div>\n`;
+  return `<div><dt>${escapeHtmlContent(term)}</dt>${descriptions.map((description) => `<dd>${description}</dd>`).join("")}</div>\n`;
 }
 
 function toCspHash(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
-/** Returns JSON that cannot end its script element or start a comment in it. */
+/** Serializes the report with `<` escaped, so that the JSON cannot close its script element or open an HTML comment. */
 function toEmbeddedJson(report: RaceReport): string {
   return JSON.stringify(report).replaceAll("<", "\\u003c");
 }

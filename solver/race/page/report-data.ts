@@ -1,29 +1,36 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
-import { getPasses, isBroken } from "@receipts/formats/solver/race-walk.ts";
-import { formatUndecided, isBrokenUncounted, overlapLabel } from "../report/search-text.ts";
-import { formatPassVerdict, serialLabel } from "../report/text.ts";
+import { formatPassingVerdict, serialLabel } from "../report/text.ts";
+import {
+  formatUndecided,
+  hasViolationDespiteEarlyStop,
+  overlapLabel,
+} from "../report/undecided-text.ts";
 import { hasError } from "../result/errors.ts";
 import { serialRule } from "../serial.ts";
 
 const strictRule = "no database error occurs (--strict)";
 
-/** Returns the verdict of each pass, and the result in the form that the player steps through. */
+/**
+ * Builds the data for the HTML report: the verdict of each pass (one exploration at one isolation level), and the race
+ * result in the form that the page's interactive player uses.
+ */
 export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
-  const levels = race.levels.flatMap(getPasses);
+  const allPasses = race.levels.flatMap(getPasses);
   const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
-  const passes = levels.map((pass): ReportedPass => {
-    const failure = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
+  const passSummaries = allPasses.map((pass): ReportedPass => {
+    const failingOutcome = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
     return {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
       ...getVerdict(race, pass, isStrict),
-      failure: failure?.clearest,
+      failingInterleaving: failingOutcome?.clearest,
     };
   });
-  const candidates = [
-    levels.findIndex(({ outcomes }) => outcomes.some(isBroken)),
-    passes.findIndex(({ failure }) => failure !== undefined),
-    passes.findIndex(({ kind }) => kind !== "good"),
+  const initialPassCandidates = [
+    allPasses.findIndex(({ outcomes }) => outcomes.some(isBroken)),
+    passSummaries.findIndex(({ failingInterleaving }) => failingInterleaving !== undefined),
+    passSummaries.findIndex(({ badgeClass }) => badgeClass !== "good"),
   ];
   const rules = race.rules.map(({ name, sql }) => ({
     name: name === serialRule ? serialLabel : name,
@@ -38,11 +45,11 @@ export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
     race: {
       ...race,
       rules: isStrict ? [...rules, { name: strictRule, sql: null }] : rules,
-      levels: levels.map(({ overlap: _, ...pass }) => pass),
+      levels: allPasses.map(({ overlap: _, ...pass }) => pass),
       nodes,
     },
-    passes,
-    opening: candidates.find((index) => index >= 0) ?? 0,
+    passes: passSummaries,
+    initialPassIndex: initialPassCandidates.find((index) => index >= 0) ?? 0,
   };
 }
 
@@ -50,17 +57,20 @@ function getVerdict(
   race: Race,
   pass: RaceLevel,
   isStrict: boolean,
-): Pick<ReportedPass, "kind" | "verdict"> {
-  const { orders, broken, outcomes } = pass;
-  if (orders === null) {
-    return isBrokenUncounted(race, pass)
-      ? { kind: "bad", verdict: `BROKEN, not counted: ${formatUndecided(pass)}` }
-      : { kind: "unknown", verdict: `NOT DECIDED: ${formatUndecided(pass)}` };
+): Pick<ReportedPass, "badgeClass" | "verdictText"> {
+  const { orders: interleavingCount, broken: brokenCount, outcomes } = pass;
+  if (interleavingCount === null) {
+    return hasViolationDespiteEarlyStop(race, pass)
+      ? { badgeClass: "bad", verdictText: `BROKEN, not counted: ${formatUndecided(pass)}` }
+      : { badgeClass: "unknown", verdictText: `NOT DECIDED: ${formatUndecided(pass)}` };
   }
-  if (broken !== "0") {
-    return { kind: "bad", verdict: `BROKEN in ${broken} of ${orders} interleavings` };
+  if (brokenCount !== "0") {
+    return {
+      badgeClass: "bad",
+      verdictText: `BROKEN in ${brokenCount} of ${interleavingCount} interleavings`,
+    };
   }
   return isStrict && outcomes.some(hasError)
-    ? { kind: "bad", verdict: `FAILED (--strict): ${formatPassVerdict(race, pass)}` }
-    : { kind: "good", verdict: formatPassVerdict(race, pass) };
+    ? { badgeClass: "bad", verdictText: `FAILED (--strict): ${formatPassingVerdict(race, pass)}` }
+    : { badgeClass: "good", verdictText: formatPassingVerdict(race, pass) };
 }

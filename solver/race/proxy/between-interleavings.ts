@@ -9,8 +9,8 @@ import { isDraining, type ProxyState } from "./proxy-state.ts";
 import { resetSession } from "./session-state.ts";
 
 /**
- * Clears the calls of the last interleaving. If it ended early, their statements fail until the calls have finished.
- * Returns the names of the calls that did not finish within `msMax`.
+ * Clears the calls of the previous interleaving. If it ended early, their statements fail until the calls have
+ * finished. Returns the names of the calls that did not finish within `msMax` milliseconds.
  */
 export async function endInterleaving(
   proxy: ProxyState,
@@ -21,7 +21,8 @@ export async function endInterleaving(
   if (isDraining(proxy)) {
     await waitUntil(
       () =>
-        getUnfinishedCalls().length === 0 && ![...proxy.links].some((it) => it.isAwaitingServer()),
+        getUnfinishedCalls().length === 0 &&
+        ![...proxy.links].some((link) => link.isAwaitingServer()),
       msMax,
     );
     await Promise.all([...proxy.links].filter(hasTakenSteps).map(rollBack));
@@ -32,8 +33,8 @@ export async function endInterleaving(
 }
 
 /**
- * Prepares the application's connections for a reset of the database, and pauses them until `resumeLinks`. A
- * poller's request would otherwise come between our commands, or deadlock with the reset.
+ * Prepares the application's connections for a reset of the database, and pauses them until `resumeLinks` is called. A
+ * background polling query could otherwise run between our commands, or deadlock with the reset.
  */
 export async function resetSessions(proxy: ProxyState): Promise<void> {
   if (!(await pauseLinks(proxy))) {
@@ -44,18 +45,24 @@ export async function resetSessions(proxy: ProxyState): Promise<void> {
   await Promise.all([...proxy.links].map(({ channel }) => resetSession(channel)));
 }
 
-/** Stops connections from starting transactions, and returns whether those in progress, such as a poller's, have ended. */
+/**
+ * Stops the proxied connections (links) from starting transactions. Waits for the transactions in progress, and
+ * returns whether they ended in time.
+ */
 export function pauseLinks(proxy: ProxyState): Promise<boolean> {
   const isUsed = ({ channel, isIdle }: ProxyLink) =>
     (channel.transaction.isUsed || !isIdle()) && !channel.upstream.isClosed();
-  proxy.paused ??= [];
+  proxy.resumeCallbacks ??= [];
   return waitUntil(() => ![...proxy.links].some(isUsed), idleMsMax);
 }
 
-/** Resumes the paused connections. Their requests have run when this resolves, so they are not attributed to a call. */
+/**
+ * Resumes the paused connections, and waits for their delayed requests to run, so that those are not attributed to a
+ * call.
+ */
 export async function resumeLinks(proxy: ProxyState): Promise<void> {
-  const paused = proxy.paused ?? [];
-  proxy.paused = undefined;
+  const paused = proxy.resumeCallbacks ?? [];
+  proxy.resumeCallbacks = undefined;
   if (paused.length === 0) return;
   for (const resume of paused) resume();
   await setImmediate();
@@ -79,18 +86,18 @@ export function throwPendingError(proxy: ProxyState): void {
   if (pendingError !== undefined) throw pendingError;
 }
 
-/** Runs `work`, and lets the application's statements through in the meantime. */
+/** Runs `work`. In the meantime, the application's statements go straight to the server without being scheduled. */
 export async function runOutsideCalls<Result>(
   proxy: ProxyState,
   work: () => Result,
   onStatement: (text: string) => void = () => undefined,
 ): Promise<Awaited<Result>> {
-  const previous = proxy.onOutside;
-  proxy.onOutside = onStatement;
+  const previous = proxy.onStatementOutsideCalls;
+  proxy.onStatementOutsideCalls = onStatement;
   try {
     return await work();
   } finally {
-    proxy.onOutside = previous;
+    proxy.onStatementOutsideCalls = previous;
   }
 }
 

@@ -2,38 +2,39 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { Hazard } from "../run/hazards.ts";
 import type { ScheduledStatement } from "../run/participant.ts";
 import type { DriverResult, RaceSession } from "../run/session.ts";
-import type { PreparedObjects } from "./units.ts";
+import type { PreparedObjects } from "./message-units.ts";
 import type { UpstreamConnection } from "./upstream.ts";
 import type { VisibilityClassifier } from "./visibility.ts";
 
 /** The state of one proxied connection. */
 export type ProxyChannel = {
-  /** The call that its port belongs to; `undefined` on the port that all calls share. */
+  /** The name of the call that owns this connection's port, or `undefined` on the port that all calls share. */
   readonly owner: string | undefined;
   readonly upstream: UpstreamConnection;
   readonly session: RaceSession & { readonly timeouts: Set<Hazard> };
   readonly prepared: PreparedObjects;
   readonly router: ChannelRouter;
   transaction: TransactionState;
-  /** The default isolation level that the proxy has set, or `own` if the client has chosen its own. */
-  level: RaceLevel["level"] | "own" | undefined;
-  /**
-   * Whether the connection has run a visible statement (one that other calls can notice) since the last reset, and
-   * whether it did so in a scheduled step.
-   */
+  /** The default isolation level that the proxy has set, or `client-defined` if the client has chosen one itself. */
+  level: RaceLevel["level"] | "client-defined" | undefined;
+  /** Whether the connection has run a visible statement (one that other calls can notice) since the last reset. */
   isUsed: boolean;
+  // Whether it has run such a statement as a scheduled step since the last reset.
   hasTakenSteps: boolean;
-  /** The text of the statement that is running without a step. */
+  /** The text of the statement that is currently running without being scheduled, if any. */
   unscheduledText: string | undefined;
-  /** Whether the connection's current statement is waiting to be scheduled, or is not part of any call. */
-  isAside: boolean;
+  /**
+   * True from the moment the current statement is passed to `router.schedule` until it has been answered. That
+   * includes a statement that is let through immediately because it belongs to no call.
+   */
+  isHandedToScheduler: boolean;
 };
 
 /** The transaction block of a connection. */
-export type TransactionState = Pick<ScheduledStatement, "begin" | "opening"> & {
+export type TransactionState = Pick<ScheduledStatement, "begin" | "openingSql"> & {
   /** Whether the proxy opened it for a pipeline, whose statements commit together at the Sync. */
   readonly isImplicit: boolean;
-  /** Whether it has run a visible statement, with or without a step. */
+  /** Whether the transaction has run a visible statement, whether or not that statement was scheduled. */
   readonly isUsed: boolean;
   readonly hasTakenSteps: boolean;
   readonly hasSnapshot: boolean;
@@ -41,7 +42,7 @@ export type TransactionState = Pick<ScheduledStatement, "begin" | "opening"> & {
 
 export const noTransaction: TransactionState = {
   begin: undefined,
-  opening: undefined,
+  openingSql: undefined,
   isImplicit: false,
   isUsed: false,
   hasTakenSteps: false,
@@ -54,7 +55,10 @@ export type ChannelRouter = {
   /** Collects the isolation levels that clients set for themselves. */
   readonly clientLevels: Set<string>;
   readonly classify: VisibilityClassifier;
-  /** Resolves when a visible statement has been run as a step. Returns `undefined` if it should run at once. */
+  /**
+   * Schedules a visible statement as a step, and resolves with its result. Returns `undefined` if the caller should
+   * run the statement immediately instead.
+   */
   readonly schedule: (
     channel: ProxyChannel,
     statement: Omit<ScheduledStatement, "settle">,
@@ -63,7 +67,7 @@ export type ChannelRouter = {
   readonly reportUndecided: (channel: ProxyChannel, reason: string) => void;
   /** Returns whether the database is being reset, so that no new transaction may start. */
   readonly isPaused: () => boolean;
-  readonly untilResumed: () => Promise<void>;
+  readonly waitUntilResumed: () => Promise<void>;
   /** Reports that a connection has opened, closed or finished a request. */
   readonly onActivity: (channel: ProxyChannel) => void;
 };
@@ -82,7 +86,12 @@ export function createChannel(
     timeouts: new Set(),
   };
   const prepared = { statements: new Map(), portals: new Map() };
-  const usage = { isUsed: false, hasTakenSteps: false, unscheduledText: undefined, isAside: false };
+  const usage = {
+    isUsed: false,
+    hasTakenSteps: false,
+    unscheduledText: undefined,
+    isHandedToScheduler: false,
+  };
   return {
     owner,
     upstream,

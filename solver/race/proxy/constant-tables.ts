@@ -4,20 +4,20 @@ import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
 
 /**
- * The tables that no interleaving has written so far. Reading them gives the same rows in every interleaving, so such
- * a query needs no step. This is sound as long as no interleaving writes them, and the first such write would occur in
- * an interleaving that is explored. It lets a race proceed even if the application reloads its settings through a
- * timed cache.
+ * Tracks the tables that no interleaving has written so far. Reading them gives the same rows in every interleaving,
+ * so such a query need not be scheduled as a step. This is sound as long as no interleaving writes them, and the first
+ * such write would occur in an interleaving that is explored. It lets a race proceed even if the application reloads
+ * its settings through a timed cache.
  */
 export type ConstantTables = {
   /** Returns a classifier that treats queries of the currently constant tables as invisible to other calls. */
-  readonly classifier: () => VisibilityClassifier;
-  /** Returns whether a table that was constant for the last classifier has since been written or locked. */
+  readonly createClassifier: () => VisibilityClassifier;
+  /** Returns whether a table that the most recent classifier assumed to be constant has since been written or locked. */
   readonly isOutdated: () => boolean;
   readonly record: (executed: ExecutedInterleaving) => void;
   /**
-   * Returns whether the runs differ only in queries of constant tables, and the last run otherwise matches an earlier
-   * one.
+   * Returns whether queries of constant tables explain why the last run was unexpected: it matches earlier runs if
+   * those queries are ignored, and differs from them otherwise.
    */
   readonly explainsLastRun: () => boolean;
   /** Returns the shapes (texts without literals) of a call's statements, except queries of constant tables. */
@@ -40,18 +40,19 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
     new Set(isLocked ? [] : ordinaryTableOids.filter((oid) => !everWritten.has(oid)));
   let assumedCount = getConstantTables().size;
   const joinShapes = (texts: readonly string[], classify?: VisibilityClassifier) =>
+    // The classifier reports a query of constant tables as `catalog`, like a query of the system catalogs.
     texts
       .filter((text) => classify?.(text).join() !== "catalog")
       .map(toStatementShape)
       .join("\0");
   return {
-    classifier: () => {
+    createClassifier: () => {
       assumedCount = getConstantTables().size;
       return createClassifier(schema, getConstantTables());
     },
     isOutdated: () => getConstantTables().size < assumedCount,
     record: (executed) => {
-      isLocked ||= executed.steps.some(({ observation }) => observation?.hidesRows);
+      isLocked ||= executed.steps.some(({ observation }) => observation?.hasUnreadableTable);
       runs.push(
         executed.ended.map((_, participantIndex) => getStatementTexts(executed, participantIndex)),
       );
@@ -65,11 +66,14 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
           (_, index) => nonConstantShapes[index] === nonConstantShapes.at(-1),
         );
         return {
-          isKnown: matchingRuns.length > 1,
-          differs: new Set(matchingRuns.map((it) => joinShapes(it))).size > 1,
+          matchesEarlierRun: matchingRuns.length > 1,
+          differs: new Set(matchingRuns.map((texts) => joinShapes(texts))).size > 1,
         };
       });
-      return calls.every(({ isKnown }) => isKnown) && calls.some(({ differs }) => differs);
+      return (
+        calls.every(({ matchesEarlierRun }) => matchesEarlierRun) &&
+        calls.some(({ differs }) => differs)
+      );
     },
     getNonConstantShapes: (executed, participantIndex) =>
       joinShapes(

@@ -32,32 +32,32 @@ export async function exploreProxied(
   raceState: ProxyRaceState,
   options: LevelOptions,
 ): Promise<ProxiedLevelResult> {
-  const { proxy, dbState, calls, pacing, constants } = raceState;
+  const { proxy, dbState, calls, pacing, constantTables } = raceState;
   const checkRules: RuleChecker = (executed) => {
-    constants.record(executed);
+    constantTables.record(executed);
     return options.checkRules(executed);
   };
-  const onSurprise = () => {
-    if (canHideConstantQueries(raceState) && constants.explainsLastRun())
+  const onUnexpectedRun = () => {
+    if (canHideConstantQueries(raceState) && constantTables.explainsLastRun())
       hideConstantQueriesAndRestart(raceState);
   };
   proxy.level = options.level;
   let levelResult = emptyResult;
   try {
     allowPollers(proxy, raceState.idleStatements, dbState.schema);
-    raceState.warmUp ??= await warmUp(raceState, options);
-    pacing.waits = chooseSilenceWaits(raceState);
+    raceState.warmUpRuns ??= await warmUp(raceState, options);
+    pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
     const sharesMemory = proxy.isShared;
     levelResult = await raceLevel(dbState, calls, {
       ...options,
       checkRules,
       sharesMemory,
-      onSurprise,
+      onMisprediction: onUnexpectedRun,
     });
     throwPendingError(proxy);
     const passes = [levelResult, levelResult.overlap];
-    if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onSurprise();
-    if (levelResult.undecided === undefined) await checkIdle(raceState);
+    if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onUnexpectedRun();
+    if (levelResult.undecided === undefined) await assertIdleAndUnchanged(raceState);
     if (proxy.isShared && !sharesMemory) throw new StartOverError();
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
@@ -72,35 +72,43 @@ export async function exploreProxied(
 }
 
 /**
- * Throws if a table that was assumed to be constant has been written. If a tolerated unattributed statement read that
- * table, its error is thrown, and otherwise `StartOverError`.
+ * Throws if a table that was assumed to be constant has been written. If an unattributed statement (one that no
+ * running call accounts for) was tolerated only because of that assumption, throws that statement's error. Otherwise
+ * throws `StartOverError`.
  */
-export function checkConstants({
+export function assertConstantTablesUnchanged({
   proxy,
-  constants,
-  hidesConstants,
+  constantTables,
+  skipsConstantQueries,
   toleratedStatement,
 }: ProxyRaceState): void {
-  if (!hidesConstants || !constants.isOutdated()) return;
-  proxy.classify = constants.classifier();
+  if (!skipsConstantQueries || !constantTables.isOutdated()) return;
+  proxy.classify = constantTables.createClassifier();
   const isStillTolerated =
     toleratedStatement === undefined ||
     proxy.classify(toleratedStatement.text).join() === "catalog";
   throw isStillTolerated ? new StartOverError() : toleratedStatement;
 }
 
-function chooseSilenceWaits({ unattributed, pacing }: ProxyRaceState): CallPacing["waits"] {
-  if (unattributed !== undefined || pacing.parallel.size > 0) return "always";
-  return pacing.late.size > 0 ? "after the end" : "never";
+function chooseSilenceWaitMode({
+  unattributedStatement,
+  pacing,
+}: ProxyRaceState): CallPacing["silenceWaitMode"] {
+  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
+  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }
 
-function canHideConstantQueries({ options, hidesConstants }: ProxyRaceState): boolean {
-  return options.hasSeparateMemory && !hidesConstants;
+function canHideConstantQueries({ options, skipsConstantQueries }: ProxyRaceState): boolean {
+  return options.hasSeparateMemory && !skipsConstantQueries;
 }
 
 function hideConstantQueriesAndRestart(raceState: ProxyRaceState): never {
-  raceState.proxy.classify = raceState.constants.classifier();
-  Object.assign(raceState, { hidesConstants: true, unattributed: undefined, warmUp: undefined });
+  raceState.proxy.classify = raceState.constantTables.createClassifier();
+  Object.assign(raceState, {
+    skipsConstantQueries: true,
+    unattributedStatement: undefined,
+    warmUpRuns: undefined,
+  });
   throw new StartOverError();
 }
 
@@ -112,34 +120,38 @@ async function adaptToUnattributed(
   raceState: ProxyRaceState,
   unattributed: UnattributedStatementError,
 ): Promise<void> {
-  const { proxy, options, constants, pacing } = raceState;
+  const { proxy, options, constantTables, pacing } = raceState;
   const isHarmless =
     canHideConstantQueries(raceState) &&
-    constants.classifier()(unattributed.text).join() === "catalog";
-  if (!isHarmless && pacing.waits === "always") return;
+    constantTables.createClassifier()(unattributed.text).join() === "catalog";
+  if (!isHarmless && pacing.silenceWaitMode === "always") return;
   // Let the work that sent the statement finish.
   await endInterleaving(proxy);
   await watchIdle(proxy, options.watchMs);
   proxy.pendingError = undefined;
   raceState.toleratedStatement = isHarmless ? unattributed : undefined;
   if (isHarmless) hideConstantQueriesAndRestart(raceState);
-  raceState.unattributed = unattributed;
+  raceState.unattributedStatement = unattributed;
   throw new StartOverError();
 }
 
 /** Throws if the last interleaving changed the schema or a constant table, or if the application does not become idle. */
-async function checkIdle(raceState: ProxyRaceState): Promise<void> {
-  const { proxy, dbState, options, pacing, unattributed } = raceState;
+async function assertIdleAndUnchanged(raceState: ProxyRaceState): Promise<void> {
+  const { proxy, dbState, options, pacing, unattributedStatement } = raceState;
   await sleep(2 * options.watchMs);
   await endInterleaving(proxy);
   throwPendingError(proxy);
   await resetDatabase(proxy, dbState);
-  checkConstants(raceState);
-  // If waiting for the proxy to go silent did not attribute the statement to a call, it did not come from one.
-  const hasParallelOrLateWork = pacing.parallel.size + pacing.late.size > 0;
+  assertConstantTablesUnchanged(raceState);
+  // The race was restarted with waits for the proxy's traffic to stop. If the unattributed statement still could not
+  // be attributed to a call, no call sent it.
+  const hasParallelOrLateWork = pacing.parallelCallNames.size + pacing.lateCallNames.size > 0;
   if (
-    unattributed !== undefined &&
-    !(hasParallelOrLateWork && pacing.shapes.has(toStatementShape(unattributed.text)))
+    unattributedStatement !== undefined &&
+    !(
+      hasParallelOrLateWork &&
+      pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text))
+    )
   )
-    throw unattributed;
+    throw unattributedStatement;
 }

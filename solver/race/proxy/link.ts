@@ -3,23 +3,23 @@ import { serialize } from "pg-protocol";
 import { addLogListener, parseAwaitedLock } from "../server/server-log.ts";
 import { type ChannelRouter, createChannel, type ProxyChannel } from "./channel.ts";
 import type { AuthenticatedClient } from "./listen.ts";
+import { type MessageUnit, parseAction, takeUnit } from "./message-units.ts";
 import {
   createBodyReader,
   createMessageSplitter,
+  encodeReadyForQuery,
   getMessageType,
   isError,
   parseErrorFields,
-  readyForQuery,
 } from "./messages.ts";
-import { disconnect, endPipeline, performAction } from "./perform.ts";
+import { disconnect, endPipeline, performAction } from "./perform-action.ts";
 import { recordSettings } from "./session-state.ts";
-import { type MessageUnit, parseAction, takeUnit } from "./units.ts";
 import { openUpstream } from "./upstream.ts";
 
 /** A client's connection through the proxy. */
 export type ProxyLink = {
   readonly channel: ProxyChannel;
-  /** Returns whether the client is waiting for the server, and not for the scheduler. */
+  /** Returns whether the client is waiting for the server. It is false while the client waits for the scheduler. */
   readonly isAwaitingServer: () => boolean;
   /** Returns whether no request is in progress. */
   readonly isIdle: () => boolean;
@@ -54,10 +54,10 @@ export function openLink(
   const serve = createUnitHandler(channel, socket);
   const pause = async () => {
     isPaused = true;
-    await router.untilResumed();
+    await router.waitUntilResumed();
     isPaused = false;
   };
-  const pump = async () => {
+  const processInbox = async () => {
     for (
       let unit = takeUnit(inbox);
       unit !== undefined && !upstream.isClosed();
@@ -83,7 +83,7 @@ export function openLink(
   };
   const receive = (messages: readonly Buffer[]) => {
     for (const message of messages) inbox.push(message);
-    if (!isServing) runTask(pump);
+    if (!isServing) runTask(processInbox);
   };
   const split = createMessageSplitter();
   socket.on("data", (chunk: Buffer) => receive(split(chunk)));
@@ -95,18 +95,28 @@ export function openLink(
     Object.assign(channel.session, { process: pid });
     stopReading = addLogListener(pid, (message) => reportWait(channel, message));
     recordSettings(channel, [...parameters].flat().join(" "));
-    socket.write(Buffer.concat(key === undefined ? greeting : [...greeting, readyForQuery("I")]));
-    await pump();
+    socket.write(
+      Buffer.concat(key === undefined ? greeting : [...greeting, encodeReadyForQuery("I")]),
+    );
+    await processInbox();
   });
   const drop = () => {
     socket.destroy();
     return upstream.close();
   };
   const isIdle = () => !isServing || isPaused;
-  return { channel, isAwaitingServer: () => !isIdle() && !channel.isAside, isIdle, drop };
+  return {
+    channel,
+    isAwaitingServer: () => !isIdle() && !channel.isHandedToScheduler,
+    isIdle,
+    drop,
+  };
 }
 
-/** Returns a function that answers one message unit as the server would. */
+/**
+ * Returns a function that answers one message unit (a client's messages up to one Query or Execute) as the server
+ * would.
+ */
 function createUnitHandler(
   channel: ProxyChannel,
   socket: Socket,
@@ -130,10 +140,10 @@ function createUnitHandler(
     if (!isSkipping && messages.length > 0) await run(unit);
     if (end === "sync" || (end === "query" && !isSkipping)) {
       replies.push(await endPipeline(channel));
-      if (!upstream.isClosed()) replies.push([readyForQuery(upstream.status())]);
+      if (!upstream.isClosed()) replies.push([encodeReadyForQuery(upstream.status())]);
       isSkipping = false;
     }
-    channel.isAside = false;
+    channel.isHandedToScheduler = false;
     if (end === "more" && !isSkipping) return;
     socket.write(Buffer.concat(replies.flat()));
     replies = [];
@@ -141,11 +151,11 @@ function createUnitHandler(
 }
 
 function reportWait(channel: ProxyChannel, message: string): void {
-  const { session, unscheduledText, isAside, router } = channel;
+  const { session, unscheduledText, isHandedToScheduler, router } = channel;
   const lock = parseAwaitedLock(message);
   if (lock === undefined) return;
   if (unscheduledText === undefined) session.onWait(lock);
-  else if (!isAside) {
+  else if (!isHandedToScheduler) {
     router.reportUndecided(
       channel,
       `waits for a lock outside a step, while it prepares or inspects: ${unscheduledText}`,

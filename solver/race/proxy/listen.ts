@@ -4,13 +4,13 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import {
   createBodyReader,
   createMessageSplitter,
-  errorResponse,
+  encodeErrorResponse,
   getMessageType,
   passwordRequest,
 } from "./messages.ts";
 import { getSocketPath } from "./upstream.ts";
 
-/** A client that has given the password. */
+/** A client that has sent the correct password. */
 export type AuthenticatedClient = {
   readonly socket: Socket;
   /** Its StartupMessage, and the parameters in it. */
@@ -61,7 +61,7 @@ export async function listen(
   return { number: (server.address() as AddressInfo).port, password, close };
 }
 
-/** Listens on a port that passes everything to the server unchanged. */
+/** Listens on a port whose traffic is forwarded to the server unchanged. */
 export function listenDirectly(directory: string, onConnect: () => void): Promise<ProxyPort> {
   const open = (first: Buffer) => {
     const server = connect(getSocketPath(directory)).on("error", () => undefined);
@@ -82,7 +82,10 @@ export function toConnectionUrl({ number, password }: ProxyPort, database: strin
   return `postgresql://postgres:${password}@127.0.0.1:${number}/${database}`;
 }
 
-/** Declines encryption, and calls `onStartup` with the first other message. */
+/**
+ * Declines requests for SSL or GSS encryption, and calls `onStartup` with the first message that is not such a
+ * request.
+ */
 function readStartup(socket: Socket, onStartup: (startup: Buffer) => void): void {
   let bytes = Buffer.alloc(0);
   const read = (chunk: Buffer) => {
@@ -113,7 +116,7 @@ function authenticate(socket: Socket, password: string, onSuccess: () => void): 
     const received = createBodyReader(message).bytes(message.length);
     const isCorrect = received.length === expected.length && timingSafeEqual(received, expected);
     if (getMessageType(message) === "p" && isCorrect) onSuccess();
-    else socket.end(errorResponse("FATAL", "28P01", wrongPasswordMessage));
+    else socket.end(encodeErrorResponse("FATAL", "28P01", wrongPasswordMessage));
   };
   socket.on("data", read).write(passwordRequest);
 }

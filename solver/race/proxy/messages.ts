@@ -1,9 +1,10 @@
 import { BufferReader } from "pg-protocol/dist/buffer-reader.js";
 
-// The message formats are in the PostgreSQL manual, under "Frontend/Backend Protocol". pg-protocol writes a
-// client's messages and reads the fields. Its parser drops the bytes, which a proxy has to pass on unchanged.
+// The message formats are in the PostgreSQL manual, under "Frontend/Backend Protocol". The pg-protocol package is used
+// to write client messages and to read fields. Its parser is not used, because it discards the raw bytes, which a
+// proxy has to forward unchanged.
 
-/** The size of a type letter and a length. */
+/** The size of a message header in bytes: a type letter and a 32-bit length. */
 const headerSize = 5;
 
 /** Returns the letter that identifies a message. */
@@ -54,11 +55,15 @@ export function createMessageSplitter(): (chunk: Buffer) => readonly Buffer[] {
   };
 }
 
-export function readyForQuery(status: string): Buffer {
+export function encodeReadyForQuery(status: string): Buffer {
   return encodeMessage("Z", status);
 }
 
-export function errorResponse(severity: "ERROR" | "FATAL", code: string, text: string): Buffer {
+export function encodeErrorResponse(
+  severity: "ERROR" | "FATAL",
+  code: string,
+  text: string,
+): Buffer {
   return encodeMessage("E", `S${severity}\0V${severity}\0C${code}\0M${text}\0\0`);
 }
 

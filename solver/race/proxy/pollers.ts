@@ -7,24 +7,31 @@ import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
 import { runOutsideCalls } from "./between-interleavings.ts";
 import type { ProxyState } from "./proxy-state.ts";
 
-const sliceMs = 10;
+const checkIntervalMs = 10;
 
-/** Watches the idle application for some time, and returns the texts of its visible statements. */
+/** Watches the idle application for `ms` milliseconds, and returns the statements it sends that a call could notice. */
 export async function watchIdle(proxy: ProxyState, ms: number): Promise<readonly string[]> {
   const texts = new Set<string>();
   // On a busy machine, count time only while this process is running and the application is not waiting for the
   // server.
   const watch = async () => {
-    for (let [idleMs, totalMs] = [0, 0]; idleMs < ms && totalMs < 4 * ms; totalMs += sliceMs) {
-      await sleep(sliceMs);
-      if ([...proxy.links].every((link) => link.isIdle())) idleMs += sliceMs;
+    for (
+      let [idleMs, totalMs] = [0, 0];
+      idleMs < ms && totalMs < 4 * ms;
+      totalMs += checkIntervalMs
+    ) {
+      await sleep(checkIntervalMs);
+      if ([...proxy.links].every((link) => link.isIdle())) idleMs += checkIntervalMs;
     }
   };
   await runOutsideCalls(proxy, watch, (text) => void texts.add(text));
   return [...texts];
 }
 
-/** Lets the queries of pollers pass without a step. Throws `UndecidedError` if one of them may write or lock. */
+/**
+ * Lets the application's background polling queries run without being scheduled. Throws `UndecidedError` if one of
+ * them may write or lock.
+ */
 export function allowPollers(
   proxy: ProxyState,
   texts: readonly string[],
@@ -40,7 +47,7 @@ export function allowPollers(
       message: `the application writes or locks while no call is running; turn its job runners and pollers off: ${firstWrite}`,
     });
   }
-  for (const text of texts) proxy.polled.add(toStatementShape(text));
+  for (const text of texts) proxy.pollingShapes.add(toStatementShape(text));
 }
 
 /** Returns whether a text is one query that cannot write or lock. */

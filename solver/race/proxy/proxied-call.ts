@@ -24,28 +24,32 @@ import { waitUntilSilent } from "./silence.ts";
 export type ProxiedWork = {
   readonly name: string;
   readonly start: (context: WorkContext) => Promise<unknown>;
-  /** Returns whether one of its threads can run. */
+  /** Returns whether one of the threads that run this code is runnable, as opposed to blocked. */
   readonly isComputing: () => boolean;
   /** Whether the call counts as finished only once it has closed its connections, as a shell command does. */
-  readonly disconnects: boolean;
+  readonly waitsForDisconnect: boolean;
 };
 
 export type WorkContext = {
   /** Resolves when the scheduler runs this explicit step. */
   readonly step: (name: string) => Promise<void>;
-  /** Returns the database error of its last statement, not counting the end of the transaction. */
+  /** Returns the database error of the call's last statement, ignoring statements that only end the transaction. */
   readonly lastError: () => WireError | undefined;
 };
 
 /** How the calls of a race are paced, and what has been observed about them. */
 export type CallPacing = {
-  /** When to wait for the proxy to go silent, in case a call sends statements in parallel or after it has ended. */
-  waits: "never" | "after the end" | "always";
-  /** The names of the calls that sent parallel statements, and of those that sent statements after they ended. */
-  readonly parallel: Set<string>;
-  readonly late: Set<string>;
-  /** The shapes of the statements that were scheduled after a wait for silence. */
-  readonly shapes: Set<string>;
+  /**
+   * When to wait for the proxy's traffic to stop ("silence") before continuing. That catches statements that a call
+   * sends in parallel or after it has returned.
+   */
+  silenceWaitMode: "never" | "after-return" | "always";
+  /** The names of the calls that sent statements in parallel. */
+  readonly parallelCallNames: Set<string>;
+  /** The names of the calls that sent statements after they had returned. */
+  readonly lateCallNames: Set<string>;
+  /** The shapes (texts without literals) of the statements that were scheduled after a wait for silence. */
+  readonly scheduledShapes: Set<string>;
   /** Resolves when the previously started calls have reached their first statement. */
   started: Promise<void>;
 };
@@ -57,26 +61,26 @@ type CallProgress = {
   readonly work: ProxiedWork;
   readonly caller: ActiveCall;
   /** The number of submitted statements that the scheduler has not answered. */
-  unanswered: number;
+  unansweredCount: number;
   result: PromiseSettledResult<unknown> | undefined;
   lastError: WireError | undefined;
 };
 
-/** How often a waiting call checks its limits, and the longest wait for silence. */
+/** The interval at which a waiting call checks its time limits. It is also the longest wait for silence. */
 const tickMs = 1000;
 
 export function createCallPacing(): CallPacing {
   const observations = {
-    parallel: new Set<string>(),
-    late: new Set<string>(),
-    shapes: new Set<string>(),
+    parallelCallNames: new Set<string>(),
+    lateCallNames: new Set<string>(),
+    scheduledShapes: new Set<string>(),
   };
-  return { waits: "always", started: Promise.resolve(), ...observations };
+  return { silenceWaitMode: "always", started: Promise.resolve(), ...observations };
 }
 
 /**
- * Creates a call for the scheduler. Only one call runs at a time, from its start or a response until its next
- * statement or its end, so that a statement on a shared connection has only one possible sender.
+ * Creates a call for the scheduler. Only one call runs at a time: it runs from its start, or from a response, until it
+ * sends its next statement or ends. A statement on a shared connection therefore has only one possible sender.
  */
 export function createProxiedCall(
   proxy: ProxyState,
@@ -92,7 +96,7 @@ export function createProxiedCall(
         pacing,
         work,
         caller,
-        unanswered: 0,
+        unansweredCount: 0,
         result: undefined,
         lastError: undefined,
       };
@@ -140,14 +144,14 @@ async function driveCall(progress: CallProgress, onIdle: () => void): Promise<vo
     await waitUntilIdle(progress);
     const requests = caller.pendingRequests
       .splice(0)
-      .sort((one, other) => (one.rank < other.rank ? -1 : 1));
-    if (requests.length + progress.unanswered === 0) return;
+      .sort((one, other) => (one.sortKey < other.sortKey ? -1 : 1));
+    if (requests.length + progress.unansweredCount === 0) return;
     caller.isRunning = false;
-    progress.unanswered += requests.length;
+    progress.unansweredCount += requests.length;
     for (const { text, submit } of requests)
       submit((driverResult) => resume(progress, text, driverResult));
     // An explicit step reaches the scheduler a moment later.
-    if (requests.some(({ rank }) => rank === "")) await setImmediate();
+    if (requests.some(({ sortKey }) => sortKey === "")) await setImmediate();
     if (!caller.isRunning) controls.setBusy(false);
     onIdle();
     while (!caller.isRunning) await notifier.wait(tickMs);
@@ -164,7 +168,7 @@ function resume(progress: CallProgress, text: string, driverResult: DriverResult
       ? getStatementKind(text) === "end" || /^rollback\b/i.test(text)
       : error.code === "25P02";
   if (!isCleanup) progress.lastError = error;
-  progress.unanswered -= 1;
+  progress.unansweredCount -= 1;
   caller.isRunning = true;
   caller.controls.setBusy(true);
   caller.notifier.notify();
@@ -178,7 +182,7 @@ function submitExplicitStep(proxy: ProxyState, caller: ActiveCall, name: string)
         .step(name)
         .finally(() => onAnswer({ ok: true, value: undefined }))
         .then(resolve, reject);
-    if (deliverRequest(caller, { text, rank: "", submit })) return;
+    if (deliverRequest(caller, { text, sortKey: "", submit })) return;
     if (!isDraining(proxy)) failProxy(proxy, new UnattributedStatementError(caller.name, text));
     resolve();
   });
@@ -187,13 +191,14 @@ function submitExplicitStep(proxy: ProxyState, caller: ActiveCall, name: string)
 /** Waits until a call has reached its next statements, or is over. */
 async function waitUntilIdle(progress: CallProgress): Promise<void> {
   const { proxy, pacing, work, caller } = progress;
-  const countPending = () => caller.pendingRequests.length + progress.unanswered;
+  const countPending = () => caller.pendingRequests.length + progress.unansweredCount;
   const isIdle = () => countPending() > 0 || isOver(progress);
   let waitsForSilence: boolean;
   do {
     await waitUntil(progress, isIdle);
     waitsForSilence =
-      pacing.waits === "always" || (pacing.waits !== "never" && progress.result !== undefined);
+      pacing.silenceWaitMode === "always" ||
+      (pacing.silenceWaitMode !== "never" && progress.result !== undefined);
     if (waitsForSilence && !isDraining(proxy))
       await waitUntilSilent(proxy, work.isComputing, tickMs);
   } while (!isIdle());
@@ -203,9 +208,9 @@ async function waitUntilIdle(progress: CallProgress): Promise<void> {
       failProxy(proxy, new UnattributedStatementError(work.name, second.text));
     return;
   }
-  for (const { text } of caller.pendingRequests) pacing.shapes.add(toStatementShape(text));
-  if (countPending() > 1) pacing.parallel.add(work.name);
-  if (first !== undefined && isOver(progress)) pacing.late.add(work.name);
+  for (const { text } of caller.pendingRequests) pacing.scheduledShapes.add(toStatementShape(text));
+  if (countPending() > 1) pacing.parallelCallNames.add(work.name);
+  if (first !== undefined && isOver(progress)) pacing.lateCallNames.add(work.name);
 }
 
 /**
@@ -217,7 +222,7 @@ function isOver({ proxy, work, caller, result }: CallProgress): boolean {
   if (isDraining(proxy)) return true;
   return ![...proxy.links].some(
     ({ channel }) =>
-      (work.disconnects && channel.owner === work.name) ||
+      (work.waitsForDisconnect && channel.owner === work.name) ||
       (caller.channels.has(channel) && channel.transaction.hasTakenSteps),
   );
 }
@@ -238,7 +243,7 @@ async function waitUntil(progress: CallProgress, isDone: () => boolean): Promise
 }
 
 function createStalledError({ work, result }: CallProgress, ms: number): RaceProblem {
-  const resource = work.disconnects ? "a connection" : "a transaction";
+  const resource = work.waitsForDisconnect ? "a connection" : "a transaction";
   return new RaceProblem(
     result === undefined
       ? `${work.name} neither sent a statement nor finished within ${ms / 1000} s. Check whether it is waiting for something other than the database, such as a mutex or a full pool.`

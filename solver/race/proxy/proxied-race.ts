@@ -11,22 +11,27 @@ import {
   throwPendingError,
 } from "./between-interleavings.ts";
 import { watchConstantTables } from "./constant-tables.ts";
-import { checkConstants, exploreProxied, type ProxiedLevelResult } from "./explore-proxied.ts";
+import {
+  assertConstantTablesUnchanged,
+  exploreProxied,
+  type ProxiedLevelResult,
+} from "./explore-proxied.ts";
 import { watchIdle } from "./pollers.ts";
 import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
 import { type ProxiedOptions, type ProxyRaceState, StartOverError } from "./race-state.ts";
 import { createClassifier } from "./visibility.ts";
 
-/** The calls of a race through the proxy. */
+/** A race whose calls send their statements through the proxy. */
 export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {
   /** The proxy's equivalent of `raceLevel`. */
   readonly explore: (options: LevelOptions) => Promise<ProxiedLevelResult>;
 };
 
 /**
- * Takes the current contents of the proxy's database as the start of every interleaving, and calls `race`. Calls it
- * again when the calls do something that the warm-up did not show, such as sending parallel queries.
+ * Takes the current contents of the proxy's database as the initial state of every interleaving, and invokes `race`.
+ * Invokes it again if the application does something that the warm-up runs did not show, such as sending parallel
+ * queries.
  */
 export async function raceThroughProxy<Result>(
   proxy: ProxyState,
@@ -34,7 +39,7 @@ export async function raceThroughProxy<Result>(
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
   const { proxiedCalls, watchMs, logs } = options;
-  const isActive = (await watchIdle(proxy, watchMs)).length > 0;
+  const hasBackgroundTraffic = (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
   const dbState = await openDatabaseState(proxy.address, {
@@ -55,7 +60,7 @@ export async function raceThroughProxy<Result>(
       pendingError: undefined,
     });
     // The first statements may have belonged to the application's startup, so watch again.
-    const idleStatements = isActive ? await watchIdle(proxy, 2 * watchMs) : [];
+    const idleStatements = hasBackgroundTraffic ? await watchIdle(proxy, 2 * watchMs) : [];
     const raceState = await createRaceState(proxy, dbState, options, idleStatements);
     const { calls, before } = raceState;
     for (;;) {
@@ -71,9 +76,12 @@ export async function raceThroughProxy<Result>(
       }
     }
   } finally {
-    Object.assign(proxy, { classify: createClassifier(), onOutside: () => undefined });
+    Object.assign(proxy, {
+      classify: createClassifier(),
+      onStatementOutsideCalls: () => undefined,
+    });
     await endInterleaving(proxy, watchMs);
-    for (const collected of [proxy.polled, proxy.clientLevels]) collected.clear();
+    for (const collected of [proxy.pollingShapes, proxy.clientLevels]) collected.clear();
     await dbState.close();
   }
 }
@@ -87,22 +95,23 @@ async function createRaceState(
   const pacing = createCallPacing();
   const reset = () => resetDatabase(proxy, dbState);
   const before = async () => {
-    if (options.restarts === true && proxy.callers.length > 0) await sleep(2 * options.watchMs);
+    if (options.restartsApplication === true && proxy.callers.length > 0)
+      await sleep(2 * options.watchMs);
     const unfinished = await endInterleaving(proxy);
     throwPendingError(proxy);
-    checkConstants(raceState);
+    assertConstantTablesUnchanged(raceState);
     await runOutsideCalls(proxy, () => options.before({ dbState, unfinished, reset }));
-    proxy.onOutside = undefined;
+    proxy.onStatementOutsideCalls = undefined;
     await resetSessions(proxy);
   };
   const raceState: ProxyRaceState = {
     ...{ proxy, dbState, options, pacing, idleStatements, before },
     calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
-    constants: await watchConstantTables(dbState),
-    hidesConstants: false,
+    constantTables: await watchConstantTables(dbState),
+    skipsConstantQueries: false,
     toleratedStatement: undefined,
-    unattributed: undefined,
-    warmUp: undefined,
+    unattributedStatement: undefined,
+    warmUpRuns: undefined,
   };
   return raceState;
 }

@@ -1,7 +1,7 @@
 import type { UndecidedCode } from "../undecided.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
-/** Returns the notes that qualify the verdict of a race through the proxy. */
+/** Returns the caveats that are reported with the result of a race through the proxy. */
 export function getProxyNotes(
   raceState: ProxyRaceState,
   undecided: UndecidedCode | undefined,
@@ -21,20 +21,20 @@ export function getProxyNotes(
       `The application sets its own isolation level (${levels.join(", ")}), which overrides ${proxy.level}.`,
     ),
     ...createNoteForCalls(
-      pacing.parallel,
+      pacing.parallelCallNames,
       "sent parallel queries. They run in one fixed order; other orders within a call are not explored.",
     ),
     ...createNoteForCalls(
-      pacing.late,
+      pacing.lateCallNames,
       "sent statements after responding. They were raced if they followed at once; later work may have been missed.",
     ),
     ...createNoteForCalls(
       findChangedCalls(raceState),
       `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
     ),
-    ...[...proxy.polled].sort().map((shape) => `${pollingNote} ${shape}`),
+    ...[...proxy.pollingShapes].sort().map((shape) => `${pollingNote} ${shape}`),
     ...createNoteIf(
-      raceState.hidesConstants,
+      raceState.skipsConstantQueries,
       "Queries of tables that no call writes took no step, because the application sends some of them at varying times.",
     ),
     ...createNoteIf(
@@ -56,9 +56,16 @@ export function getProxyNotes(
  * Returns the calls that behaved differently in the first (cold) and the last (warm) warm-up run. Ignores tables that
  * no call writes, since caching those cannot hide a race.
  */
-function findChangedCalls({ calls, constants, warmUp }: ProxyRaceState): readonly string[] {
+function findChangedCalls({
+  calls,
+  constantTables,
+  warmUpRuns,
+}: ProxyRaceState): readonly string[] {
   const differs = (participantIndex: number) =>
-    new Set(warmUp?.map((executed) => constants.getNonConstantShapes(executed, participantIndex)))
-      .size > 1;
+    new Set(
+      warmUpRuns?.map((executed) =>
+        constantTables.getNonConstantShapes(executed, participantIndex),
+      ),
+    ).size > 1;
   return calls.flatMap(({ name }, participantIndex) => (differs(participantIndex) ? name : []));
 }

@@ -13,14 +13,14 @@ import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
 import type { ChannelRouter, ProxyChannel } from "./channel.ts";
 import { openLink, type ProxyLink } from "./link.ts";
 import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
-import { errorResponse } from "./messages.ts";
+import { encodeErrorResponse } from "./messages.ts";
 import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
 
 /** A statement or an explicit step that a call has requested and that must be scheduled. */
 export type PendingRequest = {
   readonly text: string;
   /** The sort key for requests that arrive together. */
-  readonly rank: string;
+  readonly sortKey: string;
   /** Hands the request to the scheduler. `onAnswer` is called before the application continues. */
   readonly submit: (onAnswer: (driverResult: DriverResult) => void) => void;
 };
@@ -31,9 +31,9 @@ export type ActiveCall = {
   readonly controls: SchedulerControls;
   readonly notifier: Notifier;
   readonly pendingRequests: PendingRequest[];
-  /** The connections on which it has taken steps. */
+  /** The connections on which the call has run scheduled statements. */
   readonly channels: Set<ProxyChannel>;
-  /** Whether it has started or received a response, and may therefore send statements. */
+  /** Whether the call is executing its own code after its start or after a response, and may therefore send statements. */
   isRunning: boolean;
   isFinished: boolean;
 };
@@ -45,26 +45,26 @@ export type ProxyState = {
   level: RaceLevel["level"];
   classify: VisibilityClassifier;
   /**
-   * Receives the visible statements that belong to no call, which then run at once. Without it, they are unattributed
-   * and end the interleaving.
+   * Receives the statements that belong to no call although a call could notice them. They then run immediately. While
+   * this is `undefined`, such a statement ends the interleaving with an `UnattributedStatementError`.
    */
-  onOutside: ((text: string) => void) | undefined;
+  onStatementOutsideCalls: ((text: string) => void) | undefined;
   /**
-   * The shapes (texts without literals) of the queries that the application sends in the background. They take no
-   * step.
+   * The shapes (texts without literals) of the queries that the application sends in the background. They are not
+   * scheduled.
    */
-  readonly polled: Set<string>;
-  /** The isolation levels that the application has asked for itself. */
+  readonly pollingShapes: Set<string>;
+  /** The isolation levels that the application has set explicitly. */
   readonly clientLevels: Set<string>;
   /** During a database reset, the callbacks that resume the paused connections. */
-  paused: (() => void)[] | undefined;
+  resumeCallbacks: (() => void)[] | undefined;
   callers: readonly ActiveCall[];
   /** Whether the last interleaving ended before its calls did. Their further statements fail. */
   isDraining: boolean;
   /** Whether a call has used the port that all calls share. */
   isShared: boolean;
-  /** Counts the requests of all connections. */
-  traffic: number;
+  /** The number of requests so far, on all connections. */
+  requestCount: number;
   /** The first error since `throwPendingError` was last called. */
   pendingError: Error | undefined;
 };
@@ -88,14 +88,14 @@ export function createProxyState(address: DatabaseAddress): ProxyState {
     links: new Set(),
     level: "read committed",
     classify: createClassifier(),
-    onOutside: () => undefined,
-    polled: new Set(),
+    onStatementOutsideCalls: () => undefined,
+    pollingShapes: new Set(),
     clientLevels: new Set(),
-    paused: undefined,
+    resumeCallbacks: undefined,
     callers: [],
     isDraining: false,
     isShared: false,
-    traffic: 0,
+    requestCount: 0,
     pendingError: undefined,
   };
 }
@@ -118,10 +118,10 @@ export function openPort(proxy: ProxyState, owner?: string): Promise<ProxyPort> 
     const requested = client.parameters.get("database") ?? client.parameters.get("user");
     if (requested !== database) {
       const reason = `yichus race serves only the database in DATABASE_URL and PGDATABASE, not "${requested}"`;
-      client.socket.end(errorResponse("FATAL", "3D000", reason));
+      client.socket.end(encodeErrorResponse("FATAL", "3D000", reason));
       return;
     }
-    proxy.traffic += 1;
+    proxy.requestCount += 1;
     proxy.links.add(openLink(client, { directory: host, owner, router }));
   };
   const cancel = () =>
@@ -145,7 +145,9 @@ export function deliverRequest(caller: ActiveCall | undefined, request: PendingR
 
 /** Returns whether the last interleaving ended before its calls did. */
 export function isDraining(proxy: ProxyState): boolean {
-  proxy.isDraining ||= proxy.callers.some((it) => it.controls.isOver() && !it.isFinished);
+  proxy.isDraining ||= proxy.callers.some(
+    (caller) => caller.controls.isOver() && !caller.isFinished,
+  );
   return proxy.isDraining;
 }
 
@@ -155,14 +157,14 @@ function createRouter(proxy: ProxyState): ChannelRouter {
     clientLevels: proxy.clientLevels,
     classify: (text) => proxy.classify(text),
     schedule: (channel, statement) => {
-      channel.isAside = true;
+      channel.isHandedToScheduler = true;
       return schedule(proxy, channel, statement);
     },
     reportUndecided: ({ owner }, reason) => reportUndecided(proxy, owner, reason),
-    isPaused: () => proxy.paused !== undefined,
-    untilResumed: () => new Promise((resolve) => proxy.paused?.push(resolve)),
+    isPaused: () => proxy.resumeCallbacks !== undefined,
+    waitUntilResumed: () => new Promise((resolve) => proxy.resumeCallbacks?.push(resolve)),
     onActivity: (channel) => {
-      proxy.traffic += 1;
+      proxy.requestCount += 1;
       for (const link of proxy.links) {
         if (link.channel === channel && channel.upstream.isClosed()) proxy.links.delete(link);
       }
@@ -199,10 +201,10 @@ function schedule(
     ok: false,
     error: createAbandonedError(),
   });
-  const isPolled = proxy.polled.size > 0 && proxy.polled.has(toStatementShape(text));
+  const isPolled = proxy.pollingShapes.size > 0 && proxy.pollingShapes.has(toStatementShape(text));
   if (isPolled && !channel.transaction.hasTakenSteps) return undefined;
   if (isDraining(proxy)) return abandonedResult;
-  if (proxy.onOutside !== undefined) return void proxy.onOutside(text);
+  if (proxy.onStatementOutsideCalls !== undefined) return void proxy.onStatementOutsideCalls(text);
   const caller = findActiveCall(proxy, channel.owner);
   if (caller?.isRunning !== true) {
     failProxy(proxy, new UnattributedStatementError(channel.owner ?? "the application", text));
@@ -223,7 +225,7 @@ function schedule(
   return new Promise((resolve) => {
     const submit: PendingRequest["submit"] = (onAnswer) => {
       const settle = (driverResult: DriverResult) => {
-        channel.isAside = false;
+        channel.isHandedToScheduler = false;
         onAnswer(driverResult);
         resolve(driverResult);
       };
@@ -231,7 +233,7 @@ function schedule(
     };
     deliverRequest(caller, {
       text,
-      rank: JSON.stringify([toStatementShape(text), text, values]),
+      sortKey: JSON.stringify([toStatementShape(text), text, values]),
       submit,
     });
   });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { getPasses } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import pg from "pg";
 import { serialize } from "pg-protocol";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
@@ -40,12 +40,19 @@ const forBothCalls = (work: CallFunction) => ({
   ben: (pool: pg.Pool) => work(pool, "ben"),
 });
 
-const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCount ?? 0) <= 1;
+const isSoldAtMostOnce = async (db: pg.Pool) =>
+  ((await db.query("table orders")).rowCount ?? 0) <= 1;
 
-const race = (overrides: Partial<RaceOptions>) =>
-  raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...overrides });
+const runRace = (overrides: Partial<RaceOptions>) =>
+  raceCalls(server.directory, {
+    database,
+    schema,
+    calls: {},
+    rule: isSoldAtMostOnce,
+    ...overrides,
+  });
 
-/** Returns "<broken> of <total>" interleavings for each pass, or the reason why the pass is undecided. */
+/** Returns "<failing> of <total>" interleavings for each exploration pass, or the reason why the pass is undecided. */
 const getCounts = ({ race: { levels } }: { race: Race }) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
@@ -53,18 +60,22 @@ const getNotes = ({ race: { levels } }: { race: Race }) => levels[0]?.notes ?? [
 
 type BuyOptions = {
   readonly lock?: string;
-  readonly first?: readonly string[];
-  readonly between?: readonly string[];
+  readonly statementsBeforeRead?: readonly string[];
+  readonly statementsAfterRead?: readonly string[];
 };
 
 const buyTicket =
-  ({ lock = "", first = ["begin"], between = [] }: BuyOptions = {}): CallFunction =>
+  ({
+    lock = "",
+    statementsBeforeRead = ["begin"],
+    statementsAfterRead = [],
+  }: BuyOptions = {}): CallFunction =>
   async (pool, name) => {
     const db = await pool.connect();
     try {
-      for (const text of first) await db.query(text);
+      for (const text of statementsBeforeRead) await db.query(text);
       const { rows } = await db.query(`select n from stock ${lock}`.trim());
-      for (const text of between) await db.query(text);
+      for (const text of statementsAfterRead) await db.query(text);
       if (rows[0].n > 0) {
         await db.query("update stock set n = $1", [rows[0].n - 1]);
         await db.query("insert into orders values ($1)", [name]);
@@ -97,29 +108,40 @@ test.for([
   ],
   [
     "an advisory lock",
-    forBothCalls(buyTicket({ first: ["begin", "select pg_advisory_xact_lock(1)"] })),
+    forBothCalls(buyTicket({ statementsBeforeRead: ["begin", "select pg_advisory_xact_lock(1)"] })),
     "read committed",
   ],
   [
     "a deadlock",
     {
       ana: (pool: pg.Pool) =>
-        buyTicket({ lock: "for update", between: ["update other set n = 1"] })(pool, "ana"),
+        buyTicket({ lock: "for update", statementsAfterRead: ["update other set n = 1"] })(
+          pool,
+          "ana",
+        ),
       ben: (pool: pg.Pool) =>
-        buyTicket({ first: ["begin", "update other set n = 2"], lock: "for update" })(pool, "ben"),
+        buyTicket({
+          statementsBeforeRead: ["begin", "update other set n = 2"],
+          lock: "for update",
+        })(pool, "ben"),
     },
     "read committed",
   ],
 ] as const)(
-  "%s gives the same result through the proxy as through the race's own pool",
+  "%s gives the same result through the proxy as through the pool that the race provides",
   async ([, calls, isolation]) => {
-    const direct = await raceCalls(server.directory, { schema, calls, rule: soldOnce, isolation });
-    expect((await race({ calls, isolation })).race).toEqual(direct.race);
+    const direct = await raceCalls(server.directory, {
+      schema,
+      calls,
+      rule: isSoldAtMostOnce,
+      isolation,
+    });
+    expect((await runRace({ calls, isolation })).race).toEqual(direct.race);
   },
 );
 
 test("statements that are invisible to other calls are not scheduled as steps", async () => {
-  const first = [
+  const statementsBeforeRead = [
     "select 1",
     "discard all",
     ";",
@@ -131,10 +153,19 @@ test("statements that are invisible to other calls are not scheduled as steps", 
     "savepoint a",
     "release a",
   ];
-  const between = ["deallocate all", "show timezone", "savepoint b", "select version()"];
-  expect(getCounts(await race({ calls: forBothCalls(buyTicket({ first, between })) }))).toEqual([
-    "22 of 24",
-  ]);
+  const statementsAfterRead = [
+    "deallocate all",
+    "show timezone",
+    "savepoint b",
+    "select version()",
+  ];
+  expect(
+    getCounts(
+      await runRace({
+        calls: forBothCalls(buyTicket({ statementsBeforeRead, statementsAfterRead })),
+      }),
+    ),
+  ).toEqual(["22 of 24"]);
 });
 
 test.for([
@@ -151,10 +182,10 @@ test.for([
     ana: sendStatements("select from other", text),
     ben: sendStatements("select from other"),
   };
-  expect(getCounts(await race({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
+  expect(getCounts(await runRace({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
 });
 
-test("above read committed, SELECT 1 takes a step, because it takes the snapshot", async () => {
+test("at repeatable read, SELECT 1 is scheduled as a step, because it takes the transaction's snapshot", async () => {
   const calls = {
     ana: sendStatements(
       "begin",
@@ -166,12 +197,15 @@ test("above read committed, SELECT 1 takes a step, because it takes the snapshot
     ben: sendStatements("update other set n = 1"),
   };
   const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
-  expect(getCounts(await race({ calls, rule }))).toEqual(["1 of 4"]);
+  expect(getCounts(await runRace({ calls, rule }))).toEqual(["1 of 4"]);
 });
 
-test("the isolation option survives RESET ALL, but a level that the client sets itself overrides it", async () => {
+test("the configured isolation level still applies after RESET ALL, but a level that the client sets overrides it", async () => {
   const raceAfterStatement = (text: string) =>
-    race({ isolation: "serializable", calls: forBothCalls(buyTicket({ first: [text, "begin"] })) });
+    runRace({
+      isolation: "serializable",
+      calls: forBothCalls(buyTicket({ statementsBeforeRead: [text, "begin"] })),
+    });
   expect(getCounts(await raceAfterStatement("reset all"))).toEqual(["0 of 24"]);
   const setLevelSql = "set session characteristics as transaction isolation level read committed";
   const overridden = await raceAfterStatement(setLevelSql);
@@ -191,9 +225,9 @@ test.for([
   async ([, sql, options]) => {
     const pool = createPool(database.url, options);
     const calls = forBothCalls((_, name) =>
-      buyTicket({ first: ["reset all", "begin"] })(pool, name),
+      buyTicket({ statementsBeforeRead: ["reset all", "begin"] })(pool, name),
     );
-    const result = await race({ schema: `${schema}; ${sql}`, calls });
+    const result = await runRace({ schema: `${schema}; ${sql}`, calls });
     expect(getCounts(result)).toEqual(["0 of 24"]);
     expect(getNotes(result).join()).toContain("(serializable), which overrides read committed");
   },
@@ -216,7 +250,7 @@ test("the statements of a pipeline are steps of one transaction, which commits a
   const calls = await createWireCalls(({ send }) =>
     send([...texts.flatMap((text) => encodeExtendedQuery(text)), serialize.sync()]),
   );
-  expect(getCounts(await race({ calls }))).toEqual(["12 of 20"]);
+  expect(getCounts(await runRace({ calls }))).toEqual(["12 of 20"]);
 });
 
 test("a pipeline of procedure calls is one transaction", async () => {
@@ -231,7 +265,7 @@ test("a pipeline of procedure calls is one transaction", async () => {
   const sell = "create procedure sell() language sql as $$ insert into orders values ('x') $$";
   const rule = async (db: pg.Pool) => (await db.query("table other")).rows[0].n !== 1;
   expect(
-    getCounts(await race({ schema: `${schema}; ${sell}`, calls: { ana, ben }, rule })),
+    getCounts(await runRace({ schema: `${schema}; ${sell}`, calls: { ana, ben }, rule })),
   ).toEqual(["0 of 4", "0 of 10"]);
 });
 
@@ -246,20 +280,20 @@ test("a transaction that is still in progress when the race ends keeps its conne
     committed = sleep(100).then(() => client.query("commit"));
     throw new Error("the migration failed");
   };
-  await expect(race({ schema: migrate, calls: forBothCalls(buyTicket()) })).rejects.toThrow(
+  await expect(runRace({ schema: migrate, calls: forBothCalls(buyTicket()) })).rejects.toThrow(
     "the migration failed",
   );
   await expect(committed).resolves.toMatchObject({ command: "COMMIT" });
 });
 
-test("a write that arrives while the rule runs leaves the race undecided", async () => {
+test("a write that reaches the proxy while the race's rule is being checked leaves the race undecided", async () => {
   const pool = createPool(database.url);
   const rule = async () => void (await pool.query("delete from orders"));
-  const result = await race({ calls: forBothCalls(sendStatements("table stock")), rule });
+  const result = await runRace({ calls: forBothCalls(sendStatements("table stock")), rule });
   expect(getCounts(result)).toEqual([expect.stringContaining("on its own")]);
 });
 
-test("a read-only poller on the calls' own pool does not change the counts and receives no errors", async () => {
+test("a read-only polling loop that shares the calls' pools does not change the interleaving counts and receives no errors", async () => {
   const pools = {
     ana: createPool(await database.urlFor("ana")),
     ben: createPool(await database.urlFor("ben")),
@@ -283,7 +317,7 @@ test("a read-only poller on the calls' own pool does not change the counts and r
     buyTicket()(name === "ana" ? pools.ana : pools.ben, name),
   );
   const errorCounts: number[] = [];
-  const result = await race({
+  const result = await runRace({
     schema: migrate,
     calls,
     before: () => errorCounts.push(errors.length),
@@ -293,7 +327,7 @@ test("a read-only poller on the calls' own pool does not change the counts and r
   expect([getCounts(result), errorCounts.at(-1)]).toEqual([["22 of 24"], 0]);
 });
 
-test("a round trip that only prepares a statement takes no step, no lock and no snapshot", async () => {
+test("a round trip that only prepares a statement is not scheduled, and keeps no lock or snapshot", async () => {
   const text = "insert into orders select 'a' from other where n = 1";
   const { ana } = await createWireCalls(async ({ send }) => {
     await send([serialize.query("begin isolation level repeatable read")]);
@@ -307,12 +341,12 @@ test("a round trip that only prepares a statement takes no step, no lock and no 
     "begin; lock stock in share mode nowait; update other set n = 1; commit",
   );
   const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
-  const result = await race({ calls: { ana, ben }, rule });
+  const result = await runRace({ calls: { ana, ben }, rule });
   expect(getCounts(result)).toEqual(["1 of 4"]);
   expect(result.race.levels[0]?.outcomes.flatMap(({ ends }) => ends)).not.toContain("55P03");
 });
 
-test("closing a connection releases its locks in a step", async () => {
+test("closing a connection releases its locks in a scheduled step", async () => {
   const calls = forBothCalls(async (_, name) => {
     const client = new pg.Client(await database.urlFor(name));
     await client.connect();
@@ -320,13 +354,15 @@ test("closing a connection releases its locks in a step", async () => {
     await client.query("insert into orders select 'x' where not exists (table orders)");
     void client.end();
   });
-  const result = await race({ calls });
+  const result = await runRace({ calls });
   expect(getCounts(result)).toEqual(["0 of 6", "0 of 8"]);
   expect(result.race.statements.map(({ text }) => text).join()).toContain("the connection closes");
 });
 
 test("a lock that a call leaves in its pool blocks the other call forever, in every interleaving", async () => {
-  const result = await race({ calls: forBothCalls(sendStatements("select pg_advisory_lock(1)")) });
+  const result = await runRace({
+    calls: forBothCalls(sendStatements("select pg_advisory_lock(1)")),
+  });
   expect(getCounts(result)).toEqual(["2 of 2"]);
   expect(result.notes.join()).toContain("ben is blocked forever on a lock held by ana");
 });
@@ -342,7 +378,7 @@ test("calls that share a client disable partial-order reduction, so a race on a 
     activeCalls -= 1;
     if (isOverlapping) await pool.query("insert into orders values ('x'), ('y')");
   });
-  const result = await race({ calls, rule: () => soldOnce(pool) });
+  const result = await runRace({ calls, rule: () => isSoldAtMostOnce(pool) });
   expect(getCounts(result)).toEqual(["8 of 10"]);
   // A note would mean that the reduction was tried, and was disabled only after a misprediction.
   expect(getNotes(result)).toEqual([]);
@@ -351,11 +387,11 @@ test("calls that share a client disable partial-order reduction, so a race on a 
 test("a shared client keeps its connections from one race to the next, and may run the migrations", async () => {
   const pool = createPool(database.url);
   const overrides = { schema: () => pool.query(schema) };
-  const broken = await race({
+  const broken = await runRace({
     ...overrides,
     calls: forBothCalls((_, name) => buyTicket()(pool, name)),
   });
-  const fixed = await race({
+  const fixed = await runRace({
     ...overrides,
     calls: forBothCalls((_, name) => buyTicket({ lock: "for update" })(pool, name)),
   });
@@ -366,7 +402,7 @@ test("a shared client keeps its connections from one race to the next, and may r
   ]);
 });
 
-test("an explicit step interleaves state outside the database", async () => {
+test("explicit step() calls let the race interleave accesses to state outside the database", async () => {
   let isTaken = false;
   const calls = forBothCalls(async (pool, name) => {
     await step("read");
@@ -378,14 +414,14 @@ test("an explicit step interleaves state outside the database", async () => {
   const before = () => {
     isTaken = false;
   };
-  expect(getCounts(await race({ calls, before }))).toEqual(["12 of 16"]);
+  expect(getCounts(await runRace({ calls, before }))).toEqual(["12 of 16"]);
 });
 
-test("parallel queries are raced in a fixed order, with a note", async () => {
+test("a call's parallel queries run in one fixed order, and the result has a note about it", async () => {
   const calls = forBothCalls((pool) =>
     Promise.all([pool.query("table stock"), pool.query("table other")]),
   );
-  const result = await race({ calls });
+  const result = await runRace({ calls });
   expect(getCounts(result)).toEqual(["0 of 6"]);
   expect(getNotes(result)).toEqual([expect.stringContaining("ana and ben sent parallel queries")]);
 });
@@ -394,7 +430,7 @@ test.for([
   ["in every interleaving", () => true],
   ["only when the calls overlap", (other: number) => other === 2],
 ] as const)(
-  "work that starts right after a call returns, %s, is raced, with a note",
+  "a statement sent just after a call returns (%s) is included in the race, and the result has a note about it",
   async ([, isLate]) => {
     const calls = forBothCalls(async (pool, name) => {
       await pool.query("update other set n = n + 1");
@@ -402,7 +438,7 @@ test.for([
       if (isLate(rows[0].n))
         void pool.query("insert into orders values ($1), ($1)", [name]).catch(() => undefined);
     });
-    const result = await race({ calls, first: true });
+    const result = await runRace({ calls, first: true });
     expect(result.race.levels[0]?.outcomes[0]?.broken).toEqual([0]);
     expect(getNotes(result).join()).toContain("sent statements after responding");
   },
@@ -427,13 +463,15 @@ test.for([
       pool.on("connect", (client) => client.on("error", () => undefined));
       await sendStatements(...texts)(pool);
     });
-    expect(getCounts(await race({ calls }))).toEqual([expect.stringContaining(reason)]);
+    expect(getCounts(await runRace({ calls }))).toEqual([expect.stringContaining(reason)]);
   },
 );
 
-test("a call that sends no statement is an error", async () => {
+test("the race is rejected with an error if a call sends no statement", async () => {
   const calls = { ana: sendStatements("table stock"), ben: sendStatements("select 1") };
-  await expect(race({ calls })).rejects.toThrow('"ben" sent no statement to the race\'s database');
+  await expect(runRace({ calls })).rejects.toThrow(
+    '"ben" sent no statement to the race\'s database',
+  );
 });
 
 test.for([
@@ -448,7 +486,7 @@ test.for([
     [],
   ],
 ] as const)(
-  "a poller that sends %s is named in the verdict",
+  "a background polling loop that sends %s is mentioned in the race's result",
   async ([text, expected, expectedNotes]) => {
     const pool = createPool(database.url, { max: 1 });
     let isPolling = true;
@@ -467,19 +505,19 @@ test.for([
       await pool.query("select 1");
       void poll();
     };
-    const result = await race({ schema: migrate, calls: forBothCalls(buyTicket()) });
+    const result = await runRace({ schema: migrate, calls: forBothCalls(buyTicket()) });
     expect(getCounts(result)).toEqual(expected);
     expect(getNotes(result)).toEqual(expectedNotes.map((note) => expect.stringContaining(note)));
   },
 );
 
-test("a statement from a background job between the calls leaves the race undecided", async () => {
+test("a statement that a background job sends during the race leaves the race undecided", async () => {
   const worker = createPool(await database.urlFor("worker"));
   const calls = forBothCalls(async (pool) => {
     await pool.query("table stock");
     await worker.query("delete from orders");
   });
-  expect(getCounts(await race({ calls }))).toEqual([
+  expect(getCounts(await runRace({ calls }))).toEqual([
     expect.stringContaining("worker sent a statement on its own"),
   ]);
 });
@@ -488,14 +526,14 @@ test.for([
   ["stock", [expect.stringContaining("sent other statements in the first run")]],
   ["other", []],
 ] as const)(
-  "caching the table %s produces a note only if a call writes to that table",
+  "an application cache of the table %s causes a note in the result only if a call writes to that table",
   async ([table, expected]) => {
     const cache = new Map<string, unknown>();
     const calls = forBothCalls(async (pool) => {
       if (!cache.has(table)) cache.set(table, await pool.query(`table ${table}`));
       await pool.query("update stock set n = 0");
     });
-    expect(getNotes(await race({ calls }))).toEqual(expected);
+    expect(getNotes(await runRace({ calls }))).toEqual(expected);
   },
 );
 

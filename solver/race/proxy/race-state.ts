@@ -14,14 +14,20 @@ export type BeforeHookContext = {
 
 export type ProxiedOptions = Pick<DatabaseStateOptions, "logs"> & {
   readonly proxiedCalls: readonly ProxiedWork[];
-  /** How long the idle application is watched before the race. Late work is awaited twice as long. */
+  /**
+   * How long to watch the idle application before the race, in milliseconds. The wait for statements that follow a
+   * call's response is twice as long.
+   */
   readonly watchMs: number;
-  /** Whether each call has its own memory, so that nothing is lost when a query takes no step. */
+  /** Whether the calls share no memory, so that no race is missed when a query is not scheduled. */
   readonly hasSeparateMemory: boolean;
   /** Called before every interleaving. While it runs, the application's statements go straight to the server. */
   readonly before: (context: BeforeHookContext) => unknown;
-  /** Whether `before` ends the application's processes, so that their late work has to be awaited first. */
-  readonly restarts?: boolean;
+  /**
+   * Whether `before` terminates the application's processes. If so, statements that they send after responding must be
+   * awaited first.
+   */
+  readonly restartsApplication?: boolean;
   /** Returns the error for a call that sent no statement. */
   readonly formatSilentCallError: (
     participantIndex: number,
@@ -40,17 +46,23 @@ export type ProxyRaceState = {
   /** To be called before every interleaving. */
   readonly before: () => Promise<void>;
   readonly pacing: CallPacing;
-  readonly constants: ConstantTables;
+  readonly constantTables: ConstantTables;
   /** The statements that the application sent while no call was running. */
   readonly idleStatements: readonly string[];
-  /** Whether queries of constant tables take no step. */
-  hidesConstants: boolean;
-  /** The unattributed statement that was tolerated because it reads only constant tables. */
+  /** Whether queries of constant tables (those that no interleaving writes) run without being scheduled. */
+  skipsConstantQueries: boolean;
+  /** A statement that could not be attributed to a call, but was tolerated because it reads only constant tables. */
   toleratedStatement: UnattributedStatementError | undefined;
-  /** The unattributed statement, if any, that made every step wait for silence. */
-  unattributed: UnattributedStatementError | undefined;
-  /** The first (cold) and last (warm) run of the same serial order, or `undefined` before the warm-up. */
-  warmUp: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
+  /**
+   * A statement that could not be attributed to a call. Once there is one, every step waits for the proxy's traffic to
+   * stop.
+   */
+  unattributedStatement: UnattributedStatementError | undefined;
+  /**
+   * The first (cold) and last (warm) warm-up run, which run the calls serially in the same order. It is `undefined`
+   * before the warm-up.
+   */
+  warmUpRuns: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
 };
 
 /** Makes the race start over, because the calls do something that the warm-up did not show. */

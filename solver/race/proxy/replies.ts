@@ -47,12 +47,13 @@ export function parseReply(
   description = createEmptyDescription(),
   formats: readonly number[] = [],
 ): StatementReply {
-  const answer = parseResult(serverMessages, description, formats);
+  const response = parseResult(serverMessages, description, formats);
   const bytes = serverMessages.find(isError);
-  if (bytes === undefined) return [answer, { ok: true, value: undefined }];
+  if (bytes === undefined) return [response, { ok: true, value: undefined }];
   const error = new WireError(bytes);
   const constraint = parseErrorFields(bytes).get("n");
   return [
+    // The key `refused` holds the SQLSTATE.
     { refused: error.code, constraint, message: error.message },
     { ok: false, error },
   ];
@@ -64,7 +65,7 @@ function parseResult(
   description: StatementDescription,
   formats: readonly number[],
 ): QueryResponse {
-  let answer: SuccessResponse | undefined;
+  let response: SuccessResponse | undefined;
   let rows: (string | null)[][] = [];
   let isDescribed = false;
   for (const message of serverMessages) {
@@ -72,16 +73,16 @@ function parseResult(
     if (type === "D")
       rows.push(decodeValues(readValues(createBodyReader(message)), formats, description.types));
     else if (type === "C" || type === "s") {
-      const done = type === "C" ? createBodyReader(message).cstring() : "FETCH";
+      const commandTag = type === "C" ? createBodyReader(message).cstring() : "FETCH";
       const columns: SuccessResponse["columns"] =
-        answer === undefined || isDescribed ? description.columns : undefined;
-      [answer, rows, isDescribed] = [{ done, columns, rows }, [], false];
+        response === undefined || isDescribed ? description.columns : undefined;
+      [response, rows, isDescribed] = [{ done: commandTag, columns, rows }, [], false];
     } else {
       updateDescription(message, description);
       isDescribed ||= type === "T";
     }
   }
-  return answer ?? { done: "", columns: undefined, rows: [] };
+  return response ?? { done: "", columns: undefined, rows: [] };
 }
 
 function updateDescription(message: Buffer, description: StatementDescription): void {
@@ -92,7 +93,7 @@ function updateDescription(message: Buffer, description: StatementDescription): 
   const fields = readList(body, () => {
     const column = { name: body.cstring(), table: body.uint32(), number: body.int16() };
     const oid = body.uint32();
-    // The size, the modifier and the format.
+    // Skip the type size, the type modifier and the format code.
     body.bytes(8);
     return { column, oid };
   });

@@ -1,6 +1,6 @@
 import { serialize } from "pg-protocol";
 import { isStatement, readScript } from "../file/statements.ts";
-import { probeText } from "../run/locks.ts";
+import { probeSql } from "../run/locks.ts";
 import { createBodyReader, getMessageType } from "./messages.ts";
 
 /**
@@ -15,7 +15,10 @@ export type SchedulerRequests = {
 
 const objectName = "yichus";
 
-/** The lock probe query follows nearly every statement, so it stays prepared. */
+/**
+ * The query that reads a session's locks (the probe) follows nearly every statement, so it stays prepared under this
+ * name.
+ */
 const probeName = "yichus_probe";
 
 const closePortal = serialize.close({ type: "P", name: objectName });
@@ -24,7 +27,7 @@ const closeStatement = (name: string) => serialize.close({ type: "S", name });
 const preparedProbeRequest = encodeRequest(encodeExecute(probeName));
 
 const requestCache = new Map([
-  [probeText, encodeRequest([...encodePrepare(probeName, probeText), ...encodeExecute(probeName)])],
+  [probeSql, encodeRequest([...encodePrepare(probeName, probeSql), ...encodeExecute(probeName)])],
 ]);
 const requestsMax = 100;
 
@@ -32,8 +35,8 @@ export function createSchedulerRequests(): SchedulerRequests {
   let isProbePrepared = false;
   return {
     encode: (text) => {
-      if (text === probeText && isProbePrepared) return preparedProbeRequest;
-      isProbePrepared ||= text === probeText;
+      if (text === probeSql && isProbePrepared) return preparedProbeRequest;
+      isProbePrepared ||= text === probeSql;
       const request =
         requestCache.get(text) ??
         encodeRequest(splitStatements(text).flatMap(encodePrepareAndExecute));

@@ -6,18 +6,20 @@ import { noTransaction, type ProxyChannel, type TransactionState } from "./chann
 export async function applyLevel(channel: ProxyChannel): Promise<void> {
   const { upstream, router } = channel;
   const level = router.level();
-  if (channel.level === "own" || channel.level === level || upstream.state() !== "none") return;
+  if (channel.level === "client-defined" || channel.level === level || upstream.state() !== "none")
+    return;
   const clientLevel = channel.level === undefined ? await readClientLevel(channel) : undefined;
-  channel.level = clientLevel === undefined ? level : "own";
+  channel.level = clientLevel === undefined ? level : "client-defined";
   if (clientLevel === undefined)
     await upstream.run(`set default_transaction_isolation = '${level}'`);
   else recordLevel(channel, clientLevel);
 }
 
 async function readClientLevel({ upstream }: ProxyChannel): Promise<string | undefined> {
-  const [answer] = await upstream.run(`select setting from pg_catalog.pg_settings
+  const [response] = await upstream.run(`select setting from pg_catalog.pg_settings
     where name = 'default_transaction_isolation' and source <> 'default'`);
-  return "refused" in answer ? undefined : (answer.rows[0]?.[0] ?? undefined);
+  // An error response has the key `refused`, which holds its SQLSTATE.
+  return "refused" in response ? undefined : (response.rows[0]?.[0] ?? undefined);
 }
 
 /** Records an isolation level that a client asked for. PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
@@ -42,7 +44,7 @@ export function recordSettings(channel: ProxyChannel, text: string): void {
   }
   if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(normalizedSql)) {
     channel.level = undefined;
-  } else if (setLevelPattern.test(text)) channel.level = "own";
+  } else if (setLevelPattern.test(text)) channel.level = "client-defined";
 }
 
 const levelNamePattern =
@@ -52,10 +54,10 @@ const setLevelPattern =
   /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;
 
 /**
- * How a statement was run: `hidden` if no other call can notice it, `at once` if it is visible but was not scheduled,
- * and `in turn` if it ran as a scheduled step.
+ * How a statement was run: `invisible` if no other call can notice it, `unscheduled` if it is visible but ran
+ * immediately, and `scheduled` if it ran as a scheduled step.
  */
-export type ExecutionMode = "hidden" | "at once" | "in turn";
+export type ExecutionMode = "invisible" | "unscheduled" | "scheduled";
 
 /** Updates what is known about the transaction after a statement. */
 export function recordTransactionState(
@@ -64,27 +66,27 @@ export function recordTransactionState(
   mode: ExecutionMode,
 ): void {
   const { transaction, upstream } = channel;
-  channel.isUsed ||= mode !== "hidden";
-  channel.hasTakenSteps ||= mode === "in turn";
+  channel.isUsed ||= mode !== "invisible";
+  channel.hasTakenSteps ||= mode === "scheduled";
   if (upstream.state() === "none") channel.transaction = noTransaction;
-  else if (mode === "hidden" && upstream.state() === "open") {
-    channel.transaction = applyHiddenStatement(transaction, text);
+  else if (mode === "invisible" && upstream.state() === "open") {
+    channel.transaction = applyInvisibleStatement(transaction, text);
   } else {
     channel.transaction = {
       ...noTransaction,
       isImplicit: transaction.isImplicit,
       isUsed: true,
-      hasTakenSteps: transaction.hasTakenSteps || mode === "in turn",
+      hasTakenSteps: transaction.hasTakenSteps || mode === "scheduled",
       hasSnapshot: transaction.hasSnapshot || getStatementKind(text) === "query",
     };
   }
 }
 
 /** Collects the statements that open a transaction, which the scheduler repeats in its first step. */
-function applyHiddenStatement(transaction: TransactionState, text: string): TransactionState {
+function applyInvisibleStatement(transaction: TransactionState, text: string): TransactionState {
   const normalizedSql = normalizeSql(text);
   const opensTransaction = /(?:^|;)\s*(?:begin|start)\b/.test(normalizedSql);
-  const { isUsed, opening = "" } = transaction;
+  const { isUsed, openingSql = "" } = transaction;
   const nextTransaction = opensTransaction
     ? { ...transaction, isImplicit: false, begin: text }
     : transaction;
@@ -95,14 +97,17 @@ function applyHiddenStatement(transaction: TransactionState, text: string): Tran
     /^(?:[\s(]*(?:select|with|values|table)|close|deallocate)\b[^;]*;?$/.test(normalizedSql)
   )
     return nextTransaction;
-  return { ...nextTransaction, opening: `${opening}\n;${text}` };
+  return { ...nextTransaction, openingSql: `${openingSql}\n;${text}` };
 }
 
 /** Returns whether the next query would take a snapshot that lasts for the whole transaction. */
-export async function wouldFixSnapshot({ upstream, transaction }: ProxyChannel): Promise<boolean> {
+export async function wouldTakeTransactionSnapshot({
+  upstream,
+  transaction,
+}: ProxyChannel): Promise<boolean> {
   if (upstream.state() !== "open" || transaction.hasSnapshot) return false;
-  const [answer] = await upstream.run("show transaction_isolation");
-  return "refused" in answer || !answer.rows[0]?.[0]?.startsWith("read ");
+  const [response] = await upstream.run("show transaction_isolation");
+  return "refused" in response || !response.rows[0]?.[0]?.startsWith("read ");
 }
 
 /** Returns whether the session may hold an advisory lock that it took in this interleaving. */
@@ -112,27 +117,27 @@ export async function holdsAdvisoryLock({
 }: ProxyChannel): Promise<boolean> {
   if (!hasTakenSteps || upstream.isClosed()) return false;
   if (upstream.state() !== "none") return true;
-  const [answer] = await upstream.run(
+  const [response] = await upstream.run(
     "select from pg_catalog.pg_locks where locktype = 'advisory' and pid = pg_catalog.pg_backend_pid()",
   );
-  return "refused" in answer || answer.rows.length > 0;
+  return "refused" in response || response.rows.length > 0;
 }
 
 /**
- * Releases what the last interleaving left in a session that has no transaction in use, and flushes the session's
- * write statistics. Prepared statements and settings stay, because the client relies on them.
+ * Releases what the previous interleaving left in a session, which must have no transaction in use, and flushes the
+ * session's write statistics. Prepared statements and settings are kept, because the client relies on them.
  */
 export async function resetSession(channel: ProxyChannel): Promise<void> {
   const { upstream, transaction, isUsed, hasTakenSteps, level, router } = channel;
-  const isStale = level !== "own" && level !== undefined && level !== router.level();
-  const { opening } = transaction;
+  const isStale = level !== "client-defined" && level !== undefined && level !== router.level();
+  const { openingSql } = transaction;
   // A transaction that has taken no step may still have locked constant tables.
-  if (!isUsed && !isStale && opening === undefined) return;
+  if (!isUsed && !isStale && openingSql === undefined) return;
   const texts = [
-    ...(opening === undefined ? [] : ["rollback"]),
+    ...(openingSql === undefined ? [] : ["rollback"]),
     ...(isStale ? [`set default_transaction_isolation = '${router.level()}'`] : []),
     `discard sequences; select pg_stat_force_next_flush()${hasTakenSteps ? ", pg_advisory_unlock_all()" : ""}`,
-    ...(opening === undefined ? [] : [opening]),
+    ...(openingSql === undefined ? [] : [openingSql]),
   ];
   Object.assign(
     channel,

@@ -3,7 +3,7 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { silenceMs } from "../limits.ts";
 import type { ProxyState } from "./proxy-state.ts";
 
-/** Traffic that lasts longer than this is assumed to come from a poller. */
+/** Traffic that lasts longer than this is assumed to come from a background polling loop. */
 const trafficMsMax = 10 * silenceMs;
 
 /**
@@ -16,15 +16,15 @@ export async function waitUntilSilent(
   msMax: number,
 ): Promise<void> {
   const startTime = performance.now();
-  for (let rounds = 0; rounds < 2 && performance.now() - startTime < msMax; ) {
-    const previousTraffic = proxy.traffic;
+  for (let silentChecks = 0; silentChecks < 2 && performance.now() - startTime < msMax; ) {
+    const previousTraffic = proxy.requestCount;
     await sleep(silenceMs / 2);
     const wasComputing = isComputing();
     // Timers run before sockets are read.
     await setImmediate();
-    const isServed = [...proxy.links].some((link) => link.isAwaitingServer());
+    const isAwaitingServer = [...proxy.links].some((link) => link.isAwaitingServer());
     const hasTraffic =
-      proxy.traffic !== previousTraffic && performance.now() - startTime < trafficMsMax;
-    rounds = wasComputing || isServed || hasTraffic ? 0 : rounds + 1;
+      proxy.requestCount !== previousTraffic && performance.now() - startTime < trafficMsMax;
+    silentChecks = wasComputing || isAwaitingServer || hasTraffic ? 0 : silentChecks + 1;
   }
 }

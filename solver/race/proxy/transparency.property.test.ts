@@ -33,7 +33,7 @@ const queries = fc.constantFrom(
   "select current_setting('app.buyer', true) = 'ana' is true from t",
   "select set_config('app.buyer', 'ana', true)",
 );
-const controls = fc.constantFrom(
+const controlStatements = fc.constantFrom(
   "begin",
   "commit",
   "rollback",
@@ -49,7 +49,7 @@ type Exchange = { readonly kind: string; readonly texts: readonly string[] };
 const exchanges = fc.oneof(
   fc.record({
     kind: fc.constantFrom("simple", "extended"),
-    texts: fc.tuple(fc.oneof(queries, controls)),
+    texts: fc.tuple(fc.oneof(queries, controlStatements)),
   }),
   fc.record({ kind: fc.constantFrom("prepared", "cursor"), texts: fc.tuple(queries) }),
   fc.record({
@@ -61,7 +61,7 @@ const exchanges = fc.oneof(
   }),
 );
 
-async function exchange(
+async function sendExchange(
   { send }: WireClient,
   { kind, texts }: Exchange,
 ): Promise<readonly Buffer[]> {
@@ -77,7 +77,8 @@ async function exchange(
     if (toTranscript(described).some((line) => line.startsWith("E"))) return described;
     return [...described, ...(await send([serialize.bind(), serialize.execute(), sync]))];
   }
-  if (kind !== "cursor") return send([...texts.flatMap((each) => encodeExtendedQuery(each)), sync]);
+  if (kind !== "cursor")
+    return send([...texts.flatMap((statement) => encodeExtendedQuery(statement)), sync]);
   const first = await send([...encodeExtendedQuery(text, 1), flush], "sCE");
   const isSuspended = toTranscript(first).at(-1)?.startsWith("s");
   return [...first, ...(await send([...(isSuspended ? [serialize.execute()] : []), sync]))];
@@ -92,12 +93,12 @@ async function runScript(
     kind: "simple",
     texts: [text],
   }));
-  for (const each of [...script, ...end]) replies.push(...(await exchange(client, each)));
+  for (const request of [...script, ...end]) replies.push(...(await sendExchange(client, request)));
   client.close();
   return toTranscript(replies);
 }
 
-test("a client whose statements are scheduled receives the same replies as from the server itself", async () => {
+test("a client receives the same replies through the scheduling proxy as from a direct connection to the server", async () => {
   const address = await createPersistentDatabase(server.directory);
   const admin = await connect(address);
   await admin.query(schema);
@@ -107,7 +108,7 @@ test("a client whose statements are scheduled receives the same replies as from 
   let script: readonly Exchange[] = [];
   const start = async () =>
     runScript(await connectWire(new URL(toConnectionUrl(port, address.database))), script);
-  const proxiedCalls = [{ name: "ana", start, isComputing: () => false, disconnects: true }];
+  const proxiedCalls = [{ name: "ana", start, isComputing: () => false, waitsForDisconnect: true }];
   const options = {
     proxiedCalls,
     watchMs: 0,
@@ -121,19 +122,22 @@ test("a client whose statements are scheduled receives the same replies as from 
       fc.array(exchanges, { minLength: 1, maxLength: 6 }),
       fc.boolean(),
       fc.boolean(),
-      async (generated, splits, isIsolated) => {
-        const isolate = { kind: "extended", texts: ["begin isolation level repeatable read"] };
-        script = isIsolated ? [isolate, ...generated] : generated;
+      async (generated, splitsAutocommit, usesRepeatableRead) => {
+        const beginRepeatableRead = {
+          kind: "extended",
+          texts: ["begin isolation level repeatable read"],
+        };
+        script = usesRepeatableRead ? [beginRepeatableRead, ...generated] : generated;
         const level = "read committed" as const;
         // A failed case must not leave its error to the next one.
         proxy.pendingError = undefined;
         const interleavingOptions = {
           level,
           choose: () => 0,
-          known: [],
+          observedSteps: [],
           connectionsMax: 1,
-          hasFootprints: true,
-          splits,
+          recordsFootprints: true,
+          splitsAutocommit,
           before,
         };
         const { ended } = await runInterleaving(dbState, calls, interleavingOptions);

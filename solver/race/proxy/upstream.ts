@@ -5,7 +5,7 @@ import { type SessionState, type StatementReply, sessionStates } from "../run/se
 import {
   createBodyReader,
   createMessageSplitter,
-  errorResponse,
+  encodeErrorResponse,
   getMessageType,
   isError,
 } from "./messages.ts";
@@ -14,7 +14,7 @@ import { createSchedulerRequests } from "./scheduler-requests.ts";
 
 /** The server side of a proxied connection. Requests are sent one at a time, in the order in which they are made. */
 export type UpstreamConnection = {
-  /** The letter of the last ReadyForQuery. */
+  /** Returns the transaction status letter of the last ReadyForQuery message. */
   readonly status: () => string;
   readonly state: () => SessionState;
   /** Sends messages that end in one Sync or Query, and resolves with the replies before ReadyForQuery. */
@@ -32,7 +32,7 @@ export type UpstreamEvents = {
   readonly onClose: () => void;
 };
 
-const connectionLostError = errorResponse(
+const connectionLostError = encodeErrorResponse(
   "FATAL",
   "08006",
   "the connection to the server was lost",
@@ -52,20 +52,20 @@ export function openUpstream(
   const schedulerRequests = createSchedulerRequests();
   let status = "I";
   let isClosed = false;
-  let current: { readonly serverMessages: Buffer[]; readonly done: () => void } | undefined;
+  let currentRequest: { readonly serverMessages: Buffer[]; readonly done: () => void } | undefined;
   const onMessage = (message: Buffer) => {
     const type = getMessageType(message);
     schedulerRequests.onServerMessage(message);
-    if (current === undefined || type === "A") onUnsolicited(message);
+    if (currentRequest === undefined || type === "A") onUnsolicited(message);
     else if (type === "Z") {
       status = createBodyReader(message).string(1);
-      current.done();
+      currentRequest.done();
     } else if (type === "G") rejectCopy();
-    else current.serverMessages.push(message);
+    else currentRequest.serverMessages.push(message);
   };
   const rejectCopy = () => {
-    current?.serverMessages.push(
-      errorResponse("FATAL", "0A000", "yichus race does not support COPY FROM STDIN"),
+    currentRequest?.serverMessages.push(
+      encodeErrorResponse("FATAL", "0A000", "yichus race does not support COPY FROM STDIN"),
     );
     socket.destroy();
   };
@@ -73,9 +73,9 @@ export function openUpstream(
   socket.on("error", () => undefined);
   socket.once("close", () => {
     [isClosed, status] = [true, "I"];
-    if (current?.serverMessages.some(isError) === false)
-      current.serverMessages.push(connectionLostError);
-    current?.done();
+    if (currentRequest?.serverMessages.some(isError) === false)
+      currentRequest.serverMessages.push(connectionLostError);
+    currentRequest?.done();
     onClose();
   });
   let queueTail: Promise<unknown> = Promise.resolve();
@@ -83,11 +83,11 @@ export function openUpstream(
     const send = (resolve: (replies: readonly Buffer[]) => void) => {
       const serverMessages: Buffer[] = [];
       const done = () => {
-        current = undefined;
+        currentRequest = undefined;
         socket.unref();
         resolve(serverMessages);
       };
-      current = { serverMessages, done };
+      currentRequest = { serverMessages, done };
       socket.ref().write(Buffer.concat(messages));
     };
     const pendingReplies = queueTail.then(() =>

@@ -49,7 +49,7 @@ test.for([
   },
 );
 
-test("a binary value that cannot be decoded is shown in hexadecimal, and formats apply by position", () => {
+test("decodeValues applies each format code to the value at its position, and shows an undecodable binary value in hexadecimal", () => {
   const infinity = Buffer.from("7fffffffffffffff", "hex");
   const values = [infinity, Buffer.from("1"), null, Buffer.from([1])];
   expect(decodeValues(values, [1, 0, 1, 1], [1114, 23, 23, 23])).toEqual([

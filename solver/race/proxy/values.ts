@@ -1,25 +1,26 @@
-// Drivers such as JDBC switch to the binary format once a statement has run a few times. A value must read the
-// same in both formats, or it would count as varying. The layouts are those of the server's `…_send` functions.
+// Drivers such as JDBC switch to the binary format once a statement has run a few times. A value must decode to the
+// same text in both formats, or it would appear to differ between runs. The binary layouts are those of the server's
+// `…_send` functions.
 
 /** PostgreSQL counts days and microseconds from 2000-01-01. */
 const epochMs = Date.UTC(2000, 0, 1);
 
-const asText = (bytes: Buffer) => bytes.toString();
+const decodeText = (bytes: Buffer) => bytes.toString();
 
 /** The binary decoders, by type oid. */
 const decoders: Readonly<Record<number, (bytes: Buffer) => string>> = {
   16: (bytes) => (bytes[0] === 0 ? "f" : "t"),
-  19: asText,
+  19: decodeText,
   20: (bytes) => String(bytes.readBigInt64BE()),
   21: (bytes) => String(bytes.readInt16BE()),
   23: (bytes) => String(bytes.readInt32BE()),
-  25: asText,
+  25: decodeText,
   26: (bytes) => String(bytes.readUInt32BE()),
-  114: asText,
+  114: decodeText,
   700: (bytes) => formatShortestFloat(bytes.readFloatBE()),
   701: (bytes) => String(bytes.readDoubleBE()),
-  1042: asText,
-  1043: asText,
+  1042: decodeText,
+  1043: decodeText,
   1082: (bytes) => new Date(epochMs + bytes.readInt32BE() * 86_400_000).toISOString().slice(0, 10),
   1114: decodeTimestamp,
   1184: (bytes) => `${decodeTimestamp(bytes)}+00`,
@@ -29,8 +30,9 @@ const decoders: Readonly<Record<number, (bytes: Buffer) => string>> = {
 };
 
 /**
- * Returns the values of a message in the server's text format. `formats` has a code for each value, one for all,
- * or none for text. A binary value of another type, or outside JavaScript's range, is shown in hexadecimal.
+ * Returns the values of a message in the server's text format. `formats` holds one format code per value, a single
+ * code for all values, or no code if all are text. A binary value whose type has no decoder, or that is outside
+ * JavaScript's range, is shown in hexadecimal.
  */
 export function decodeValues(
   values: readonly (Buffer | null)[],
@@ -56,8 +58,8 @@ function decodeBinary(bytes: Buffer, type: number): string {
 
 function formatShortestFloat(value: number): string {
   for (let digits = 1; digits < 9; digits += 1) {
-    const short = Number(value.toPrecision(digits));
-    if (Math.fround(short) === value) return String(short);
+    const rounded = Number(value.toPrecision(digits));
+    if (Math.fround(rounded) === value) return String(rounded);
   }
   return String(Number(value.toPrecision(9)));
 }
@@ -65,9 +67,9 @@ function formatShortestFloat(value: number): string {
 function decodeTimestamp(bytes: Buffer): string {
   const micros = bytes.readBigInt64BE();
   const fraction = ((micros % 1_000_000n) + 1_000_000n) % 1_000_000n;
-  const second = new Date(epochMs + Number((micros - fraction) / 1000n)).toISOString();
+  const isoText = new Date(epochMs + Number((micros - fraction) / 1000n)).toISOString();
   const decimals = `.${String(fraction).padStart(6, "0")}`.replace(/\.?0*$/, "");
-  return `${second.slice(0, 10)} ${second.slice(11, 19)}${decimals}`;
+  return `${isoText.slice(0, 10)} ${isoText.slice(11, 19)}${decimals}`;
 }
 
 /** Decodes a binary `numeric`. Its digits are in base 10,000, and `weight` is the exponent of the first digit. */
@@ -75,7 +77,7 @@ function decodeNumeric(bytes: Buffer): string {
   const [count, weight] = [bytes.readInt16BE(0), bytes.readInt16BE(2)];
   const [sign, scale] = [bytes.readUInt16BE(4), bytes.readInt16BE(6)];
   if (sign > 0x4000) return { 53248: "Infinity", 61440: "-Infinity" }[sign] ?? "NaN";
-  const digits = (from: number, length: number) =>
+  const readDigits = (from: number, length: number) =>
     Array.from({ length }, (_, offset) => {
       const index = from + offset;
       return String(index >= 0 && index < count ? bytes.readInt16BE(8 + 2 * index) : 0).padStart(
@@ -83,7 +85,7 @@ function decodeNumeric(bytes: Buffer): string {
         "0",
       );
     }).join("");
-  const integerPart = digits(0, Math.max(0, weight + 1)).replace(/^0+/, "") || "0";
-  const fraction = digits(weight + 1, Math.ceil(scale / 4)).slice(0, scale);
+  const integerPart = readDigits(0, Math.max(0, weight + 1)).replace(/^0+/, "") || "0";
+  const fraction = readDigits(weight + 1, Math.ceil(scale / 4)).slice(0, scale);
   return `${sign === 0 ? "" : "-"}${integerPart}${scale > 0 ? `.${fraction}` : ""}`;
 }

@@ -9,16 +9,19 @@ import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
  * - `never`: it is empty, or only shows or changes the state of its session;
  * - `unlock`: it releases all advisory locks, which matters if the session holds one;
  * - `catalog`: it reads at most the system catalogs, which matters if it takes its transaction's snapshot;
- * - `setting`: it calls `set_config`, whose effect could not be repeated when its transaction is reopened;
- * - `release`: it releases a savepoint, which matters if its transaction has taken a step;
- * - `always`.
+ * - `setting`: it calls `set_config`, whose effect could not be repeated when the scheduler reopens its transaction;
+ * - `release`: it releases a savepoint, which matters if its transaction has run a scheduled step;
+ * - `always`: any other statement.
  */
 type Visibility = "never" | "unlock" | "catalog" | "setting" | "release" | "always";
 
 /** Returns the visibility of each statement in a text. */
 export type VisibilityClassifier = (text: string) => readonly Visibility[];
 
-/** Words with which a query can write, lock, or see other sessions or the rows of an unnamed table. */
+/**
+ * Matches the keywords and names that let a query write, lock, inspect other sessions, or read a table without naming
+ * it.
+ */
 const sideEffectPattern =
   /^(?:insert|update|delete|merge|into|share|pg_locks|pg_stat\w*|pg_sequences|pg_prepared_xacts|pg_largeobject\w*|\w+_to_xml\w*)$/;
 
@@ -55,7 +58,8 @@ export function createClassifier(
   const cache = new Map<string, readonly Visibility[]>();
   return (text) => {
     const visibilities =
-      cache.get(text) ?? splitStatements(text).map((each) => getVisibility(each, classifyQuery));
+      cache.get(text) ??
+      splitStatements(text).map((statement) => getVisibility(statement, classifyQuery));
     if (cache.size >= cacheSizeMax) cache.clear();
     cache.set(text, visibilities);
     return visibilities;
@@ -79,7 +83,7 @@ function getVisibility(text: string, classifyQuery: (text: string) => Visibility
   if (kind === "query") return classifyQuery(text);
   if (kind === "release") return "release";
   const isSessionOnly = sessionOnlyPattern.test(normalizedSql) && !normalizedSql.includes(";");
-  return kind === "quiet" || normalizedSql === "" || isSessionOnly ? "never" : "always";
+  return kind === "session-only" || normalizedSql === "" || isSessionOnly ? "never" : "always";
 }
 
 /** Returns the words and quoted names of a text in lower case, without those in strings and comments. */

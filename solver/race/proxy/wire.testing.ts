@@ -14,7 +14,7 @@ export type WireClient = {
   readonly close: () => void;
 };
 
-/** Connects to a connection string of the proxy, or directly to a socket. */
+/** Connects to the proxy at a URL, or directly to the server's socket. */
 export async function connectWire(
   target: URL | { path: string; database: string },
 ): Promise<WireClient> {

@@ -7,7 +7,7 @@ const list = columns.map((name) => `"t"."${name}"`).join(",\n  ");
 
 test.for([
   [
-    "a long select list is left out",
+    "a long select list is replaced with an ellipsis",
     `begin; SELECT ${list} FROM t WHERE id = 1`,
     "begin; SELECT … FROM t WHERE id = 1",
   ],
@@ -17,11 +17,11 @@ test.for([
     `select f(1), ${columns.join(", ")} from t`,
     `select f(1), ${columns.join(", ")} from t`,
   ],
-])("in a trace, %s", ([, text = "", expected]) => {
+])("when a statement is formatted for the text report, %s", ([, text = "", expected]) => {
   expect(formatStatement(text)).toBe(expected);
 });
 
-test("a long statement keeps its conditions, and a long value stays on one line", () => {
+test("truncating a long statement keeps its WHERE clause, and a long multi-line value is cut to one line", () => {
   const formatted = formatStatement(`update t set ${"a = 1, ".repeat(200)}b = 2 where id = 7`);
   expect([formatted.length, formatted.endsWith("b = 2 where id = 7")]).toEqual([600, true]);
   expect(formatValue(`---\n  key: ${"x".repeat(200)}`)).toBe(`--- key: ${"x".repeat(70)}…`);

@@ -1,6 +1,7 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 
-// An ORM names every column of wide tables. The text report shortens that; the result and the page keep everything.
+// An ORM lists every column of a wide table in its queries. These functions shorten such statements and values for the
+// text report. The JSON result and the HTML report keep the full text.
 
 const listCharactersMax = 100;
 const statementCharactersMax = 600;
@@ -12,13 +13,13 @@ export const columnsMax = 8;
 /** Returns a statement on one line, without a long select list. */
 export function formatStatement(text: string): string {
   const line = text.replace(/\s+/g, " ");
-  const [match = "", start, list = ""] =
+  const [match = "", start, selectList = ""] =
     /^(.*?\bselect (?:distinct )?)([^()']*?) from /i.exec(line) ?? [];
-  const short =
-    list.length > listCharactersMax
+  const shortened =
+    selectList.length > listCharactersMax
       ? `${start}… ${line.slice(match.length - "from ".length)}`
       : line;
-  return truncate(short, statementCharactersMax, statementCharactersMax / 3);
+  return truncate(shortened, statementCharactersMax, statementCharactersMax / 3);
 }
 
 /** Returns a value on one line. */
@@ -33,13 +34,16 @@ export function truncateValue(text: string): string {
   return truncate(text, valueCharactersMax, 0);
 }
 
-/** Keeps the start of a long text, and the last `tail` characters, where a statement has its conditions. */
-function truncate(text: string, max: number, tail: number): string {
+/**
+ * Shortens a long text to `max` characters. It keeps the start and the last `tailLength` characters, because a
+ * statement's conditions are at its end.
+ */
+function truncate(text: string, max: number, tailLength: number): string {
   if (text.length <= max) return text;
   const characters = [...text];
   return [
-    ...characters.slice(0, max - tail - 1),
+    ...characters.slice(0, max - tailLength - 1),
     "…",
-    ...characters.slice(characters.length - tail),
+    ...characters.slice(characters.length - tailLength),
   ].join("");
 }

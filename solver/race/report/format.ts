@@ -16,26 +16,33 @@ const sqlStateNames: Readonly<Record<string, string>> = {
 /** Renders a SQLSTATE with its meaning: `failed: 40P01, deadlock`. */
 export function formatSqlState(code: string, constraint?: string): string {
   const meaning = sqlStateNames[code];
-  const where = constraint === undefined ? "" : ` (${constraint})`;
-  return `failed: ${code}${meaning === undefined ? "" : `, ${meaning}`}${where}`;
+  const constraintSuffix = constraint === undefined ? "" : ` (${constraint})`;
+  return `failed: ${code}${meaning === undefined ? "" : `, ${meaning}`}${constraintSuffix}`;
 }
 
-/** Renders the interleavings that end in an error: `10 deadlock`, `2 end in 23505 (unique violation)`. */
-export function formatErrorCount({ code, orders }: ErrorCount): string {
-  const verb = (stem: string) => `${orders} ${stem}${orders === "1" ? "s" : ""}`;
-  if (code === "40P01") return verb("deadlock");
-  if (code === "40001") return `${verb("need")} a retry (serialization failure)`;
+/**
+ * Formats the number of interleavings that end in an error, as in `10 deadlock` or `2 end in 23505 (unique
+ * violation)`.
+ */
+export function formatErrorCount({ code, orders: interleavingCount }: ErrorCount): string {
+  const formatCountWithVerb = (stem: string) =>
+    `${interleavingCount} ${stem}${interleavingCount === "1" ? "s" : ""}`;
+  if (code === "40P01") return formatCountWithVerb("deadlock");
+  if (code === "40001") return `${formatCountWithVerb("need")} a retry (serialization failure)`;
   const meaning = sqlStateNames[code];
-  return `${verb("end")} in ${code}${meaning === undefined ? "" : ` (${meaning})`}`;
+  return `${formatCountWithVerb("end")} in ${code}${meaning === undefined ? "" : ` (${meaning})`}`;
 }
 
 const rowsMax = 5;
 
-/** Renders a response briefly: rows as `stock 1`, or the server's command tag. */
-export function formatAnswer(answer: RaceResponse): string {
-  if ("refused" in answer) return formatSqlState(answer.refused, answer.constraint);
-  const { done, columns, rows } = answer;
-  if (columns === undefined || rows === undefined) return done;
+/**
+ * Formats a server response briefly: its rows, as in `stock 1`, its command tag, or its error (`refused` holds the
+ * SQLSTATE).
+ */
+export function formatResponse(response: RaceResponse): string {
+  if ("refused" in response) return formatSqlState(response.refused, response.constraint);
+  const { done: commandTag, columns, rows } = response;
+  if (columns === undefined || rows === undefined) return commandTag;
   if (rows.length === 0) return "no rows";
   const formattedRows = rows.slice(0, rowsMax).map((row) => formatRow(columns, row));
   const hiddenCount = rows.length - rowsMax;

@@ -1,28 +1,32 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
-import type { ResolvedStep } from "@receipts/formats/solver/race-walk.ts";
+import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { isExplicitStep } from "../step-text.ts";
 import { formatStatement, truncateValue } from "./abridge.ts";
-import type { TraceEntry } from "./fold.ts";
-import { formatAnswer } from "./format.ts";
+import type { TraceEntry } from "./collapse-steps.ts";
+import { formatResponse } from "./format.ts";
 
-/** The narrowest lane, in characters, in which SQL is readable. */
+/** The minimum width, in characters, at which SQL is still readable in a lane (the column of one transaction). */
 const laneWidthMin = 32;
-const gap = 2;
+const columnGap = 2;
 
-/** Draws steps from top to bottom: in a lane for each transaction if `width` allows, otherwise as a list. */
+/**
+ * Renders the steps of an interleaving from top to bottom, with one lane per transaction if `width` allows, and
+ * otherwise as a list.
+ */
 export function renderLanes(
   entries: readonly TraceEntry[],
   names: readonly string[],
   width: number,
 ): string {
-  const margin = String(Math.max(0, ...entries.map(({ number }) => number))).length + gap;
-  const laneWidth = Math.floor((width - margin) / names.length) - gap;
+  const numberColumnWidth =
+    String(Math.max(0, ...entries.map(({ number }) => number))).length + columnGap;
+  const laneWidth = Math.floor((width - numberColumnWidth) / names.length) - columnGap;
   if (laneWidth < laneWidthMin) return renderList(entries, names, width);
-  const head = renderRow("", margin, names, laneWidth);
+  const headerRow = renderRow("", numberColumnWidth, names, laneWidth);
   const underline = renderRow(
     "",
-    margin,
+    numberColumnWidth,
     names.map((name) => "─".repeat(name.length)),
     laneWidth,
   );
@@ -33,24 +37,24 @@ export function renderLanes(
     const height = Math.max(...cells.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) =>
       renderRow(
-        line === 0 && "turn" in entry ? String(entry.number) : "",
-        margin,
+        line === 0 && "step" in entry ? String(entry.number) : "",
+        numberColumnWidth,
         cells.map((cell) => cell[line] ?? ""),
         laneWidth,
       ),
     );
   });
-  return `${[head, underline, ...lines].join("\n")}\n`;
+  return `${[headerRow, underline, ...lines].join("\n")}\n`;
 }
 
 function renderRow(
   number: string,
-  margin: number,
+  numberColumnWidth: number,
   cells: readonly string[],
   laneWidth: number,
 ): string {
-  const padded = cells.map((cell) => cell.padEnd(laneWidth + gap)).join("");
-  return `${number.padEnd(margin)}${padded}`.trimEnd();
+  const padded = cells.map((cell) => cell.padEnd(laneWidth + columnGap)).join("");
+  return `${number.padEnd(numberColumnWidth)}${padded}`.trimEnd();
 }
 
 function renderList(
@@ -58,37 +62,40 @@ function renderList(
   names: readonly string[],
   width: number,
 ): string {
-  const labelWidth = Math.max(...names.map(({ length }) => length)) + gap;
+  const labelWidth = Math.max(...names.map(({ length }) => length)) + columnGap;
   const lines = entries.flatMap((entry) =>
-    [...new Set([...("turn" in entry ? [entry.turn.who] : []), ...names.keys()])].flatMap(
-      (participantIndex) => {
-        const textLines = wrapLines(
-          renderCell(entry, participantIndex),
-          Math.max(width - labelWidth, laneWidthMin),
-        );
-        return textLines.map(
-          (line, n) =>
-            `${(n === 0 ? (names[participantIndex] ?? "") : "").padEnd(labelWidth)}${line}`,
-        );
-      },
-    ),
+    [
+      ...new Set([...("step" in entry ? [entry.step.participantIndex] : []), ...names.keys()]),
+    ].flatMap((participantIndex) => {
+      const textLines = wrapLines(
+        renderCell(entry, participantIndex),
+        Math.max(width - labelWidth, laneWidthMin),
+      );
+      return textLines.map(
+        (line, lineIndex) =>
+          `${(lineIndex === 0 ? (names[participantIndex] ?? "") : "").padEnd(labelWidth)}${line}`,
+      );
+    }),
   );
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the lines of one transaction in a step: its statement and its responses. */
+/** Returns the lines that a step adds to one transaction's lane: the statement and the responses. */
 function renderStepLines(
-  { who: participantIndex, statement, answers, waits }: ResolvedStep,
+  { participantIndex, statement, responses, isWaiting }: ResolvedStep,
   laneIndex: number,
 ): readonly string[] {
-  const answerLines = answers
+  const responseLines = responses
     // Omit a response that only repeats the statement, such as COMMIT.
-    .filter((one) => one.who === laneIndex && !isEcho(statement.text, one.answer))
+    .filter(
+      (entry) =>
+        entry.participantIndex === laneIndex && !repeatsStatement(statement.text, entry.response),
+    )
     .map(
-      ({ answer }) =>
-        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formatAnswer(answer)}`,
+      ({ response }) =>
+        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formatResponse(response)}`,
     );
-  if (participantIndex !== laneIndex) return answerLines;
+  if (participantIndex !== laneIndex) return responseLines;
   const { begin, text, parameters = [] } = statement;
   if (isExplicitStep(text)) return [text.replace("-- ", "")];
   const values = parameters
@@ -98,8 +105,8 @@ function renderStepLines(
   return [
     statementText,
     ...(values === "" ? [] : [`  ${values}`]),
-    ...answerLines,
-    ...(waits ? ["→ waits"] : []),
+    ...responseLines,
+    ...(isWaiting ? ["→ waits"] : []),
   ];
 }
 
@@ -109,17 +116,17 @@ function formatParameter(value: RaceValue): string {
     : truncateValue(JSON.stringify(value));
 }
 
-/** Returns the lines of one transaction in a step or a fold. */
+/** Returns the lines that a trace entry, either one step or a group of collapsed steps, adds to one transaction's lane. */
 function renderCell(entry: TraceEntry, laneIndex: number): readonly string[] {
-  if ("turn" in entry) return renderStepLines(entry.turn, laneIndex);
-  const count = entry.folded.filter(
-    ({ who: participantIndex }) => participantIndex === laneIndex,
+  if ("step" in entry) return renderStepLines(entry.step, laneIndex);
+  const count = entry.collapsedSteps.filter(
+    ({ participantIndex }) => participantIndex === laneIndex,
   ).length;
   return count === 0 ? [] : [`… ${formatCount(count, "other statement")}`];
 }
 
-function isEcho(text: string, answer: RaceResponse): boolean {
-  return "done" in answer && answer.done.toLowerCase() === text.toLowerCase();
+function repeatsStatement(text: string, response: RaceResponse): boolean {
+  return "done" in response && response.done.toLowerCase() === text.toLowerCase();
 }
 
 /** Wraps lines at spaces, and indents the continuations. */
@@ -128,8 +135,8 @@ function wrapLines(lines: readonly string[], width: number): readonly string[] {
     const parts: string[] = [];
     let rest = line;
     while (rest.length > width) {
-      const space = rest.lastIndexOf(" ", width);
-      const index = space > 2 ? space : width;
+      const lastSpaceIndex = rest.lastIndexOf(" ", width);
+      const index = lastSpaceIndex > 2 ? lastSpaceIndex : width;
       parts.push(rest.slice(0, index));
       rest = `  ${rest.slice(index).trimStart()}`;
     }

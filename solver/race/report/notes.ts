@@ -1,17 +1,20 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { isListen } from "../file/statements.ts";
 import { serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
 
-/** Returns what a reader needs to know to interpret the counts of a result. */
+/** Returns the notes that are printed with a race result to help the reader interpret its counts. */
 export function getRaceNotes({ transactions, rules, levels, statements }: Race): readonly string[] {
   const outcomes = levels.flatMap((level) => level.outcomes);
-  const isDecided = levels.every(({ orders }) => orders !== null);
+  const isDecided = levels.every(({ orders: interleavingCount }) => interleavingCount !== null);
   const notes = transactions
     .filter(
       (_, participantIndex) =>
-        isDecided && outcomes.every(({ ends }) => isSqlState(ends[participantIndex] ?? "")),
+        isDecided &&
+        outcomes.every(({ ends: finalStatuses }) =>
+          isSqlState(finalStatuses[participantIndex] ?? ""),
+        ),
     )
     .map((name) => `${name} fails in every interleaving.`);
   if (statements.some(({ text }) => isListen(text))) {
@@ -19,18 +22,18 @@ export function getRaceNotes({ transactions, rules, levels, statements }: Race):
   }
   const levelNotes = levels.flatMap((level) => level.notes ?? []);
   const isApplication = outcomes.some(({ statuses }) => statuses !== undefined);
-  const { clearest: simplestSchedule = [] } = outcomes.find(isBroken) ?? {};
+  const { clearest: simplestInterleaving = [] } = outcomes.find(isBroken) ?? {};
   if (
     isApplication &&
-    simplestSchedule.filter(
-      (participantIndex, index) => participantIndex !== simplestSchedule[index - 1],
+    simplestInterleaving.filter(
+      (participantIndex, index) => participantIndex !== simplestInterleaving[index - 1],
     ).length === transactions.length
   ) {
     notes.push(
       "The interleaving shown is serial, so this failure needs no concurrency. Check the setup and the rule.",
     );
   }
-  // The query results of an application are not compared.
+  // This note does not apply to an application, whose query results are not compared with serial orders.
   if (
     !isApplication &&
     outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.name === serialRule))

@@ -1,10 +1,13 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
-import type { CommittedTable } from "@receipts/formats/solver/race-walk.ts";
+import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
 import { subtractRows } from "../explore/row-diff.ts";
 import { columnsMax } from "./abridge.ts";
 import { formatRow } from "./format.ts";
 
-/** Above these numbers of tables and rows, or with too many columns, only the changed ones are shown. */
+/**
+ * If there are more than `tablesMax` tables, only the changed tables are shown. If a table has more than `rowsMax`
+ * rows or too many columns, only its changed rows are shown.
+ */
 const tablesMax = 8;
 const rowsMax = 12;
 
@@ -14,34 +17,40 @@ export function renderFinalState(
   final: readonly CommittedTable[],
 ): string {
   const lines = final.flatMap(({ name, columns, rows }, index) => {
-    const before = initial[index]?.rows ?? [];
-    const added = subtractRows(rows, before);
-    const isChanged = added.length > 0 || rows.length !== before.length;
+    const initialRows = initial[index]?.rows ?? [];
+    const added = subtractRows(rows, initialRows);
+    const isChanged = added.length > 0 || rows.length !== initialRows.length;
     if (final.length > tablesMax && !isChanged) return [];
     const isLarge = rows.length > rowsMax || columns.length > columnsMax;
     const visibleRows = isLarge ? added.slice(0, rowsMax) : rows;
     const hiddenCount = rows.length - visibleRows.length;
-    const rest =
+    const hiddenRowsNote =
       hiddenCount === 0 ? [] : [`${hiddenCount} ${visibleRows.length > 0 ? "more " : ""}rows`];
     const cells = [
-      ...visibleRows.map((row) => formatRow(columns, row, findChangedColumns(row, before))),
-      ...rest,
+      ...visibleRows.map((row) => formatRow(columns, row, findChangedColumns(row, initialRows))),
+      ...hiddenRowsNote,
     ];
     return [`  ${name}: ${cells.join("; ") || "empty"}\n`];
   });
-  const unchanged = final.length - lines.length;
-  const rest =
-    unchanged === 0 ? "" : `  (${unchanged} unchanged table${unchanged > 1 ? "s" : ""})\n`;
-  return `${lines.join("")}${rest}`;
+  const unchangedCount = final.length - lines.length;
+  const unchangedTablesNote =
+    unchangedCount === 0
+      ? ""
+      : `  (${unchangedCount} unchanged table${unchangedCount > 1 ? "s" : ""})\n`;
+  return `${lines.join("")}${unchangedTablesNote}`;
 }
 
-/** Returns the first column, which is usually the key, and those that differ from the earlier row with that key. */
+/**
+ * Returns the indexes of the columns to show for a row: the first column, which is usually the key, and the columns
+ * that differ from the initial row with the same key.
+ */
 function findChangedColumns(
   row: readonly RaceValue[],
-  before: CommittedTable["rows"],
+  initialRows: CommittedTable["rows"],
 ): readonly number[] {
-  const earlier = typeof row[0] === "string" ? before.find(([key]) => key === row[0]) : undefined;
+  const initialRow =
+    typeof row[0] === "string" ? initialRows.find(([key]) => key === row[0]) : undefined;
   return [...row.keys()].filter(
-    (index) => index === 0 || JSON.stringify(row[index]) !== JSON.stringify(earlier?.[index]),
+    (index) => index === 0 || JSON.stringify(row[index]) !== JSON.stringify(initialRow?.[index]),
   );
 }

@@ -4,67 +4,76 @@ import {
   getPasses,
   isBroken,
   walkInterleaving,
-} from "@receipts/formats/solver/race-walk.ts";
+} from "@receipts/formats/solver/race-graph.ts";
 import { countErrors, hasError } from "../result/errors.ts";
 import { errorRule, serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
-import { foldSteps } from "./fold.ts";
+import { collapseSteps } from "./collapse-steps.ts";
 import { formatErrorCount, formatSqlState } from "./format.ts";
 import { renderLanes } from "./lanes.ts";
 import { getRaceNotes } from "./notes.ts";
-import { formatUndecided, isBrokenUncounted, overlapLabel } from "./search-text.ts";
 import { renderFinalState } from "./state.ts";
+import { formatUndecided, hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
 
-/** How the default rule is shown. */
+/** The display name of the default rule, serializability. */
 export const serialLabel = "the outcome matches a serial order";
 
 /** Renders a result: the counts of each level, and the simplest interleaving that breaks a rule. */
 export function renderRaceText(race: Race, width: number, isStrict = false): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
-  const levels = race.levels
+  const levelsText = race.levels
     .flatMap((level) => getPasses(level).map((pass) => renderLevel(race, pass, isStrict)))
     .join("");
-  const failing = (isFailure: (outcome: RaceOutcome) => boolean) =>
+  const findFailingOutcomes = (isFailure: (outcome: RaceOutcome) => boolean) =>
     race.levels
       .flatMap(getPasses)
       .flatMap((level) => level.outcomes.filter(isFailure).map((outcome) => ({ level, outcome })));
-  const [firstFailure] = [...failing(isBroken), ...(isStrict ? failing(hasError) : [])];
+  const [firstFailure] = [
+    ...findFailingOutcomes(isBroken),
+    ...(isStrict ? findFailingOutcomes(hasError) : []),
+  ];
   const trace =
     firstFailure === undefined
       ? ""
       : `\n${renderInterleaving(race, firstFailure.level, firstFailure.outcome, width)}`;
-  return `${title}\n\n${levels}${trace}${renderNotes(getRaceNotes(race))}`;
+  return `${title}\n\n${levelsText}${trace}${renderNotes(getRaceNotes(race))}`;
 }
 
-/** Renders the message of a failing test, which lists only the outcomes that fail it. */
+/** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
 export function renderFailureText(race: Race, width: number, isStrict = false): string {
-  const fails = (one: RaceOutcome) => isBroken(one) || (isStrict && hasError(one));
+  const isFailingOutcome = (outcome: RaceOutcome) =>
+    isBroken(outcome) || (isStrict && hasError(outcome));
   const passes = race.levels.flatMap(getPasses);
-  const level = passes.find(({ outcomes }) => outcomes.some(fails)) ?? passes.at(-1);
+  const level = passes.find(({ outcomes }) => outcomes.some(isFailingOutcome)) ?? passes.at(-1);
   if (level === undefined) throw new Error("no level was raced");
-  const { orders, outcomes } = level;
-  const failing = outcomes.filter(fails);
-  const count = failing.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
+  const { orders: interleavingCount, outcomes } = level;
+  const failingOutcomes = outcomes.filter(isFailingOutcome);
+  const count = failingOutcomes.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   const participantNames = race.transactions.join(" and ");
-  const pass = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
-  const verdict = isBrokenUncounted(race, level) ? `fails at ${level.level}` : "is not decided";
-  const head =
-    orders === null
-      ? `The race between ${participantNames} ${verdict}${pass}: ${formatUndecided(level)}`
-      : `${count} of ${orders} interleavings of ${participantNames} fail at ${level.level}${pass}`;
-  const ends = failing.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
-  const [firstFailure] = failing;
+  const overlapSuffix = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
+  const verdict = hasViolationDespiteEarlyStop(race, level)
+    ? `fails at ${level.level}`
+    : "is not decided";
+  const heading =
+    interleavingCount === null
+      ? `The race between ${participantNames} ${verdict}${overlapSuffix}: ${formatUndecided(level)}`
+      : `${count} of ${interleavingCount} interleavings of ${participantNames} fail at ${level.level}${overlapSuffix}`;
+  const outcomeLines = failingOutcomes.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
+  const [firstFailure] = failingOutcomes;
   const trace =
     firstFailure === undefined ? "" : `\n${renderInterleaving(race, level, firstFailure, width)}`;
-  return `${head}\n${ends.join("")}${trace}`;
+  return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
-/** Renders the verdict on a level at which no interleaving is broken. */
-export function formatPassVerdict({ rules }: Race, level: RaceLevel): string {
+/** Formats the verdict for an isolation level at which no interleaving breaks a rule. */
+export function formatPassingVerdict({ rules }: Race, level: RaceLevel): string {
   const errors = countErrors(level).map(formatErrorCount);
-  const all = `in all ${level.orders} interleavings`;
-  if (errors.length === 0) return `good ${all}`;
-  return [`${rules.length > 1 ? "the rules hold" : "the rule holds"} ${all}`, ...errors].join("; ");
+  const scopeClause = `in all ${level.orders} interleavings`;
+  if (errors.length === 0) return `good ${scopeClause}`;
+  return [
+    `${rules.length > 1 ? "the rules hold" : "the rule holds"} ${scopeClause}`,
+    ...errors,
+  ].join("; ");
 }
 
 export function renderNotes(notes: readonly string[]): string {
@@ -72,30 +81,32 @@ export function renderNotes(notes: readonly string[]): string {
 }
 
 function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
-  const { level, orders, broken, outcomes } = pass;
-  const head = race.levels.includes(pass)
+  const { level, orders: interleavingCount, broken, outcomes } = pass;
+  const heading = race.levels.includes(pass)
     ? level.padEnd("repeatable read".length + 2)
     : `  ${overlapLabel}: `;
-  const ends = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
-  if (orders === null) {
-    const verdict = isBrokenUncounted(race, pass) ? "BROKEN, not counted" : "NOT DECIDED";
-    return `${head}${verdict}: ${formatUndecided(pass)}\n${ends}`;
+  const outcomeLines = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
+  if (interleavingCount === null) {
+    const verdict = hasViolationDespiteEarlyStop(race, pass)
+      ? "BROKEN, not counted"
+      : "NOT DECIDED";
+    return `${heading}${verdict}: ${formatUndecided(pass)}\n${outcomeLines}`;
   }
   const verdict =
     broken === "0"
-      ? `${isStrict && outcomes.some(hasError) ? "FAILED (--strict): " : ""}${formatPassVerdict(race, pass)}`
-      : `BROKEN in ${broken} of ${orders} interleavings`;
-  return `${head}${verdict}\n${ends}`;
+      ? `${isStrict && outcomes.some(hasError) ? "FAILED (--strict): " : ""}${formatPassingVerdict(race, pass)}`
+      : `BROKEN in ${broken} of ${interleavingCount} interleavings`;
+  return `${heading}${verdict}\n${outcomeLines}`;
 }
 
 /** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
 function formatOutcome(
   { transactions, rules }: Race,
-  { orders, broken, ends, statuses }: RaceOutcome,
+  { orders: interleavingCount, broken, ends, statuses }: RaceOutcome,
 ): string {
   const namedRules = broken.filter((rule) => rules[rule]?.name !== errorRule);
   const rulesBroken = namedRules.map((rule) => `${formatRuleLabel(rules[rule])} is broken`);
-  const others = ends.flatMap((end, participantIndex) => {
+  const participantFailures = ends.flatMap((end, participantIndex) => {
     if (end === "ok") return [];
     const name = transactions[participantIndex];
     if (end === "waits") return [`${name} is blocked forever`];
@@ -103,14 +114,15 @@ function formatOutcome(
     if (statuses === undefined) return [`${name} threw: ${end}`];
     return [`${name} failed${broken.length === 0 ? ", as in a serial order" : ""}`];
   });
-  const unexpected = namedRules.length < broken.length ? ["no serial order has this error"] : [];
-  const summary = [...rulesBroken, ...others, ...unexpected].join("; ");
+  const unexpectedErrorNote =
+    namedRules.length < broken.length ? ["no serial order has this error"] : [];
+  const summary = [...rulesBroken, ...participantFailures, ...unexpectedErrorNote].join("; ");
   const statusList = statuses
     ?.map((status, participantIndex) => `${transactions[participantIndex]}: ${status}`)
     .join(", ");
   if (statusList !== undefined)
-    return `${orders ?? "found"}: ${summary || "every rule holds"} (${statusList})`;
-  return `${orders ?? "found"}: ${summary === "" ? "all commit, every rule holds" : summary}`;
+    return `${interleavingCount ?? "found"}: ${summary || "every rule holds"} (${statusList})`;
+  return `${interleavingCount ?? "found"}: ${summary === "" ? "all commit, every rule holds" : summary}`;
 }
 
 /** Renders an outcome's simplest interleaving with every response, and the tables at its end. */
@@ -121,7 +133,7 @@ function renderInterleaving(
   width: number,
 ): string {
   const steps = walkInterleaving(race, start, outcome.clearest);
-  const lanes = renderLanes(foldSteps(race, steps), race.transactions, width);
+  const lanes = renderLanes(collapseSteps(race, steps), race.transactions, width);
   return `The simplest interleaving that ${describeFailure(race, outcome)} at ${level}:\n\n${lanes}
 Final state:\n${renderFinalState(getCommittedTables(race, race.initial), steps.at(-1)?.committed ?? [])}`;
 }
@@ -132,7 +144,10 @@ function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome): string
   return ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error";
 }
 
-/** Quotes a rule's name. The default rule's stored name is compared by `--expect`, so only its label differs. */
+/**
+ * Returns a rule's name in quotes. The default rule is shown under a clearer label, because its stored name is
+ * compared by `--expect` and cannot change.
+ */
 function formatRuleLabel(rule: Race["rules"][number] | undefined): string {
   return `"${rule?.name === serialRule ? serialLabel : rule?.name}"`;
 }

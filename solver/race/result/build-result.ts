@@ -9,8 +9,8 @@ import { buildRaceDocument } from "./document.ts";
 /** Returns the result document for the explored levels. */
 export function buildRaceResult(
   { schema, initial }: Pick<RaceDatabaseState, "schema" | "initial">,
-  head: Pick<Race, "source" | "title" | "transactions" | "rules">,
-  explored: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
+  header: Pick<Race, "source" | "title" | "transactions" | "rules">,
+  exploredLevels: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
   varying: VaryingValues,
 ): Race {
   const masking = { tables: schema.tables, varying };
@@ -19,8 +19,8 @@ export function buildRaceResult(
   const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
     return { root: buildRaceTree(graph, initialState, masking), undecided, preemptions };
   };
-  const levelResults = explored.map(({ level, overlap, notes, ...pass }) => {
+  const levelResults = exploredLevels.map(({ level, overlap, notes, ...pass }) => {
     return { level, ...buildPass(pass), overlap: overlap && buildPass(overlap), notes };
   });
-  return buildRaceDocument({ ...head, tables }, initialState, levelResults);
+  return buildRaceDocument({ ...header, tables }, initialState, levelResults);
 }

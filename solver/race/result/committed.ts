@@ -22,7 +22,7 @@ export type MaskingContext = {
   readonly varying: VaryingValues;
 };
 
-const varies: RaceValue = { varies: true };
+const varyingPlaceholder: RaceValue = { varies: true };
 
 /** Returns the tables with their rows sorted and varying values masked. */
 export function toCommittedState(
@@ -44,8 +44,8 @@ function maskRows(
 }
 
 /**
- * Adds the committed tables to every step of a graph. A step was observed in one interleaving only, so its changes to
- * the rows are applied to the state of each interleaving that contains it.
+ * Adds the committed table contents to every step of a graph. Each step was observed in only one interleaving, so its
+ * row changes are applied to the state of every other interleaving that contains it.
  */
 export function buildRaceTree(
   graph: StepGraph,
@@ -58,15 +58,15 @@ export function buildRaceTree(
     if (cached !== undefined) return cached;
     const steps = node.steps.map(({ step, next }) => {
       const committed = applyStep(state, step, masking);
-      const { participantIndex, statement, answers } = step;
+      const { participantIndex, statement, responses } = step;
       const { text } = statement;
       return {
         step: {
           participantIndex,
           statement: toRaceStatement(statement, masking),
-          answers: answers.map(
-            ([responderIndex, answer]) =>
-              [responderIndex, toRaceAnswer(text, answer, masking)] as const,
+          responses: responses.map(
+            ([responderIndex, response]) =>
+              [responderIndex, toRaceResponse(text, response, masking)] as const,
           ),
           committed,
         },
@@ -101,14 +101,14 @@ function applyStep(
 /** Compares rows by the first value that differs. Numbers sort numerically, and before other values. */
 function compareRows(one: readonly RaceValue[], other: readonly RaceValue[]): number {
   for (const [index, value] of one.entries()) {
-    const [first, second] = [sortKey(value), sortKey(other[index] ?? null)];
+    const [first, second] = [toSortKey(value), toSortKey(other[index] ?? null)];
     if (first.number !== second.number) return first.number < second.number ? -1 : 1;
     if (first.text !== second.text) return first.text < second.text ? -1 : 1;
   }
   return 0;
 }
 
-function sortKey(value: RaceValue): { readonly number: number; readonly text: string } {
+function toSortKey(value: RaceValue): { readonly number: number; readonly text: string } {
   const text = typeof value === "string" ? value : JSON.stringify(value);
   const isNumber = typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value);
   return { number: isNumber ? Number(value) : Number.POSITIVE_INFINITY, text };
@@ -119,7 +119,9 @@ function toRaceStatement(
   { varying }: MaskingContext,
 ): RaceStatement {
   const values = parameters.map((value, index) =>
-    varying.places.has(toPositionKey(text, "parameter", index)) ? varies : formatParameter(value),
+    varying.positions.has(toPositionKey(text, "parameter", index))
+      ? varyingPlaceholder
+      : formatParameter(value),
   );
   return {
     ...(begin === undefined ? {} : { begin }),
@@ -129,18 +131,19 @@ function toRaceStatement(
 }
 
 /** Returns a response with varying values masked and no error message, which depends on the server's version. */
-export function toRaceAnswer(
+export function toRaceResponse(
   text: string,
-  answer: QueryResponse,
+  response: QueryResponse,
   { varying }: MaskingContext,
 ): RaceResponse {
-  if ("refused" in answer) {
-    const { refused, constraint } = answer;
+  // In the result format, `refused` is the SQLSTATE of an error and `done` is the command tag of a success.
+  if ("refused" in response) {
+    const { refused, constraint } = response;
     return constraint === undefined ? { refused } : { refused, constraint };
   }
-  const { done, columns, rows } = answer;
+  const { done, columns, rows } = response;
   if (columns === undefined) return { done };
-  const columnKeys = columns.map((_, index) => locateColumn(text, answer, index, varying));
+  const columnKeys = columns.map((_, index) => locateColumn(text, response, index, varying));
   return {
     done,
     columns: columns.map(({ name }) => name),

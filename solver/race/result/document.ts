@@ -6,8 +6,9 @@ import type { CommittedState, LevelResult, PassResult, RaceNode } from "./tree.t
 export type RaceHead = Pick<Race, "source" | "title" | "transactions" | "rules" | "tables">;
 
 /**
- * Builds the result. It numbers everything in a walk of the finished trees, so the document does not depend on how the
- * interleavings were found.
+ * Builds the result document. Indexes are assigned during a walk of the finished trees, so the document does not
+ * depend on the order in which the interleavings were found. In its JSON keys, `orders` counts interleavings, `broken`
+ * counts the failing ones, and `answers` are the server's responses.
  */
 export function buildRaceDocument(
   { source, title, transactions, rules, tables }: RaceHead,
@@ -28,13 +29,13 @@ export function buildRaceDocument(
     const cached = nodeIndexes.get(node);
     if (cached !== undefined) return cached;
     const steps = node.steps.map(({ step, next }): RaceStep => {
-      const stepAnswers = step.answers.map(
-        ([participantIndex, answer]): [number, typeof answer] => [participantIndex, answer],
+      const stepResponses = step.responses.map(
+        ([participantIndex, response]): [number, typeof response] => [participantIndex, response],
       );
       return [
         step.participantIndex,
         statements.intern(step.statement),
-        answers.intern(stepAnswers),
+        answers.intern(stepResponses),
         internState(step.committed),
         internNode(next),
       ];
@@ -102,11 +103,14 @@ function createInternTable<Item>(): {
   };
 }
 
-/** Memoizes a function by the identity of its argument: most steps leave most tables as they are. */
-function memoize<Key>(find: (key: Key) => number): (key: Key) => number {
+/**
+ * Memoizes a function by the identity of its argument. That is effective because most steps leave most tables
+ * unchanged.
+ */
+function memoize<Key>(compute: (key: Key) => number): (key: Key) => number {
   const cached = new Map<Key, number>();
   return (key) => {
-    const index = cached.get(key) ?? find(key);
+    const index = cached.get(key) ?? compute(key);
     cached.set(key, index);
     return index;
   };

@@ -2,7 +2,10 @@ import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts"
 import { isSqlState } from "../sql-state.ts";
 import { isPassingLevel } from "./outcomes.ts";
 
-/** A SQLSTATE, and the number of interleavings in which it ends a transaction, as a decimal string. */
+/**
+ * A SQLSTATE (`code`), and the number of interleavings in which that error ends a transaction (`orders`, a decimal
+ * string).
+ */
 export type ErrorCount = { readonly code: string; readonly orders: string };
 
 /** Returns whether a database error ends one of an interleaving's transactions. */

@@ -1,13 +1,15 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 
 /** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
 
 export type OutcomeSummary = {
+  /** The total number of interleavings. */
   readonly orders: bigint;
+  /** The number of interleavings that violate a rule or block forever. */
   readonly broken: bigint;
-  /** The broken outcomes come first, and then those with the most interleavings. */
+  /** The failing outcomes come first. Within each group, those with the most interleavings come first. */
   readonly outcomes: readonly Outcome[];
 };
 
@@ -24,10 +26,10 @@ export function summarizeOutcomes(
   });
   const total = countInterleavings(race)[start];
   if (total === undefined) throw new Error(`no node ${start}`);
-  return { orders: total.all, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
+  return { orders: total.total, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
 }
 
-/** Returns whether every interleaving of a level was decided and none is broken. */
+/** Returns whether an isolation level was explored completely and no interleaving fails. */
 export function isPassingLevel(level: RaceLevel): boolean {
   return getPasses(level).every(
     ({ undecided, outcomes }) => undecided === null && !outcomes.some(isBroken),
@@ -48,7 +50,10 @@ function toSortKey({ ends, statuses }: RaceEnd): string {
 
 type Counts = ReadonlyMap<string, bigint>;
 
-/** Counts interleavings by the JSON of their end. It relies on each node following its successors in the list. */
+/**
+ * Counts the interleavings for each outcome, keyed by the outcome's JSON. It relies on each node being listed after
+ * its successors.
+ */
 function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
   const countsByNode: Counts[] = [];
   for (const node of nodes.slice(0, start + 1)) {
@@ -66,7 +71,10 @@ function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
   return countsByNode[start] ?? new Map();
 }
 
-/** The rest of an interleaving, with its numbers of switches and waits. */
+/**
+ * The remaining steps of an interleaving, as a linked list, with the numbers of participant switches and lock waits in
+ * them.
+ */
 type Path = {
   readonly switches: number;
   readonly waits: number;
@@ -75,35 +83,38 @@ type Path = {
 };
 
 /**
- * Returns a lookup of the simplest interleaving to an end: the fewest switches between participants, then the fewest
- * waits.
+ * Returns a function that finds the simplest interleaving with a given outcome: the one with the fewest switches
+ * between participants, and then the fewest lock waits.
  */
 function createSimplestLookup(
   race: Pick<Race, "nodes" | "answers">,
   start: number,
 ): (end: string) => number[] {
   const cache = new Map<string, ReadonlyMap<string, Path>>();
-  const getPaths = (nodeIndex: number, last: number | undefined): ReadonlyMap<string, Path> => {
-    const key = `${nodeIndex} ${last}`;
-    const paths = cache.get(key) ?? findSimplestPaths(race, nodeIndex, last, getPaths);
+  const getPaths = (
+    nodeIndex: number,
+    lastParticipant: number | undefined,
+  ): ReadonlyMap<string, Path> => {
+    const key = `${nodeIndex} ${lastParticipant}`;
+    const paths = cache.get(key) ?? findSimplestPaths(race, nodeIndex, lastParticipant, getPaths);
     cache.set(key, paths);
     return paths;
   };
-  const all = getPaths(start, undefined);
+  const pathsByOutcome = getPaths(start, undefined);
   return (end) => {
     const interleaving: number[] = [];
-    for (let path = all.get(end); path?.participantIndex !== undefined; path = path.rest)
+    for (let path = pathsByOutcome.get(end); path?.participantIndex !== undefined; path = path.rest)
       interleaving.push(path.participantIndex);
     return interleaving;
   };
 }
 
-/** Returns the simplest path from a node to each end, given that participant `last` took the step before. */
+/** Returns the simplest path from a node to each outcome, given that `lastParticipant` took the previous step. */
 function findSimplestPaths(
   { nodes, answers }: Pick<Race, "nodes" | "answers">,
   nodeIndex: number,
-  last: number | undefined,
-  getPaths: (nodeIndex: number, last: number) => ReadonlyMap<string, Path>,
+  lastParticipant: number | undefined,
+  getPaths: (nodeIndex: number, lastParticipant: number) => ReadonlyMap<string, Path>,
 ): ReadonlyMap<string, Path> {
   const node = nodes[nodeIndex];
   if (!Array.isArray(node)) {
@@ -112,8 +123,9 @@ function findSimplestPaths(
   }
   const paths = new Map<string, Path>();
   for (const [participantIndex, , answersIndex, , next] of node) {
-    const switchCount = last === undefined || last === participantIndex ? 0 : 1;
-    const wait = answers[answersIndex]?.some(
+    const switchCount =
+      lastParticipant === undefined || lastParticipant === participantIndex ? 0 : 1;
+    const waitCount = answers[answersIndex]?.some(
       ([responderIndex]) => responderIndex === participantIndex,
     )
       ? 0
@@ -121,7 +133,7 @@ function findSimplestPaths(
     for (const [end, rest] of getPaths(next, participantIndex)) {
       const path = {
         switches: rest.switches + switchCount,
-        waits: rest.waits + wait,
+        waits: rest.waits + waitCount,
         participantIndex,
         rest,
       };

@@ -18,10 +18,10 @@ type TreeStep = {
   readonly participantIndex: number;
   readonly statement: RaceStatement;
   /**
-   * The responses with their participant indexes. There are none if the statement waits, and several if it unblocks
-   * others.
+   * The responses that arrived in this step, each with the index of its participant. A statement that waits for a lock
+   * has none, and one that unblocks other statements leads to several.
    */
-  readonly answers: readonly (readonly [number, RaceResponse])[];
+  readonly responses: readonly (readonly [number, RaceResponse])[];
   readonly committed: CommittedState;
 };
 
@@ -31,7 +31,7 @@ export type RaceNode = {
   readonly end: RaceEnd | undefined;
 };
 
-/** What one exploration found. */
+/** The result of one exploration pass. */
 export type PassResult = {
   readonly root: RaceNode;
   /** Why the tree is incomplete; `undefined` when it is complete. */
@@ -39,9 +39,10 @@ export type PassResult = {
   readonly preemptions?: number | undefined;
 };
 
-/** What was found at one isolation level. */
+/** The result of exploring one isolation level. */
 export type LevelResult = PassResult & {
   readonly level: RaceLevel["level"];
+  /** The result of the second pass, in which autocommit writes may overlap. */
   readonly overlap?: PassResult | undefined;
   readonly notes?: readonly string[] | undefined;
 };

@@ -9,11 +9,14 @@ import {
   type RaceSession,
   sendCommand,
 } from "./session.ts";
-import { publishCountsSql } from "./write-counts.ts";
+import { flushStatisticsSql } from "./write-counts.ts";
 
 /** All connections to a race's database. */
 export type RaceConnections = {
-  /** The connection that resets and inspects the database. This object stays valid when its connection is replaced. */
+  /**
+   * The connection that resets and inspects the database. This object stays valid when the underlying connection is
+   * replaced.
+   */
   readonly observer: ObserverClient;
   /** For each participant: the sessions that are open. */
   readonly sessions: readonly (readonly ManagedSession[])[];
@@ -31,33 +34,34 @@ export type RaceConnections = {
 const getResetSql = (level: RaceLevel["level"]) =>
   `close all; set session authorization default; reset role; reset all; deallocate all; unlisten *;
   discard sequences; discard temp; select pg_advisory_unlock_all();
-  set default_transaction_isolation = '${level}'; ${publishCountsSql}`;
+  set default_transaction_isolation = '${level}'; ${flushStatisticsSql}`;
 
-/** Creates the connections. The client `first` becomes the observer's connection. */
+/** Creates the connections. `observerClient` becomes the observer's first connection. */
 export function createConnections(
   address: DatabaseAddress,
-  first: pg.Client,
+  observerClient: pg.Client,
   participantCount: number,
 ): RaceConnections {
-  let client = first;
+  let client = observerClient;
   let level: RaceLevel["level"] = "read committed";
   const sessions: ManagedSession[][] = Array.from({ length: participantCount }, () => []);
   const dirtySessions = new Set<RaceSession>();
   const closeDirty = async () => {
-    const closing = sessions.flat().filter((it) => dirtySessions.has(it));
+    const closing = sessions.flat().filter((session) => dirtySessions.has(session));
     for (const participantSessions of sessions)
       participantSessions.splice(
         0,
         participantSessions.length,
-        ...participantSessions.filter((it) => !dirtySessions.has(it)),
+        ...participantSessions.filter((session) => !dirtySessions.has(session)),
       );
     await Promise.all(closing.map((session) => session.close()));
     dirtySessions.clear();
   };
   const clear = async (session: ManagedSession) => {
     session.forgetPrepared();
-    const [answer] = await session.send({ text: getResetSql(level) });
-    if ("refused" in answer) dirtySessions.add(session);
+    const [response] = await session.send({ text: getResetSql(level) });
+    // An error response has the key `refused`, which holds its SQLSTATE.
+    if ("refused" in response) dirtySessions.add(session);
   };
   return {
     observer: {
@@ -71,10 +75,10 @@ export function createConnections(
       await sendCommand(session, getResetSql(level));
       return session;
     },
-    clear: async (next = level) => {
-      level = next;
+    clear: async (nextLevel = level) => {
+      level = nextLevel;
       // A rule may have written through the observer.
-      await Promise.all([client.query(publishCountsSql), ...sessions.flat().map(clear)]);
+      await Promise.all([client.query(flushStatisticsSql), ...sessions.flat().map(clear)]);
       await closeDirty();
     },
     close: async () => {

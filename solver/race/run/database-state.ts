@@ -3,15 +3,15 @@ import type pg from "pg";
 import { createConnections, type RaceConnections } from "./connections.ts";
 import { findHazards } from "./hazards.ts";
 import type { ServerLock } from "./locks.ts";
-import { assertNoNewRows, readRemainingRows, readRows, type TableSnapshot } from "./read-tables.ts";
+import { assertNoNewRows, readRows, readRowsIfPresent, type TableSnapshot } from "./read-tables.ts";
 import { type DatabaseRestorer, prepareRestore } from "./restore.ts";
 import { type RaceSchema, readSchema } from "./schema.ts";
 import { connect, type DatabaseAddress, type ObserverClient } from "./session.ts";
-import { publishCountsSql } from "./write-counts.ts";
+import { flushStatisticsSql } from "./write-counts.ts";
 
 export type { TableSnapshot };
 
-/** A database with the setup in it, and the connections of each participant. */
+/** A database on which the race's setup script has run, and the connections of each participant. */
 export type RaceDatabaseState = Pick<
   RaceConnections,
   "observer" | "sessions" | "dirtySessions" | "openSession" | "close"
@@ -23,15 +23,15 @@ export type RaceDatabaseState = Pick<
     /** Restores the state after the setup, gives each participant a session, and sets the default isolation level. */
     readonly reset: (level: RaceLevel["level"]) => Promise<void>;
     /**
-     * Reads the committed tables. For a table that is locked against readers, it uses the rows in `before`. Without
-     * arguments, it reads the tables at the end of an interleaving.
+     * Reads the committed rows of all tables. For a table that is locked against readers, it uses the rows in
+     * `before`. Call it without arguments at the end of an interleaving.
      */
     readonly readTables: (
       before?: TableSnapshot,
       locks?: readonly ServerLock[],
     ) => Promise<TableSnapshot>;
     /** Whether sessions must flush their write statistics after each transaction. */
-    readonly needsCounts: boolean;
+    readonly needsWriteCounts: boolean;
     /** Whether an application keeps its own connections, so that the database cannot be replaced. */
     readonly hasApplicationConnections: boolean;
     readonly flags: DatabaseFlags;
@@ -39,20 +39,20 @@ export type RaceDatabaseState = Pick<
 
 type DatabaseFlags = {
   /** Whether a transaction of this interleaving may have committed without flushing its write statistics. */
-  hasUncounted: boolean;
+  hasUnflushedWrites: boolean;
   /** Whether a query of the observer, such as a rule, may have read transaction ids. */
   areIdsObserved: boolean;
 };
 
 export type DatabaseStateOptions = {
   readonly participantCount: number;
-  /** The tables whose row order does not matter. */
+  /** The names of the log tables, whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
   /** The server processes of an application's own connections. They must have flushed their write statistics. */
   readonly applicationPids?: readonly number[] | undefined;
 };
 
-/** Up to this number of tables, reading all of them is faster than asking which were written. */
+/** With at most this many tables, reading all of them is faster than asking the server which ones were written. */
 const readAllTablesMax = 8;
 
 /** Takes the current contents of a database as the state from which every interleaving starts. */
@@ -68,12 +68,12 @@ export async function openDatabaseState(
   const restorer = await prepareRestore(address, connections, schema, applicationPids);
   const initialRows = await readRows(observer, tables);
   const initial = tables.map((table) => initialRows.get(table) ?? []);
-  const hasViews = [...relations.values()].some(({ kind }) => kind === "m");
+  const hasMaterializedViews = [...relations.values()].some(({ kind }) => kind === "m");
   const hasApplicationConnections = applicationPids !== undefined;
-  if (!hasApplicationConnections && (hasViews || code.anywhere.has("catalog")))
+  if (!hasApplicationConnections && (hasMaterializedViews || code.combined.has("catalog")))
     await restorer.saveTemplate();
   const areIdsObserved = [...code.onRead.values()].some((hazards) => hazards.has("ids"));
-  const flags: DatabaseFlags = { hasUncounted: false, areIdsObserved };
+  const flags: DatabaseFlags = { hasUnflushedWrites: false, areIdsObserved };
   return {
     ...connections,
     ...restorer,
@@ -82,14 +82,15 @@ export async function openDatabaseState(
     initial,
     flags,
     hasApplicationConnections,
-    needsCounts: tables.length > readAllTablesMax || schema.logs.size > 0,
+    needsWriteCounts: tables.length > readAllTablesMax || schema.logs.size > 0,
     reset: async (level) => {
-      // With application connections, the race's own sessions take only explicit steps, which leave nothing to clear.
+      // When the application has its own connections, the scheduler's sessions run only explicit `step()` markers,
+      // which leave no state to clear.
       await (hasApplicationConnections
-        ? observer.query(publishCountsSql)
+        ? observer.query(flushStatisticsSql)
         : connections.clear(level));
       await restorer.restore();
-      flags.hasUncounted = false;
+      flags.hasUnflushedWrites = false;
       await Promise.all(
         sessions.flatMap((participantSessions, participantIndex) =>
           participantSessions.length > 0 ? [] : openSession(participantIndex),
@@ -97,7 +98,7 @@ export async function openDatabaseState(
       );
     },
     readTables: async (before, locks = []) => {
-      const hasWriteCounts = tables.length > readAllTablesMax && !flags.hasUncounted;
+      const hasWriteCounts = tables.length > readAllTablesMax && !flags.hasUnflushedWrites;
       const written = hasWriteCounts ? await restorer.readWrittenOids() : undefined;
       const mayAllHaveChanged =
         written === undefined || [...written].some((oid) => !relations.has(oid));
@@ -107,7 +108,7 @@ export async function openDatabaseState(
       );
       const mayBeAltered = mayAllHaveChanged && restorer.hasTemplate();
       if (mayBeAltered && before === undefined) await assertNoNewRows(observer, schema);
-      const rows = await (mayBeAltered ? readRemainingRows : readRows)(observer, tablesToRead);
+      const rows = await (mayBeAltered ? readRowsIfPresent : readRows)(observer, tablesToRead);
       return tables.map((table, index) => rows.get(table) ?? (before ?? initial)[index] ?? []);
     },
   };

@@ -16,7 +16,7 @@ export function withTemporaryDatabase<Result>(
   host: string,
   work: (address: DatabaseAddress) => Promise<Result>,
 ): Promise<Result> {
-  const database = nextName();
+  const database = createDatabaseName();
   return runExclusively(host, async (admin) => {
     await copyDatabase(admin, "template0", database);
     try {
@@ -30,8 +30,8 @@ export function withTemporaryDatabase<Result>(
 
 /** Creates a database that is not dropped, so that connections to it can outlast a race. */
 export async function createPersistentDatabase(host: string): Promise<DatabaseAddress> {
-  const database = nextName();
-  await asAdmin(host, (admin) => copyDatabase(admin, "template0", database));
+  const database = createDatabaseName();
+  await withAdminClient(host, (admin) => copyDatabase(admin, "template0", database));
   return { host, database };
 }
 
@@ -50,7 +50,7 @@ export function withPersistentDatabase<Result>(
   });
 }
 
-function nextName(): string {
+function createDatabaseName(): string {
   databaseCount += 1;
   return `yichus_race_${databaseCount}`;
 }
@@ -61,7 +61,7 @@ function runExclusively<Result>(
   work: (admin: pg.Client) => Promise<Result>,
 ): Promise<Result> {
   const run = () =>
-    asAdmin(host, async (admin) => {
+    withAdminClient(host, async (admin) => {
       const cluster = await readCluster(admin);
       try {
         return await work(admin);
@@ -90,7 +90,7 @@ async function dropSchemas(address: DatabaseAddress): Promise<void> {
   }
 }
 
-/** A copy of a database, with the roles and settings at that time. */
+/** A copy of a database, together with the server's roles and settings at the time of the copy. */
 export type DatabaseTemplate = {
   /** Returns whether the roles or settings differ from those of the copy. */
   readonly isClusterChanged: (client: ObserverClient) => Promise<boolean>;
@@ -100,14 +100,14 @@ export type DatabaseTemplate = {
 
 /** Copies a database. The database must have no open connections. */
 export function saveTemplate({ host, database }: DatabaseAddress): Promise<DatabaseTemplate> {
-  return asAdmin(host, async (admin) => {
+  return withAdminClient(host, async (admin) => {
     await copyDatabase(admin, database, `${database}_start`);
     const cluster = await readCluster(admin);
     return {
       isClusterChanged: async (client) =>
         JSON.stringify(await readCluster(client)) !== JSON.stringify(cluster),
       restore: () =>
-        asAdmin(host, async (restoreAdmin) => {
+        withAdminClient(host, async (restoreAdmin) => {
           await restoreAdmin.query(`drop database ${database} with (force)`);
           await copyDatabase(restoreAdmin, `${database}_start`, database);
           await restoreCluster(restoreAdmin, cluster);
@@ -120,7 +120,7 @@ export function saveTemplate({ host, database }: DatabaseAddress): Promise<Datab
   });
 }
 
-async function asAdmin<Result>(
+async function withAdminClient<Result>(
   host: string,
   work: (admin: pg.Client) => Promise<Result>,
 ): Promise<Result> {
@@ -137,7 +137,10 @@ async function copyDatabase(admin: pg.Client, from: string, to: string): Promise
   await admin.query(`create database ${to} template ${from} strategy file_copy`);
 }
 
-/** The state that all databases of a server share. The texts are JSON. */
+/**
+ * The state that all databases of a server share. Each field is JSON text; `rights` holds the roles' attributes and
+ * memberships.
+ */
 type Cluster = { readonly roles: string; readonly rights: string; readonly settings: string };
 
 async function readCluster(client: ObserverClient): Promise<Cluster> {

@@ -5,11 +5,14 @@ import { probeSession, type SessionProbe } from "./locks.ts";
 import type { StatementRequest } from "./participant.ts";
 import { type DriverResult, type QueryResponse, type RaceSession, sendCommand } from "./session.ts";
 import { getStatementKind, type StatementKind } from "./sql-text.ts";
-import { publishCountsSql } from "./write-counts.ts";
+import { flushStatisticsSql } from "./write-counts.ts";
 
 /** What the scheduler knows about a session in one interleaving. */
 export type SessionInfo = {
-  /** Whether its open transaction has run a query, so that a lock probe cannot change its snapshot. */
+  /**
+   * Whether its open transaction has already run a query. If so, a lock probe (a query for the session's locks) cannot
+   * change its snapshot.
+   */
   hasSnapshot: boolean;
   /** Whether its open transaction has run an opaque statement, one whose effects are unknown. */
   isOpaque: boolean;
@@ -25,7 +28,7 @@ export type RunningStatement = {
   /** Whether an earlier statement of the transaction was opaque. */
   readonly wasOpaque: boolean;
   /** Whether it begins a transaction, explicitly or in autocommit mode. */
-  readonly starts: boolean;
+  readonly startsTransaction: boolean;
   /** Whether a wait for a lock would end in a timeout. */
   hasLockTimeout: boolean;
   /** The lock probe, taken after the statement and before the commit of an autocommit statement. */
@@ -35,10 +38,11 @@ export type RunningStatement = {
 /** How statements are sent. The options are read again when a statement that has waited gets its response. */
 export type SendOptions = {
   /** Whether to put an autocommit query into a transaction, so that its locks can be read before it commits. */
-  readonly wraps: boolean;
-  readonly probes: boolean;
+  readonly wrapsAutocommit: boolean;
+  /** Whether to read the session's locks after each query. */
+  readonly probesLocks: boolean;
   /** Whether to leave the commit of an autocommit write to a later step. */
-  readonly splits: boolean;
+  readonly splitsAutocommit: boolean;
   /** Whether the interleaving has ended, so that nothing more may commit. */
   readonly isOver: boolean;
 };
@@ -50,13 +54,16 @@ type ExecutionContext = {
 };
 
 export type ExecutionResult = {
-  readonly answer: QueryResponse;
-  readonly delivery: DriverResult;
+  readonly response: QueryResponse;
+  readonly driverResult: DriverResult;
   /** Whether this is an autocommit write whose commit is still to be sent. */
   readonly isUncommitted: boolean;
 };
 
-/** Thrown before a statement that may change the catalog, if the database has not been copied yet. */
+/**
+ * Thrown before a statement that may change the catalog runs, if no template copy of the database exists yet to
+ * restore from.
+ */
 export class NeedsTemplateError extends Error {}
 
 /** Classifies a statement that is about to be sent. */
@@ -65,24 +72,24 @@ export function classifyStatement(
   request: StatementRequest,
   sessionInfo: SessionInfo,
 ): RunningStatement {
-  const { session, query, opening } = request;
-  const { functions, anywhere } = dbState.schema.code;
+  const { session, query, openingSql } = request;
+  const { functions, combined } = dbState.schema.code;
   const hazards = new Set(findStatementHazards(query, functions));
-  for (const hazard of findStatementHazards({ text: opening ?? "" }, functions)) {
+  for (const hazard of findStatementHazards({ text: openingSql ?? "" }, functions)) {
     if (hazard !== "opaque") hazards.add(hazard);
   }
   if (hazards.has("catalog") && !dbState.hasTemplate() && !dbState.hasApplicationConnections)
     throw new NeedsTemplateError();
-  if (hazards.has("session") || anywhere.has("session")) dbState.dirtySessions.add(session);
+  if (hazards.has("session") || combined.has("session")) dbState.dirtySessions.add(session);
   if (session.timeouts?.has("other timeout")) hazards.add("other timeout");
-  sessionInfo.mayTimeOut ||= [hazards, anywhere, session.timeouts].some((it) =>
-    it?.has("lock timeout"),
+  sessionInfo.mayTimeOut ||= [hazards, combined, session.timeouts].some((hazardSet) =>
+    hazardSet?.has("lock timeout"),
   );
   return {
     kind: getStatementKind(query.text),
     hazards,
     wasOpaque: sessionInfo.isOpaque,
-    starts: opening !== undefined || session.state() === "none",
+    startsTransaction: openingSql !== undefined || session.state() === "none",
     hasLockTimeout: false,
     probe: undefined,
   };
@@ -94,23 +101,23 @@ export async function executeStatement(
   request: StatementRequest,
   context: ExecutionContext,
 ): Promise<ExecutionResult> {
-  const { session, opening } = request;
+  const { session, openingSql } = request;
   const { sessionInfo, running, getSendOptions } = context;
   // BEGIN was already sent when the call issued it. Repeating it makes now() the time of this step.
-  if (opening !== undefined) await sendCommand(session, `rollback; ${opening}`);
+  if (openingSql !== undefined) await sendCommand(session, `rollback; ${openingSql}`);
   if (sessionInfo.mayTimeOut) running.hasLockTimeout = await hasLockTimeout(request, running);
   const isWrapped =
-    running.kind === "query" && session.state() === "none" && getSendOptions().wraps;
+    running.kind === "query" && session.state() === "none" && getSendOptions().wrapsAutocommit;
   if (isWrapped) await sendCommand(session, "begin");
-  let [answer, driverResult] = await request.send();
+  let [response, driverResult] = await request.send();
   await probeIfNeeded(session, context, isWrapped);
-  const isUncommitted = isWrapped && getSendOptions().splits && hasWritten(running.probe);
+  const isUncommitted = isWrapped && getSendOptions().splitsAutocommit && hasWritten(running.probe);
   if (isWrapped && !isUncommitted) {
     const endReply = await session.send({ text: getSendOptions().isOver ? "rollback" : "commit" });
-    if (driverResult.ok && !endReply[1].ok) [answer, driverResult] = endReply;
+    if (driverResult.ok && !endReply[1].ok) [response, driverResult] = endReply;
   }
   await recordTransactionEnd(dbState, request, context);
-  return { answer, delivery: driverResult, isUncommitted };
+  return { response, driverResult, isUncommitted };
 }
 
 /** Reads a transaction's locks after its statement, if the options require it and doing so has no side effect. */
@@ -124,8 +131,8 @@ async function probeIfNeeded(
   const isQuery = running.kind === "query";
   sessionInfo.hasSnapshot =
     isOpen && (isQuery || (running.kind !== "other" && sessionInfo.hasSnapshot));
-  const { probes, splits, isOver } = getSendOptions();
-  const needsProbe = !isOver && (probes || (isWrapped && splits));
+  const { probesLocks, splitsAutocommit, isOver } = getSendOptions();
+  const needsProbe = !isOver && (probesLocks || (isWrapped && splitsAutocommit));
   if (isOpen && isQuery && needsProbe) running.probe = await probeSession(session);
   sessionInfo.probe = running.probe;
 }
@@ -139,14 +146,15 @@ async function recordTransactionEnd(
   const { sessionInfo, running } = context;
   if (session.state() === "none") {
     Object.assign(sessionInfo, { hasSnapshot: false, isOpaque: false, probe: undefined });
-    if (dbState.needsCounts) await session.send({ text: publishCountsSql });
+    if (dbState.needsWriteCounts) await session.send({ text: flushStatisticsSql });
     return;
   }
   sessionInfo.isOpaque ||= running.hazards.has("opaque");
-  dbState.flags.hasUncounted ||= running.kind === "other" && /\b(?:commit|end)\b/i.test(query.text);
+  dbState.flags.hasUnflushedWrites ||=
+    running.kind === "other" && /\b(?:commit|end)\b/i.test(query.text);
 }
 
-/** Returns why a race is not decided when a statement waits with `lock_timeout` set. */
+/** Returns the error that leaves a race undecided when a statement waits for a lock with `lock_timeout` set. */
 export function createLockTimeoutError(name: string, text: string): UndecidedError {
   return new UndecidedError({
     code: "timeout",
@@ -155,8 +163,9 @@ export function createLockTimeoutError(name: string, text: string): UndecidedErr
 }
 
 /** Throws when a timer has ended a statement, since that depends on the machine's speed. */
-export function assertNoTimeout(name: string, text: string, answer: QueryResponse): void {
-  const message = "refused" in answer ? answer.message : "";
+export function assertNoTimeout(name: string, text: string, response: QueryResponse): void {
+  // An error response has the key `refused`, which holds its SQLSTATE.
+  const message = "refused" in response ? response.message : "";
   const limit = /^(?:canceling statement|terminating connection) due to (.*) timeout$/.exec(
     message,
   )?.[1];

@@ -4,38 +4,42 @@ import type { RaceSchema } from "./schema.ts";
 import type { StatementKind } from "./sql-text.ts";
 
 /**
- * What one participant did in a step: the relations that a statement touched, including through functions, triggers
- * and foreign keys, or the relations that the end of a transaction unlocked. An autocommit statement has one access
- * set of each kind.
+ * What one participant accessed in a step: the relations that a statement touched, including through functions,
+ * triggers and foreign keys, or the relations that the end of a transaction unlocked. An autocommit statement has both
+ * a `statement` and an `end` access set. The access sets of a step form its footprint.
  */
 export type AccessSet = {
   readonly participantIndex: number;
   readonly kind: "statement" | "end" | "nothing";
-  /** Whether its effects are not known for certain. Such a step is never swapped. */
+  /** Whether the step's effects are not known for certain. Such a step is never reordered with another one. */
   readonly dependsOnAll: boolean;
   readonly mayBeSerializable: boolean;
   /** Whether it began a transaction, which fixes the value of `now()`. */
-  readonly starts: boolean;
+  readonly startsTransaction: boolean;
   readonly readsClock: boolean;
-  /** Whether it sees the latest commits, and whether that snapshot is still used after this step. */
+  /** Whether the step takes a new snapshot, and therefore sees the latest commits. */
   readonly takesSnapshot: boolean;
+  /** Whether that snapshot is still used after this step. */
   readonly keepsSnapshot: boolean;
   /** Whether it joined or reordered the queue for a lock. */
-  readonly queues: boolean;
+  readonly affectsLockQueue: boolean;
   /** Whether it acquired or released a transaction id, which other participants can observe. */
-  readonly movesId: boolean;
+  readonly changesTransactionIds: boolean;
   /** Whether its transaction has written anything so far. */
   readonly hasWritten: boolean;
   /**
-   * Relation oids. `reads` includes `writes`, which includes `excludes`, the relations that are also locked against
-   * readers.
+   * Relation oids. `reads` includes `writes`, which includes `exclusiveLocks`, the relations that are also locked
+   * against readers.
    */
   readonly reads: ReadonlySet<number>;
   readonly writes: ReadonlySet<number>;
-  readonly excludes: ReadonlySet<number>;
+  readonly exclusiveLocks: ReadonlySet<number>;
   /** The tables in `reads` whose rows were locked at most for a foreign key check. They are not in `writes`. */
-  readonly shares: ReadonlySet<number>;
-  /** The log tables that it only inserted into, and their sequences. They are not among the other sets. */
+  readonly keyShareLocks: ReadonlySet<number>;
+  /**
+   * The log tables (whose row order does not matter) that the step only inserted into, and their sequences. They are
+   * not in the other sets.
+   */
   readonly appends: ReadonlySet<number>;
 };
 
@@ -43,20 +47,23 @@ export type AccessSet = {
 export type SessionObservation = {
   readonly participantIndex: number;
   readonly kind: StatementKind;
-  /** The hazards of the statement's text. */
+  /** The hazards of the statement's text: its possible effects that locks do not show. */
   readonly hazards: Hazards;
-  readonly outcome: "answered" | "refused" | "waits";
+  readonly outcome: "succeeded" | "failed" | "waits";
   /** Whether the statement was sent in an earlier step, and waited. */
   readonly isResumed: boolean;
-  readonly starts: boolean;
+  readonly startsTransaction: boolean;
   /** Whether the transaction ended with the statement. */
-  readonly ends: boolean;
-  /** Whether an earlier statement of the transaction was opaque. */
+  readonly endsTransaction: boolean;
+  /** Whether an earlier statement of the transaction was opaque, meaning that its effects are unknown. */
   readonly wasOpaque: boolean;
   /** The session's locks before and after the step. */
   readonly before: readonly ServerLock[];
   readonly after: readonly ServerLock[];
-  /** The transaction's probes before and after the statement, where they could be taken. */
+  /**
+   * The session's own report of its locks and activity counters before (`baseline`) and after (`probe`) the statement,
+   * where one could be taken.
+   */
   readonly baseline: SessionProbe | undefined;
   readonly probe: SessionProbe | undefined;
 };
@@ -70,17 +77,17 @@ export function createEmptyAccessSet(participantIndex: number, dependsOnAll: boo
     kind: "nothing",
     dependsOnAll,
     mayBeSerializable: true,
-    starts: false,
+    startsTransaction: false,
     readsClock: false,
     takesSnapshot: false,
     keepsSnapshot: false,
-    queues: false,
-    movesId: false,
+    affectsLockQueue: false,
+    changesTransactionIds: false,
     hasWritten: false,
     reads: noRelations,
     writes: noRelations,
-    excludes: noRelations,
-    shares: noRelations,
+    exclusiveLocks: noRelations,
+    keyShareLocks: noRelations,
     appends: noRelations,
   };
 }
@@ -90,7 +97,7 @@ export function computeFootprint(
   observation: SessionObservation,
   schema: RaceSchema,
 ): { readonly accessSets: readonly AccessSet[]; readonly hazards: Hazards } {
-  const { participantIndex, kind, ends, before, after, baseline, probe } = observation;
+  const { participantIndex, kind, endsTransaction, before, after, baseline, probe } = observation;
   const locks = kind === "end" ? before : (probe?.locks ?? after);
   const lockedRelations = getLockedRelations(locks, schema);
   const hazards = collectHazards(observation, lockedRelations, schema);
@@ -104,7 +111,7 @@ export function computeFootprint(
     // Its locks may not show the tables that it touched.
     return {
       accessSets: [createEmptyAccessSet(participantIndex, true)],
-      hazards: new Set([...hazards, ...schema.code.anywhere]),
+      hazards: new Set([...hazards, ...schema.code.combined]),
     };
   }
   const level = (probe ?? baseline)?.level;
@@ -112,24 +119,28 @@ export function computeFootprint(
     ...createEmptyAccessSet(participantIndex, false),
     mayBeSerializable: level === undefined || level === "serializable",
     // For an autocommit statement, the start time matters only if the statement itself reads it.
-    starts: observation.starts && !(ends && !hazards.has("start time")),
-    movesId: hasChanged(toTransactionIdKey),
+    startsTransaction:
+      observation.startsTransaction && !(endsTransaction && !hazards.has("start time")),
+    changesTransactionIds: hasChanged(toTransactionIdKey),
     hasWritten: lockedRelations.writes.size > 0,
   };
-  const { reads, writes, excludes } = lockedRelations;
-  const end: AccessSet = { ...baseAccess, kind: "end", reads, writes, excludes };
+  const { reads, writes, exclusiveLocks } = lockedRelations;
+  const end: AccessSet = { ...baseAccess, kind: "end", reads, writes, exclusiveLocks };
   const commitAccessSets = [...getDeferredKeyChecks(baseAccess, lockedRelations, schema), end];
   if (kind === "end") return { accessSets: commitAccessSets, hazards };
   if (kind !== "query")
-    return { accessSets: [{ ...baseAccess, queues: kind === "release" }], hazards };
+    return { accessSets: [{ ...baseAccess, affectsLockQueue: kind === "release" }], hazards };
   const statement = {
     ...baseAccess,
     ...getStatementAccess({ ...observation, hazards }, lockedRelations, schema),
   };
-  return { accessSets: ends ? [statement, ...commitAccessSets] : [statement], hazards };
+  return { accessSets: endsTransaction ? [statement, ...commitAccessSets] : [statement], hazards };
 }
 
-/** Returns the queries with which a commit may check deferred foreign keys, as one statement. */
+/**
+ * Returns one access set for the queries with which a commit may check deferred foreign keys, or none if there are no
+ * such checks.
+ */
 function getDeferredKeyChecks(
   baseAccess: AccessSet,
   lockedRelations: LockedRelations,
@@ -137,7 +148,7 @@ function getDeferredKeyChecks(
 ): readonly AccessSet[] {
   const reads = new Set([...lockedRelations.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
   if (reads.size === 0) return [];
-  return [{ ...baseAccess, kind: "statement", takesSnapshot: true, reads, shares: reads }];
+  return [{ ...baseAccess, kind: "statement", takesSnapshot: true, reads, keyShareLocks: reads }];
 }
 
 /** Returns whether a footprint is unknown, because locks were released unobserved or code other than the statement ran. */
@@ -146,12 +157,14 @@ function isFootprintUnknown(
   lockedRelations: LockedRelations,
   { tablesWithDeferredChecks }: RaceSchema,
 ): boolean {
-  const { kind, outcome, ends, probe, wasOpaque } = observation;
-  if (lockedRelations.hasUnknownObjects || outcome === "refused") return true;
+  const { kind, outcome, endsTransaction, probe, wasOpaque } = observation;
+  if (lockedRelations.hasUnknownObjects || outcome === "failed") return true;
   // An autocommit query that waits after its probe is waiting in a deferred check.
   if (outcome === "waits") return kind !== "query" || probe !== undefined;
   if (kind === "query" && probe === undefined) return true;
-  return ends && (wasOpaque || intersects(lockedRelations.writes, tablesWithDeferredChecks));
+  return (
+    endsTransaction && (wasOpaque || intersects(lockedRelations.writes, tablesWithDeferredChecks))
+  );
 }
 
 function getStatementAccess(
@@ -159,21 +172,21 @@ function getStatementAccess(
   lockedRelations: LockedRelations,
   schema: RaceSchema,
 ): Partial<AccessSet> {
-  const { outcome, isResumed, ends, baseline, probe } = observation;
-  const { reads, writes, excludes } = lockedRelations;
+  const { outcome, isResumed, endsTransaction, baseline, probe } = observation;
+  const { reads, writes, exclusiveLocks } = lockedRelations;
   const level = (probe ?? baseline)?.level;
   const hasOneSnapshot = level === "repeatable read" || level === "serializable";
   const waits = outcome === "waits";
   return {
     // A wait also depends on the locks that the transaction already has, through the deadlock check.
     ...(waits || isResumed
-      ? { reads, writes, excludes }
+      ? { reads, writes, exclusiveLocks }
       : getTouchedRelations(observation, lockedRelations, schema)),
     kind: "statement",
     readsClock: observation.hazards.has("clock"),
     takesSnapshot: !hasOneSnapshot || baseline === undefined,
-    keepsSnapshot: waits || (hasOneSnapshot && baseline === undefined && !ends),
-    queues: waits,
+    keepsSnapshot: waits || (hasOneSnapshot && baseline === undefined && !endsTransaction),
+    affectsLockQueue: waits,
   };
 }
 
@@ -183,8 +196,8 @@ export function intersects(one: ReadonlySet<number>, other: ReadonlySet<number>)
 }
 
 /** The relations that a transaction has locked so far, or waits for. */
-type LockedRelations = Pick<AccessSet, "reads" | "writes" | "excludes"> & {
-  /** Whether it has locked, for more than reading, an object that the setup did not create. */
+type LockedRelations = Pick<AccessSet, "reads" | "writes" | "exclusiveLocks"> & {
+  /** Whether the transaction holds more than a read lock on an object that the setup did not create. */
   readonly hasUnknownObjects: boolean;
   /** The relations in `writes` that it may have changed, as opposed to only locking their rows. */
   readonly changes: ReadonlySet<number>;
@@ -208,7 +221,9 @@ function getLockedRelations(
     reads: getOwnerOids(relationLocks),
     writes: getOwnerOids(writeLocks),
     changes: getOwnerOids(writeLocks.filter(({ mode }) => mode !== "RowShareLock")),
-    excludes: getOwnerOids(relationLocks.filter(({ mode }) => mode === "AccessExclusiveLock")),
+    exclusiveLocks: getOwnerOids(
+      relationLocks.filter(({ mode }) => mode === "AccessExclusiveLock"),
+    ),
     hasUnknownObjects:
       writeLocks.some(({ kind }) => kind === undefined) ||
       relationLocks.some(({ kind }) => kind === "f"),
@@ -224,11 +239,11 @@ function collectHazards(
   lockedRelations: LockedRelations,
   { code, logs }: RaceSchema,
 ): Hazards {
-  if (kind === "quiet" || kind === "release") return hazards;
+  if (kind === "session-only" || kind === "release") return hazards;
   const isTime = (hazard: Hazard) => hazard === "clock" || hazard === "start time";
   return new Set([
     ...hazards,
-    ...code.always,
+    ...code.onAnyStatement,
     ...[...lockedRelations.reads].flatMap((oid) => [...(code.onRead.get(oid) ?? [])]),
     ...[...lockedRelations.writes].flatMap((oid) =>
       [...(code.onWrite.get(oid) ?? [])].filter((hazard) => !(logs.has(oid) && isTime(hazard))),
@@ -244,7 +259,7 @@ function getTouchedRelations(
   { baseline, probe, hazards }: SessionObservation,
   lockedRelations: LockedRelations,
   { relations, logs }: RaceSchema,
-): Pick<AccessSet, "reads" | "writes" | "excludes" | "shares" | "appends"> {
+): Pick<AccessSet, "reads" | "writes" | "exclusiveLocks" | "keyShareLocks" | "appends"> {
   const [touched, scanned] = [new Set<number>(), new Set<number>()];
   for (const lock of probe?.locks ?? []) {
     const owner = relations.get(lock.relation ?? 0)?.owner;
@@ -263,8 +278,8 @@ function getTouchedRelations(
   return {
     reads: narrow(lockedRelations.reads),
     writes,
-    shares: new Set([...narrow(lockedRelations.writes)].filter((oid) => !writes.has(oid))),
-    excludes: narrow(lockedRelations.excludes),
+    keyShareLocks: new Set([...narrow(lockedRelations.writes)].filter((oid) => !writes.has(oid))),
+    exclusiveLocks: narrow(lockedRelations.exclusiveLocks),
     appends,
   };
 }

@@ -45,14 +45,17 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
   ["other timeout", /\b(?:statement|transaction|idle_in_transaction_session)_timeout\b/i],
 ];
 
-/** PostgreSQL's volatile or `pg_` names whose effects are local, or are tracked in another way. */
+/**
+ * Matches the built-in functions that are volatile or start with `pg_`, but whose effects are local to the session or
+ * are tracked in another way.
+ */
 const knownFunctionPattern =
   /^(?:nextval|currval|lastval|setval|random(?:_normal)?|gen_random_(?:uuid|bytes)|gen_salt|uuidv[47]|uuid_generate_v\w+|set_config|clock_timestamp|timeofday|system|bernoulli|txid_current\w*|pg_(?:catalog|typeof|notify|sleep\w*|backend_pid|(?:try_)?advisory_\w+|current_xact_id\w*|current_snapshot|snapshot_\w+|visible_in_snapshot))$/;
 
 const ddlPattern =
   /\b(?:create|alter|drop|truncate|refresh|grant|revoke|reassign|reindex|cluster|vacuum|import|comment\s+on|security\s+label)\b/;
 
-/** Returns whether the effects of a volatile function without a readable body are known. */
+/** Returns whether the effects of a volatile function are known, although its body cannot be analyzed. */
 export function hasKnownEffects(name: string): boolean {
   return knownFunctionPattern.test(name);
 }
@@ -76,7 +79,7 @@ export function findHazards(text: string, functions: FunctionHazards): Set<Hazar
   return hazards;
 }
 
-/** Returns the hazards that the commands in a function's body add to those of its expressions. */
+/** Returns the hazards of the commands in a function's body, such as DDL. `findHazards` covers the expressions in it. */
 export function findBodyHazards(body: string): readonly Hazard[] {
   const normalizedSql = normalizeSql(body);
   if (

@@ -15,8 +15,8 @@ export type ServerLock = {
   /** The lock's name in the server's "still waiting for" message. */
   readonly name: string;
   /**
-   * In a probe, `scans` counts the session's scans of the relation and `activity` counts all its accesses. Otherwise
-   * both are 0.
+   * For a lock that `probeSession` returned, `scans` counts the session's scans of the relation and `activity` counts
+   * all its accesses to it. For other locks, both are 0.
    */
   readonly scans: number;
   readonly activity: number;
@@ -65,7 +65,7 @@ export async function readLocks(
  * The query that reads a session's locks and activity counters. The server does not flush or reset these counters
  * inside a transaction.
  */
-export const probeText = `select ${columns}, current_setting('transaction_isolation') as level,
+export const probeSql = `select ${columns}, current_setting('transaction_isolation') as level,
   pg_stat_get_xact_numscans(relation) as scans,
   pg_stat_get_xact_blocks_fetched(relation) + pg_stat_get_xact_tuples_inserted(relation) as others
   from pg_lock_status() where pid = pg_backend_pid()`;
@@ -75,10 +75,11 @@ export const probeText = `select ${columns}, current_setting('transaction_isolat
  * would otherwise take the transaction's snapshot.
  */
 export async function probeSession(session: RaceSession): Promise<SessionProbe> {
-  const [answer] = await session.send({ text: probeText, types: textTypeParsers });
-  if ("refused" in answer) throw createSessionError(answer);
-  const names = answer.columns?.map(({ name }) => name) ?? [];
-  const rows = answer.rows.map(
+  const [response] = await session.send({ text: probeSql, types: textTypeParsers });
+  // An error response has the key `refused`, which holds its SQLSTATE.
+  if ("refused" in response) throw createSessionError(response);
+  const names = response.columns?.map(({ name }) => name) ?? [];
+  const rows = response.rows.map(
     (row) => Object.fromEntries(names.map((name, index) => [name, row[index]])) as LockRow,
   );
   return { level: rows[0]?.level ?? "", locks: rows.map(toServerLock) };

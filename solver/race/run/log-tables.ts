@@ -4,8 +4,8 @@ import { isServerError, type ObserverClient } from "./session.ts";
 type LogTableRow = { readonly oids: readonly number[]; readonly key: string | null };
 
 /**
- * Returns the oids of the declared log tables and of their sequences. Throws when two inserts into such a table
- * could conflict, since their order then matters.
+ * Returns the oids of the log tables (tables whose row order the user has declared irrelevant) and of their sequences.
+ * Throws if two inserts into such a table could conflict, since their order then matters.
  */
 export async function readLogTables(
   observer: ObserverClient,

@@ -17,7 +17,10 @@ export type CallConnection = {
 
 /** Scheduler functions for a call that does more than send statements. */
 export type SchedulerControls = {
-  /** Resolves as a step of its own, which depends on every other step. It needs no pool slot. */
+  /**
+   * Adds an explicit step, which depends on every other step, and resolves when the scheduler runs it. It needs no
+   * connection from the pool.
+   */
   readonly step: (name: string) => Promise<void>;
   /** Marks the call as running, or as waiting for another call in the same process. */
   readonly setRunning: (isRunning: boolean) => void;
@@ -46,22 +49,26 @@ export type ScheduledStatement = {
   readonly query: pg.QueryConfig;
   /** Sends it to the server, in the form in which the code sent it. */
   readonly send: () => Promise<StatementReply>;
-  /** The BEGIN that was sent just before, if any. */
+  /** The text of the BEGIN statement that directly preceded this statement, if any. It is reported with the statement. */
   readonly begin: string | undefined;
-  /** The commands that opened the transaction, if this is its first statement. They are repeated in its step. */
-  readonly opening: string | undefined;
-  readonly settle: (delivery: DriverResult) => void;
+  /**
+   * If this is the first statement of a transaction, all the SQL that opened the transaction. The scheduler sends it
+   * again in this statement's step.
+   */
+  readonly openingSql: string | undefined;
+  readonly settle: (driverResult: DriverResult) => void;
 };
 
 /** A statement that the code has sent and that has no response yet. */
 export type StatementRequest = ScheduledStatement & {
   /** Whether this is the commit of an autocommit statement, which the scheduler sends as a separate step. */
   readonly isImplicit: boolean;
-  /** A request is parked (queued) until it is scheduled, is then sent, and may then wait for a lock. */
-  state: "parked" | "sent" | "waits";
-  /** The lock that it waits for, and the sequence number of that wait. */
-  lock: string;
-  since: number;
+  /** A request is queued until it is scheduled. It is then sent, and may then wait for a lock. */
+  state: "queued" | "sent" | "waits";
+  /** The name of the lock that the request waits for. */
+  awaitedLock: string;
+  // The position of this wait among all lock waits of the interleaving.
+  waitSequenceNumber: number;
 };
 
 /** How the code of a participant ended. */
@@ -73,12 +80,13 @@ export type Participant = {
   readonly name: string;
   /** The unanswered statements, in the order in which the code sent them. */
   readonly requests: StatementRequest[];
-  /** Whether the call is running towards its next statement or its end. */
+  /** Whether the call is executing its own code, and has not yet reached its next statement or its end. */
   isRunning: boolean;
   /** Whether the call may still send more statements in addition to the queued ones. */
   isBusy: boolean;
   /** The sessions on which it has sent statements. */
   readonly sessions: Set<RaceSession>;
+  // The call's return value or error, once it has ended.
   ended: CallOutcome | undefined;
 };
 
@@ -95,7 +103,7 @@ export function createAbandonedError(): AbandonedError {
 export function getNextRequest({ requests }: Participant): StatementRequest | undefined {
   return requests.find(
     (request, index) =>
-      request.state === "parked" &&
+      request.state === "queued" &&
       !requests.slice(0, index).some(({ session }) => session === request.session),
   );
 }

@@ -15,20 +15,24 @@ export async function readRows(
 ): Promise<ReadonlyMap<SchemaTable, Rows>> {
   if (tables.length === 0) return new Map();
   const text = tables.map(({ read }) => read).join(";");
-  const answers: unknown = await observer.query({ text, rowMode: "array", types: textTypeParsers });
-  const results = Array.isArray(answers) ? answers : [answers];
+  const queryResult: unknown = await observer.query({
+    text,
+    rowMode: "array",
+    types: textTypeParsers,
+  });
+  const results = Array.isArray(queryResult) ? queryResult : [queryResult];
   return new Map(tables.map((table, index) => [table, results[index].rows]));
 }
 
-/** Reads tables that a transaction may have dropped. Such a table has no rows. */
-export async function readRemainingRows(
+/** Like `readRows`, but for tables that a transaction may have dropped. A dropped table is returned without rows. */
+export async function readRowsIfPresent(
   observer: ObserverClient,
   tables: readonly SchemaTable[],
 ): Promise<ReadonlyMap<SchemaTable, Rows>> {
   const rowsByTable = new Map<SchemaTable, Rows>();
   for (const table of tables) {
     const tableRows = await readRows(observer, [table]).catch((error: unknown) => {
-      // The table is undefined, or is a materialized view without data.
+      // The table does not exist, or is a materialized view without data.
       if (isServerError(error) && ["42P01", "55000"].includes(error.code)) return undefined;
       throw error;
     });
@@ -37,7 +41,10 @@ export async function readRemainingRows(
   return rowsByTable;
 }
 
-/** Throws when an interleaving has created a table and put rows into it, which no comparison would see. */
+/**
+ * Throws if an interleaving has created a table and inserted rows into it, because only the setup's tables are
+ * compared.
+ */
 export async function assertNoNewRows(
   observer: ObserverClient,
   { relations }: RaceSchema,

@@ -5,8 +5,9 @@ import type { ObserverClient } from "./session.ts";
 export type RefillSqlBuilder = (writtenOids: ReadonlySet<number>) => string;
 
 /**
- * Copies every table, so that each interleaving can start from it. A table is restored by truncating it, which leaves
- * no dead rows, so unsorted queries return their rows in the same order every time.
+ * Copies every table, and returns a builder for the SQL that restores tables from those copies. A table is truncated
+ * before it is refilled, which leaves no dead rows, so unsorted queries return their rows in the same order every
+ * time.
  */
 export async function prepareRefill(
   observer: ObserverClient,
@@ -39,7 +40,7 @@ export async function prepareRefill(
     const names = [...truncatedOids].flatMap((oid) => relations.get(oid)?.name ?? []);
     const triggers = alwaysTriggers.filter(({ oid }) => truncatedOids.has(oid));
     return [
-      // These writes must not count as those of the next interleaving.
+      // These writes must not appear in the write statistics of the next interleaving.
       "set local track_counts = off",
       // Triggers and foreign keys have already run for these rows, in the setup.
       "set local session_replication_role = replica",
@@ -67,7 +68,10 @@ async function readSequenceResets(
   return resets;
 }
 
-/** Returns, for each table, those that TRUNCATE empties or requires with it: its children and its referrers. */
+/**
+ * Returns, for each table, the tables that must be truncated with it: its child tables and those whose foreign keys
+ * reference it.
+ */
 async function readDependentTables(
   observer: ObserverClient,
 ): Promise<ReadonlyMap<number, readonly number[]>> {

@@ -5,20 +5,21 @@ import { prepareRefill } from "./refill.ts";
 import { type RaceSchema, readRelations } from "./schema.ts";
 import type { DatabaseAddress, ObserverClient } from "./session.ts";
 import {
+  createWriteCountReader,
   diffWriteCounts,
-  prepareCounts,
-  publishCountsSql,
+  flushStatisticsSql,
   waitForOtherSessions,
 } from "./write-counts.ts";
 
 /**
- * Brings a database back to its state after the setup. It refills the tables and sequences that were written.
- * After any other change it replaces the whole database by a copy, which is slower and is made only on demand.
+ * Brings a database back to its state after the setup. It refills the tables and sequences that were written. After
+ * any other change, it replaces the whole database with a template copy. That is slower, so the copy is made only on
+ * demand.
  */
 export type DatabaseRestorer = {
   /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
   readonly readWrittenOids: () => Promise<ReadonlySet<number>>;
-  /** The oids that any interleaving before the last restore has written. */
+  /** The oids of the relations that any interleaving has written, up to the last restore. */
   readonly everWritten: ReadonlySet<number>;
   /** Restores the database. Call it after all connections have flushed their write statistics. */
   readonly restore: () => Promise<void>;
@@ -44,10 +45,10 @@ export async function prepareRestore(
 ): Promise<DatabaseRestorer> {
   const { observer } = connections;
   const refill = await prepareRefill(observer, schema);
-  const readCounts = await prepareCounts(observer, schema);
+  const readCounts = await createWriteCountReader(observer, schema);
   const refillAll = refill(new Set(schema.relations.keys()));
   // Every interleaving starts from refilled tables, whose row order and statistics differ from those of the setup.
-  await observer.query(`${refillAll}; ${publishCountsSql}`);
+  await observer.query(`${refillAll}; ${flushStatisticsSql}`);
   await waitForOtherSessions(observer, applicationPids ?? []);
   let counts = await readCounts();
   let template: DatabaseTemplate | undefined;
@@ -57,11 +58,11 @@ export async function prepareRestore(
     await connections.reconnect();
     counts = await readCounts();
   };
-  const isRefilled = (oid: number) => /[rS]/.test(schema.relations.get(oid)?.kind ?? "");
+  const isRefillable = (oid: number) => /[rS]/.test(schema.relations.get(oid)?.kind ?? "");
   const restore = async () => {
     const current = await readCounts();
     const writtenOids = diffWriteCounts(counts, current);
-    const hasUnrefillableWrites = ![...writtenOids].every(isRefilled);
+    const hasUnrefillableWrites = ![...writtenOids].every(isRefillable);
     counts = current;
     for (const oid of writtenOids) everWritten.add(oid);
     isCodeChanged ||= codeCatalogs.some((oid) => writtenOids.has(oid));

@@ -2,6 +2,7 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../problem.ts";
 import type { RaceDatabaseState } from "./database-state.ts";
 import { NeedsTemplateError } from "./execute.ts";
+import { explainStuck } from "./explain-stuck.ts";
 import { createNotifier } from "./notifier.ts";
 import {
   type CallOutcome,
@@ -11,12 +12,11 @@ import {
   type RaceCall,
 } from "./participant.ts";
 import { resumeProcess } from "./pause-process.ts";
+import { createPoolSlots } from "./pool-slots.ts";
 import { failInterleaving, type InterleavingState, waitUntilQuiet } from "./run-step.ts";
 import type { QueryResponse, RaceSession } from "./session.ts";
-import { createPoolSlots } from "./slots.ts";
 import { startParticipant } from "./start-participant.ts";
 import { createStepWatcher, type StepObservation } from "./step-watcher.ts";
-import { explainStuck } from "./stuck.ts";
 
 /** A statement as the code sent it. */
 export type SentStatement = {
@@ -31,10 +31,11 @@ export type ExecutedStep = {
   readonly participantIndex: number;
   readonly statement: SentStatement;
   /**
-   * The responses with their participant indexes, this step's participant first. There are none if the statement
-   * waits, and several if it unblocks others.
+   * The responses that arrived in this step, each with the index of its participant. The participant that took the
+   * step comes first. A statement that waits for a lock has no response, and one that unblocks other statements leads
+   * to several.
    */
-  readonly answers: readonly (readonly [number, QueryResponse])[];
+  readonly responses: readonly (readonly [number, QueryResponse])[];
   /** For each participant: whether it can take the next step. */
   readonly enabled: readonly boolean[];
   /** What the step touched and committed, or `undefined` for a step that an earlier run has already observed. */
@@ -49,7 +50,7 @@ export type ExecutedInterleaving = {
   /** How each participant ended; `undefined` if it is blocked forever. */
   readonly ended: readonly (CallOutcome | undefined)[];
   /** A message for each participant that is blocked forever. */
-  readonly stuck: readonly string[];
+  readonly stuckMessages: readonly string[];
   /** Whether a participant had to wait for a connection of the pool. */
   readonly wasPoolFull: boolean;
 };
@@ -59,13 +60,16 @@ export type InterleavingOptions = {
   /** Chooses the participant that takes the next step. It is called again from step 0 if the interleaving starts over. */
   readonly choose: (stepIndex: number, enabled: readonly number[]) => number;
   /** The leading steps that an earlier run has already observed. */
-  readonly known: readonly ExecutedStep[];
+  readonly observedSteps: readonly ExecutedStep[];
   /** How many connections all participants may have at a time. */
   readonly connectionsMax: number;
-  /** Whether to find out what each step touches. Otherwise every step depends on every other. */
-  readonly hasFootprints?: boolean;
+  /**
+   * Whether to record each step's footprint: the relations that it touches. Without footprints, every step depends on
+   * every other.
+   */
+  readonly recordsFootprints?: boolean;
   /** Whether an autocommit write and its commit are separate steps. */
-  readonly splits?: boolean;
+  readonly splitsAutocommit?: boolean;
   /** Called before the interleaving starts. */
   readonly before?: (() => unknown) | undefined;
 };
@@ -91,10 +95,10 @@ async function attemptInterleaving(
   {
     level,
     choose,
-    known,
+    observedSteps,
     connectionsMax,
-    hasFootprints = false,
-    splits = false,
+    recordsFootprints = false,
+    splitsAutocommit = false,
     before,
   }: InterleavingOptions,
 ): Promise<ExecutedInterleaving> {
@@ -107,9 +111,9 @@ async function attemptInterleaving(
     dbState,
     notifier,
     participants,
-    currentStep: { answers: [], actors: new Map() },
-    waits: 0,
-    sendOptions: { wraps: false, probes: false, splits, isOver: false },
+    currentStep: { responses: [], actors: new Map() },
+    waitCount: 0,
+    sendOptions: { wrapsAutocommit: false, probesLocks: false, splitsAutocommit, isOver: false },
     sessionInfos: new Map(),
     running: new Map(),
     failure: undefined,
@@ -119,9 +123,11 @@ async function attemptInterleaving(
     startParticipant(dbState, notifier, { index, call, slots, fail }),
   );
   participants.push(...startedParticipants.map(({ participant }) => participant));
-  const watcher = createStepWatcher(interleaving, hasFootprints);
+  const watcher = createStepWatcher(interleaving, recordsFootprints);
   // The rows of a locked table are known only if the steps before the lock were observed.
-  const stepsToSkip = known.some(({ observation }) => observation?.hidesRows) ? [] : known;
+  const stepsToSkip = observedSteps.some(({ observation }) => observation?.hasUnreadableTable)
+    ? []
+    : observedSteps;
   const steps: ExecutedStep[] = [];
   try {
     await waitUntilQuiet(interleaving);
@@ -147,7 +153,7 @@ async function attemptInterleaving(
       steps.push({
         participantIndex,
         statement: { begin: request.begin, text, parameters: values },
-        answers: interleaving.currentStep.answers.toSorted(
+        responses: interleaving.currentStep.responses.toSorted(
           ([one], [other]) =>
             getSortRank(one, participantIndex) - getSortRank(other, participantIndex),
         ),
@@ -159,8 +165,8 @@ async function attemptInterleaving(
     const ended = participants.map((participant) =>
       participant.requests.length > 0 ? undefined : participant.ended,
     );
-    const stuck = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
-    return { enabled: initiallyEnabled, steps, ended, stuck, wasPoolFull: slots.wasFull };
+    const stuckMessages = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
+    return { enabled: initiallyEnabled, steps, ended, stuckMessages, wasPoolFull: slots.wasFull };
   } finally {
     for (const { abandon } of startedParticipants) abandon();
     for (const wake of slots.queue.splice(0)) wake();

@@ -25,7 +25,7 @@ export type InterleavingState = {
   /** What has happened in the step so far. */
   currentStep: StepActivity;
   /** A counter that numbers the lock waits, to find the oldest. */
-  waits: number;
+  waitCount: number;
   sendOptions: SendOptions;
   readonly sessionInfos: Map<RaceSession, SessionInfo>;
   /** The statements that were sent and have no response yet. */
@@ -33,7 +33,7 @@ export type InterleavingState = {
     StatementRequest,
     { readonly running: RunningStatement; readonly done: Promise<void> }
   >;
-  /** An error from the background, which the scheduler rethrows. */
+  /** An error from an asynchronous task, which the scheduler rethrows. */
   failure: { readonly error: unknown } | undefined;
 };
 
@@ -45,33 +45,33 @@ export const implicitCommitResponse: QueryResponse = {
   rows: [],
 };
 
-/** A session that ran in a step. */
+/** A session that ran during a step. */
 export type StepActor = {
   readonly participantIndex: number;
   readonly running: RunningStatement;
-  /** `undefined` while it waits. */
-  answer: QueryResponse | undefined;
+  /** The server's response, or `undefined` while the statement waits for a lock. */
+  response: QueryResponse | undefined;
   /** The state of its transaction at the response. The call may begin another one before the step is over. */
   state: SessionState;
 };
 
 type StepActivity = {
   /** The responses with their participants, in the order of arrival. */
-  readonly answers: (readonly [number, QueryResponse])[];
+  readonly responses: (readonly [number, QueryResponse])[];
   /** The sessions that ran: the one that took the step, and those that it unblocked. */
   readonly actors: Map<RaceSession, StepActor>;
 };
 
 /**
- * Sends a statement, and waits until every participant has reached its next statement, a lock or its end. Resumes
- * unblocked sessions one at a time, the longest waiting first; `unblocksNone` promises that there are none. Returns
- * the locks after the step if it had to read them.
+ * Sends a statement, and waits until every participant has reached its next statement, a lock wait or its end. Resumes
+ * unblocked sessions one at a time, starting with the one that has waited longest. If `cannotUnblockOthers` is set, it
+ * does not look for any. Returns the locks after the step if it had to read them.
  */
 export async function runStep(
   interleaving: InterleavingState,
   participant: Participant,
   request: StatementRequest,
-  unblocksNone = false,
+  cannotUnblockOthers = false,
 ): Promise<readonly ServerLock[] | undefined> {
   const running = classifyStatement(
     interleaving.dbState,
@@ -81,30 +81,32 @@ export async function runStep(
   const actor: StepActor = {
     participantIndex: participant.index,
     running,
-    answer: undefined,
+    response: undefined,
     state: "open",
   };
-  interleaving.currentStep = { answers: [], actors: new Map([[request.session, actor]]) };
+  interleaving.currentStep = { responses: [], actors: new Map([[request.session, actor]]) };
   send(interleaving, participant, request, running);
   for (;;) {
     await waitUntilQuiet(interleaving);
     const waiting = interleaving.participants.flatMap(({ index, requests }) =>
-      requests.flatMap((each) => (each.state === "waits" ? [{ index, request: each }] : [])),
+      requests.flatMap((pendingRequest) =>
+        pendingRequest.state === "waits" ? [{ index, request: pendingRequest }] : [],
+      ),
     );
     if (waiting.length === 0) return undefined;
-    for (const { request: each } of waiting) pauseProcess(each.session.process);
-    if (unblocksNone) return undefined;
+    for (const { request: pendingRequest } of waiting) pauseProcess(pendingRequest.session.process);
+    if (cannotUnblockOthers) return undefined;
     // The server grants a released lock before it answers, so one read shows which sessions are unblocked.
     const locks = await readSessionLocks(interleaving);
     const [next] = waiting
-      .filter(({ request: each }) => !isStillWaiting(each, locks))
-      .sort((one, other) => one.request.since - other.request.since);
+      .filter(({ request: pendingRequest }) => !isStillWaiting(pendingRequest, locks))
+      .sort((one, other) => one.request.waitSequenceNumber - other.request.waitSequenceNumber);
     if (next === undefined) return locks;
     const resumed = getRunningStatement(interleaving, next.request);
     interleaving.currentStep.actors.set(next.request.session, {
       participantIndex: next.index,
       running: resumed,
-      answer: undefined,
+      response: undefined,
       state: "open",
     });
     next.request.state = "sent";
@@ -143,7 +145,7 @@ export function readSessionLocks({
   return readLocks(dbState.observer, processes);
 }
 
-/** Makes the scheduler throw an error from the background. */
+/** Records an error from an asynchronous task, and wakes the scheduler so that it throws the error. */
 export function failInterleaving(interleaving: InterleavingState, error: unknown): void {
   interleaving.failure ??= { error };
   interleaving.notifier.notify();
@@ -151,11 +153,12 @@ export function failInterleaving(interleaving: InterleavingState, error: unknown
 
 /** Returns whether a request still waits for the lock that it reported, and not for another. */
 function isStillWaiting(
-  { session, lock }: StatementRequest,
+  { session, awaitedLock }: StatementRequest,
   locks: readonly ServerLock[],
 ): boolean {
   return locks.some(
-    ({ process, isGranted, name }) => process === session.process && !isGranted && name === lock,
+    ({ process, isGranted, name }) =>
+      process === session.process && !isGranted && name === awaitedLock,
   );
 }
 
@@ -171,9 +174,9 @@ function send(
   session.onWait = (lock) => {
     if (request.state !== "sent" || !interleaving.running.has(request)) return;
     request.state = "waits";
-    request.lock = lock;
-    interleaving.waits += 1;
-    request.since = interleaving.waits;
+    request.awaitedLock = lock;
+    interleaving.waitCount += 1;
+    request.waitSequenceNumber = interleaving.waitCount;
     if (running.hasLockTimeout) fail(createLockTimeoutError(participant.name, query.text));
     interleaving.notifier.notify();
   };
@@ -188,21 +191,24 @@ function send(
   interleaving.running.set(request, { running, done });
 }
 
-/** Hands a statement's answer to its call, or parks the commit that must come first. */
+/**
+ * Passes a statement's response to its call. For an autocommit write that is not committed yet, queues the commit as
+ * the next step instead.
+ */
 function deliverResponse(
   interleaving: InterleavingState,
   participant: Participant,
   request: StatementRequest,
   executed: ExecutionResult,
 ): void {
-  const { delivery: driverResult, isUncommitted } = executed;
-  const response = request.isImplicit && driverResult.ok ? implicitCommitResponse : executed.answer;
+  const { driverResult, isUncommitted } = executed;
+  const response =
+    request.isImplicit && driverResult.ok ? implicitCommitResponse : executed.response;
   interleaving.running.delete(request);
   assertNoTimeout(participant.name, request.query.text, response);
-  interleaving.currentStep.answers.push([participant.index, response]);
+  interleaving.currentStep.responses.push([participant.index, response]);
   const actor = interleaving.currentStep.actors.get(request.session);
-  if (actor !== undefined)
-    Object.assign(actor, { answer: response, state: request.session.state() });
+  if (actor !== undefined) Object.assign(actor, { response, state: request.session.state() });
   const requestIndex = participant.requests.indexOf(request);
   if (isUncommitted) {
     participant.requests[requestIndex] = {
@@ -211,7 +217,7 @@ function deliverResponse(
       send: () => request.session.send({ text: implicitCommitText }),
       isImplicit: true,
       settle: (committed) => request.settle(committed.ok ? driverResult : committed),
-      state: "parked",
+      state: "queued",
     };
   } else {
     participant.requests.splice(requestIndex, 1);

@@ -8,7 +8,10 @@ import {
   hasKnownEffects,
 } from "./hazards.ts";
 
-/** The hazards of the code in a schema, by the way in which a statement can reach that code. */
+/**
+ * The hazards (effects that locks do not show) of the code in a schema, grouped by how a statement can reach that
+ * code.
+ */
 export type SchemaCode = {
   readonly functions: FunctionHazards;
   /** The hazards of a relation's view definition, policies and partition key, by relation oid. */
@@ -19,9 +22,9 @@ export type SchemaCode = {
    * The hazards of code that any statement may run without naming it: operators, casts, aggregates, domains and
    * settings.
    */
-  readonly always: Hazards;
+  readonly onAnyStatement: Hazards;
   /** The hazards of all the code combined. */
-  readonly anywhere: Hazards;
+  readonly combined: Hazards;
 };
 
 /** The first oid of an object that initdb did not create. */
@@ -29,7 +32,7 @@ const firstUserOid = 16384;
 
 /** Reads the code that the setup created, and finds its hazards. */
 export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
-  const { functions, own } = await readFunctions(observer);
+  const { functions, userFunctionNames } = await readFunctions(observer);
   const { rows } = await observer.query<{ place: string; oid: number; source: string | null }>(`
     select 'write' as place, adrelid as oid, pg_get_expr(adbin, adrelid) as source from pg_attrdef
     union all select case when conrelid = 0 then 'always' else 'write' end, conrelid, pg_get_constraintdef(oid)
@@ -49,32 +52,33 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
       where aggfnoid::oid >= ${firstUserOid}
     union all select 'always', 0, setconfig::text from pg_db_role_setting`);
   const [onRead, onWrite] = [new Map<number, Hazards>(), new Map<number, Hazards>()];
-  const always = new Set<Hazard>();
-  const anywhere = new Set(own.flatMap((name) => [...(functions.get(name) ?? [])]));
+  const onAnyStatement = new Set<Hazard>();
+  const combined = new Set(userFunctionNames.flatMap((name) => [...(functions.get(name) ?? [])]));
   for (const { place, oid, source } of rows) {
     const hazards = findHazards(source ?? "", functions);
     const byOid = place === "read" ? onRead : onWrite;
-    for (const hazard of hazards) anywhere.add(hazard);
-    if (place === "always") for (const hazard of hazards) always.add(hazard);
+    for (const hazard of hazards) combined.add(hazard);
+    if (place === "always") for (const hazard of hazards) onAnyStatement.add(hazard);
     else byOid.set(oid, new Set([...(byOid.get(oid) ?? []), ...hazards]));
   }
-  return { functions, onRead, onWrite, always, anywhere };
+  return { functions, onRead, onWrite, onAnyStatement, combined };
 }
 
 type FunctionRow = {
   readonly name: string;
   readonly language: string;
   readonly volatile: boolean;
+  /** Whether the setup created the function. */
   readonly own: boolean;
   readonly body: string;
-  /** Default arguments and SET clauses. */
+  /** The function's default arguments and SET clauses. */
   readonly head: string;
 };
 
 /** Returns the hazards of all functions, and the names of those that the setup created. */
 async function readFunctions(
   observer: pg.Client,
-): Promise<{ readonly functions: FunctionHazards; readonly own: readonly string[] }> {
+): Promise<{ readonly functions: FunctionHazards; readonly userFunctionNames: readonly string[] }> {
   const { rows } = await observer.query<FunctionRow>(`
     select lower(proname) as name, lanname as language, provolatile = 'v' as volatile,
       p.oid >= ${firstUserOid} as own,
@@ -95,13 +99,14 @@ async function readFunctions(
     else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadableCodeHazards);
     else if (volatile && !hasKnownEffects(name)) add(name, ["opaque"]);
   }
-  const countHazards = () => [...functions.values()].reduce((sum, each) => sum + each.size, 0);
-  for (let before = -1; before !== countHazards(); ) {
-    before = countHazards();
+  const countHazards = () =>
+    [...functions.values()].reduce((sum, hazards) => sum + hazards.size, 0);
+  for (let previousCount = -1; previousCount !== countHazards(); ) {
+    previousCount = countHazards();
     for (const { name, head, body } of readableFunctions)
       add(name, findHazards(`${head} ${body}`, functions));
   }
-  return { functions, own: rows.filter(({ own }) => own).map(({ name }) => name) };
+  return { functions, userFunctionNames: rows.filter(({ own }) => own).map(({ name }) => name) };
 }
 
 /** What a function in another language, such as PL/Python, may do. */

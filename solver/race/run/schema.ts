@@ -5,15 +5,15 @@ import type { ObserverClient } from "./session.ts";
 
 /** A table or a materialized view of the setup. */
 export type SchemaTable = {
-  /** With its schema where that is not `public`. */
+  /** The table's name, qualified with its schema unless that is `public`. */
   readonly name: string;
   readonly oid: number;
   readonly columns: readonly string[];
-  /** The server's numbers of these columns. */
+  /** The attribute numbers (`pg_attribute.attnum`) of these columns. */
   readonly numbers: readonly number[];
   /** The query that reads all its rows. */
   readonly read: string;
-  /** The columns that are not generated, as an SQL list. */
+  /** The stored columns (those that are not generated), as a comma-separated SQL list. */
   readonly stored: string;
 };
 
@@ -31,13 +31,16 @@ export type RaceSchema = {
   readonly tables: readonly SchemaTable[];
   /** All relations by oid. */
   readonly relations: ReadonlyMap<number, Relation>;
-  /** The `toColumnKey` of each column that a sequence fills. */
+  /** The columns whose values come from a sequence, as keys in the format of `toColumnKey`. */
   readonly serialColumns: ReadonlySet<string>;
   /** The tables for which a commit may run deferred triggers, or checks other than those in `deferredKeys`. */
   readonly tablesWithDeferredChecks: ReadonlySet<number>;
-  /** By table: the tables that a commit reads to check deferred foreign keys, if the transaction wrote to it. */
+  /**
+   * Maps each table to the tables that a commit reads to check deferred foreign keys, if the transaction wrote to that
+   * table.
+   */
   readonly deferredKeys: ReadonlyMap<number, readonly number[]>;
-  /** The declared log tables and their sequences. */
+  /** The oids of the log tables, whose row order does not matter, and of their sequences. */
   readonly logs: ReadonlySet<number>;
   readonly code: SchemaCode;
 };

@@ -5,7 +5,10 @@ import { UndecidedError } from "../problem.ts";
 import { addLogListener, isLogAvailable, parseAwaitedLock } from "../server/server-log.ts";
 import type { Hazards } from "./hazards.ts";
 
-/** A column of a response, with its source table and column number, or 0 if it has none. */
+/**
+ * A column of a response, with the oid of its source table and its column number there. Both are 0 if it has no source
+ * table.
+ */
 type ResponseColumn = {
   readonly name: string;
   readonly table: number;
@@ -19,7 +22,7 @@ export type SuccessResponse = {
   readonly rows: readonly (readonly (string | null)[])[];
 };
 
-/** An error from the server; `refused` is its SQLSTATE. */
+/** An error response from the server. `refused` is its SQLSTATE, named like the key in result files. */
 type ErrorResponse = {
   readonly refused: string;
   readonly constraint: string | undefined;
@@ -53,7 +56,7 @@ export type RaceSession = {
   readonly state: () => SessionState;
   /** Called with the name of the lock that the statement waits for, after the server's deadlock check. */
   onWait: (lock: string) => void;
-  /** The timeouts that may have been set without a step. */
+  /** The timeouts that may have been set by statements that were not scheduled. */
   readonly timeouts?: Hazards;
 };
 
@@ -69,7 +72,7 @@ export type ManagedSession = RaceSession & {
 /** The connection that resets and inspects the database, and takes no steps. */
 export type ObserverClient = Pick<pg.Client, "query">;
 
-/** Where a server is, and the database in it. */
+/** The server's socket directory and the name of a database on that server. */
 export type DatabaseAddress = { readonly host: string; readonly database: string };
 
 /** Settings that make a session report lock waits, and give the same responses on every machine. */
@@ -88,7 +91,10 @@ const sessionSettings = [
 /** Type parsers that leave every value in the server's text format. */
 export const textTypeParsers = { getTypeParser: () => (text: string) => text };
 
-/** Returns the driver's settings for a database. It names each one that a PG* variable could otherwise set. */
+/**
+ * Returns the driver's configuration for a database. It sets every option that a PG* environment variable could
+ * otherwise override.
+ */
 export function getClientConfig({ host, database }: DatabaseAddress): pg.ClientConfig {
   const config = {
     host,
@@ -105,7 +111,7 @@ export function getClientConfig({ host, database }: DatabaseAddress): pg.ClientC
   return config;
 }
 
-/** Connects as the superuser, as the settings require. */
+/** Connects as the superuser, because some of `sessionSettings` require that. */
 export async function connect(address: DatabaseAddress): Promise<pg.Client> {
   const options = sessionSettings.map((setting) => `-c ${setting}`).join(" ");
   const client = new pg.Client({ ...getClientConfig(address), options });
@@ -175,7 +181,7 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
     onNotice: () => undefined,
     forgetPrepared: () => void Reflect.set(wire, "parsedStatements", {}),
     close: () => {
-      stopReading();
+      removeLogListener();
       return client.end();
     },
   };
@@ -187,7 +193,7 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
     if (isLogAvailable(address.host)) reportedOnce.add(message);
     session.onWait(lock);
   };
-  const stopReading = addLogListener(session.process, report);
+  const removeLogListener = addLogListener(session.process, report);
   client.on("notice", ({ routine, message = "" }) => {
     if (routine === "ProcSleep") report(message);
   });
@@ -199,14 +205,14 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
 
 /** Sends one of the scheduler's own commands, and throws if it fails. */
 export async function sendCommand(session: RaceSession, text: string): Promise<SuccessResponse> {
-  const [answer] = await session.send({ text });
-  if ("refused" in answer) throw createSessionError(answer);
-  return answer;
+  const [response] = await session.send({ text });
+  if ("refused" in response) throw createSessionError(response);
+  return response;
 }
 
 /** Returns the error for a failed command of the scheduler, as when a timeout has ended the session. */
-export function createSessionError(answer: QueryResponse): UndecidedError {
-  const reason = "refused" in answer ? answer.message : answer.done;
+export function createSessionError(response: QueryResponse): UndecidedError {
+  const reason = "refused" in response ? response.message : response.done;
   return new UndecidedError({
     code: "session_failed",
     message: `a session failed between two statements: ${reason}`,
@@ -225,7 +231,7 @@ export type ServerError = {
   readonly code: string;
   readonly severity: string;
   readonly constraint?: string;
-  /** The offset in the statement, from 1. */
+  /** The 1-based position of the error in the statement. */
   readonly position?: string;
   readonly message: string;
 };
@@ -235,7 +241,7 @@ export function isServerError(error: unknown): error is ServerError {
   return error instanceof Error && "severity" in error && "code" in error;
 }
 
-/** Returns the line, from 1, of an error's position in a text. */
+/** Returns the 1-based line number of an error's position in a statement. */
 export function getLineNumber(text: string, position: string): number {
   return text.slice(0, Number(position) - 1).split("\n").length;
 }

@@ -7,7 +7,7 @@ test.for([
   ["update t set n = 1; commit", "other"],
   ["select E'\\''; commit", "other"],
   ["select 1 /* /* */ ' */; commit -- '", "other"],
-  ["set local role app", "quiet"],
+  ["set local role app", "session-only"],
   ["set constraints all immediate", "other"],
   ["release savepoint s", "release"],
   ["rollback to s", "other"],

@@ -1,12 +1,12 @@
 /**
- * What the scheduler knows about a text from its syntax alone:
+ * What the scheduler knows about an SQL text from its syntax alone:
  * - `query`: one statement that reads or writes rows, and takes a snapshot;
- * - `quiet`: one statement that only changes or shows the session's own state;
+ * - `session-only`: one statement that only changes or shows the session's own state;
  * - `release`: RELEASE SAVEPOINT, which wakes the sessions that wait for the subtransaction;
  * - `end`: a plain COMMIT or ROLLBACK;
  * - `other`: anything else, including a text of several statements.
  */
-export type StatementKind = "query" | "quiet" | "release" | "end" | "other";
+export type StatementKind = "query" | "session-only" | "release" | "end" | "other";
 
 /** Comments, strings and quoted names. Nested comments are not matched as a whole. */
 const quotedPattern =
@@ -14,7 +14,10 @@ const quotedPattern =
 
 const kindPatterns: readonly (readonly [StatementKind, RegExp])[] = [
   ["query", /^[\s(]*(?:select|insert|update|delete|merge|with|values|table)\b/],
-  ["quiet", /^(?:show|savepoint|reset|set(?!\s+(?:constraints|transaction\s+snapshot)\b))\b/],
+  [
+    "session-only",
+    /^(?:show|savepoint|reset|set(?!\s+(?:constraints|transaction\s+snapshot)\b))\b/,
+  ],
   ["release", /^release\b/],
   ["end", /^(?:commit|end|rollback|abort)(?:\s+(?:work|transaction))?$/],
 ];
@@ -37,20 +40,23 @@ export function normalizeSql(text: string): string {
     .toLowerCase();
 }
 
-/** Returns whether a text runs several queries, or code that may, with no chance for another participant in between. */
+/**
+ * Returns whether an SQL text does several things that no other participant can be scheduled between: several queries,
+ * a query and its commit, or a call of code that may contain those.
+ */
 export function isCompound(text: string, isAutocommit: boolean): boolean {
   const statements = normalizeSql(text)
     .split(";")
-    .map((each) => each.trim());
-  const queries = statements.filter((each) => getStatementKind(each) === "query");
+    .map((statement) => statement.trim());
+  const queries = statements.filter((statement) => getStatementKind(statement) === "query");
   const isCommitted =
-    queries.length > 0 && statements.some((each) => /^(?:commit|end)\b/.test(each));
-  const isCode = statements.some((each) => /^(?:do|call|execute)\b/.test(each));
+    queries.length > 0 && statements.some((statement) => /^(?:commit|end)\b/.test(statement));
+  const runsStoredCode = statements.some((statement) => /^(?:do|call|execute)\b/.test(statement));
   const opensTransaction = /^(?:begin|start)\b/.test(statements[0] ?? "");
   return (
     queries.length > 1 ||
     isCommitted ||
-    (isAutocommit && !opensTransaction && (isCode || queries.length > 0))
+    (isAutocommit && !opensTransaction && (runsStoredCode || queries.length > 0))
   );
 }
 

@@ -11,8 +11,8 @@ import {
   type ScheduledStatement,
   type SchedulerControls,
 } from "./participant.ts";
+import { acquireSlot, type PoolSlots, releaseSlot } from "./pool-slots.ts";
 import type { RaceSession } from "./session.ts";
-import { acquireSlot, type PoolSlots, releaseSlot } from "./slots.ts";
 
 export type StartedParticipant = {
   readonly participant: Participant;
@@ -26,7 +26,7 @@ type ParticipantOptions = Pick<SchedulerControls, "fail"> & {
   readonly slots: PoolSlots;
 };
 
-type PendingBegin = Pick<ScheduledStatement, "begin" | "opening">;
+type PendingBegin = Pick<ScheduledStatement, "begin" | "openingSql">;
 
 /** Starts a participant's call. Its statements are queued until the scheduler sends them. */
 export function startParticipant(
@@ -35,7 +35,7 @@ export function startParticipant(
   { index, call, slots, fail }: ParticipantOptions,
 ): StartedParticipant {
   const participant = createParticipant(index, call.name);
-  const inUse = new Set<number>();
+  const usedSessionNumbers = new Set<number>();
   const pendingBegins = new Map<RaceSession, PendingBegin>();
   let isOver = false;
   const assertNotOver = () => {
@@ -43,13 +43,13 @@ export function startParticipant(
   };
   const submit = (statement: ScheduledStatement) => {
     if (isOver) statement.settle({ ok: false, error: createAbandonedError() });
-    else park(participant, notifier, statement);
+    else enqueueStatement(participant, notifier, statement);
   };
   const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
     assertNotOver();
-    const isFree = participant.requests.every((request) => request.session !== session);
-    if (isFree && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
-    const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, opening: undefined };
+    const isSessionIdle = participant.requests.every((request) => request.session !== session);
+    if (isSessionIdle && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
+    const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
     pendingBegins.delete(session);
     return submitAndWait(
       { session, query, send: () => session.send(query), ...pendingBegin },
@@ -62,12 +62,12 @@ export function startParticipant(
   };
   const takeSession = async () => {
     assertNotOver();
-    let number = 0;
-    while (inUse.has(number)) number += 1;
-    inUse.add(number);
+    let sessionNumber = 0;
+    while (usedSessionNumbers.has(sessionNumber)) sessionNumber += 1;
+    usedSessionNumbers.add(sessionNumber);
     return {
-      number,
-      session: dbState.sessions[index]?.[number] ?? (await dbState.openSession(index)),
+      number: sessionNumber,
+      session: dbState.sessions[index]?.[sessionNumber] ?? (await dbState.openSession(index)),
     };
   };
   const connect = async (): Promise<CallConnection> => {
@@ -82,7 +82,7 @@ export function startParticipant(
         session.onNotice = listener;
       },
       release: (isClosed = false) => {
-        if (!isClosed) inUse.delete(number);
+        if (!isClosed) usedSessionNumbers.delete(number);
         releaseSlot(slots);
       },
     };
@@ -90,7 +90,7 @@ export function startParticipant(
   const step = async (name: string) => {
     const { number, session } = await takeSession();
     await requestQuery(session, { text: toStepStatement(name) });
-    inUse.delete(number);
+    usedSessionNumbers.delete(number);
   };
   const end = (ended: Participant["ended"]) => update({ ended, isRunning: false, isBusy: false });
   const setWaiting = (isRunning: boolean) => {
@@ -118,13 +118,17 @@ function createParticipant(index: number, name: string): Participant {
   return { index, name, requests: [], sessions: new Set(), ...progress };
 }
 
-function park(participant: Participant, notifier: Notifier, statement: ScheduledStatement): void {
+function enqueueStatement(
+  participant: Participant,
+  notifier: Notifier,
+  statement: ScheduledStatement,
+): void {
   participant.requests.push({
     ...statement,
     isImplicit: false,
-    state: "parked",
-    lock: "",
-    since: 0,
+    state: "queued",
+    awaitedLock: "",
+    waitSequenceNumber: 0,
   });
   participant.sessions.add(statement.session);
   participant.isRunning = false;
@@ -143,16 +147,19 @@ function submitAndWait(
   });
 }
 
-/** Sends BEGIN at once, so that the call gets the server's answer, and records it for the next statement. */
+/**
+ * Sends BEGIN immediately, so that the call gets the server's response, and records it for the session's next
+ * statement.
+ */
 async function sendBegin(
   session: RaceSession,
   query: pg.QueryConfig,
   pendingBegins: Map<RaceSession, PendingBegin>,
 ): Promise<unknown> {
   const earlierOpening =
-    pendingBegins.get(session)?.opening ?? (session.state() === "none" ? "" : undefined);
-  const opening = earlierOpening === undefined ? undefined : `${earlierOpening}\n;${query.text}`;
-  pendingBegins.set(session, { begin: query.text, opening });
+    pendingBegins.get(session)?.openingSql ?? (session.state() === "none" ? "" : undefined);
+  const openingSql = earlierOpening === undefined ? undefined : `${earlierOpening}\n;${query.text}`;
+  pendingBegins.set(session, { begin: query.text, openingSql });
   const [, driverResult] = await session.send(query);
   if (driverResult.ok) return driverResult.value;
   pendingBegins.delete(session);

@@ -16,25 +16,28 @@ import { getStatementKind, isCompound } from "./sql-text.ts";
 
 /** The observed effects of a step, apart from its responses. */
 export type StepObservation = {
-  /** The footprints of the participants that ran in the step. */
+  /** The footprints (the relations read, written and locked) of the participants that ran in the step. */
   readonly accessSets: readonly AccessSet[];
-  /** The hazards of the code that may have run. */
+  /** The hazards (effects that locks do not show) of the code that may have run. */
   readonly hazards: Hazards;
   /** Whether a session was resumed after a wait. */
-  readonly resumes: boolean;
+  readonly resumesSession: boolean;
   /** Whether a query in autocommit mode ran, and may have written. */
-  readonly autocommits: boolean;
+  readonly mayHaveAutocommitted: boolean;
   /** Whether a table is locked against readers after the step, so that its rows cannot be read. */
-  readonly hidesRows: boolean;
-  /** Whether the step's text has several statements, or a write and its commit, that cannot be separated. */
+  readonly hasUnreadableTable: boolean;
+  /**
+   * Whether the step's SQL contains several statements, or a write and its commit, that cannot be scheduled
+   * separately.
+   */
   readonly isCompound: boolean;
-  /** The tables before and after, where a transaction may have ended. */
+  /** The committed tables before and after the step. They are read only if a transaction may have ended in it. */
   readonly committed: { readonly before: TableSnapshot; readonly after: TableSnapshot } | undefined;
 };
 
 /** A step as an earlier run executed it. */
 type EarlierStep = {
-  readonly answers: readonly (readonly [number, QueryResponse])[];
+  readonly responses: readonly (readonly [number, QueryResponse])[];
   readonly observation: StepObservation | undefined;
 };
 
@@ -44,7 +47,7 @@ export type StepWatcher = {
     participant: Participant,
     request: StatementRequest,
   ) => Promise<StepObservation>;
-  /** Takes a known step without observing it. */
+  /** Runs a step that an earlier run has observed, without observing it again. */
   readonly runUnobserved: (
     participant: Participant,
     request: StatementRequest,
@@ -52,39 +55,39 @@ export type StepWatcher = {
   ) => Promise<undefined>;
 };
 
-/** Watches an interleaving from its first step on. Without `hasFootprints`, it observes only the committed rows. */
+/** Watches an interleaving from its first step on. Without `recordsFootprints`, it observes only the committed rows. */
 export function createStepWatcher(
   interleaving: InterleavingState,
-  hasFootprints: boolean,
+  recordsFootprints: boolean,
 ): StepWatcher {
   const { dbState } = interleaving;
   /** The locks of all sessions; `undefined` after a step that was not observed. */
   let locks: readonly ServerLock[] | undefined = [];
   let tables = dbState.initial;
-  const setSendOptions = (wraps: boolean, probes: boolean) => {
+  const setSendOptions = (wrapsAutocommit: boolean, probesLocks: boolean) => {
     interleaving.sendOptions = {
       ...interleaving.sendOptions,
-      wraps: wraps || interleaving.sendOptions.splits,
-      probes,
+      wrapsAutocommit: wrapsAutocommit || interleaving.sendOptions.splitsAutocommit,
+      probesLocks,
     };
   };
   return {
-    runUnobserved: async (participant, request, { answers, observation }) => {
+    runUnobserved: async (participant, request, { responses, observation }) => {
       // A statement that waits may be resumed in an observed step.
-      setSendOptions(hasFootprints && answers[0]?.[0] !== participant.index, false);
-      await runStep(interleaving, participant, request, observation?.resumes === false);
+      setSendOptions(recordsFootprints && responses[0]?.[0] !== participant.index, false);
+      await runStep(interleaving, participant, request, observation?.resumesSession === false);
       locks = undefined;
       return undefined;
     },
     runObserved: async (participant, request) => {
       const before = locks ?? (await readSessionLocks(interleaving));
       if (locks === undefined) tables = await dbState.readTables(tables, before);
-      const baseline = hasFootprints
+      const baseline = recordsFootprints
         ? await getBaselineProbe(interleaving, request.session)
         : undefined;
       const isAutocommit = request.session.state() === "none";
       const progressBefore = interleaving.participants.map(toProgressKey);
-      setSendOptions(hasFootprints, hasFootprints);
+      setSendOptions(recordsFootprints, recordsFootprints);
       const after =
         (await runStep(interleaving, participant, request)) ??
         inferLocks(interleaving, request.session, before) ??
@@ -92,8 +95,8 @@ export function createStepWatcher(
       locks = after;
       const actors = [...interleaving.currentStep.actors];
       const footprints = actors.map(([session, actor]) => {
-        const { running, answer } = actor;
-        if (!hasFootprints)
+        const { running, response } = actor;
+        if (!recordsFootprints)
           return {
             accessSets: [createEmptyAccessSet(actor.participantIndex, true)],
             hazards: running.hazards,
@@ -103,10 +106,10 @@ export function createStepWatcher(
         const observed = {
           ...running,
           participantIndex: actor.participantIndex,
-          outcome: getOutcome(answer),
+          outcome: getOutcome(response),
           isResumed,
-          starts: running.starts && !isResumed,
-          ends: actor.state === "none",
+          startsTransaction: running.startsTransaction && !isResumed,
+          endsTransaction: actor.state === "none",
           before: before.filter(isOwn),
           after: after.filter(isOwn),
           baseline: isResumed ? undefined : baseline,
@@ -115,9 +118,9 @@ export function createStepWatcher(
       });
       // A call that advances without the server's help was woken by something outside the database.
       const wokenParticipants = interleaving.participants.filter(
-        (each) =>
-          progressBefore[each.index] !== toProgressKey(each) &&
-          !actors.some(([, actor]) => actor.participantIndex === each.index),
+        (candidate) =>
+          progressBefore[candidate.index] !== toProgressKey(candidate) &&
+          !actors.some(([, actor]) => actor.participantIndex === candidate.index),
       );
       const { text } = request.query;
       const previousTables = tables;
@@ -131,9 +134,9 @@ export function createStepWatcher(
           ...wokenParticipants.map(({ index }) => createEmptyAccessSet(index, true)),
         ],
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
-        resumes: actors.length > 1,
-        autocommits: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
-        hidesRows: after.some(({ mode }) => mode === "AccessExclusiveLock"),
+        resumesSession: actors.length > 1,
+        mayHaveAutocommitted: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
+        hasUnreadableTable: after.some(({ mode }) => mode === "AccessExclusiveLock"),
         isCompound: getStatementKind(text) === "other" && isCompound(text, isAutocommit),
         committed: mayCommit ? { before: previousTables, after: tables } : undefined,
       };
@@ -141,7 +144,10 @@ export function createStepWatcher(
   };
 }
 
-/** Returns the probe of a session's transaction before its next statement, if it may be probed. */
+/**
+ * Returns the locks and activity counters of a session's transaction before its next statement, if reading them has no
+ * side effect.
+ */
 async function getBaselineProbe(
   interleaving: InterleavingState,
   session: RaceSession,
@@ -169,17 +175,18 @@ function inferLocks(
   return [...before.filter((lock) => !isOwn(lock)), ...sessionLocks];
 }
 
-function getOutcome(answer: QueryResponse | undefined): "answered" | "refused" | "waits" {
-  if (answer === undefined) return "waits";
-  return "refused" in answer ? "refused" : "answered";
+function getOutcome(response: QueryResponse | undefined): "succeeded" | "failed" | "waits" {
+  if (response === undefined) return "waits";
+  // An error response has the key `refused`, which holds its SQLSTATE.
+  return "refused" in response ? "failed" : "succeeded";
 }
 
 function toProgressKey({ requests, ended }: Participant): string {
   return `${requests.length} ${ended === undefined}`;
 }
 
-function mayHaveAutocommitted({ running, answer, state }: StepActor): boolean {
+function mayHaveAutocommitted({ running, response, state }: StepActor): boolean {
   const { kind, probe } = running;
-  if (kind !== "query" || getOutcome(answer) !== "answered") return false;
+  if (kind !== "query" || getOutcome(response) !== "succeeded") return false;
   return state === "none" && (probe === undefined || hasWritten(probe));
 }

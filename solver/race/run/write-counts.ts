@@ -4,17 +4,17 @@ import type { ObserverClient } from "./session.ts";
 
 // The server's cumulative statistics show which relations an interleaving wrote to, even in a transaction that was
 // rolled back. After this command, a session flushes its statistics as soon as it is idle.
-export const publishCountsSql = "select pg_stat_force_next_flush()";
+export const flushStatisticsSql = "select pg_stat_force_next_flush()";
 
 /** The number of writes so far, by the oid of a table, a sequence or a system catalog. */
 export type WriteCounts = ReadonlyMap<number, string>;
 
 /** Returns a function that reads the counts of a schema's relations and of the database's catalogs. */
-export async function prepareCounts(
+export async function createWriteCountReader(
   observer: ObserverClient,
   { relations }: RaceSchema,
 ): Promise<() => Promise<WriteCounts>> {
-  // Background workers write to pg_statistic.
+  // Leave out pg_statistic, because background workers write to it.
   const { rows: catalogs } = await observer.query<{ oid: number }>(`select oid from pg_class
     where relnamespace = 'pg_catalog'::regnamespace and relkind = 'r' and not relisshared
       and relname not in ('pg_statistic', 'pg_statistic_ext_data')`);

@@ -6,15 +6,15 @@ import { expect, onTestFinished, test } from "vitest";
 import { connect } from "../run/session.ts";
 import { startServer } from "./start-server.ts";
 
-test("a connection that is refused during start-up does not stop the server", async () => {
+test("startServer succeeds even if the server logs a rejected connection during start-up", async () => {
   const installation = findInstallation() ?? expect.fail("PostgreSQL was not found");
   const directory = mkdtempSync(join(tmpdir(), "race-start-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   chmodSync(directory, 0o755);
   // The server logs this line for a client that connects too early.
-  const refusal = "echo 'FATAL:  the database system is starting up' >&2";
+  const logRejectionCommand = "echo 'FATAL:  the database system is starting up' >&2";
   const postgres = join(directory, "postgres");
-  const script = `#!/bin/sh\n${refusal}\nexec '${installation.postgres}' "$@"\n`;
+  const script = `#!/bin/sh\n${logRejectionCommand}\nexec '${installation.postgres}' "$@"\n`;
   writeFileSync(postgres, script, { mode: 0o755 });
   const server = await startServer({ ...installation, postgres });
   onTestFinished(server.stop);

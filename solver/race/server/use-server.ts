@@ -4,20 +4,20 @@ import { resumeAllProcesses } from "../run/pause-process.ts";
 import { type RaceServer, startServer } from "./start-server.ts";
 
 /** The exit code that a shell expects after each signal. */
-const signals = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
+const exitCodesBySignal = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
- * Runs `work` with a private server, and then stops the server. A process that is not allowed to spawn, such as a
- * sandboxed manifest run, uses the server that its parent provides.
+ * Runs `work` with a private server, and then stops the server. A process that is not allowed to spawn others, such as
+ * one in the build's sandbox, uses the server that its parent provides.
  */
 export async function useServer<Result>(
   work: (directory: string) => Promise<Result>,
   parent?: string,
 ): Promise<Result> {
   const server = canSpawn() ? await startServer(undefined, parent) : getProvidedServer();
-  const exitOnSignal = (signal: keyof typeof signals) => {
+  const exitOnSignal = (signal: keyof typeof exitCodesBySignal) => {
     resumeAllProcesses();
-    process.exit(signals[signal]);
+    process.exit(exitCodesBySignal[signal]);
   };
   for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, exitOnSignal);
   try {
@@ -34,7 +34,7 @@ export function canSpawn(): boolean {
   return process.permission === undefined || process.permission.has("child");
 }
 
-/** Returns the server of PGHOST. Accepts only a socket directory, so that the server is local. */
+/** Returns the server that PGHOST names. Accepts only a socket directory, which guarantees that the server is local. */
 function getProvidedServer(): RaceServer {
   const directory = process.env["PGHOST"] ?? "";
   if (!isAbsolute(directory)) {

@@ -12,7 +12,7 @@ export type BrowserOptions = {
    * If `false`, pages are laid out and receive key events, but no frame is drawn. Anything that needs a frame then
    * hangs: the mouse, the editor, `requestAnimationFrame`, and intersection and resize observers.
    */
-  readonly draws?: boolean;
+  readonly rendersFrames?: boolean;
 };
 
 /** V8 flags for a heap that is large enough for a short visit, so that it is seldom collected. */
@@ -24,20 +24,23 @@ const largeHeapFlags = [
 ];
 
 /** Returns Chromium flags for tests, which open many pages briefly. Benchmarks do not use them. */
-export function getTestBrowserArgs({ draws = true }: BrowserOptions = {}): readonly string[] {
+export function getTestBrowserArgs({
+  rendersFrames = true,
+}: BrowserOptions = {}): readonly string[] {
   return [
     // Separate the flags with commas. After an unknown flag, V8 drops all later space-separated ones.
     `--js-flags=${[...testV8Flags, ...largeHeapFlags].join(",")}`,
     // Rendering and networking need no separate processes, and a tab reuses its frame between pages.
     ...(canDrawInProcess(requireChromium()) ? ["--in-process-gpu"] : []),
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
-    ...(draws ? [] : ["--enable-begin-frame-control"]),
+    ...(rendersFrames ? [] : ["--enable-begin-frame-control"]),
   ];
 }
 
 /**
- * With `--in-process-gpu`, a Chromium that is started through a symbolic link does not find its software renderer
- * and draws nothing. Resolving the link would break a snap, whose launcher depends on the link's name.
+ * Returns whether this executable can be started with `--in-process-gpu`. With that flag, a Chromium that is started
+ * through a symbolic link does not find its software renderer and draws nothing. Resolving the link would break a snap
+ * package, whose launcher depends on the link's name.
  */
 function canDrawInProcess(executable: string): boolean {
   return executable.endsWith("headless-shell") && !lstatSync(executable).isSymbolicLink();
@@ -64,7 +67,7 @@ export async function openBrowser(extraArgs: readonly string[] = []): Promise<Br
       ...extraArgs,
     ],
   });
-  // A page that is opened without a context also gets one through this method.
+  // Wrap `newContext` to set the timeout. `browser.newPage` also creates its context through this method.
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {
     const context = await newContext(options);

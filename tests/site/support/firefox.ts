@@ -14,7 +14,7 @@ export function openFirefox(): Promise<Browser> {
   return launch({
     browser: "firefox",
     executablePath,
-    // No test listens to requests, and reporting one takes longer than answering it.
+    // No test listens to network events, and reporting a request takes longer than serving it.
     networkEnabled: false,
     extraPrefsFirefox: {
       // Reduced motion brings a focused element into view at once, without smooth scrolling.

@@ -5,13 +5,13 @@ export type KeyboardWalk = {
   /** The tab stops, in order. */
   readonly stops: readonly string[];
   /** Visible controls that Tab did not reach. */
-  readonly missed: readonly string[];
+  readonly unreachedControls: readonly string[];
   /** Stops that precede an earlier stop in document order. */
-  readonly backward: readonly string[];
+  readonly outOfOrderStops: readonly string[];
   /** Stops that have no focus outline or are outside the viewport. */
-  readonly unseen: readonly string[];
+  readonly stopsWithoutVisibleFocus: readonly string[];
   /** Whether Tab leaves the element at its end, and Shift+Tab returns into it. */
-  readonly leaves: boolean;
+  readonly canLeaveAndReturn: boolean;
 };
 
 const stopsMax = 400;
@@ -20,7 +20,7 @@ const stopsMax = 400;
  * Tabs through an element from its start to the first stop after it, and then one step back. Descends into shadow
  * trees. A radio group counts as one stop.
  */
-export async function walkByKeyboard(page: Page, selector: string): Promise<KeyboardWalk> {
+export async function tabThroughElement(page: Page, selector: string): Promise<KeyboardWalk> {
   await page.evaluate(beginWalk, selector);
   let isInside = true;
   for (let index = 0; isInside && index < stopsMax; index += 1) {
@@ -48,34 +48,37 @@ function beginWalk(selector: string): void {
   const host = document.querySelector<HTMLElement>(selector);
   if (host === null) throw new Error(`no element matches ${selector}`);
   const stops: Element[] = [];
-  const unseen: Element[] = [];
-  const describeElement = (it: Element): string => {
-    const label = it instanceof HTMLInputElement ? it.labels?.[0]?.textContent : undefined;
-    const accessibleName = it.getAttribute("aria-label") ?? it.getAttribute("name") ?? label;
-    return `${it.localName} ${accessibleName ?? it.textContent?.trim().slice(0, 40) ?? ""}`;
+  const stopsWithoutVisibleFocus: Element[] = [];
+  const describeElement = (element: Element): string => {
+    const label =
+      element instanceof HTMLInputElement ? element.labels?.[0]?.textContent : undefined;
+    const accessibleName =
+      element.getAttribute("aria-label") ?? element.getAttribute("name") ?? label;
+    return `${element.localName} ${accessibleName ?? element.textContent?.trim().slice(0, 40) ?? ""}`;
   };
   const listDescendants = (root: ParentNode): readonly Element[] =>
-    [...root.querySelectorAll("*")].flatMap((it) =>
-      it.shadowRoot === null ? [it] : [it, ...listDescendants(it.shadowRoot)],
+    [...root.querySelectorAll("*")].flatMap((element) =>
+      element.shadowRoot === null ? [element] : [element, ...listDescendants(element.shadowRoot)],
     );
   const getFocused = (): Element | null => {
     let active = document.activeElement;
     while (active?.shadowRoot?.activeElement != null) active = active.shadowRoot.activeElement;
     return active;
   };
-  const isControl = (it: Element): boolean => {
-    if (!(it instanceof HTMLElement) || it.tabIndex < 0 || !it.checkVisibility()) return false;
-    if (it.matches(":disabled") || it.closest("[inert]") !== null) return false;
+  const isControl = (element: Element): boolean => {
+    if (!(element instanceof HTMLElement) || element.tabIndex < 0 || !element.checkVisibility())
+      return false;
+    if (element.matches(":disabled") || element.closest("[inert]") !== null) return false;
     // A radio group is entered at its checked button.
-    return !(it instanceof HTMLInputElement && it.type === "radio" && !it.checked);
+    return !(element instanceof HTMLInputElement && element.type === "radio" && !element.checked);
   };
-  const hasVisibleFocus = (it: Element): boolean => {
-    const outlined = [it, it.closest(".cm-editor")].some((part) => {
+  const hasVisibleFocus = (element: Element): boolean => {
+    const outlined = [element, element.closest(".cm-editor")].some((part) => {
       if (part === null) return false;
       const { outlineStyle, outlineWidth } = getComputedStyle(part);
       return outlineStyle !== "none" && Number.parseFloat(outlineWidth) >= 1;
     });
-    const { width, height, top, bottom } = it.getBoundingClientRect();
+    const { width, height, top, bottom } = element.getBoundingClientRect();
     return outlined && width > 0 && height > 0 && bottom > 0 && top < innerHeight;
   };
   host.tabIndex = -1;
@@ -90,27 +93,30 @@ function beginWalk(selector: string): void {
       // failed this check.
       for (
         let tries = 0;
-        tries < 1000 && unseen.length === 0 && !hasVisibleFocus(active);
+        tries < 1000 && stopsWithoutVisibleFocus.length === 0 && !hasVisibleFocus(active);
         tries += 1
       ) {
         await new Promise((resolve) => setTimeout(resolve, 20));
       }
-      if (!hasVisibleFocus(active)) unseen.push(active);
+      if (!hasVisibleFocus(active)) stopsWithoutVisibleFocus.push(active);
       return true;
     },
     end: (hasLeft) => {
       host.removeAttribute("tabindex");
-      const all = listDescendants(host);
+      const descendants = listDescendants(host);
       const focusedAfterReturn = getFocused();
-      const positions = stops.map((it) => all.indexOf(it));
+      const positions = stops.map((element) => descendants.indexOf(element));
       return {
         stops: stops.map(describeElement),
-        missed: all.filter((it) => isControl(it) && !stops.includes(it)).map(describeElement),
-        backward: stops
+        unreachedControls: descendants
+          .filter((element) => isControl(element) && !stops.includes(element))
+          .map(describeElement),
+        outOfOrderStops: stops
           .filter((_, index) => (positions[index] ?? 0) < (positions[index - 1] ?? -1))
           .map(describeElement),
-        unseen: unseen.map(describeElement),
-        leaves: hasLeft && focusedAfterReturn !== null && all.includes(focusedAfterReturn),
+        stopsWithoutVisibleFocus: stopsWithoutVisibleFocus.map(describeElement),
+        canLeaveAndReturn:
+          hasLeft && focusedAfterReturn !== null && descendants.includes(focusedAfterReturn),
       };
     },
   };

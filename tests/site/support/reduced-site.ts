@@ -28,7 +28,7 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
   if (manifest.runs.length < ids.length)
     throw new Error(`some of these runs are not in the manifest: ${ids.join(", ")}`);
   const keptInputs = new Set(
-    manifest.runs.flatMap(({ materials }) => materials.map(({ name }) => name)),
+    manifest.runs.flatMap(({ materials: inputs }) => inputs.map(({ name }) => name)),
   );
   const omittedRunIds = runs.map(({ id }) => id).filter((id) => !ids.includes(id));
   const isOmitted = (name: string) =>
@@ -77,7 +77,7 @@ function copySite(
   isOmitted: (name: string) => boolean,
 ): Pick<ReducedSite, "directory" | "remove"> {
   const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-lighter-"));
-  for (const name of listSiteFiles().filter((each) => !isOmitted(each))) {
+  for (const name of listSiteFiles().filter((file) => !isOmitted(file))) {
     const target = path.join(directory, name);
     mkdirSync(path.dirname(target), { recursive: true });
     const text = texts.get(name);

@@ -21,7 +21,7 @@ const events = ["console", "pageerror", "request"] as const;
  *
  * The cache is kept, so a test that alters a page's script or sets the clock must use `openIsolatedTab`.
  */
-export function createSharedTab(site: SiteFixture): (setting?: TabSettings) => Promise<Page> {
+export function createSharedTab(site: SiteFixture): (settings?: TabSettings) => Promise<Page> {
   let tab: Tab | undefined;
   return async ({ viewport = defaultViewport, colorScheme = "light", reducedMotion } = {}) => {
     tab ??= await openSmallWindow(site);
@@ -35,7 +35,7 @@ export function createSharedTab(site: SiteFixture): (setting?: TabSettings) => P
       sessionStorage.clear();
       await navigator.clipboard.writeText("");
     });
-    if (site.options.draws !== false) await page.mouse.move(0, 0);
+    if (site.options.rendersFrames !== false) await page.mouse.move(0, 0);
     await resizePage(session, viewport);
     await page.emulateMedia({
       media: null,
@@ -62,7 +62,10 @@ export async function resizePage(session: CDPSession, size: Size): Promise<void>
   await session.send("Emulation.setDeviceMetricsOverride", metrics);
 }
 
-/** Opens a tab of which only a corner is drawn. No test looks at pixels, and the mouse still reaches the rest. */
+/**
+ * Opens a tab in which only a small corner of the page is drawn. No test inspects pixels, and mouse events still reach
+ * the whole page.
+ */
 async function openSmallWindow(site: SiteFixture): Promise<Tab> {
   const permissions = ["clipboard-read", "clipboard-write"];
   const page = await site.browser.newPage({ permissions, viewport: null });

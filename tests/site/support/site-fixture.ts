@@ -7,15 +7,15 @@ import { type SiteServer, serveSite } from "./static-server.ts";
 export type SiteFixture = {
   readonly browser: Browser;
   readonly options: BrowserOptions;
-  /** `http://127.0.0.1:41234`, without the base. */
+  /** The server's origin, such as `http://127.0.0.1:41234`, without the base path. */
   readonly origin: string;
-  /** Returns a page's URL from its path below the base, such as `en/audit/`. */
+  /** Returns a page's URL from its path below the base path, such as `en/audit/`. */
   readonly url: (path: string) => string;
 };
 
 /**
- * Serves the built site and opens a browser for the calling file or block. The properties throw if they are read
- * before its first test.
+ * Serves the built site and opens a browser for the calling test file or `describe` block. Reading the returned
+ * properties before the first test starts throws an error.
  */
 export function setUpSite(options: BrowserOptions = {}): SiteFixture {
   let server: SiteServer | undefined;

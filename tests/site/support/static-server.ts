@@ -16,15 +16,15 @@ const mediaTypes: Readonly<Record<string, string>> = {
 };
 
 export type SiteServer = {
-  /** `http://127.0.0.1:41234`, without the base. */
+  /** The server's origin, such as `http://127.0.0.1:41234`, without the base path. */
   readonly origin: string;
   readonly close: () => Promise<void>;
 };
 
 /**
- * Serves a built site under `base` as a static host does: exact bytes, a directory's `index.html`, and `404.html` with
- * status 404 for everything else, also outside the base. It sends the headers from `_headers`, so the pages and
- * workers must work under the strictest policy.
+ * Serves a built site under `base` as a static host does. It serves files unchanged, serves `index.html` for a
+ * directory, and responds to any other path, including those outside `base`, with `404.html` and status 404. It sends
+ * the headers from `_headers`, so the pages and workers must work under the strictest policy.
  */
 export async function serveSite(directory: string, base: string): Promise<SiteServer> {
   if (!existsSync(path.join(directory, "404.html"))) {

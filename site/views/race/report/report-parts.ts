@@ -1,6 +1,6 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { messages as englishMessages } from "../../../i18n/en/race.ts";
 import { createVerdictBadge, element, type Markup } from "../../../markup/markup.ts";
 import { renderBoard } from "../board.ts";
@@ -12,8 +12,8 @@ import { renderRaceStatus } from "../status-text.ts";
 import { renderCommittedTables, renderStepDetails, variesPlaceholder } from "./step.ts";
 
 /** Renders the frame of a report's player, with an empty element for each part. */
-export function renderReportFrame({ passes, opening: initialLevel }: RaceReport): Markup {
-  const part = (tag: string, name: string, role?: string) =>
+export function renderReportFrame({ passes, initialPassIndex: initialLevel }: RaceReport): Markup {
+  const renderPlaceholder = (tag: string, name: string, role?: string) =>
     element(tag, { class: name, "data-part": name, role });
   const renderLevelRadio = ({ label }: ReportedPass, value: number) => {
     const radio = { type: "radio", name: "level", "data-does": "level", value };
@@ -30,12 +30,17 @@ export function renderReportFrame({ passes, opening: initialLevel }: RaceReport)
     { class: "played" },
     element("h2", {}, "Interleavings"),
     element("fieldset", { class: "levels" }, legend, passes.map(renderLevelRadio)),
-    part("p", "fact"),
-    part("div", "controls"),
-    part("div", "board"),
-    part("p", "says", "status"),
-    element("div", { class: "details" }, part("div", "step"), part("div", "tables")),
-    part("div", "ways"),
+    renderPlaceholder("p", "fact"),
+    renderPlaceholder("div", "controls"),
+    renderPlaceholder("div", "board"),
+    renderPlaceholder("p", "says", "status"),
+    element(
+      "div",
+      { class: "details" },
+      renderPlaceholder("div", "step"),
+      renderPlaceholder("div", "tables"),
+    ),
+    renderPlaceholder("div", "ways"),
     element(
       "details",
       { class: "log" },
@@ -46,15 +51,15 @@ export function renderReportFrame({ passes, opening: initialLevel }: RaceReport)
 }
 
 /**
- * Renders the parts of a report's player. If the search of a level was incomplete, the level has no counts and its
- * nodes omit some interleavings, so counts are not derived from them.
+ * Renders the parts of a report's player. If the search of an isolation level was incomplete, that level has no
+ * interleaving counts. Its state graph then omits some interleavings, so no counts are derived from the graph either.
  */
 export function renderReportParts(
   playerState: PlayerState,
-  { kind, verdict, failure }: ReportedPass,
+  { badgeClass, verdictText, failingInterleaving }: ReportedPass,
 ): readonly (readonly [string, Markup])[] {
   const { view, state, next } = playerState;
-  const isCounted = getLevel(view.race, state.level).orders !== null;
+  const isSearchComplete = getLevel(view.race, state.level).orders !== null;
   const isStart = state.choices.length === 0;
   const controls = [
     renderControl("again", view.messages.startOver, isStart),
@@ -62,27 +67,33 @@ export function renderReportParts(
     renderControl("next", "Next step", next.length === 0),
     renderControl(
       "clearest",
-      failure ? view.messages.showFailure : view.messages.example,
+      failingInterleaving ? view.messages.showFailure : view.messages.example,
       isStart && next.length === 0,
     ),
   ];
   return [
-    ["fact", createVerdictBadge(kind, verdict)],
+    ["fact", createVerdictBadge(badgeClass, verdictText)],
     ["controls", controls],
-    ["board", renderBoard(isCounted ? playerState : withUncountedMessages(playerState), "played")],
-    ["says", renderStatus(playerState, isCounted)],
+    [
+      "board",
+      renderBoard(
+        isSearchComplete ? playerState : withIncompleteSearchMessages(playerState),
+        "interactive",
+      ),
+    ],
+    ["says", renderStatus(playerState, isSearchComplete)],
     ["step", renderStepDetails(playerState)],
     ["tables", renderCommittedTables(playerState)],
-    ["ways", isCounted ? renderOverview(playerState, "played") : undefined],
+    ["ways", isSearchComplete ? renderOverview(playerState, "interactive") : undefined],
     ["log", renderLog(playerState, variesPlaceholder)],
   ];
 }
 
 /**
- * Adapts the messages to an incompletely searched level, where a transaction without a recorded next step may still be
- * unfinished.
+ * Adapts the messages to an isolation level whose search was incomplete. There, a transaction without a recorded next
+ * step may still be unfinished.
  */
-function withUncountedMessages(playerState: PlayerState): PlayerState {
+function withIncompleteSearchMessages(playerState: PlayerState): PlayerState {
   const { view, node } = playerState;
   if (!Array.isArray(view.race.nodes[node])) return playerState;
   const noNextStepText = "has no recorded next step";
@@ -90,11 +101,11 @@ function withUncountedMessages(playerState: PlayerState): PlayerState {
   return { ...playerState, view: { ...view, messages } };
 }
 
-function renderStatus(playerState: PlayerState, isCounted: boolean): Markup {
+function renderStatus(playerState: PlayerState, isSearchComplete: boolean): Markup {
   const node = playerState.view.race.nodes[playerState.node];
   if (node !== undefined && !Array.isArray(node))
-    return renderOutcome(playerState, node, isCounted);
-  if (isCounted) return renderRaceStatus(playerState);
+    return renderOutcome(playerState, node, isSearchComplete);
+  if (isSearchComplete) return renderRaceStatus(playerState);
   if (playerState.next.length > 0)
     return "The search is incomplete. Only recorded steps can be chosen.";
   return playerState.steps.length === 0
@@ -105,9 +116,12 @@ function renderStatus(playerState: PlayerState, isCounted: boolean): Markup {
 function renderOutcome(
   { view: { race, messages } }: PlayerState,
   end: RaceEnd,
-  isCounted: boolean,
+  isSearchComplete: boolean,
 ): Markup {
-  const ruleMessages = end.broken.map((rule) => messages.broken(race.rules[rule]?.name ?? ""));
+  // `broken` lists the indexes of the violated rules, and `ends` holds the final status of each transaction.
+  const ruleMessages = end.broken.map((rule) =>
+    messages.ruleViolated(race.rules[rule]?.name ?? ""),
+  );
   const transactionMessages = end.ends.flatMap((outcome, participantIndex) => {
     const name = race.transactions[participantIndex] ?? "";
     if (outcome === "ok") return [];
@@ -117,7 +131,7 @@ function renderOutcome(
       : "";
     return [`${name} ended with ${outcome}${meaning}.`];
   });
-  const passingBadge = isCounted
+  const passingBadge = isSearchComplete
     ? createVerdictBadge("good", "This interleaving breaks no rule.")
     : createVerdictBadge(
         "unknown",

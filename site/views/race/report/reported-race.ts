@@ -1,13 +1,15 @@
 import type { Race, RaceStatement } from "@receipts/formats/solver/race.ts";
-import { countInterleavings, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
+import { countInterleavings, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { messages as englishMessages, type StatementLabels } from "../../../i18n/en/race.ts";
 import type { WatchedColumn } from "../../../i18n/race-label-types.ts";
 import { findChangingColumns, type RaceView } from "../race-view.ts";
 import { formatWatchedValues } from "../timeline.ts";
 
-/** The board has room for `watchedMax` committed columns, each with up to `watchedCharactersMax` characters. */
-const watchedMax = 3;
+/** The player shows the committed values of at most this many table columns below its steps. */
+const watchedColumnsMax = 3;
+/** The maximum number of characters in the text of one such column. */
 const watchedCharactersMax = 16;
+/** The maximum number of result values that fit into the box of one step. */
 const boxValuesMax = 5;
 
 /** Prepares a user's race for the player. It has no hand-written labels, so they are derived from its statements. */
@@ -21,9 +23,9 @@ export function createReportRaceView(race: Race): RaceView {
         .map((statement, index) => createStatementLabel(race, statement, wideStatements.has(index)))
         // Sort the longest first, because one statement may be a prefix of another.
         .sort((first, second) => second.prefix.length - first.prefix.length),
-      failing: { one: "fails", many: "fail" },
-      broken: "fails",
-      passed: "passes",
+      failurePhrase: { one: "fails", many: "fail" },
+      failureVerdict: "fails",
+      successVerdict: "passes",
     },
     names: race.transactions,
     watchedColumns: selectWatchedColumns(race),
@@ -32,16 +34,21 @@ export function createReportRaceView(race: Race): RaceView {
   };
 }
 
-/** Returns the indexes of the statements whose results have too many values for a box. */
+/** Returns the indexes of the statements whose results have too many values to fit into the box of a step. */
 function findWideStatements({ nodes, answers }: Race): ReadonlySet<number> {
-  const isWide = answers.map((all) =>
-    all.some(([, answer]) => "done" in answer && (answer.rows?.flat().length ?? 0) > boxValuesMax),
+  const isWide = answers.map((stepResponses) =>
+    stepResponses.some(
+      ([, answer]) => "done" in answer && (answer.rows?.flat().length ?? 0) > boxValuesMax,
+    ),
   );
   const steps = nodes.flatMap((node) => (Array.isArray(node) ? node : []));
   return new Set(steps.filter(([, , answer]) => isWide[answer]).map(([, statement]) => statement));
 }
 
-/** Describes a statement by its verb and the first table that it names. */
+/**
+ * Describes a statement by its SQL verb and the first table that it names. The label `next` is shown before the
+ * statement runs, and `done` afterwards, with `#` replaced by the result values.
+ */
 function createStatementLabel(
   { tables }: Race,
   { text }: RaceStatement,
@@ -69,14 +76,17 @@ function createStatementLabel(
   return { prefix, next, done: doneLabel, noRows: `${next}: no rows` };
 }
 
-/** Returns the changing columns if they fit below the board, and otherwise none. */
+/**
+ * Returns the table columns whose committed values change, if they all fit below the steps. Otherwise returns an empty
+ * list.
+ */
 function selectWatchedColumns(race: Race): readonly WatchedColumn[] {
   const watched = findChangingColumns(race);
   const fits = (state: number) =>
     formatWatchedValues(watched, getCommittedTables(race, state)).every(
       ({ length }) => length <= watchedCharactersMax,
     );
-  return watched.length <= watchedMax && race.committed.every((_, index) => fits(index))
+  return watched.length <= watchedColumnsMax && race.committed.every((_, index) => fits(index))
     ? watched
     : [];
 }

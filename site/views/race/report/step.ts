@@ -1,5 +1,5 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
-import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
+import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { element, type Markup } from "../../../markup/markup.ts";
 import { formatRaceValue } from "../log.ts";
@@ -9,7 +9,7 @@ type Row = readonly RaceValue[];
 
 export const variesPlaceholder = "(varies)";
 
-/** The maximum number of rows to show of a result or a table. Further rows are only counted. */
+/** The maximum number of rows to show for a result or a table. Further rows are only counted. */
 const rowsMax = 12;
 /** A statement longer than this many characters wraps inside words, so that its result stays visible. */
 const longStatementLength = 500;
@@ -18,9 +18,9 @@ const longStatementLength = 500;
 export function renderStepDetails({ view: { names, messages }, steps }: PlayerState): Markup {
   const step = steps.at(-1);
   if (step === undefined) return element("p", {}, messages.nothingSent);
-  const { who: participantIndex, statement, answers, waits } = step;
+  const { participantIndex, statement, responses, isWaiting } = step;
   const { begin, text, parameters = [] } = statement;
-  const numbers = parameters.map((_, index) => `$${index + 1}`);
+  const parameterNames = parameters.map((_, index) => `$${index + 1}`);
   return [
     element("h3", {}, `Step ${steps.length}: ${names[participantIndex]}`),
     element(
@@ -28,12 +28,14 @@ export function renderStepDetails({ view: { names, messages }, steps }: PlayerSt
       { class: text.length > longStatementLength && "long" },
       begin === undefined ? text : `${begin};\n${text}`,
     ),
-    renderRows(numbers, parameters.length === 0 ? [] : [parameters]),
-    waits ? element("p", {}, messages.waitsFor(names[participantIndex] ?? "")) : undefined,
-    answers.map((entry) =>
+    renderRows(parameterNames, parameters.length === 0 ? [] : [parameters]),
+    isWaiting ? element("p", {}, messages.waitsFor(names[participantIndex] ?? "")) : undefined,
+    responses.map((entry) =>
       renderResponse(
-        entry.who === participantIndex ? "→" : `${names[entry.who]} resumes →`,
-        entry.answer,
+        entry.participantIndex === participantIndex
+          ? "→"
+          : `${names[entry.participantIndex]} resumes →`,
+        entry.response,
         messages.errorNames,
       ),
     ),
@@ -46,16 +48,16 @@ function renderResponse(
   errorNames: Readonly<Record<string, string>>,
 ): Markup {
   if ("refused" in response) {
-    const { refused, constraint } = response;
-    const details = [`ERROR ${refused}`, errorNames[refused], constraint];
+    const { refused: sqlState, constraint } = response;
+    const details = [`ERROR ${sqlState}`, errorNames[sqlState], constraint];
     return element(
       "p",
       {},
       `${prefix} ${details.filter((entry) => entry !== undefined).join(", ")}`,
     );
   }
-  const { done, columns = [], rows = [] } = response;
-  return [element("p", {}, `${prefix} ${done}`), renderRows(columns, rows)];
+  const { done: commandTag, columns = [], rows = [] } = response;
+  return [element("p", {}, `${prefix} ${commandTag}`), renderRows(columns, rows)];
 }
 
 /** Renders the committed contents of the tables that change in some interleaving, with new values marked. */
@@ -75,18 +77,18 @@ export function renderCommittedTables({ view: { race }, steps }: PlayerState): M
 
 function renderTable({ name, columns, rows }: CommittedTable, initial: readonly Row[]): Markup {
   const initialRows = new Set(initial.map((row) => JSON.stringify(row)));
-  const isOld = (row: Row) => initialRows.has(JSON.stringify(row));
+  const isInitialRow = (row: Row) => initialRows.has(JSON.stringify(row));
   const currentRows = new Set(rows.map((row) => JSON.stringify(row)));
   const removed = initial.filter((row) => !currentRows.has(JSON.stringify(row)));
   // A race result does not record primary keys, so a row counts as an update of a removed row that has the same first
   // column.
   const isNew = (row: Row, index: number) => {
     const before = removed.find(([first]) => JSON.stringify(first) === JSON.stringify(row[0]));
-    return !isOld(row) && JSON.stringify(before?.[index]) !== JSON.stringify(row[index]);
+    return !isInitialRow(row) && JSON.stringify(before?.[index]) !== JSON.stringify(row[index]);
   };
   const sorted =
     rows.length > rowsMax
-      ? [...rows.filter((entry) => !isOld(entry)), ...rows.filter(isOld)]
+      ? [...rows.filter((entry) => !isInitialRow(entry)), ...rows.filter(isInitialRow)]
       : rows;
   return [
     element("p", {}, element("b", {}, name), `: ${formatCount(rows.length, "row")}`),
@@ -94,14 +96,14 @@ function renderTable({ name, columns, rows }: CommittedTable, initial: readonly 
   ];
 }
 
-/** Renders rows as pairs of column and value, which wrap however wide the table is. */
+/** Renders each row as pairs of column name and value, so that even a very wide table can wrap. */
 function renderRows(
   columns: readonly string[],
   rows: readonly Row[],
   isNew: (row: Row, index: number) => boolean = () => false,
 ): Markup {
   if (rows.length === 0) return undefined;
-  const pairs = (row: Row) =>
+  const renderPairs = (row: Row) =>
     columns.map((column, index) => {
       const value = element(
         isNew(row, index) ? "mark" : "span",
@@ -110,11 +112,13 @@ function renderRows(
       );
       return [element("span", { class: "pair" }, element("i", {}, column), " ", value), " "];
     });
-  const more = rows.length - rowsMax;
+  const hiddenRowCount = rows.length - rowsMax;
   return element(
     "ul",
     { class: "rows" },
-    rows.slice(0, rowsMax).map((row) => element("li", {}, pairs(row))),
-    more > 0 ? element("li", {}, `${formatCount(more, "row")} not shown`) : undefined,
+    rows.slice(0, rowsMax).map((row) => element("li", {}, renderPairs(row))),
+    hiddenRowCount > 0
+      ? element("li", {}, `${formatCount(hiddenRowCount, "row")} not shown`)
+      : undefined,
   );
 }

@@ -22,7 +22,7 @@ const sums = [
 ] as const;
 
 for (const [expected, sum] of sums) {
-  test(`describes a sum as ${expected}`, () => expect(describeSum(sum, names)).toBe(expected));
+  test(`formats a linear sum as ${expected}`, () => expect(describeSum(sum, names)).toBe(expected));
 }
 
 const facts: readonly (readonly [readonly string[] | undefined, Formula])[] = [
@@ -43,6 +43,6 @@ const facts: readonly (readonly [readonly string[] | undefined, Formula])[] = [
 ];
 
 for (const [index, [expected, fact]] of facts.entries()) {
-  test(`describes fact ${index} as ${expected}`, () =>
+  test(`formats formula ${index} as the comparisons ${expected}`, () =>
     expect(describeFact(fact, names)).toEqual(expected));
 }

@@ -2,10 +2,13 @@ import type { Formula } from "./formula.ts";
 import { negateInequality } from "./formula.ts";
 import type { LinearSum } from "./linear.ts";
 
-type Names = ReadonlyMap<string, string>;
+type VariableNames = ReadonlyMap<string, string>;
 
-/** Returns a sum as text, such as `n - 1`; `undefined` when a variable has no name. */
-export function describeSum(sum: LinearSum, names: Names): string | undefined {
+/**
+ * Formats a linear sum as text, such as `n - 1`. Returns `undefined` if one of its variables has no name in the source
+ * program.
+ */
+export function describeSum(sum: LinearSum, names: VariableNames): string | undefined {
   const parts: { readonly negative: boolean; readonly text: string }[] = [];
   for (const [variable, coefficient] of sum.terms) {
     const name = names.get(variable);
@@ -32,26 +35,30 @@ export function describeSum(sum: LinearSum, names: Names): string | undefined {
  * Formats a fact as comparisons for an error message. Returns `undefined` if the fact cannot be expressed with the
  * program's variable names.
  */
-export function describeFact(fact: Formula, names: Names): readonly string[] | undefined {
-  const text = describe(fact, true, names);
+export function describeFact(fact: Formula, names: VariableNames): readonly string[] | undefined {
+  const text = describeConjuncts(fact, true, names);
   return text === undefined || text.length === 0 ? undefined : text;
 }
 
 /** Returns the conjuncts of a formula as text, or those of its negation when `holds` is false. */
-function describe(formula: Formula, holds: boolean, names: Names): readonly string[] | undefined {
-  if (formula.tag === "not") return describe(formula.part, !holds, names);
+function describeConjuncts(
+  formula: Formula,
+  holds: boolean,
+  names: VariableNames,
+): readonly string[] | undefined {
+  if (formula.tag === "not") return describeConjuncts(formula.part, !holds, names);
   if (formula.tag === "not-negative") return describeComparison(formula.sum, holds, names);
   if ((formula.tag === "and") === holds) {
-    const parts = formula.parts.map((part) => describe(part, holds, names));
+    const parts = formula.parts.map((part) => describeConjuncts(part, holds, names));
     return describeEquality(formula.parts, holds, names) ?? parts.flatMap((part) => part ?? []);
   }
   const inequality = describeEquality(formula.parts, true, names);
   if (formula.tag === "and" && inequality !== undefined) {
     return inequality.map((it) => it.replace(" = ", " != "));
   }
-  const parts = formula.parts.map((part) => describe(part, holds, names));
-  const [only] = parts;
-  if (parts.length === 1) return only;
+  const parts = formula.parts.map((part) => describeConjuncts(part, holds, names));
+  const [firstPart] = parts;
+  if (parts.length === 1) return firstPart;
   if (parts.some((part) => part?.length !== 1)) return undefined;
   return [parts.flatMap((part) => part ?? []).join(" or ")];
 }
@@ -60,7 +67,7 @@ function describe(formula: Formula, holds: boolean, names: Names): readonly stri
 function describeEquality(
   parts: readonly Formula[],
   holds: boolean,
-  names: Names,
+  names: VariableNames,
 ): readonly string[] | undefined {
   const [first, second] = parts;
   if (!holds || parts.length !== 2) return undefined;
@@ -76,16 +83,19 @@ function describeEquality(
 function describeComparison(
   sum: LinearSum,
   holds: boolean,
-  names: Names,
+  names: VariableNames,
 ): readonly string[] | undefined {
   const sides = splitSides(holds ? sum : negateInequality(sum), names);
   return sides && [`${sides.left} ${sides.isFlipped ? "<=" : ">="} ${sides.right}`];
 }
 
-/** The sides of `left >= right`, or of `left <= right` if flipped to put a variable on the left. */
+/**
+ * The two sides of `left >= right`. If `isFlipped` is true, they were swapped to put a variable on the left, and the
+ * comparison is `left <= right`.
+ */
 type Sides = { readonly left: string; readonly right: string; readonly isFlipped: boolean };
 
-function splitSides({ constant, terms }: LinearSum, names: Names): Sides | undefined {
+function splitSides({ constant, terms }: LinearSum, names: VariableNames): Sides | undefined {
   const isFlipped = [...terms.values()].every((it) => it < 0n);
   const toLeft = [...terms].filter(([, it]) => it > 0n !== isFlipped);
   const toRight = [...terms].filter(([, it]) => it > 0n === isFlipped);

@@ -33,8 +33,8 @@ const sum: fc.Arbitrary<LinearSum> = fc
   .tuple(...[...names, "one"].map(() => fc.bigInt({ min: -3n, max: 3n })))
   .map((coefficients) =>
     coefficients.reduce(
-      (all, it, index) =>
-        plus(all, times(index < 3 ? linearVariable(names[index] ?? "") : linearConstant(1n), it)),
+      (total, it, index) =>
+        plus(total, times(index < 3 ? linearVariable(names[index] ?? "") : linearConstant(1n), it)),
       linearConstant(0n),
     ),
   );
@@ -64,29 +64,31 @@ function holds(candidate: Formula, point: ReadonlyMap<string, bigint>): boolean 
   }
 }
 
-test("property: satisfiable inequalities are never refuted, and each returned solution satisfies them", () => {
+test("property: checkFeasibility never refutes satisfiable inequalities, and any solution that it returns satisfies them", () => {
   let refuted = 0;
   let solved = 0;
   assertProperty(
     fc.property(fc.array(sum, { maxLength: 7 }), (sums) => {
-      const answer = checkFeasibility(sums);
-      const satisfied = points.some((point) => sums.every((it) => evaluateSum(it, point) >= 0n));
-      if (answer.tag === "refuted") {
+      const feasibility = checkFeasibility(sums);
+      const isSatisfiable = points.some((point) =>
+        sums.every((it) => evaluateSum(it, point) >= 0n),
+      );
+      if (feasibility.tag === "refuted") {
         refuted += 1;
-        expect(satisfied).toBe(false);
-      } else if (answer.solution !== undefined) {
+        expect(isSatisfiable).toBe(false);
+      } else if (feasibility.solution !== undefined) {
         solved += 1;
-        for (const it of sums) expect(evaluateSum(it, answer.solution) >= 0n).toBe(true);
+        for (const it of sums) expect(evaluateSum(it, feasibility.solution) >= 0n).toBe(true);
       }
     }),
     {
       numRuns: 1_500,
-      reached: () => expect(Math.min(refuted, solved)).toBeGreaterThan(100),
+      assertCoverage: () => expect(Math.min(refuted, solved)).toBeGreaterThan(100),
     },
   );
 });
 
-test("property: a proved goal holds at every point, and a counterexample violates it", () => {
+test("property: a goal that the prover accepts holds wherever the facts hold, and a counterexample violates the goal", () => {
   let proved = 0;
   let counterexampleCount = 0;
   assertProperty(
@@ -105,22 +107,22 @@ test("property: a proved goal holds at every point, and a counterexample violate
     }),
     {
       numRuns: 1_500,
-      reached: () => expect(Math.min(proved, counterexampleCount)).toBeGreaterThan(100),
+      assertCoverage: () => expect(Math.min(proved, counterexampleCount)).toBeGreaterThan(100),
     },
   );
 });
 
-test("property: a goal over constant bounds is always either proved or refuted", () => {
+test("property: the prover accepts an inequality in one variable with constant bounds if and only if the bounds imply it", () => {
   const bound = fc.bigInt({ min: -50n, max: 50n });
   assertProperty(
     fc.property(bound, bound, bound, bound, (low, high, factor, limit) => {
       const x = linearVariable("x");
       const facts = [atLeast(x, linearConstant(low)), atLeast(linearConstant(high), x)];
       const proof = prove(facts, atLeast(times(x, factor), linearConstant(limit)));
-      const worst = factor >= 0n ? low * factor : high * factor;
+      const minimumProduct = factor >= 0n ? low * factor : high * factor;
       // The prover ignores all facts, even contradictory ones, when the goal has no variables.
-      const contradiction = low > high && factor !== 0n;
-      expect(proof.tag === "proved").toBe(contradiction || worst >= limit);
+      const areBoundsContradictory = low > high && factor !== 0n;
+      expect(proof.tag === "proved").toBe(areBoundsContradictory || minimumProduct >= limit);
     }),
     { numRuns: 1_500 },
   );

@@ -50,8 +50,8 @@ export function equal(left: LinearSum, right: LinearSum): Formula {
 }
 
 /**
- * `proved` is sound. A `counterexample`, if one was found, satisfies every relevant fact but not the
- * goal.
+ * The result of a proof attempt. If it is `proved`, the goal certainly holds. If it is `open`, the goal was not
+ * proved, and the `counterexample`, if one was found, satisfies every relevant fact but not the goal.
  */
 export type Proof =
   | { readonly tag: "proved" }
@@ -60,12 +60,13 @@ export type Proof =
 /** The prover gives up after this many case splits. */
 const caseSplitsMax = 3_000;
 
-/** Returns whether facts are provably contradictory, so that the code under them is unreachable. */
+/** Returns whether the facts provably contradict each other, which means that the code that they guard is unreachable. */
 export function areContradictory(facts: readonly Formula[], axioms: Axioms): boolean {
   const all = [...facts, ...facts.flatMap((fact) => findRelevantFacts([], fact, axioms))];
   const pending = [...new Set(all)].map((formula) => ({ formula, holds: true }));
   return (
-    explore({ open: pending, sums: [], choices: [] }, { situations: caseSplitsMax }) === "closed"
+    explore({ open: pending, sums: [], choices: [] }, { remainingSplits: caseSplitsMax }) ===
+    "closed"
   );
 }
 
@@ -76,7 +77,7 @@ export type Axioms = ReadonlyMap<string, Formula>;
 export function prove(facts: readonly Formula[], goal: Formula, axioms: Axioms = new Map()): Proof {
   const assumptions = [not(goal), ...findRelevantFacts(facts, goal, axioms)];
   const pending = assumptions.map((formula) => ({ formula, holds: true }));
-  const budget = { situations: caseSplitsMax };
+  const budget = { remainingSplits: caseSplitsMax };
   const outcome = explore({ open: pending, sums: [], choices: [] }, budget);
   return outcome === "closed"
     ? { tag: "proved" }
@@ -114,13 +115,13 @@ function findRelevantFacts(
   return [...relevant];
 }
 
-type Fact = { readonly fact: Formula; readonly variables: ReadonlySet<string> };
+type FactWithVariables = { readonly fact: Formula; readonly variables: ReadonlySet<string> };
 
 function groupFactsByVariable(
   facts: readonly Formula[],
   axioms: Axioms,
-): Map<string, readonly Fact[]> {
-  const byVariable = new Map<string, Fact[]>();
+): Map<string, readonly FactWithVariables[]> {
+  const byVariable = new Map<string, FactWithVariables[]>();
   for (const fact of facts) {
     const variables = collectMentionedVariables(fact, axioms);
     for (const name of variables) {
@@ -168,19 +169,23 @@ type SearchBranch = {
   readonly choices: readonly (readonly SignedFormula[])[];
 };
 
-type Outcome = "closed" | { readonly solution: Solution | undefined };
+/**
+ * The branch is `closed` if its formulas contradict each other. Otherwise the outcome has a solution, if one was
+ * found.
+ */
+type SearchOutcome = "closed" | { readonly solution: Solution | undefined };
 
-function explore(branch: SearchBranch, budget: { situations: number }): Outcome {
-  budget.situations -= 1;
-  if (budget.situations < 0) return { solution: undefined };
+function explore(branch: SearchBranch, budget: { remainingSplits: number }): SearchOutcome {
+  budget.remainingSplits -= 1;
+  if (budget.remainingSplits < 0) return { solution: undefined };
   const expanded = expandFormulas(branch);
   if (expanded === "closed") return "closed";
-  const feasible = checkFeasibility(expanded.sums);
-  if (feasible.tag === "refuted") return "closed";
+  const feasibility = checkFeasibility(expanded.sums);
+  if (feasibility.tag === "refuted") return "closed";
   const [choice, ...choices] = expanded.choices.toSorted(
     (left, right) => left.length - right.length,
   );
-  if (choice === undefined) return { solution: feasible.solution };
+  if (choice === undefined) return { solution: feasibility.solution };
   for (const part of choice) {
     const outcome = explore({ open: [part], sums: expanded.sums, choices }, budget);
     if (outcome !== "closed") return outcome;
@@ -199,9 +204,9 @@ function expandFormulas(branch: SearchBranch): "closed" | Omit<SearchBranch, "op
       continue;
     }
     const parts = splitFormula(formula, holds);
-    if (parts.all) pending.push(...parts.signed);
-    else if (parts.signed.length === 0) return "closed";
-    else choices.push(parts.signed);
+    if (parts.isConjunction) pending.push(...parts.signedParts);
+    else if (parts.signedParts.length === 0) return "closed";
+    else choices.push(parts.signedParts);
   }
   return { sums, choices };
 }
@@ -210,12 +215,12 @@ function expandFormulas(branch: SearchBranch): "closed" | Omit<SearchBranch, "op
 function splitFormula(
   formula: Exclude<Formula, { readonly tag: "not-negative" }>,
   holds: boolean,
-): { readonly all: boolean; readonly signed: readonly SignedFormula[] } {
+): { readonly isConjunction: boolean; readonly signedParts: readonly SignedFormula[] } {
   if (formula.tag === "not") {
-    return { all: true, signed: [{ formula: formula.part, holds: !holds }] };
+    return { isConjunction: true, signedParts: [{ formula: formula.part, holds: !holds }] };
   }
-  const signed = formula.parts.map((part) => ({ formula: part, holds }));
-  return { all: (formula.tag === "and") === holds, signed };
+  const signedParts = formula.parts.map((part) => ({ formula: part, holds }));
+  return { isConjunction: (formula.tag === "and") === holds, signedParts };
 }
 
 /** Negates `sum >= 0`: over the integers that is `-sum - 1 >= 0`. */

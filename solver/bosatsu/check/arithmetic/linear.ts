@@ -49,8 +49,8 @@ export function floorDivide(value: bigint, divisor: bigint): bigint {
 export type Solution = ReadonlyMap<string, bigint>;
 
 /**
- * `refuted`: provably, no integers make every sum at least zero. `open`: not refuted, with a solution
- * if one was found.
+ * Whether a system of inequalities `sum >= 0` has an integer solution. `refuted` means that it provably has none.
+ * `open` means that it was not refuted, and comes with a solution if one was found.
  */
 export type Feasibility =
   | { readonly tag: "refuted" }
@@ -78,22 +78,25 @@ export function checkFeasibility(sums: readonly LinearSum[]): Feasibility {
   return { tag: "open", solution: solveBackwards(eliminated) };
 }
 
-/** Rounds the sums and keeps the tightest for each direction. Returns `undefined` on a contradiction. */
+/**
+ * Rounds the inequalities, and keeps only the tightest of those that have the same coefficients. Returns `undefined`
+ * if one of them is a contradiction.
+ */
 function keepTightest(sums: readonly LinearSum[]): readonly LinearSum[] | undefined {
-  const byDirection = new Map<string, LinearSum>();
+  const byCoefficients = new Map<string, LinearSum>();
   for (const sum of sums) {
     const rounded = round(sum);
     if (rounded.terms.size === 0) {
       if (rounded.constant < 0n) return undefined;
       continue;
     }
-    const direction = getDirectionKey(rounded);
-    const tightest = byDirection.get(direction);
+    const coefficientsKey = getCoefficientsKey(rounded);
+    const tightest = byCoefficients.get(coefficientsKey);
     if (tightest === undefined || rounded.constant < tightest.constant) {
-      byDirection.set(direction, rounded);
+      byCoefficients.set(coefficientsKey, rounded);
     }
   }
-  return [...byDirection.values()];
+  return [...byCoefficients.values()];
 }
 
 function round(sum: LinearSum): LinearSum {
@@ -111,14 +114,14 @@ function gcd(left: bigint, right: bigint): bigint {
   return a;
 }
 
-function getDirectionKey({ terms }: LinearSum): string {
+function getCoefficientsKey({ terms }: LinearSum): string {
   const names = [...terms.keys()].sort();
   return names.map((name) => `${terms.get(name)} ${name}`).join(" + ");
 }
 
 /**
- * Returns the variable whose elimination leaves the fewest sums, and how many it creates. Names break
- * ties.
+ * Returns the variable whose elimination leaves the fewest sums, and the number of new sums that the elimination
+ * creates. Ties are broken by variable name.
  */
 function findCheapestVariable(system: readonly LinearSum[]): {
   readonly name: string;

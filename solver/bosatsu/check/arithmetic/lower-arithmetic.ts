@@ -13,7 +13,10 @@ import {
 import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import { asBool, asInt, bool, compare, int } from "./symbol.ts";
 
-/** Evaluates Predef's arithmetic and logic symbolically. Returns `undefined` for any other function. */
+/**
+ * Evaluates a call to an arithmetic or logical function of Predef, the standard library, symbolically. Returns
+ * `undefined` for any other function.
+ */
 export function lowerBuiltIn(
   variables: SymbolicVariables,
   name: string,
@@ -79,7 +82,7 @@ function lowerQuotient(
   );
 }
 
-/** Returns the remainder for a constant divisor. Modulo zero, that is the dividend. */
+/** Returns the remainder for a constant divisor. If the divisor is zero, the remainder is the dividend. */
 function lowerRemainder(
   variables: SymbolicVariables,
   left: LinearSum,

@@ -73,8 +73,8 @@ function lowerConstructorPattern(
     if (holds !== undefined) return ref.name === "True" ? holds : not(holds);
   }
   if (isPredef(ref, "LT", "EQ", "GT")) {
-    const order = asComparison(variables, value);
-    const byName = { LT: order?.less, EQ: order?.equal, GT: order?.greater };
+    const comparison = asComparison(variables, value);
+    const byName = { LT: comparison?.less, EQ: comparison?.equal, GT: comparison?.greater };
     const holds = new Map(Object.entries(byName)).get(ref.name);
     if (holds !== undefined) return holds;
   }
@@ -126,8 +126,8 @@ function lowerConsPattern(
 }
 
 /**
- * Lowers a list pattern. Items before the first glob are indexed from the front and those after the
- * last from the back. Anything between two globs is a fresh opaque value.
+ * Lowers a list pattern. Items before the first glob (a `*rest` item) are indexed from the front of the list, and
+ * items after the last glob from the back. Anything between two globs is a fresh opaque value.
  */
 function lowerListPattern(
   context: PatternContext,
@@ -171,9 +171,9 @@ function lowerStringPattern(context: PatternContext, parts: readonly CoreStringP
 }
 
 /**
- * Lowers `p | q`. Each name gets a fresh value that equals its binding in one of the matching alternatives, since a
- * guard may decide which one applies. Values that are not Ints are also represented by numbers, with equal numbers for
- * equal values.
+ * Lowers the union pattern `p | q`. Each bound name gets a fresh variable that equals its value in any one of the
+ * matching alternatives, since a guard may decide which alternative applies. Values that are not Ints are also
+ * represented by numbers, such that equal values have equal numbers.
  */
 function lowerUnionPattern(
   context: PatternContext,

@@ -1,5 +1,5 @@
 import type { CorePattern, Expr, ExprOf, Guard } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
 import { qualifyName, typeKey } from "../declared-types.ts";
@@ -30,12 +30,12 @@ import {
   int,
 } from "./symbol.ts";
 
-/** Larger matches are treated as opaque values. */
+/** A match with more branches than this is treated as an opaque value. */
 const branchesMax = 32;
 
 /**
  * Evaluates an expression symbolically, for the termination prover. Ints become linear sums and Bools become formulas.
- * Anything else becomes an opaque value (tag `place`), of which only the identity is known.
+ * Anything else becomes an opaque value, of which only the identity is known.
  */
 export function lower(lowering: LoweringState, frame: LoweringFrame, expr: Expr): SymbolicValue {
   const cached = frame.exprs.get(expr);
@@ -88,7 +88,7 @@ function lowerLocal(
   local: ExprOf<"local">,
 ): SymbolicValue {
   const symbolic = computeLocalValue(lowering, frame, local);
-  if (symbolic.tag === "place") recordVariableName(lowering, frame, local, symbolic);
+  if (symbolic.tag === "opaque") recordVariableName(lowering, frame, local, symbolic);
   return symbolic;
 }
 
@@ -112,7 +112,7 @@ function recordVariableName(
   { variables }: LoweringState,
   frame: LoweringFrame,
   { name }: Binder,
-  symbolic: Extract<SymbolicValue, { readonly tag: "place" }>,
+  symbolic: Extract<SymbolicValue, { readonly tag: "opaque" }>,
 ): void {
   if (frame.prefix === "" && !variables.names.has(symbolic.key))
     variables.names.set(symbolic.key, name);
@@ -135,7 +135,7 @@ function lowerMatchCondition(
     declared: lowering.declared,
     bind: (local, value) => {
       frame.locals.set(local.id, value);
-      if (value.tag === "place") recordVariableName(lowering, frame, local, value);
+      if (value.tag === "opaque") recordVariableName(lowering, frame, local, value);
     },
   };
   const formula = lowerPattern(context, pattern, symbolic);
@@ -178,15 +178,15 @@ function lowerApply(
   frame: LoweringFrame,
   { fn, args }: ExprOf<"apply">,
 ): SymbolicValue | undefined {
-  const callee = withoutTypes(fn);
+  const callee = stripTypeAnnotations(fn);
   const lowerArguments = (): readonly SymbolicValue[] =>
     args.map((arg) => lower(lowering, frame, arg));
   if (callee.tag === "constructor") return { tag: "data", ref: callee.ref, args: lowerArguments() };
   if (callee.tag !== "global") return undefined;
   const global = resolveAlias(lowering, callee);
   if (global.package === predef) {
-    const answer = lowerBuiltIn(lowering.variables, global.name, lowerArguments());
-    if (answer !== undefined) return answer;
+    const builtInResult = lowerBuiltIn(lowering.variables, global.name, lowerArguments());
+    if (builtInResult !== undefined) return builtInResult;
   }
   const definition = getInlinableDefinition(lowering, global);
   if (definition?.lambda?.params.length !== args.length) return undefined;
@@ -223,12 +223,12 @@ function lowerMatch(
   match: ExprOf<"match">,
 ): SymbolicValue | undefined {
   const type = frame.checked.exprTypes.get(match);
-  const shape = type === undefined ? undefined : shapes.get(typeKey(type));
-  if (shape === undefined || match.branches.length > branchesMax) return undefined;
+  const resultType = type === undefined ? undefined : supportedTypes.get(typeKey(type));
+  if (resultType === undefined || match.branches.length > branchesMax) return undefined;
   const { variables } = lowering;
   const branchConditions = getBranchConditions(lowering, frame, match);
   const results = match.branches.map(({ body }) => lower(lowering, frame, body));
-  const choose = (toFormula: (symbolic: SymbolicValue) => Formula | undefined): Formula =>
+  const mergeBranches = (toFormula: (symbolic: SymbolicValue) => Formula | undefined): Formula =>
     or(
       ...results.map((symbolic, index) => {
         const value =
@@ -236,35 +236,40 @@ function lowerMatch(
         return and(branchConditions[index] ?? always, value);
       }),
     );
-  if (shape === "Bool") return bool(choose((symbolic) => asBool(variables, symbolic)));
-  if (shape === "Comparison") {
+  if (resultType === "Bool") return bool(mergeBranches((symbolic) => asBool(variables, symbolic)));
+  if (resultType === "Comparison") {
     const comparisons = new Map(
       results.map((symbolic) => [symbolic, asComparison(variables, symbolic)]),
     );
     return {
-      tag: "order",
-      less: choose((symbolic) => comparisons.get(symbolic)?.less),
-      equal: choose((symbolic) => comparisons.get(symbolic)?.equal),
-      greater: choose((symbolic) => comparisons.get(symbolic)?.greater),
+      tag: "comparison",
+      less: mergeBranches((symbolic) => comparisons.get(symbolic)?.less),
+      equal: mergeBranches((symbolic) => comparisons.get(symbolic)?.equal),
+      greater: mergeBranches((symbolic) => comparisons.get(symbolic)?.greater),
     };
   }
   const combined = createFreshOpaque(variables);
   const choices = results.map((symbolic, index) => {
     const value = asInt(symbolic);
-    const chosen = branchConditions[index] ?? always;
-    return value === undefined ? chosen : and(chosen, equal(linearVariable(combined.key), value));
+    const branchCondition = branchConditions[index] ?? always;
+    return value === undefined
+      ? branchCondition
+      : and(branchCondition, equal(linearVariable(combined.key), value));
   });
   variables.axioms.set(combined.key, or(...choices));
   return combined;
 }
 
-const shapes: ReadonlyMap<string, "Int" | "Bool" | "Comparison"> = new Map([
+const supportedTypes: ReadonlyMap<string, "Int" | "Bool" | "Comparison"> = new Map([
   [qualifyName(predef, "Int"), "Int"],
   [qualifyName(predef, "Bool"), "Bool"],
   [qualifyName(predef, "Comparison"), "Comparison"],
 ]);
 
-/** Returns the condition under which each branch is taken: it applies, and no earlier one does. */
+/**
+ * Returns, for each branch, the condition under which it is taken: its pattern and guard match, and those of all
+ * earlier branches do not.
+ */
 function getBranchConditions(
   lowering: LoweringState,
   frame: LoweringFrame,
@@ -332,5 +337,5 @@ function getSkippedBranchFacts(
 }
 
 export function isIntType(type: Type | undefined): boolean {
-  return type !== undefined && shapes.get(typeKey(type)) === "Int";
+  return type !== undefined && supportedTypes.get(typeKey(type)) === "Int";
 }

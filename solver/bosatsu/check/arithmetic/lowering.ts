@@ -1,11 +1,11 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import { qualifyName } from "../declared-types.ts";
+import type { BindingSite } from "./binding-sites.ts";
+import { findBindingSites } from "./binding-sites.ts";
 import type { Formula } from "./formula.ts";
-import type { BindingSite } from "./sites.ts";
-import { findBindingSites } from "./sites.ts";
 import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import { createVariables } from "./symbol.ts";
 
@@ -85,13 +85,13 @@ export type InlinableDefinition = {
 
 /** Follows aliases such as `operator - = sub` to the original name. */
 export function resolveAlias(lowering: LoweringState, global: GlobalReference): GlobalReference {
-  let last = global;
-  for (let links = 0; links < depthMax; links += 1) {
-    const value = getInlinableDefinition(lowering, last)?.value;
+  let resolved = global;
+  for (let aliasCount = 0; aliasCount < depthMax; aliasCount += 1) {
+    const value = getInlinableDefinition(lowering, resolved)?.value;
     if (value?.tag !== "global") break;
-    last = value;
+    resolved = value;
   }
-  return last;
+  return resolved;
 }
 
 /** Returns the definition of a name, if it can be inlined. */
@@ -121,10 +121,10 @@ function findDefinition(
   name: string,
 ): InlinableDefinition | undefined {
   const checked = packages.get(owner);
-  const top = checked?.resolved.values.find((it) => it.name === name);
-  if (checked === undefined || top?.tag !== "value" || top.recursive || top.broken)
+  const topLevel = checked?.resolved.values.find((it) => it.name === name);
+  if (checked === undefined || topLevel?.tag !== "value" || topLevel.recursive || topLevel.broken)
     return undefined;
-  const value = withoutTypes(top.value);
+  const value = stripTypeAnnotations(topLevel.value);
   const lambda = value.tag === "lambda" ? value : undefined;
   return { name: qualifyName(owner, name), checked, value, lambda };
 }

@@ -6,37 +6,40 @@ import { always, and, atLeast, equal, lessThan, never } from "./formula.ts";
 import type { LinearSum } from "./linear.ts";
 import { linearConstant, linearVariable } from "./linear.ts";
 
-/** A symbolic value. The tag `place` marks an opaque value, for which equal keys imply equal values. */
+/**
+ * The result of evaluating an expression symbolically. Nothing is known about an `opaque` value except its identity:
+ * two with the same key are equal.
+ */
 export type SymbolicValue =
   | { readonly tag: "int"; readonly value: LinearSum }
   | { readonly tag: "bool"; readonly holds: Formula }
-  /** A Comparison: exactly one of the three holds. */
+  /** A value of the Comparison type (LT, EQ or GT). Exactly one of the three formulas holds. */
   | {
-      readonly tag: "order";
+      readonly tag: "comparison";
       readonly less: Formula;
       readonly equal: Formula;
       readonly greater: Formula;
     }
   | { readonly tag: "data"; readonly ref: ConstructorRef; readonly args: readonly SymbolicValue[] }
-  | { readonly tag: "place"; readonly key: string };
+  | { readonly tag: "opaque"; readonly key: string };
 
 /** The variables that represent opaque values, and the axioms about them. */
 export type SymbolicVariables = {
-  /** Bounds and definitions, by variable. They hold whatever the program does. */
+  /** The bounds and definitions of the variables, keyed by variable. They hold on every path through the program. */
   readonly axioms: Map<string, Formula>;
   /** The source name of each Int variable. */
   readonly names: Map<string, string>;
   readonly count: { opaqueValues: number };
 };
 
-type OpaqueValue = Extract<SymbolicValue, { readonly tag: "place" }>;
+type OpaqueValue = Extract<SymbolicValue, { readonly tag: "opaque" }>;
 
 export function createVariables(): SymbolicVariables {
   return { axioms: new Map(), names: new Map(), count: { opaqueValues: 0 } };
 }
 
 export function createOpaque(key: string): OpaqueValue {
-  return { tag: "place", key };
+  return { tag: "opaque", key };
 }
 
 /** Returns a new opaque value, unrelated to any other. */
@@ -47,28 +50,28 @@ export function createFreshOpaque({ count }: SymbolicVariables): OpaqueValue {
 
 /** Returns the value if it is opaque, and otherwise a fresh opaque one. */
 export function toOpaque(variables: SymbolicVariables, symbolic: SymbolicValue): OpaqueValue {
-  return symbolic.tag === "place" ? symbolic : createFreshOpaque(variables);
+  return symbolic.tag === "opaque" ? symbolic : createFreshOpaque(variables);
 }
 
 /** Returns a part of an opaque value, such as a field or an item. */
-export function getOpaquePart({ key }: OpaqueValue, step: string): OpaqueValue {
-  return createOpaque(`${key} ${step}`);
+export function getOpaquePart({ key }: OpaqueValue, selector: string): OpaqueValue {
+  return createOpaque(`${key} ${selector}`);
 }
 
 export function asInt(symbolic: SymbolicValue): LinearSum | undefined {
   if (symbolic.tag === "int") return symbolic.value;
-  return symbolic.tag === "place" ? linearVariable(symbolic.key) : undefined;
+  return symbolic.tag === "opaque" ? linearVariable(symbolic.key) : undefined;
 }
 
 /** Returns the condition under which a value is True; `undefined` if it cannot be a Bool. */
 export function asBool(variables: SymbolicVariables, symbolic: SymbolicValue): Formula | undefined {
   if (symbolic.tag === "bool") return symbolic.holds;
   if (symbolic.tag === "data") return symbolic.ref.name === "True" ? always : never;
-  if (symbolic.tag !== "place") return undefined;
+  if (symbolic.tag !== "opaque") return undefined;
   return createConstructorTest(variables, symbolic, { index: 1, count: 2 });
 }
 
-type SymbolicComparison = Extract<SymbolicValue, { readonly tag: "order" }>;
+type SymbolicComparison = Extract<SymbolicValue, { readonly tag: "comparison" }>;
 
 const comparisonNames = ["LT", "EQ", "GT"];
 
@@ -76,13 +79,13 @@ export function asComparison(
   variables: SymbolicVariables,
   symbolic: SymbolicValue,
 ): SymbolicComparison | undefined {
-  if (symbolic.tag === "order") return symbolic;
-  if (symbolic.tag !== "data" && symbolic.tag !== "place") return undefined;
+  if (symbolic.tag === "comparison") return symbolic;
+  if (symbolic.tag !== "data" && symbolic.tag !== "opaque") return undefined;
   const [less = never, same = never, greater = never] = comparisonNames.map((name, index) => {
     if (symbolic.tag === "data") return symbolic.ref.name === name ? always : never;
     return createConstructorTest(variables, symbolic, { index, count: 3 });
   });
-  return { tag: "order", less, equal: same, greater };
+  return { tag: "comparison", less, equal: same, greater };
 }
 
 /** Returns the formula "this value was built by constructor `index` of `count`". */
@@ -126,7 +129,7 @@ export function int(value: LinearSum): SymbolicValue {
 
 export function compare(left: LinearSum, right: LinearSum): SymbolicValue {
   return {
-    tag: "order",
+    tag: "comparison",
     less: lessThan(left, right),
     equal: equal(left, right),
     greater: lessThan(right, left),

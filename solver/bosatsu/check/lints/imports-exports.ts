@@ -7,8 +7,8 @@ import { collectConstants } from "../../tree/type-leaves.ts";
 import { qualifyName } from "../declared-types.ts";
 
 /**
- * Checks a package's imports and exports: private types that escape, a wrong `exposes`, and unused
- * imports.
+ * Checks a package's imports and exports. Reports private types that appear in exports, an incorrect `exposes` clause,
+ * and unused imports.
  */
 export function checkImportsAndExports(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
@@ -40,8 +40,8 @@ function getVisibleTypes(
 }
 
 /**
- * Reports exported values and aliases that mention a private type. A field of an exported constructor
- * may have one: importers can pass such a value on, but cannot take it apart.
+ * Reports exported values and aliases that mention a private type. A field of an exported constructor may have a
+ * private type: importers can pass such a value on, but cannot destructure it.
  */
 function checkPrivateTypes(
   resolved: ResolvedPackage,
@@ -102,11 +102,11 @@ function sortUnique(names: Iterable<string>): readonly string[] {
 /** Reports unused imports. An imported type also counts as used where it is only inferred. */
 function checkUnusedImports(checked: CheckedPackage): readonly Problem[] {
   const { path, imports } = checked.resolved;
-  const unmentioned = imports.filter((it) => !it.used && it.package !== predef);
-  const inferred = unmentioned.some(({ upper }) => upper)
+  const unreferencedImports = imports.filter((it) => !it.used && it.package !== predef);
+  const inferred = unreferencedImports.some(({ upper: isTypeOrConstructor }) => isTypeOrConstructor)
     ? collectInferredTypes(checked)
     : new Set();
-  return unmentioned.flatMap(({ package: from, name, region }) => {
+  return unreferencedImports.flatMap(({ package: from, name, region }) => {
     if (inferred.has(qualifyName(from, name))) return [];
     return [{ code: "UnusedImport", package: from, name, path, region } as const];
   });

@@ -7,7 +7,7 @@ import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
 import { runWalk } from "../deep-walk.ts";
-import { sameType } from "../types/same-type.ts";
+import { isSameType } from "../types/same-type.ts";
 
 type TypedBinding = { readonly type: Type; readonly region: Region };
 
@@ -45,7 +45,7 @@ function* visit(context: Context, expr: Expr, scope: Scope): Walk {
   }
 }
 
-/** Visits a function with an empty scope: it may shadow outer names at any type. */
+/** Visits a function body with an empty scope, because a function may shadow an outer name with a value of any type. */
 function* visitFunction(context: Context, { params, body, region }: ExprOf<"lambda">): Walk {
   const inner: Scope = new Map();
   for (const { local } of params) bind(context, inner, local, region);
@@ -109,7 +109,7 @@ function bind(
   const previous = scope.get(name);
   const type = checked.localTypes.get(id);
   if (type === undefined || name.startsWith("_")) return [name, previous];
-  if (previous !== undefined && !sameType(previous.type, type)) {
+  if (previous !== undefined && !isSameType(previous.type, type)) {
     const { path } = checked.resolved;
     problems.push({ code: "ShadowedBindingType", name, previous, current: type, path, region });
   }

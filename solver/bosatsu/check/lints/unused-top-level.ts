@@ -8,8 +8,8 @@ import { qualifyName, typeKey } from "../declared-types.ts";
 type Value = Extract<TopLevel, { readonly tag: "value" }>;
 
 /**
- * Reports top-level values that are unreachable from the exports, the last value, the tests, `_ = e`
- * and the defaults of fields.
+ * Reports unused top-level values. A value is used if it is reachable from an export, the package's last value, a
+ * test, a `_ = e` statement or the default value of a field.
  */
 export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
@@ -17,9 +17,9 @@ export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
   if (values.some(({ broken }) => broken)) return [];
   const reachable = findReachable(resolved, values, findRoots(checked, values));
-  return values.flatMap(({ name, written, region }) => {
-    if (written === undefined || reachable.has(name)) return [];
-    return [{ code: "UnusedLets", name: written, path, region } as const];
+  return values.flatMap(({ name, written: sourceName, region }) => {
+    if (sourceName === undefined || reachable.has(name)) return [];
+    return [{ code: "UnusedLets", name: sourceName, path, region } as const];
   });
 }
 
@@ -30,7 +30,9 @@ export function findNeededValues(
 ): ReadonlySet<string | undefined> {
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
   const reachable = findReachable(resolved, values, [name]);
-  return new Set(values.filter((it) => reachable.has(it.name)).map(({ written }) => written));
+  return new Set(
+    values.filter((it) => reachable.has(it.name)).map(({ written: sourceName }) => sourceName),
+  );
 }
 
 function findRoots(checked: CheckedPackage, values: readonly Value[]): readonly string[] {

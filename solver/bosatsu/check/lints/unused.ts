@@ -7,9 +7,12 @@ import type { Region } from "../../tree/source.ts";
 type LocalBinding = {
   readonly local: Local;
   readonly what: "binding" | "def" | "parameter" | "pattern";
-  /** The entire binding or def; for other names, only the name. */
+  /**
+   * The region to report: the entire statement for a binding or def, and only the name for a parameter or pattern
+   * variable.
+   */
   readonly region: Region;
-  /** The body of a recursive def, in which uses do not count. */
+  /** The def's body, if the def is recursive. References from inside it do not count as uses. */
   readonly recursiveBody: Expr | undefined;
 };
 
@@ -17,8 +20,8 @@ type LocalBinding = {
 export function checkUnused({ path, values }: ResolvedPackage): readonly Problem[] {
   return values.flatMap((value) => {
     if (value.tag === "external" || value.broken) return [];
-    return findUnused(value.value).map(({ local: { name }, what, region }) => {
-      return { code: "UnusedLet", name, what, path, region } as const;
+    return findUnused(value.value).map(({ local: { name }, what: bindingKind, region }) => {
+      return { code: "UnusedLet", name, bindingKind, path, region } as const;
     });
   });
 }

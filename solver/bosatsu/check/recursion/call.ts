@@ -26,7 +26,11 @@ type Call = {
   readonly region: Region;
 };
 
-/** Checks whether a recursive call has smaller arguments, and records the result on its def. */
+/**
+ * Checks whether a recursive call has smaller arguments, and records the result on the definition of the called
+ * function. The call is checked under both termination orders: by size (`structural.ts`) and by stage
+ * (`continuation.ts`).
+ */
 export function checkRecursiveCall(
   context: RecursionContext,
   scope: RecursionScope,
@@ -46,7 +50,7 @@ export function checkRecursiveCall(
       needed: missingTarget.group + 1,
       target: missingTarget.name,
     };
-    const data = { code: "NotEnoughRecurArgs", def: definition.written, ...counts } as const;
+    const data = { code: "NotEnoughRecurArgs", def: definition.sourceName, ...counts } as const;
     addError(definition, region, { region, data });
     return;
   }
@@ -58,7 +62,7 @@ export function checkRecursiveCall(
 }
 
 /**
- * Checks a def that mentions itself without calling itself. If it is passed as a continuation,
+ * Checks a reference to a function from its own body, other than a call. If the function is passed as a continuation,
  * `smaller` marks the parameters that will receive smaller values.
  */
 export function checkSelfReference(
@@ -94,12 +98,13 @@ function addError(definition: Definition, region: Region, error: RecursionError)
   definition.references.push({ region, tail: false, bySize: error, byStage: error });
 }
 
-/** Returns the def's `recur` or `loop`, if the scope is inside it and not in a nested def. */
+/** Returns the def's `recur` or `loop` expression, if the scope is inside that expression and not inside a nested def. */
 function findEnclosingRecursion(
   scope: RecursionScope,
   definition: Definition,
 ): Recursion | undefined {
-  if (definition !== getInnermostDefinition(scope) || scope.cases === undefined) return undefined;
+  if (definition !== getInnermostDefinition(scope) || scope.targetConstructors === undefined)
+    return undefined;
   return definition.recursion;
 }
 
@@ -119,12 +124,15 @@ function describeInvalidRecursion(
   definition: Definition,
   reason: InvalidRecursionReason,
 ): Extract<RecursionError["data"], { readonly code: "InvalidRecursion" }> {
-  return { code: "InvalidRecursion", def: definition.written, why: reason };
+  return { code: "InvalidRecursion", def: definition.sourceName, reason };
 }
 
 type RecursiveCall = Call & { readonly recursion: Recursion };
 
-/** Compares each argument with its target from left to right, stopping at the first that is not equal. */
+/**
+ * Compares each argument with its recursion target (a parameter named by `recur` or `loop`), from left to right, and
+ * stops at the first that is not equal. Returns an error unless that argument is smaller.
+ */
 function checkSizeDecrease(
   context: RecursionContext,
   scope: RecursionScope,
@@ -142,10 +150,11 @@ function checkSizeDecrease(
     comparisons.push({ target: target.name, argument: size });
     if (size === "other") break;
   }
-  const def = definition.written;
+  const def = definition.sourceName;
   const decidingTarget = recursion.targets[comparisons.length - 1];
   if (intComparison !== undefined && decidingTarget !== undefined) {
-    const failure = intComparison.tag === "other" ? intComparison.why : unchangedArgumentFailure;
+    const failure =
+      intComparison.tag === "other" ? intComparison.failure : unchangedArgumentFailure;
     const { name: target } = decidingTarget;
     return { region, data: { code: "IntRecursionObligationFailed", def, target, ...failure } };
   }
@@ -153,12 +162,12 @@ function checkSizeDecrease(
 }
 
 const unchangedArgumentFailure = {
-  why: "not-proved",
-  unfollowed: undefined,
+  reason: "not-proved",
+  nonlinearOperation: undefined,
   argument: "",
-  known: [],
+  knownFacts: [],
   counterexample: [],
-  fails: "not-smaller",
+  violatedCondition: "not-smaller",
 } as const;
 
 function getTargetArgument(
@@ -190,10 +199,10 @@ function isSmallerByStage({ targets }: Recursion, groups: Call["groups"]): boole
   return getStage(target.stages, target.type, argument) === "smaller";
 }
 
-/** Returns the error under the stage order for a call that decreases only in size. */
+/** Creates the error that the stage order reports for a call that is smaller by size but not by stage. */
 function createStageError({ definition, region }: Call): RecursionError {
   return {
     region,
-    data: { code: "RecursionNotLexicographic", def: definition.written, targets: [] },
+    data: { code: "RecursionNotLexicographic", def: definition.sourceName, targets: [] },
   };
 }

@@ -1,18 +1,18 @@
 import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, isSameConstant, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import type { RelativeSize } from "./structural.ts";
-import { isThunkOf, isUnit } from "./structural.ts";
+import { areThunkParameters, isUnit } from "./structural.ts";
 
 /**
- * A second termination order, for types that contain functions. It compares the stage at which a value
- * enters the least fixed point of its type. Wherever the declaration mentions the type itself, a value
- * of stage i + 1 holds values of stage i. So a continuation passed to a function from a field receives
- * smaller values. Values that enter through a type parameter may be of any stage, so a def must use
- * either this order or that of `structural.ts` for all its calls. If they were mixed, `T[p]: Leaf(p),
- * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `Leaf`.
+ * The state of the stage order, a second termination order for types that contain functions. The stage of a value is
+ * the iteration at which it enters the least fixed point of its type. Wherever the type's declaration mentions the
+ * type itself, a value of stage i + 1 holds values of stage i. So a continuation that is passed to a function stored
+ * in a field receives smaller values. Values that enter through a type parameter may be of any stage, so a def must
+ * use either this order or that of `structural.ts` for all its calls. If the two were mixed, `T[p]: Leaf(p),
+ * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `InlineLeaf`.
  */
 export type Stages = {
   readonly sizes: Map<LocalId, RelativeSize>;
@@ -85,26 +85,29 @@ function unwrapFunctionType(type: Type): ReturnType<typeof asFunction> {
   return asFunction(inner);
 }
 
-/** Returns the stage of an expression: of a name, or of a delayed value from a field. */
+/**
+ * Returns the stage of an expression relative to the recursion target. It is known only for a local name and for a
+ * call that forces a thunk stored in a field.
+ */
 export function getStage(
   stages: Stages,
   target: Type | undefined,
   expr: Expr,
 ): RelativeSize | undefined {
-  const value = withoutTypes(expr);
+  const value = stripTypeAnnotations(expr);
   if (value.tag === "local") return stages.sizes.get(value.id);
   if (value.tag !== "apply") return undefined;
   const fn = getFieldFunctionType(stages, value);
   const [argument] = value.args;
   if (fn === undefined || argument === undefined || !isUnit(argument)) return undefined;
-  return isThunkOf(fn.params) && isTargetType(fn.result, target) ? "smaller" : undefined;
+  return areThunkParameters(fn.params) && isTargetType(fn.result, target) ? "smaller" : undefined;
 }
 
 type Apply = ExprOf<"apply">;
 
 /** Returns the declared type of the callee, if the callee is a function taken from a field. */
 function getFieldFunctionType(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {
-  const callee = withoutTypes(fn);
+  const callee = stripTypeAnnotations(fn);
   const type = callee.tag === "local" ? stages.functions.get(callee.id) : undefined;
   return type && unwrapFunctionType(type);
 }

@@ -1,5 +1,5 @@
 import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import { predef } from "../../tree/type.ts";
 import { isIntType } from "../arithmetic/lower.ts";
@@ -16,8 +16,8 @@ import { getInnermostDefinition } from "./scope.ts";
 type Match = ExprOf<"match">;
 
 /**
- * Checks the header of a `recur` or `loop` and registers it with its def. Returns `undefined` after a
- * problem.
+ * Checks the header of a `recur` or `loop` expression, and registers it with the enclosing def. If the header is
+ * invalid, reports a problem and returns `undefined`.
  */
 export function enterRecursion(
   context: RecursionContext,
@@ -28,13 +28,13 @@ export function enterRecursion(
   const { region } = match;
   const definition = getInnermostDefinition(scope);
   if (definition === undefined) {
-    context.report(region, { code: "UnexpectedRecur", form, why: "outside-def" });
+    context.report(region, { code: "UnexpectedRecur", form, reason: "outside-def" });
     return undefined;
   }
   if (definition.recursion !== undefined) {
-    const reason = scope.cases === undefined ? "second" : "inside-recur";
+    const reason = scope.targetConstructors === undefined ? "second" : "inside-recur";
     definition.failed = true;
-    context.report(region, { code: "UnexpectedRecur", form, why: reason });
+    context.report(region, { code: "UnexpectedRecur", form, reason });
     return undefined;
   }
   const targets = parseTargets(context, definition, match, form);
@@ -54,26 +54,26 @@ function parseTargets(
   { scrutinee, region }: Match,
   form: RecurForm,
 ): readonly RecursionTarget[] | undefined {
-  const def = definition.written;
+  const def = definition.sourceName;
   const params = definition.groups.flat().flatMap(({ local }) => omitGeneratedName(local.name));
   const targets: RecursionTarget[] = [];
   for (const expr of getTupleItems(scrutinee) ?? [scrutinee]) {
-    const name = withoutTypes(expr);
+    const name = stripTypeAnnotations(expr);
     if (name.tag !== "local" && name.tag !== "global") {
       context.report(expr.region, { code: "RecurTargetInvalid", form, def, params });
       return undefined;
     }
-    const written = name.tag === "local" ? name.name : name.written;
+    const sourceName = name.tag === "local" ? name.name : name.written;
     const target =
       name.tag === "local" ? createTarget(context, definition, name.id, expr) : undefined;
     if (target === undefined) {
-      context.report(region, { code: "RecurNotOnArg", form, def, target: written, params });
+      context.report(region, { code: "RecurNotOnArg", form, def, target: sourceName, params });
       return undefined;
     }
     if (
       targets.some(({ group, position }) => group === target.group && position === target.position)
     ) {
-      context.report(expr.region, { code: "RecurTargetDuplicate", form, target: written });
+      context.report(expr.region, { code: "RecurTargetDuplicate", form, target: sourceName });
       return undefined;
     }
     targets.push(target);
@@ -87,9 +87,9 @@ function omitGeneratedName(name: string): readonly string[] {
 }
 
 function getTupleItems(scrutinee: Expr): readonly Expr[] | undefined {
-  const value = withoutTypes(scrutinee);
+  const value = stripTypeAnnotations(scrutinee);
   if (value.tag !== "apply") return undefined;
-  const fn = withoutTypes(value.fn);
+  const fn = stripTypeAnnotations(value.fn);
   return fn.tag === "constructor" && isTuple(fn.ref) ? value.args : undefined;
 }
 

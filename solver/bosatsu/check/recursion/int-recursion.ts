@@ -21,15 +21,19 @@ export type PathStep = {
 /** How an Int argument compares with the recursion's target. */
 export type IntComparison =
   | { readonly tag: "smaller" | "equal" }
-  | { readonly tag: "other"; readonly why: IntProofFailure };
+  | { readonly tag: "other"; readonly failure: IntProofFailure };
 
 type IntProofFailure = {
-  readonly why: "not-expressible" | "not-proved";
-  readonly unfollowed: string | undefined;
+  /** Whether the argument is not a linear expression, or is one that could not be proved smaller. */
+  readonly reason: "not-expressible" | "not-proved";
+  /** The non-linear operation in the argument that the prover cannot analyze, if any. */
+  readonly nonlinearOperation: string | undefined;
   readonly argument: string;
-  readonly known: readonly string[];
+  /** The facts that are known at the call, formatted as comparisons. */
+  readonly knownFacts: readonly string[];
   readonly counterexample: readonly { readonly name: string; readonly value: string }[];
-  readonly fails: "negative" | "not-smaller" | undefined;
+  /** The way in which the counterexample violates `0 <= argument < target`. */
+  readonly violatedCondition: "negative" | "not-smaller" | undefined;
 };
 
 /**
@@ -46,7 +50,7 @@ export function proveIntDecrease(
   const argument = asInt(lower(lowering, frame, call.argument));
   const { axioms, names } = lowering.variables;
   if (target === undefined || argument === undefined) {
-    return { tag: "other", why: createNotExpressibleFailure(call.argument) };
+    return { tag: "other", failure: createNotExpressibleFailure(call.argument) };
   }
   const facts = call.path.flatMap((step) => getBranchFacts(lowering, frame, step.match, step));
   const zero = linearConstant(0n);
@@ -59,27 +63,30 @@ export function proveIntDecrease(
   const equalityProof = prove(facts, and(atLeast(argument, zero), equal(argument, target)), axioms);
   if (equalityProof.tag === "proved") return { tag: "equal" };
   if (!isNamed(argument, names, axioms)) {
-    return { tag: "other", why: createNotExpressibleFailure(call.argument) };
+    return { tag: "other", failure: createNotExpressibleFailure(call.argument) };
   }
   const failure = describeFailure({ argument, target, facts, names }, decreaseProof.counterexample);
-  return { tag: "other", why: failure };
+  return { tag: "other", failure };
 }
 
 function createNotExpressibleFailure(argument: Expr): IntProofFailure {
   return {
-    why: "not-expressible",
-    unfollowed: findNonlinearOperation(argument),
+    reason: "not-expressible",
+    nonlinearOperation: findNonlinearOperation(argument),
     argument: "",
-    known: [],
+    knownFacts: [],
     counterexample: [],
-    fails: undefined,
+    violatedCondition: undefined,
   };
 }
 
 /** Functions that are linear only with a constant operand: the divisor, or either factor. */
 const linearByConstant = new Set(["mul", "div", "mod_Int"]);
 
-/** Finds a multiplication or division in the argument, for the error message to name. */
+/**
+ * Returns the name of a multiplication, division or modulo function in the argument, so that the error message can
+ * mention it.
+ */
 function findNonlinearOperation(argument: Expr): string | undefined {
   for (const expr of listExpressions(argument)) {
     if (expr.tag !== "apply" || expr.fn.tag !== "global" || expr.fn.package !== predef) continue;
@@ -104,7 +111,7 @@ type FailedProof = {
   readonly names: ReadonlyMap<string, string>;
 };
 
-/** The most facts that a message lists. */
+/** The maximum number of facts that an error message lists. */
 const listedFactsMax = 4;
 
 function describeFailure(
@@ -113,13 +120,14 @@ function describeFailure(
 ): IntProofFailure {
   const factTexts = facts.flatMap((fact) => describeFact(fact, names) ?? []);
   return {
-    why: "not-proved",
-    unfollowed: undefined,
+    reason: "not-proved",
+    nonlinearOperation: undefined,
     argument: describeSum(argument, names) ?? "",
-    known: [...new Set(factTexts)].slice(-listedFactsMax),
+    knownFacts: [...new Set(factTexts)].slice(-listedFactsMax),
     counterexample:
       solution === undefined ? [] : listNamedValues([target, argument], solution, names),
-    fails: solution === undefined ? undefined : findViolatedCondition(argument, target, solution),
+    violatedCondition:
+      solution === undefined ? undefined : findViolatedCondition(argument, target, solution),
   };
 }
 
@@ -140,7 +148,7 @@ function findViolatedCondition(
   argument: LinearSum,
   target: LinearSum,
   solution: Solution,
-): IntProofFailure["fails"] {
+): IntProofFailure["violatedCondition"] {
   if (asConstant(minus(argument, target)) === 0n) return "not-smaller";
   return evaluateSum(argument, solution) < 0n ? "negative" : "not-smaller";
 }

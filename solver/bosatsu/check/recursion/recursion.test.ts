@@ -17,13 +17,13 @@ function readPrograms(file: string): readonly Program[] {
   return programs;
 }
 
-describe("accepted recursions", () => {
+describe("recursive programs that the termination check accepts", () => {
   for (const { heading, text } of readPrograms("accepted.programs")) {
     test(heading, () => expect(runCheck(checkRecursion, text)).toEqual([]));
   }
 });
 
-describe("rejected recursions", () => {
+describe("recursive programs that the termination check rejects", () => {
   for (const [index, { heading, text }] of readPrograms("refused.programs").entries()) {
     test(`${index + 1}: ${heading}`, () => {
       expect(runCheck(checkRecursion, text).join(", ")).toBe(heading);
@@ -31,7 +31,7 @@ describe("rejected recursions", () => {
   }
 });
 
-test("the fixtures contain no duplicate programs", () => {
+test("the recursion fixture files contain no duplicate programs", () => {
   const all = [...readPrograms("accepted.programs"), ...readPrograms("refused.programs")];
   expect(new Set(all.map(({ text }) => text)).size).toBe(all.length);
   expect(all.length).toBe(109);

@@ -11,9 +11,9 @@ import { findTrustedFunctions } from "./trusted.ts";
 import { visit, visitDefinition } from "./walk.ts";
 
 /**
- * Checks that every recursion terminates. A def may call itself only inside its one `recur` or `loop`,
- * with lexicographically smaller targets. See `structural.ts`, `continuation.ts` and `int-recursion.ts`
- * for the orders.
+ * Checks that every recursion terminates. A def may call itself only inside its single `recur` or `loop` expression,
+ * and the arguments for the parameters named there must be lexicographically smaller. See `structural.ts`,
+ * `continuation.ts` and `int-recursion.ts` for the definitions of "smaller".
  */
 export function checkRecursion(
   checked: CheckedPackage,
@@ -37,12 +37,12 @@ export function checkRecursion(
 }
 
 function checkValue(context: RecursionContext, value: Extract<TopLevel, { tag: "value" }>): void {
-  const { name, written, def } = value;
-  if (!def || written === undefined) {
+  const { name, written: sourceName, def } = value;
+  if (!def || sourceName === undefined) {
     runWalk(visit(context, value.value, outerScope));
     return;
   }
   const owner = context.checked.resolved.name;
   const self = { tag: "global", package: owner, name } as const;
-  runWalk(visitDefinition(context, { written, self, value: value.value }, outerScope));
+  runWalk(visitDefinition(context, { sourceName, self, value: value.value }, outerScope));
 }

@@ -1,6 +1,6 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ConstructorRef, Expr, LocalId, Parameter } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { ProblemData } from "../../tree/problem.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import type { Region } from "../../tree/source.ts";
@@ -28,10 +28,10 @@ export type SelfName =
   | { readonly tag: "local"; readonly id: LocalId }
   | { readonly tag: "global"; readonly package: string; readonly name: string };
 
-/** A parameter that a `recur` or `loop` takes apart, with the sizes of other names relative to it. */
+/** A parameter that a `recur` or `loop` destructures, with the sizes of other names relative to it. */
 export type RecursionTarget = {
   readonly name: string;
-  /** Its position among the arguments of a call. */
+  /** The index of its parameter group, as in `f(a)(b)`. `position` is its index within that group. */
   readonly group: number;
   readonly position: number;
   /** The target as written in the header. */
@@ -45,12 +45,15 @@ export type RecursionTarget = {
 export type Recursion = {
   readonly form: RecurForm;
   readonly region: Region;
-  /** Whether the header is a tuple, even of one name. */
+  /** Whether the header is a tuple. A tuple with a single name counts too. */
   readonly tuple: boolean;
   readonly targets: readonly RecursionTarget[];
 };
 
-/** A def's reference to itself, with its error under each termination order, if any. */
+/**
+ * A def's reference to itself, with its error, if any, under each of the two termination orders: by size
+ * (`structural.ts`) and by stage (`continuation.ts`).
+ */
 export type SelfReference = {
   readonly region: Region;
   readonly tail: boolean;
@@ -60,9 +63,10 @@ export type SelfReference = {
 
 export type RecursionError = { readonly region: Region; readonly data: ProblemData };
 
-/** A def while its body is walked. */
+/** The state of a def (a function definition) while its body is being checked. */
 export type Definition = {
-  readonly written: string;
+  /** The function's name as it is written in the source. */
+  readonly sourceName: string;
   readonly self: SelfName;
   /** One list for each group of parameters. */
   readonly groups: readonly (readonly Parameter[])[];
@@ -78,8 +82,11 @@ export type RecursionScope = {
   readonly definitions: readonly Definition[];
   /** Whether the expression is in tail position in the innermost def. */
   readonly tail: boolean;
-  /** In a branch of the innermost def's recursion: the constructor of each target, if it is known. */
-  readonly cases: readonly (ConstructorRef | undefined)[] | undefined;
+  /**
+   * The constructor that each recursion target matched, where known. It is `undefined` outside the branches of the
+   * innermost def's `recur` or `loop`.
+   */
+  readonly targetConstructors: readonly (ConstructorRef | undefined)[] | undefined;
   readonly path: Path | undefined;
 };
 
@@ -89,7 +96,7 @@ type Path = { readonly step: PathStep; readonly outer: Path | undefined };
 export const outerScope: RecursionScope = {
   definitions: [],
   tail: false,
-  cases: undefined,
+  targetConstructors: undefined,
   path: undefined,
 };
 
@@ -102,7 +109,7 @@ export function findMentionedDefinition(
   { definitions }: RecursionScope,
   expr: Expr,
 ): Definition | undefined {
-  const value = withoutTypes(expr);
+  const value = stripTypeAnnotations(expr);
   if (value.tag !== "local" && value.tag !== "global") return undefined;
   return definitions.find(({ self }) => {
     if (value.tag === "local") return self.tag === "local" && self.id === value.id;
@@ -118,9 +125,9 @@ export function createSizeContext(
   targetIndex: number,
 ): SizeContext {
   const { sizes, type } = target;
-  const targetCase = scope.cases?.[targetIndex];
+  const targetConstructor = scope.targetConstructors?.[targetIndex];
   const { isForce } = trusted;
-  return { checked, declared, isForce, sizes, targetType: type, targetCase };
+  return { checked, declared, isForce, sizes, targetType: type, targetConstructor };
 }
 
 export function listPathSteps(scope: RecursionScope): readonly PathStep[] {

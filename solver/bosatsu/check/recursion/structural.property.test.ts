@@ -4,7 +4,7 @@ import { isLint } from "../../tree/problem.ts";
 import { checkStatements, predefOnly } from "../checked.testing.ts";
 import { checkRecursion } from "./recursion.ts";
 
-/** A value of `enum N: Z, S(p: N), D(l: N, r: N)`. Equal values are one object. */
+/** A value of `enum N: Z, S(p: N), D(l: N, r: N)`. Values are interned, so equal values are the same object. */
 type Value = {
   readonly id: number;
   readonly name: string;
@@ -25,11 +25,11 @@ function internValue(name: string, parts: readonly Value[]): Value {
 type Term = { readonly name: string; readonly parts: readonly Term[] };
 
 /** Generates terms. In a pattern, a leaf that is not a constructor is a variable or `_`. */
-function termArbitrary(leaf: fc.Arbitrary<Term>, leaves: number): fc.Arbitrary<Term> {
+function termArbitrary(leaf: fc.Arbitrary<Term>, leafWeight: number): fc.Arbitrary<Term> {
   const { term } = fc.letrec<{ term: Term }>((tie) => ({
     term: fc.oneof(
       { maxDepth: 2, withCrossShrink: true },
-      { arbitrary: leaf, weight: leaves },
+      { arbitrary: leaf, weight: leafWeight },
       { arbitrary: fc.constant({ name: "Z", parts: [] }), weight: 1 },
       { arbitrary: tie("term").map((it) => ({ name: "S", parts: [it] })), weight: 2 },
       {
@@ -41,9 +41,12 @@ function termArbitrary(leaf: fc.Arbitrary<Term>, leaves: number): fc.Arbitrary<T
   return term;
 }
 
-type Step = {
+type GeneratedBranch = {
   readonly patterns: readonly [Term, Term];
-  /** A name that a match destructures before the call, and the pattern. If it does not match, there is no call. */
+  /**
+   * An optional nested match that runs before the calls: the variable to match and its pattern. If the match fails, no
+   * call is made.
+   */
   readonly inner: { readonly name: number; readonly pattern: Term } | undefined;
   readonly calls: readonly (readonly [Term, Term])[];
 };
@@ -54,20 +57,20 @@ const argument = termArbitrary(
   fc.nat({ max: 9 }).map((index) => ({ name: `x${index}`, parts: [] })),
   20,
 );
-const step: fc.Arbitrary<Step> = fc.record({
+const branchArbitrary: fc.Arbitrary<GeneratedBranch> = fc.record({
   patterns: fc.tuple(pattern, pattern),
   inner: fc.option(fc.record({ name: fc.nat({ max: 3 }), pattern }), { nil: undefined, freq: 2 }),
   calls: fc.array(fc.tuple(argument, argument), { maxLength: 2 }),
 });
 
-type NamedStep = {
+type NamedBranch = {
   readonly patterns: readonly Term[];
   readonly inner: { readonly name: string; readonly pattern: Term } | undefined;
   readonly calls: readonly (readonly Term[])[];
 };
 
-/** Assigns the names in a step, so that each argument is a name in scope. */
-function assignNames({ patterns, inner, calls }: Step): NamedStep {
+/** Assigns variable names in a branch, so that each argument refers to a variable in scope. */
+function assignNames({ patterns, inner, calls }: GeneratedBranch): NamedBranch {
   const names = ["a", "b"];
   const nameWildcards = (term: Term): Term => {
     if (term.name !== "_") return { ...term, parts: term.parts.map(nameWildcards) };
@@ -93,7 +96,7 @@ function formatTerm({ name, parts }: Term): string {
   return parts.length === 0 ? name : `${name}(${parts.map(formatTerm).join(", ")})`;
 }
 
-function formatStep({ patterns, inner, calls }: NamedStep, targets: readonly number[]): string {
+function formatBranch({ patterns, inner, calls }: NamedBranch, targets: readonly number[]): string {
   const columns = patterns.map(formatTerm).filter((_, index) => targets.includes(index));
   const pattern = columns.length === 1 ? columns[0] : `(${columns.join(", ")})`;
   const callTexts = calls.map((args) => `f(${args.map(formatTerm).join(", ")})`);
@@ -103,49 +106,50 @@ function formatStep({ patterns, inner, calls }: NamedStep, targets: readonly num
   return `    case ${pattern}:\n      match ${inner.name}:\n  ${cases.replace("\n", "\n  ")}`;
 }
 
-type Names = ReadonlyMap<string, Value>;
+type Bindings = ReadonlyMap<string, Value>;
 
-function bind({ name, parts }: Term, actual: Value, names: Names): Names | undefined {
+function matchPattern({ name, parts }: Term, actual: Value, names: Bindings): Bindings | undefined {
   if (name.startsWith("x")) return new Map(names).set(name, actual);
   if (name !== actual.name) return undefined;
-  return parts.reduce<Names | undefined>((all, part, index) => {
+  return parts.reduce<Bindings | undefined>((all, part, index) => {
     const actualPart = actual.parts[index];
-    return all && actualPart && bind(part, actualPart, all);
+    return all && actualPart && matchPattern(part, actualPart, all);
   }, names);
 }
 
-function build({ name, parts }: Term, names: Names): Value {
+function buildValue({ name, parts }: Term, names: Bindings): Value {
   return (
     names.get(name) ??
     internValue(
       name,
-      parts.map((part) => build(part, names)),
+      parts.map((part) => buildValue(part, names)),
     )
   );
 }
 
 /** Returns the recursive calls that one call makes directly. */
 function getNextCalls(
-  steps: readonly NamedStep[],
+  branches: readonly NamedBranch[],
   targets: readonly number[],
   [a, b]: Call,
 ): readonly Call[] {
-  for (const { patterns, inner, calls: callArguments } of steps) {
-    const start: Names | undefined = new Map([
+  for (const { patterns, inner, calls: callArguments } of branches) {
+    const start: Bindings | undefined = new Map([
       ["a", a],
       ["b", b],
     ]);
-    const matched = targets.reduce<Names | undefined>((names, index) => {
+    const matched = targets.reduce<Bindings | undefined>((names, index) => {
       const pattern = patterns[index];
-      return names && pattern && bind(pattern, index === 0 ? a : b, names);
+      return names && pattern && matchPattern(pattern, index === 0 ? a : b, names);
     }, start);
     if (matched === undefined) continue;
     const actual = inner && matched.get(inner.name);
-    const names = inner === undefined ? matched : actual && bind(inner.pattern, actual, matched);
+    const names =
+      inner === undefined ? matched : actual && matchPattern(inner.pattern, actual, matched);
     if (names === undefined) return [];
     return callArguments.map(([left, right]) => {
       if (left === undefined || right === undefined) throw new Error("a call has two arguments");
-      return [build(left, names), build(right, names)] as const;
+      return [buildValue(left, names), buildValue(right, names)] as const;
     });
   }
   return [];
@@ -154,7 +158,10 @@ function getNextCalls(
 type Call = readonly [Value, Value];
 type NextCalls = (call: Call) => readonly Call[];
 
-/** More calls than this, or calls with more constructors, are treated as non-terminating. */
+/**
+ * A recursion that exceeds this number of calls, or this number of constructors in an argument, is treated as
+ * non-terminating.
+ */
 const callsMax = 20_000;
 const sizeMax = 10_000;
 
@@ -197,35 +204,42 @@ const smallValues = [
   ...shallowValues.flatMap((left) => shallowValues.map((right) => internValue("D", [left, right]))),
 ];
 
-test("property: an accepted structural recursion terminates for every starting value", () => {
+test("property: a structural recursion that the termination check accepts terminates for every small starting value", () => {
   const outcome = { accepted: 0, nonTerminating: 0 };
   const targets: fc.Arbitrary<readonly number[]> = fc.constantFrom([0], [1], [0, 1]);
   fc.assert(
-    fc.property(fc.array(step, { minLength: 1, maxLength: 2 }), targets, (steps, recurOn) => {
-      // A pattern of one target does not bind names for the other.
-      const validSteps = steps.map((it): Step => {
-        const [left, right] = it.patterns;
-        const none: Term = { name: "Z", parts: [] };
-        return {
-          ...it,
-          patterns: [recurOn.includes(0) ? left : none, recurOn.includes(1) ? right : none],
-        };
-      });
-      const named = validSteps.map(assignNames);
-      const header = recurOn.map((index) => (index === 0 ? "a" : "b"));
-      const program = [
-        "enum N: Z, S(p: N), D(l: N, r: N)",
-        "def f(a: N, b: N) -> N:",
-        `  recur ${header.length === 1 ? header[0] : `(${header.join(", ")})`}:`,
-        ...named.map((it) => formatStep(it, recurOn)),
-        "    case _: Z",
-      ].join("\n");
-      const alwaysTerminates = terminates((call) => getNextCalls(named, recurOn, call));
-      if (!alwaysTerminates) outcome.nonTerminating += 1;
-      if (!checkRecursion(checkStatements(program), predefOnly).every(isLint)) return;
-      if (named.some((it) => it.calls.length > 0)) outcome.accepted += 1;
-      expect(alwaysTerminates, program).toBe(true);
-    }),
+    fc.property(
+      fc.array(branchArbitrary, { minLength: 1, maxLength: 2 }),
+      targets,
+      (branches, targetIndexes) => {
+        // A parameter that is not a recursion target is not matched, so its pattern must bind no names.
+        const validBranches = branches.map((it): GeneratedBranch => {
+          const [left, right] = it.patterns;
+          const placeholder: Term = { name: "Z", parts: [] };
+          return {
+            ...it,
+            patterns: [
+              targetIndexes.includes(0) ? left : placeholder,
+              targetIndexes.includes(1) ? right : placeholder,
+            ],
+          };
+        });
+        const named = validBranches.map(assignNames);
+        const header = targetIndexes.map((index) => (index === 0 ? "a" : "b"));
+        const program = [
+          "enum N: Z, S(p: N), D(l: N, r: N)",
+          "def f(a: N, b: N) -> N:",
+          `  recur ${header.length === 1 ? header[0] : `(${header.join(", ")})`}:`,
+          ...named.map((it) => formatBranch(it, targetIndexes)),
+          "    case _: Z",
+        ].join("\n");
+        const alwaysTerminates = terminates((call) => getNextCalls(named, targetIndexes, call));
+        if (!alwaysTerminates) outcome.nonTerminating += 1;
+        if (!checkRecursion(checkStatements(program), predefOnly).every(isLint)) return;
+        if (named.some((it) => it.calls.length > 0)) outcome.accepted += 1;
+        expect(alwaysTerminates, program).toBe(true);
+      },
+    ),
     { numRuns: 600, seed: 9 },
   );
   expect(outcome.accepted).toBeGreaterThan(30);

@@ -1,6 +1,6 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ConstructorRef, CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, predef, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
@@ -21,21 +21,21 @@ export type SizeContext = {
   readonly sizes: ReadonlyMap<LocalId, RelativeSize>;
   readonly targetType: Type | undefined;
   /** The target's constructor in this branch, if known. */
-  readonly targetCase: ConstructorRef | undefined;
+  readonly targetConstructor: ConstructorRef | undefined;
 };
 
 /** Returns the size of an expression relative to the target; `undefined` if unknown. */
 export function getRelativeSize(context: SizeContext, expr: Expr): RelativeSize | undefined {
-  const value = withoutTypes(expr);
+  const value = stripTypeAnnotations(expr);
   switch (value.tag) {
     case "local":
       return context.sizes.get(value.id);
     case "constructor":
-      return sizeOfConstructed(context, value.ref, []);
+      return getConstructedValueSize(context, value.ref, []);
     case "list":
-      return value.items.length === 0 ? sizeOfConstructed(context, emptyList, []) : undefined;
+      return value.items.length === 0 ? getConstructedValueSize(context, emptyList, []) : undefined;
     case "apply":
-      return sizeOfCall(context, value);
+      return getCallSize(context, value);
     default:
       return undefined;
   }
@@ -45,10 +45,10 @@ const emptyList: ConstructorRef = { package: predef, name: "EmptyList" };
 
 type Apply = ExprOf<"apply">;
 
-function sizeOfCall(context: SizeContext, { fn, args }: Apply): RelativeSize | undefined {
-  const callee = withoutTypes(fn);
+function getCallSize(context: SizeContext, { fn, args }: Apply): RelativeSize | undefined {
+  const callee = stripTypeAnnotations(fn);
   const [argument] = args;
-  if (callee.tag === "constructor") return sizeOfConstructed(context, callee.ref, args);
+  if (callee.tag === "constructor") return getConstructedValueSize(context, callee.ref, args);
   if (argument === undefined || args.length !== 1) return undefined;
   if (context.isForce(callee)) return getRelativeSize(context, argument) && "smaller";
   if (callee.tag !== "local" || !isUnit(argument)) return undefined;
@@ -57,16 +57,16 @@ function sizeOfCall(context: SizeContext, { fn, args }: Apply): RelativeSize | u
 }
 
 export function isUnit(expr: Expr): boolean {
-  const value = withoutTypes(expr);
+  const value = stripTypeAnnotations(expr);
   return value.tag === "constructor" && value.ref.package === predef && value.ref.name === "Unit";
 }
 
 function isThunk(type: Type | undefined): boolean {
   const fn = type === undefined ? undefined : asFunction(type);
-  return fn !== undefined && isThunkOf(fn.params);
+  return fn !== undefined && areThunkParameters(fn.params);
 }
 
-export function isThunkOf(params: readonly Type[]): boolean {
+export function areThunkParameters(params: readonly Type[]): boolean {
   const [only] = params;
   if (only?.tag !== "constant" || params.length !== 1) return false;
   return only.package === predef && only.name === "Unit";
@@ -77,15 +77,15 @@ export function isThunkOf(params: readonly Type[]): boolean {
  * same constructor without fields. It is smaller if `K` is declared before `C`, each field of the target's type gets a
  * smaller value, and no other field can contain that type.
  */
-function sizeOfConstructed(
+function getConstructedValueSize(
   context: SizeContext,
   ref: ConstructorRef,
   args: readonly Expr[],
 ): RelativeSize | undefined {
-  const { declared, targetCase, targetType } = context;
-  if (targetCase === undefined || targetType === undefined) return undefined;
+  const { declared, targetConstructor, targetType } = context;
+  if (targetConstructor === undefined || targetType === undefined) return undefined;
   const declaration = declared.constructor(ref);
-  const target = declared.constructor(targetCase);
+  const target = declared.constructor(targetConstructor);
   if (declaration === undefined || target === undefined || declaration.type !== target.type)
     return undefined;
   if (declaration.variant === target.variant)
@@ -101,14 +101,14 @@ function sizeOfConstructed(
   if (data?.declaration !== declaration.type) return undefined;
   const key = typeKey(targetType);
   const fields = getFieldTypes(data, declaration.variant);
-  const fits = fields.every((field, index) => {
+  const areFieldsSmaller = fields.every((field, index) => {
     if (!mayContain(field, targetType)) return true;
     const arg = args[index];
     if (arg === undefined || typeKey(field) !== key) return false;
-    const value = withoutTypes(arg);
+    const value = stripTypeAnnotations(arg);
     return value.tag === "local" && context.sizes.get(value.id) === "smaller";
   });
-  return fits ? "smaller" : undefined;
+  return areFieldsSmaller ? "smaller" : undefined;
 }
 
 /** Returns whether a value of `type` may contain a value of type `contained`. */
@@ -134,7 +134,7 @@ function mayContain(type: Type, contained: Type): boolean {
   return search(type);
 }
 
-/** Returns the sizes of a pattern's names, for a value of this size. */
+/** Returns the relative size of each name that a pattern binds, given the relative size of the matched value. */
 export function getPatternSizes(
   pattern: CorePattern,
   size: RelativeSize,

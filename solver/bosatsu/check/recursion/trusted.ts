@@ -1,12 +1,12 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { Expr } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, unapply } from "../../tree/type.ts";
 
 /**
- * Library functions that the termination check trusts to return only what a delayed value holds. They
- * are recognized by name and by type: a `forall a. Lazy[a] -> a` has no other `a` to return.
+ * Library functions that the termination check trusts to return only the content of a delayed value. They are
+ * recognized by name and by type: a function of type `forall a. Lazy[a] -> a` has no other way to obtain an `a`.
  */
 export type TrustedFunctions = {
   /** Recognizes `get_Lazy` and `eval`, which force a delayed value. */
@@ -19,7 +19,7 @@ export function findTrustedFunctions(
   packages: ReadonlyMap<string, CheckedPackage>,
 ): TrustedFunctions {
   const isGlobal = (fn: Expr, owner: string, name: string): boolean => {
-    const callee = withoutTypes(fn);
+    const callee = stripTypeAnnotations(fn);
     return callee.tag === "global" && callee.package === owner && callee.name === name;
   };
   const getValueType = (owner: string, name: string): Type | undefined =>
@@ -35,7 +35,7 @@ export function findTrustedFunctions(
   };
 }
 
-/** Recognizes `forall a. F[a] -> a`, with `F` of the same package. */
+/** Recognizes the type `forall a. F[a] -> a`, where `F` is declared in the package `owner`. */
 function isForceType(owner: string, type: Type | undefined): boolean {
   const fn = asPolymorphicFunction(type);
   const [delayed, extraParam] = fn?.params ?? [];

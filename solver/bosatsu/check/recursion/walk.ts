@@ -8,14 +8,14 @@ import type {
   LocalId,
   Parameter,
 } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
 import { getPatternLocals } from "../../tree/pattern-children.ts";
-import { predef, sameName } from "../../tree/type.ts";
+import { isSameQualifiedName, predef } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
 import { checkRecursiveCall, checkSelfReference } from "./call.ts";
-import { concludeDefinition } from "./conclusion.ts";
 import { findContinuations, getStage, recordStages } from "./continuation.ts";
 import { enterRecursion, splitTargetColumns } from "./header.ts";
+import { reportDefinitionProblems } from "./report-definition.ts";
 import type {
   Definition,
   Recursion,
@@ -46,7 +46,7 @@ export function* visit(context: RecursionContext, expr: Expr, scope: RecursionSc
       return;
     case "annotate":
     case "generic":
-      yield visit(context, withoutTypes(expr), scope);
+      yield visit(context, stripTypeAnnotations(expr), scope);
       return;
     case "lambda":
       checkShadows(
@@ -77,15 +77,15 @@ export function* visit(context: RecursionContext, expr: Expr, scope: RecursionSc
 export function* visitDefinition(
   context: RecursionContext,
   {
-    written,
+    sourceName,
     self,
     value,
-  }: { readonly written: string; readonly self: SelfName; readonly value: Expr },
+  }: { readonly sourceName: string; readonly self: SelfName; readonly value: Expr },
   scope: RecursionScope,
 ): Walk {
   const { groups, matches, body } = splitDefinition(value);
   const definition: Definition = {
-    written,
+    sourceName,
     self,
     groups,
     recursion: undefined,
@@ -95,13 +95,13 @@ export function* visitDefinition(
   const inner: RecursionScope = {
     definitions: [...scope.definitions, definition],
     tail: true,
-    cases: undefined,
+    targetConstructors: undefined,
     path: scope.path,
   };
   const params = groups.flatMap((group) => group.map(({ local }) => local));
   checkShadows(context, inner, [...params, ...matches.flatMap(getPatternLocals)]);
   yield visit(context, body, inner);
-  concludeDefinition(context, definition);
+  reportDefinitionProblems(context, definition);
 }
 
 type DefinitionParts = {
@@ -117,13 +117,13 @@ function splitDefinition(value: Expr): DefinitionParts {
   const matches: CorePattern[] = [];
   let body = value.tag === "generic" ? value.body : value;
   for (;;) {
-    const [only] = body.tag === "match" && body.origin === "parameter" ? body.branches : [];
+    const [firstItem] = body.tag === "match" && body.origin === "parameter" ? body.branches : [];
     if (body.tag === "lambda") {
       groups.push(body.params);
       body = body.body;
-    } else if (only !== undefined && groups.length > 0) {
-      matches.push(only.pattern);
-      body = only.body;
+    } else if (firstItem !== undefined && groups.length > 0) {
+      matches.push(firstItem.pattern);
+      body = firstItem.body;
     } else {
       return { groups, matches, body };
     }
@@ -139,7 +139,7 @@ function* visitBlock(
     checkShadows(context, scope, [{ ...local, region }]);
     if (def) {
       const self: SelfName = { tag: "local", id: local.id };
-      yield visitDefinition(context, { written: local.name, self, value }, scope);
+      yield visitDefinition(context, { sourceName: local.name, self, value }, scope);
     } else {
       yield visit(context, value, { ...scope, tail: false });
       recordPatternSizes(context, scope, value, { tag: "bind", local, region });
@@ -156,7 +156,7 @@ function checkShadows(
 ): void {
   for (const { name, region } of locals) {
     for (const definition of scope.definitions) {
-      if (definition.written !== name) continue;
+      if (definition.sourceName !== name) continue;
       definition.failed = true;
       context.report(region, { code: "IllegalShadow", def: name });
     }
@@ -195,7 +195,7 @@ function uncurry(apply: Apply): { readonly head: Expr; readonly calls: readonly 
   let head: Expr = apply;
   while (head.tag === "apply") {
     calls.push(head);
-    head = withoutTypes(head.fn);
+    head = stripTypeAnnotations(head.fn);
   }
   return { head, calls: calls.reverse() };
 }
@@ -208,7 +208,7 @@ function recordBindParameterSize(
 ): void {
   const [value, binder] = args;
   if (value === undefined || binder === undefined || !context.trusted.isBind(fn)) return;
-  const lambda = withoutTypes(binder);
+  const lambda = stripTypeAnnotations(binder);
   const [param] = lambda.tag === "lambda" ? lambda.params : [];
   if (param === undefined) return;
   for (const [target, sizeContext] of getSizeContexts(context, scope)) {
@@ -218,8 +218,9 @@ function recordBindParameterSize(
 }
 
 /**
- * Handles a call to a function taken from a field. For a lambda argument, marks the parameters that receive smaller
- * values. For an argument that is the def itself, returns those parameters by argument index.
+ * Handles a call to a function that was stored in a constructor field. If an argument is a lambda, records which of
+ * its parameters receive smaller values. If an argument is the recursive function itself, returns that information
+ * instead, keyed by argument index.
  */
 function markContinuationArguments(
   scope: RecursionScope,
@@ -227,17 +228,17 @@ function markContinuationArguments(
 ): ReadonlyMap<number, readonly boolean[]> {
   const definition = getInnermostDefinition(scope);
   const [target, extraTarget] = definition?.recursion?.targets ?? [];
-  if (target === undefined || extraTarget !== undefined || scope.cases === undefined)
+  if (target === undefined || extraTarget !== undefined || scope.targetConstructors === undefined)
     return new Map();
-  const mentions = new Map<number, readonly boolean[]>();
+  const selfReferences = new Map<number, readonly boolean[]>();
   const smaller = findContinuations(target.stages, target.type, apply) ?? [];
   for (const [index, arg] of apply.args.entries()) {
     const params = smaller[index] ?? [];
     if (findMentionedDefinition(scope, arg) === definition && params.includes(true))
-      mentions.set(index, params);
+      selfReferences.set(index, params);
     else recordContinuationStages(target, arg, params);
   }
-  return mentions;
+  return selfReferences;
 }
 
 function recordContinuationStages(
@@ -245,7 +246,7 @@ function recordContinuationStages(
   arg: Expr,
   smaller: readonly boolean[],
 ): void {
-  const lambda = withoutTypes(arg);
+  const lambda = stripTypeAnnotations(arg);
   if (lambda.tag !== "lambda" || lambda.params.length !== smaller.length) return;
   for (const [index, { local }] of lambda.params.entries()) {
     if (smaller[index] === true) stages.sizes.set(local.id, "smaller");
@@ -260,18 +261,22 @@ function* visitMatch(
   scope: RecursionScope,
 ): Walk {
   const { origin, scrutinee, branches } = match;
-  const entered =
+  const recursionHeader =
     origin === "recur" || origin === "loop"
       ? enterRecursion(context, scope, match, origin)
       : undefined;
-  if (entered === undefined) yield visit(context, scrutinee, { ...scope, tail: false });
+  if (recursionHeader === undefined) yield visit(context, scrutinee, { ...scope, tail: false });
   for (const [index, branch] of branches.entries()) {
     checkShadows(context, scope, getPatternLocals(branch.pattern));
     const innerScope: RecursionScope =
-      entered === undefined
+      recursionHeader === undefined
         ? scope
-        : { ...scope, cases: recordTargetSizes(context, entered.recursion, branch) };
-    if (entered === undefined) recordPatternSizes(context, scope, scrutinee, branch.pattern);
+        : {
+            ...scope,
+            targetConstructors: recordTargetSizes(context, recursionHeader.recursion, branch),
+          };
+    if (recursionHeader === undefined)
+      recordPatternSizes(context, scope, scrutinee, branch.pattern);
     const createBranchScope = (inGuard: boolean): RecursionScope => ({
       ...innerScope,
       path: { step: { match, branch: index, inGuard }, outer: scope.path },
@@ -302,15 +307,15 @@ function recordTargetSizes(
   { declared }: RecursionContext,
   recursion: Recursion,
   { pattern }: CoreBranch,
-): RecursionScope["cases"] {
+): RecursionScope["targetConstructors"] {
   const alternatives = splitTargetColumns(recursion, pattern);
   return recursion.targets.map((target, index) => {
     const column = alternatives.map((columns) => columns[index]);
     const sizes = column.map((it) => (it === undefined ? noSizes : getPatternSizes(it, "equal")));
     for (const [id, size] of intersectSizes(sizes)) target.sizes.set(id, size);
-    const [only] = column;
-    if (only !== undefined && column.length === 1) {
-      recordStages(target.stages, declared, target.type, { pattern: only, stage: "equal" });
+    const [firstItem] = column;
+    if (firstItem !== undefined && column.length === 1) {
+      recordStages(target.stages, declared, target.type, { pattern: firstItem, stage: "equal" });
     }
     return getCommonConstructor(column.map((it) => it && getMatchedConstructor(it)));
   });
@@ -345,11 +350,11 @@ function splitTupleMatch(
   value: Expr,
   pattern: CorePattern,
 ): readonly { readonly value: Expr; readonly pattern: CorePattern }[] {
-  const bareValue = withoutTypes(value);
+  const bareValue = stripTypeAnnotations(value);
   if (bareValue.tag !== "apply" || pattern.tag !== "constructor") return [];
   const { ref } = pattern;
-  const fn = withoutTypes(bareValue.fn);
-  if (fn.tag !== "constructor" || !sameName(fn.ref, ref)) return [];
+  const fn = stripTypeAnnotations(bareValue.fn);
+  if (fn.tag !== "constructor" || !isSameQualifiedName(fn.ref, ref)) return [];
   if (ref.package !== predef || !ref.name.startsWith("Tuple")) return [];
   return bareValue.args.flatMap((arg, index) => {
     const part = pattern.args[index];
@@ -362,7 +367,7 @@ function getSizeContexts(
   context: RecursionContext,
   scope: RecursionScope,
 ): readonly (readonly [RecursionTarget, SizeContext])[] {
-  if (scope.cases === undefined) return [];
+  if (scope.targetConstructors === undefined) return [];
   const targets = getInnermostDefinition(scope)?.recursion?.targets ?? [];
   return targets.map(
     (target, index) => [target, createSizeContext(context, scope, target, index)] as const,

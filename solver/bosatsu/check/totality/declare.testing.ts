@@ -43,7 +43,7 @@ export function data(
   };
 }
 
-export function packageDeclaring(...types: readonly TypeDeclaration[]): ResolvedPackage {
+export function createPackageWithTypes(...types: readonly TypeDeclaration[]): ResolvedPackage {
   return {
     path: "test.bosatsu",
     name: predef,
@@ -100,7 +100,7 @@ export function either(...alternatives: readonly CorePattern[]): CorePattern {
 
 export const glob = "*";
 
-/** `list(wild, glob, int(1))` is `[_, *_, 1]`. */
+/** Builds a list pattern. For example, `list(wildcard, glob, int(1))` is `[_, *_, 1]`. */
 export function list(...items: readonly (CorePattern | typeof glob)[]): CorePattern {
   const core = items.map(
     (item): CoreListItem =>
@@ -109,7 +109,7 @@ export function list(...items: readonly (CorePattern | typeof glob)[]): CorePatt
   return { tag: "list", items: core, region };
 }
 
-/** In `string("ab*?")`, `*` is any text and `?` any character. */
+/** Builds a string pattern, in which `*` matches any text and `?` matches any single character, as in `string("ab*?")`. */
 export function string(pattern: string): CorePattern {
   const parts = (pattern.match(/[^*?]+|./g) ?? []).map((part): CoreStringPart => {
     if (part === "*") return { tag: "glob", local: undefined, region };

@@ -11,14 +11,17 @@ export type Inhabitedness = "inhabited" | "uninhabited" | "unknown";
 const stepsMax = 2_000;
 const depthMax = 60;
 
-/** Quantified variables past this many are not tried one by one. */
+/** Only this many quantified variables are tried as both inhabited and uninhabited. The rest are `unknown`. */
 const triedVariablesMax = 4;
 
 const hostTypes: ReadonlySet<string> = new Set(["Int", "Float64", "String", "Char"]);
 
-type Search = {
+type SearchContext = {
   readonly declared: DeclaredTypes;
-  /** The types being visited. A value of one of these would need a smaller value of the same type first. */
+  /**
+   * The types that are being visited. Meeting one again means that building its value would require a smaller value of
+   * the same type.
+   */
   readonly visiting: Set<string>;
   /** The current assumption for each quantified variable. */
   readonly assumed: ReadonlyMap<string, Inhabitedness>;
@@ -26,15 +29,15 @@ type Search = {
 };
 
 /**
- * Decides whether a type has values, by reading it as a two-valued proposition: a false one cannot be
- * built. A declared type is a least fixed point, `forall` a conjunction and `exists` a disjunction.
+ * Decides whether a type has values, by reading it as a Boolean proposition: a type that reads as false has none. A
+ * declared type is a least fixed point, `forall` is a conjunction and `exists` is a disjunction.
  */
 export function checkInhabited(declared: DeclaredTypes, type: Type): Inhabitedness {
   const steps = { left: stepsMax };
   return search({ declared, visiting: new Set(), assumed: new Map(), steps }, type);
 }
 
-function search(context: Search, type: Type): Inhabitedness {
+function search(context: SearchContext, type: Type): Inhabitedness {
   context.steps.left -= 1;
   if (context.steps.left < 0) return "unknown";
   switch (type.tag) {
@@ -44,33 +47,35 @@ function search(context: Search, type: Type): Inhabitedness {
     case "meta":
       return "unknown";
     case "forall":
-      return all(searchQuantified(context, type.vars, type.body));
+      return conjoin(searchQuantified(context, type.vars, type.body));
     case "exists":
-      return any(searchQuantified(context, type.vars, type.body));
+      return disjoin(searchQuantified(context, type.vars, type.body));
     case "constant":
     case "apply":
       return searchAppliedType(context, type);
   }
 }
 
-/** Yields the answer for the body under each combination of the variables' states. */
+/** Yields the result for the body under each combination of assuming the quantified variables inhabited or uninhabited. */
 function* searchQuantified(
-  context: Search,
+  context: SearchContext,
   vars: readonly BoundVariable[],
   body: Type,
 ): Iterable<Inhabitedness> {
-  const tried = vars.filter(({ kind }) => kind.tag === "star").slice(0, triedVariablesMax);
-  for (let states = 0; states < 2 ** tried.length; states += 1) {
+  const enumeratedVariables = vars
+    .filter(({ kind }) => kind.tag === "star")
+    .slice(0, triedVariablesMax);
+  for (let combination = 0; combination < 2 ** enumeratedVariables.length; combination += 1) {
     const assumed = new Map(context.assumed);
     for (const { name } of vars) assumed.set(name, "unknown");
-    for (const [bit, { name }] of tried.entries()) {
-      assumed.set(name, Math.floor(states / 2 ** bit) % 2 === 0 ? "uninhabited" : "inhabited");
+    for (const [bit, { name }] of enumeratedVariables.entries()) {
+      assumed.set(name, Math.floor(combination / 2 ** bit) % 2 === 0 ? "uninhabited" : "inhabited");
     }
     yield search({ ...context, assumed }, body);
   }
 }
 
-function searchAppliedType(context: Search, type: Type): Inhabitedness {
+function searchAppliedType(context: SearchContext, type: Type): Inhabitedness {
   const fn = asFunction(type);
   if (fn !== undefined) return searchFunctionType(context, fn.params, fn.result);
   const { head } = unapply(type);
@@ -84,7 +89,7 @@ function searchAppliedType(context: Search, type: Type): Inhabitedness {
 }
 
 function searchDataType(
-  context: Search,
+  context: SearchContext,
   data: DataType,
   constructors: readonly ConstructorDeclaration[],
   type: Type,
@@ -93,37 +98,42 @@ function searchDataType(
   if (context.visiting.has(key)) return "uninhabited";
   if (context.visiting.size >= depthMax) return "unknown";
   context.visiting.add(key);
-  const combined = any(constructors.map((it) => searchConstructor(context, data, it)));
+  const combined = disjoin(constructors.map((it) => searchConstructor(context, data, it)));
   context.visiting.delete(key);
   return combined;
 }
 
 function searchConstructor(
-  context: Search,
+  context: SearchContext,
   data: DataType,
   variant: ConstructorDeclaration,
 ): Inhabitedness {
-  const hidden = new Map(context.assumed);
-  for (const { name } of variant.existentials) hidden.set(name, "unknown");
-  const inside = variant.existentials.length === 0 ? context : { ...context, assumed: hidden };
-  return all(getFieldTypes(data, variant).map((field) => search(inside, field)));
+  const assumptions = new Map(context.assumed);
+  for (const { name } of variant.existentials) assumptions.set(name, "unknown");
+  const fieldContext =
+    variant.existentials.length === 0 ? context : { ...context, assumed: assumptions };
+  return conjoin(getFieldTypes(data, variant).map((field) => search(fieldContext, field)));
 }
 
 /** Returns a key for a type together with the current assumptions. */
-function getStateKey(context: Search, type: Type): string {
+function getStateKey(context: SearchContext, type: Type): string {
   const assumed = [...context.assumed].map(([name, state]) => `${name}=${state}`);
   return `${typeKey(type)} ${assumed.join(",")}`;
 }
 
-function searchFunctionType(context: Search, params: readonly Type[], result: Type): Inhabitedness {
+function searchFunctionType(
+  context: SearchContext,
+  params: readonly Type[],
+  result: Type,
+): Inhabitedness {
   const resultState = search(context, result);
   if (resultState === "inhabited") return "inhabited";
-  const paramsState = all(params.map((param) => search(context, param)));
+  const paramsState = conjoin(params.map((param) => search(context, param)));
   if (paramsState === "uninhabited") return "inhabited";
   return resultState === "uninhabited" && paramsState === "inhabited" ? "uninhabited" : "unknown";
 }
 
-function all(parts: Iterable<Inhabitedness>): Inhabitedness {
+function conjoin(parts: Iterable<Inhabitedness>): Inhabitedness {
   let combined: Inhabitedness = "inhabited";
   for (const part of parts) {
     if (part === "uninhabited") return "uninhabited";
@@ -132,7 +142,7 @@ function all(parts: Iterable<Inhabitedness>): Inhabitedness {
   return combined;
 }
 
-function any(parts: Iterable<Inhabitedness>): Inhabitedness {
+function disjoin(parts: Iterable<Inhabitedness>): Inhabitedness {
   let combined: Inhabitedness = "uninhabited";
   for (const part of parts) {
     if (part === "inhabited") return "inhabited";

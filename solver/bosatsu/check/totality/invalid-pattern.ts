@@ -2,15 +2,27 @@ import type { CoreListItem, CorePattern, CoreStringPart } from "../../tree/core.
 import { getInnerPatterns } from "../../tree/pattern-children.ts";
 import type { Region } from "../../tree/source.ts";
 
-/** Two adjacent globs, which make it ambiguous where the first one ends. */
-export type AdjacentGlobs = { readonly of: "list" | "string"; readonly at: Region };
+/**
+ * Two adjacent globs (wildcards that match any number of items) in a list or string pattern. They make it ambiguous
+ * where the first one ends.
+ */
+export type AdjacentGlobs = {
+  readonly patternKind: "list" | "string";
+  readonly globRegion: Region;
+};
 
 export function findAdjacentGlobs(pattern: CorePattern): readonly AdjacentGlobs[] {
   if (pattern.tag === "string")
-    return findAdjacentStringGlobs(pattern.parts).map((at) => ({ of: "string", at }));
+    return findAdjacentStringGlobs(pattern.parts).map((globRegion) => ({
+      patternKind: "string",
+      globRegion,
+    }));
   const ownRegions = pattern.tag === "list" ? findAdjacentListGlobs(pattern.items) : [];
   const inner = getInnerPatterns(pattern).flatMap(findAdjacentGlobs);
-  return [...ownRegions.map((at) => ({ of: "list" as const, at })), ...inner];
+  return [
+    ...ownRegions.map((globRegion) => ({ patternKind: "list" as const, globRegion })),
+    ...inner,
+  ];
 }
 
 function findAdjacentStringGlobs(parts: readonly CoreStringPart[]): readonly Region[] {
@@ -28,8 +40,8 @@ function findAdjacentStringGlobs(parts: readonly CoreStringPart[]): readonly Reg
 }
 
 /**
- * Finds adjacent globs in a list pattern. `*_, _` equals `_, *_`, so such a `_` does not separate
- * globs.
+ * Finds adjacent globs in a list pattern. `*_, _` is equivalent to `_, *_`, so a `_` after an unnamed glob does not
+ * separate it from the next glob.
  */
 function findAdjacentListGlobs(items: readonly CoreListItem[]): readonly Region[] {
   const regions: Region[] = [];

@@ -4,7 +4,7 @@ import { characterKey } from "./space.ts";
 /** An index of patterns by their outermost constructor or literal. */
 export type OverlapIndex = {
   readonly add: (space: PatternSpace) => void;
-  /** Returns a superset of the spaces that overlap this one. */
+  /** Returns the indexed patterns that may overlap the given one. The result includes all that do, and possibly others. */
   readonly findCandidates: (space: PatternSpace) => readonly PatternSpace[];
 };
 

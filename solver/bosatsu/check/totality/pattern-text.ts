@@ -4,7 +4,10 @@ import { predef } from "../../tree/type.ts";
 import type { PatternSpace } from "./space.ts";
 import { characterKey, consKey, emptyListKey, emptyStringKey } from "./space.ts";
 
-/** Returns a set of values as a source pattern, for messages. `getName` names constructors. */
+/**
+ * Formats a set of values as a pattern in source syntax, for error messages. `getName` returns the display name of a
+ * constructor.
+ */
 export function formatPattern(
   space: PatternSpace,
   getName: (ref: ConstructorRef) => string,
@@ -26,7 +29,7 @@ export function formatPattern(
 type Case = Extract<PatternSpace, { readonly tag: "case" }>;
 
 /** If a constructor has more fields than this and all are wildcards, they are printed as `...`. */
-const writtenWildcardsMax = 3;
+const printedWildcardsMax = 3;
 
 function formatCase(space: Case, getName: (ref: ConstructorRef) => string): string {
   const { head } = space.key;
@@ -39,7 +42,7 @@ function formatCase(space: Case, getName: (ref: ConstructorRef) => string): stri
   const name = getName(head.ref);
   if (args.length === 0) return name;
   const isAbbreviated =
-    space.args.every(({ tag }) => tag === "any") && args.length > writtenWildcardsMax;
+    space.args.every(({ tag }) => tag === "any") && args.length > printedWildcardsMax;
   return isAbbreviated ? `${name}(...)` : `${name}(${args.join(", ")})`;
 }
 

@@ -2,8 +2,9 @@ import type { CaseKey, PatternRow, PatternSpace, SpaceFactory } from "./space.ts
 import { characterKey, consKey, emptyListKey, emptyStringKey, literalKey } from "./space.ts";
 
 /**
- * A space split by constructor: for each case, the vectors of fields that it matches (none for a case that it does not
- * mention), and whether it matches all other cases.
+ * A pattern space (the set of values that a pattern matches), split by constructor. `byKey` holds, for each
+ * constructor that the pattern mentions, the vectors of field patterns that it matches. `matchesOthers` says whether
+ * it also matches all other constructors.
  *
  * A sequence with globs is split like a regular expression by its derivatives (Brzozowski, "Derivatives of regular
  * expressions", JACM 1964): after a glob, the next item is either consumed by the glob or starts the rest. Only
@@ -16,7 +17,7 @@ export type ConstructorSplit = {
 
 type ConstructorCase = {
   readonly key: CaseKey;
-  readonly parts: readonly (readonly PatternSpace[])[];
+  readonly fieldVectors: readonly (readonly PatternSpace[])[];
 };
 
 /**
@@ -45,15 +46,15 @@ export function splitByConstructor(
 }
 
 function createSingleCase(key: CaseKey, parts: readonly PatternSpace[]): ConstructorSplit {
-  return { byKey: new Map([[key.text, { key, parts: [parts] }]]), matchesOthers: false };
+  return { byKey: new Map([[key.text, { key, fieldVectors: [parts] }]]), matchesOthers: false };
 }
 
 function splitText(spaces: SpaceFactory, text: string, splitStrings: boolean): ConstructorSplit {
   if (!splitStrings) return createSingleCase(literalKey({ tag: "string", value: text }), []);
   const [value] = text;
   if (value === undefined) return createSingleCase(emptyStringKey, []);
-  const character = spaces.make.case(literalKey({ tag: "char", value }), []);
-  return createSingleCase(characterKey, [character, spaces.make.text(text.slice(value.length))]);
+  const character = spaces.create.case(literalKey({ tag: "char", value }), []);
+  return createSingleCase(characterKey, [character, spaces.create.text(text.slice(value.length))]);
 }
 
 function splitGlob(
@@ -68,22 +69,25 @@ function splitGlob(
   return mergeSplits([splitByConstructor(spaces, glob.tail, splitStrings), consumeItem]);
 }
 
-function mergeSplits(all: readonly ConstructorSplit[]): ConstructorSplit {
+function mergeSplits(splits: readonly ConstructorSplit[]): ConstructorSplit {
   const byCase = new Map<
     string,
-    { readonly key: CaseKey; readonly parts: (readonly PatternSpace[])[] }
+    { readonly key: CaseKey; readonly fieldVectors: (readonly PatternSpace[])[] }
   >();
-  for (const cases of all) {
-    for (const [text, { key, parts }] of cases.byKey) {
+  for (const cases of splits) {
+    for (const [text, { key, fieldVectors }] of cases.byKey) {
       const existing = byCase.get(text);
-      if (existing === undefined) byCase.set(text, { key, parts: [...parts] });
-      else for (const part of parts) existing.parts.push(part);
+      if (existing === undefined) byCase.set(text, { key, fieldVectors: [...fieldVectors] });
+      else for (const part of fieldVectors) existing.fieldVectors.push(part);
     }
   }
-  return { byKey: byCase, matchesOthers: all.some(({ matchesOthers }) => matchesOthers) };
+  return { byKey: byCase, matchesOthers: splits.some(({ matchesOthers }) => matchesOthers) };
 }
 
-/** Returns whether a glob is in a string pattern. A fixed item or a text always follows a glob. */
+/**
+ * Returns whether a glob belongs to a string pattern rather than a list pattern. A glob is always followed by a fixed
+ * item or by text, which shows which it is.
+ */
 function isStringGlob(glob: Extract<PatternSpace, { readonly tag: "glob" }>): boolean {
   const { tail } = glob;
   if (tail.tag === "text") return true;
@@ -94,11 +98,11 @@ function isStringGlob(glob: Extract<PatternSpace, { readonly tag: "glob" }>): bo
  * Returns whether a column's patterns take strings apart. The empty string counts, since its complement
  * is best shown as a string with a first character.
  */
-export function looksInsideStrings(column: Iterable<PatternSpace>): boolean {
+export function destructuresAnyString(column: Iterable<PatternSpace>): boolean {
   for (const space of column) {
-    const looksInside =
-      space.tag === "union" ? looksInsideStrings(space.alternatives) : destructuresString(space);
-    if (looksInside) return true;
+    const isDestructured =
+      space.tag === "union" ? destructuresAnyString(space.alternatives) : destructuresString(space);
+    if (isDestructured) return true;
   }
   return false;
 }
@@ -129,5 +133,5 @@ export function prependColumns(
   parts: readonly PatternSpace[],
   rest: PatternRow,
 ): PatternRow {
-  return parts.reduceRight((row, part) => spaces.make.row(part, row), rest);
+  return parts.reduceRight((row, part) => spaces.create.row(part, row), rest);
 }

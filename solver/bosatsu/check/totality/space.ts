@@ -4,8 +4,9 @@ import { predef } from "../../tree/type.ts";
 import { qualifyName } from "../declared-types.ts";
 
 /**
- * A pattern as a set of values, without names or annotations. Lists and strings are built from an empty and a
- * non-empty case. Only a `SpaceFactory` creates them, so that identically written sets are one object with one `id`.
+ * A pattern viewed as a set of values, without names or annotations. Lists and strings are built from an empty and a
+ * non-empty case. Spaces are created only by a `SpaceFactory`, which interns them, so that identically written
+ * patterns are the same object with the same `id`.
  */
 export type PatternSpace =
   | { readonly tag: "any"; readonly id: number }
@@ -16,7 +17,7 @@ export type PatternSpace =
       readonly args: readonly PatternSpace[];
     }
   | { readonly tag: "union"; readonly id: number; readonly alternatives: readonly PatternSpace[] }
-  /** Any prefix, then a sequence in `tail`. */
+  /** Any prefix, followed by a sequence that `tail` matches. */
   | { readonly tag: "glob"; readonly id: number; readonly tail: PatternSpace }
   /** A whole string. It is split into characters only if another pattern in its column destructures strings. */
   | { readonly tag: "text"; readonly id: number; readonly text: string };
@@ -27,7 +28,7 @@ export type CaseKey = {
   readonly head:
     | { readonly tag: "constructor"; readonly ref: ConstructorRef }
     | { readonly tag: "literal"; readonly literal: Literal }
-    /** The empty string, and a character before a string. */
+    /** The two constructors of a string: the empty string, and a character followed by the rest of the string. */
     | { readonly tag: "empty-string" | "character" };
 };
 
@@ -41,8 +42,8 @@ export type PatternRow = {
 /** A factory that interns spaces and rows. */
 export type SpaceFactory = {
   readonly any: PatternSpace;
-  readonly noColumns: PatternRow;
-  readonly make: {
+  readonly emptyRow: PatternRow;
+  readonly create: {
     readonly case: (key: CaseKey, args: readonly PatternSpace[]) => PatternSpace;
     readonly union: (alternatives: readonly PatternSpace[]) => PatternSpace;
     readonly glob: (tail: PatternSpace) => PatternSpace;
@@ -80,11 +81,11 @@ export function createSpaceFactory(): SpaceFactory {
   };
   const joinIds = (spaces: readonly PatternSpace[]): string => spaces.map(({ id }) => id).join(" ");
   const any = intern("any", (id) => ({ tag: "any", id }));
-  const noColumns: PatternRow = { id: 0, matchesAll: true, first: undefined };
+  const emptyRow: PatternRow = { id: 0, matchesAll: true, first: undefined };
   return {
     any,
-    noColumns,
-    make: {
+    emptyRow,
+    create: {
       case: (key, args) =>
         intern(`case ${joinIds(args)} ${key.text}`, (id) => ({ tag: "case", id, key, args })),
       union: (alternatives) =>
@@ -126,10 +127,10 @@ export function patternToSpace(spaces: SpaceFactory, pattern: CorePattern): Patt
       return literalToSpace(spaces, pattern.literal);
     case "constructor": {
       const args = pattern.args.map((arg) => patternToSpace(spaces, arg));
-      return spaces.make.case(constructorKey(pattern.ref), args);
+      return spaces.create.case(constructorKey(pattern.ref), args);
     }
     case "union":
-      return spaces.make.union(pattern.alternatives.map((it) => patternToSpace(spaces, it)));
+      return spaces.create.union(pattern.alternatives.map((it) => patternToSpace(spaces, it)));
     case "list":
       return listToSpace(spaces, pattern.items);
     case "string":
@@ -138,44 +139,44 @@ export function patternToSpace(spaces: SpaceFactory, pattern: CorePattern): Patt
 }
 
 function literalToSpace(spaces: SpaceFactory, literal: Literal): PatternSpace {
-  if (literal.tag === "string") return spaces.make.text(literal.value);
-  return spaces.make.case(literalKey(literal), []);
+  if (literal.tag === "string") return spaces.create.text(literal.value);
+  return spaces.create.case(literalKey(literal), []);
 }
 
 function listToSpace(spaces: SpaceFactory, items: readonly CoreListItem[]): PatternSpace {
-  const end = spaces.make.case(emptyListKey, []);
+  const end = spaces.create.case(emptyListKey, []);
   let space = end;
   for (const item of items.toReversed()) {
     if (item.tag === "item") {
-      space = spaces.make.case(consKey, [patternToSpace(spaces, item.pattern), space]);
+      space = spaces.create.case(consKey, [patternToSpace(spaces, item.pattern), space]);
     } else {
-      space = space === end ? spaces.any : spaces.make.glob(space);
+      space = space === end ? spaces.any : spaces.create.glob(space);
     }
   }
   return space;
 }
 
 function stringToSpace(spaces: SpaceFactory, parts: readonly CoreStringPart[]): PatternSpace {
-  const end = spaces.make.text("");
+  const end = spaces.create.text("");
   let space = end;
   for (const part of parts.toReversed()) {
     if (part.tag === "text") {
       space = prependText(spaces, part.text, space);
     } else if (part.tag === "char") {
-      space = spaces.make.case(characterKey, [spaces.any, space]);
+      space = spaces.create.case(characterKey, [spaces.any, space]);
     } else {
-      space = space === end ? spaces.any : spaces.make.glob(space);
+      space = space === end ? spaces.any : spaces.create.glob(space);
     }
   }
   return space;
 }
 
 function prependText(spaces: SpaceFactory, text: string, tail: PatternSpace): PatternSpace {
-  if (tail.tag === "text") return spaces.make.text(text + tail.text);
+  if (tail.tag === "text") return spaces.create.text(text + tail.text);
   let space: PatternSpace = tail;
   for (const value of [...text].reverse()) {
-    const character = spaces.make.case(literalKey({ tag: "char", value }), []);
-    space = spaces.make.case(characterKey, [character, space]);
+    const character = spaces.create.case(literalKey({ tag: "char", value }), []);
+    space = spaces.create.case(characterKey, [character, space]);
   }
   return space;
 }

@@ -25,7 +25,7 @@ type Context = {
   readonly report: (region: Region, data: ProblemData) => void;
 };
 
-/** At most this many missing patterns are written out. */
+/** The maximum number of missing patterns that an error message lists. */
 const missingMax = 5;
 
 /** Reports matches that miss a value, and branches that are unreachable. */
@@ -53,7 +53,11 @@ export function checkTotality(
 function checkMatch(context: Context, match: Match): void {
   const [first] = match.branches.flatMap(getBranchPatterns).flatMap(findAdjacentGlobs);
   if (first !== undefined) {
-    context.report(match.region, { code: "InvalidPattern", of: first.of, at: first.at });
+    context.report(match.region, {
+      code: "InvalidPattern",
+      patternKind: first.patternKind,
+      globRegion: first.globRegion,
+    });
     return;
   }
   const coverage = createCoverage(context, match);
@@ -65,16 +69,17 @@ function checkMatch(context: Context, match: Match): void {
 type BranchSpace = {
   readonly branch: CoreBranch;
   readonly space: PatternSpace;
-  readonly sure: boolean;
+  /** Whether the branch is taken whenever its pattern matches, because it has no guard that can fail. */
+  readonly isUnconditional: boolean;
 };
 
-/** A match with its patterns as spaces. A `sure` branch is taken whenever its pattern matches. */
+/** A match expression with each pattern converted to a space, the set of values that it matches. */
 type Coverage = {
   readonly match: Match;
   readonly spaces: SpaceFactory;
   readonly branches: readonly BranchSpace[];
   readonly search: (
-    query: Pick<UsefulnessQuery, "taken" | "within" | "inhabitedOnly">,
+    query: Pick<UsefulnessQuery, "earlierPatterns" | "within" | "inhabitedOnly">,
   ) => UsefulnessResult;
 };
 
@@ -86,13 +91,13 @@ function createCoverage({ checked, declared }: Context, match: Match): Coverage 
   const search: Coverage["search"] = (it) => findUncovered({ ...it, spaces, declared, type });
   const isIrrefutable = (pattern: CorePattern): boolean => {
     const covered = [patternToSpace(spaces, pattern)];
-    const query = { taken: covered, within: spaces.any, inhabitedOnly: false };
+    const query = { earlierPatterns: covered, within: spaces.any, inhabitedOnly: false };
     return findUncovered({ ...query, spaces, declared, type: undefined }).tag === "covered";
   };
   const branches = match.branches.map((branch) => ({
     branch,
     space: patternToSpace(spaces, branch.pattern),
-    sure: isInfallible(branch.guard, isIrrefutable),
+    isUnconditional: isInfallible(branch.guard, isIrrefutable),
   }));
   return { match, spaces, branches, search };
 }
@@ -112,7 +117,9 @@ function isInfallible(
 
 function checkMissing({ checked, report }: Context, coverage: Coverage): void {
   const { match, spaces, branches } = coverage;
-  const covered = branches.filter(({ sure }) => sure).map(({ space }) => space);
+  const covered = branches
+    .filter(({ isUnconditional }) => isUnconditional)
+    .map(({ space }) => space);
   const { missing, rest } = findMissingSpaces(coverage, covered);
   if (missing.length === 0 && rest === "covered") return;
   const undecided = missing.length === 0;
@@ -121,19 +128,21 @@ function checkMissing({ checked, report }: Context, coverage: Coverage): void {
     code: "NonTotalMatch",
     origin: match.origin,
     missing: (undecided ? [spaces.any] : missing).map((it) => formatPattern(it, getName)),
-    more: !undecided && rest !== "covered",
-    guarded: branches.some(({ sure }) => !sure),
+    hasMoreMissing: !undecided && rest !== "covered",
+    hasGuardedBranch: branches.some(({ isUnconditional }) => !isUnconditional),
     undecided,
   });
 }
 
 type MissingSpaces = {
   readonly missing: readonly PatternSpace[];
+  /** The result of searching for further missing patterns, beyond those in `missing`. */
   readonly rest: UsefulnessResult["tag"];
 };
 
 /**
- * Returns the few shortest missing patterns. For lists or strings of growing length, only the shortest.
+ * Returns up to `missingMax` of the shortest missing patterns. If they are lists or strings of ever greater length,
+ * returns only the shortest.
  */
 function findMissingSpaces(
   { spaces, search }: Coverage,
@@ -142,12 +151,12 @@ function findMissingSpaces(
   const missing: PatternSpace[] = [];
   for (;;) {
     const excluded = [...covered, ...missing];
-    const result = search({ taken: excluded, within: spaces.any, inhabitedOnly: true });
-    if (result.tag !== "left") return { missing, rest: result.tag };
+    const result = search({ earlierPatterns: excluded, within: spaces.any, inhabitedOnly: true });
+    if (result.tag !== "uncovered") return { missing, rest: result.tag };
     const [first = result.space] = missing;
     if (missing.length === missingMax || getSpaceSize(result.space) > 2 * getSpaceSize(first) + 2) {
       const shortest = missing.filter((it) => getFixedLength(it) <= getFixedLength(first));
-      return { missing: shortest, rest: "left" };
+      return { missing: shortest, rest: "uncovered" };
     }
     missing.push(result.space);
   }
@@ -181,8 +190,8 @@ function getSpaceSize(space: PatternSpace): number {
 function isAlwaysTrue({ match, spaces, branches, search }: Coverage): boolean {
   if (match.origin !== "matches" && match.origin !== "if-matches") return false;
   const [firstBranch] = branches;
-  if (firstBranch === undefined || !firstBranch.sure) return false;
-  const query = { taken: [firstBranch.space], within: spaces.any, inhabitedOnly: false };
+  if (firstBranch === undefined || !firstBranch.isUnconditional) return false;
+  const query = { earlierPatterns: [firstBranch.space], within: spaces.any, inhabitedOnly: false };
   return search(query).tag === "covered";
 }
 
@@ -190,12 +199,16 @@ function checkReachable({ checked, report }: Context, coverage: Coverage): void 
   const overlaps = createOverlapIndex();
   const unreachable: { readonly index: number; readonly pattern: string }[] = [];
   const getName = createConstructorNamer(checked.resolved);
-  for (const [index, { space, sure }] of coverage.branches.entries()) {
+  for (const [index, { space, isUnconditional }] of coverage.branches.entries()) {
     const covered = overlaps.findCandidates(space);
-    const result = coverage.search({ taken: covered, within: space, inhabitedOnly: false });
+    const result = coverage.search({
+      earlierPatterns: covered,
+      within: space,
+      inhabitedOnly: false,
+    });
     if (result.tag === "covered")
       unreachable.push({ index, pattern: formatPattern(space, getName) });
-    if (sure) overlaps.add(space);
+    if (isUnconditional) overlaps.add(space);
   }
   if (unreachable.length === 0) return;
   report(coverage.match.region, { code: "UnreachableBranches", branches: unreachable });

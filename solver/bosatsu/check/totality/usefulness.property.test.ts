@@ -6,12 +6,12 @@ import { intType, stringType } from "../../tree/type.ts";
 import { collectDeclaredTypes } from "../declared-types.ts";
 import {
   constructorPattern,
+  createPackageWithTypes,
   either,
   glob,
   int,
   list,
   namedType,
-  packageDeclaring,
   standardTypes,
   string,
   text,
@@ -26,7 +26,7 @@ type Value =
   | readonly Value[]
   | string
   | number
-  | { readonly made: string; readonly of: readonly Value[] };
+  | { readonly constructorName: string; readonly fields: readonly Value[] };
 
 type Domain = {
   readonly type: Type;
@@ -34,7 +34,7 @@ type Domain = {
   readonly pattern: fc.Arbitrary<CorePattern>;
 };
 
-const declared = collectDeclaredTypes([packageDeclaring(...standardTypes)]);
+const declared = collectDeclaredTypes([createPackageWithTypes(...standardTypes)]);
 
 const ints: Domain = {
   type: intType,
@@ -44,18 +44,18 @@ const ints: Domain = {
 
 const bools: Domain = {
   type: namedType("Bool"),
-  values: ["False", "True"].map((name) => ({ made: name, of: [] })),
+  values: ["False", "True"].map((name) => ({ constructorName: name, fields: [] })),
   pattern: fc.oneof(
     fc.constantFrom("False", "True").map((it) => constructorPattern(it)),
     fc.constant(wildcard),
   ),
 };
 
-const shortStrings = allSequences(["a", "b", "z"], 4).map((word) => word.join(""));
+const shortStrings = allSequences(["a", "b", "z"], 4).map((sequence) => sequence.join(""));
 
 const strings: Domain = {
   type: stringType,
-  values: allSequences(["a", "b", "z"], 5).map((word) => word.join("")),
+  values: allSequences(["a", "b", "z"], 5).map((sequence) => sequence.join("")),
   pattern: fc.oneof(
     fc.constantFrom("", "a", "ab", "ba").map(text),
     fc
@@ -65,10 +65,13 @@ const strings: Domain = {
   ),
 };
 
-function options(inner: Domain): Domain {
+function optionDomain(inner: Domain): Domain {
   return {
     type: namedType("Option", inner.type),
-    values: [{ made: "None", of: [] }, ...inner.values.map((it) => ({ made: "Some", of: [it] }))],
+    values: [
+      { constructorName: "None", fields: [] },
+      ...inner.values.map((it) => ({ constructorName: "Some", fields: [it] })),
+    ],
     pattern: fc.oneof(
       fc.constant(constructorPattern("None")),
       withUnions(inner.pattern).map((it) => constructorPattern("Some", it)),
@@ -77,22 +80,22 @@ function options(inner: Domain): Domain {
   };
 }
 
-function pairs(left: Domain, right: Domain): Domain {
+function pairDomain(left: Domain, right: Domain): Domain {
   return {
     type: namedType("Tuple2", left.type, right.type),
-    values: left.values.flatMap((one) =>
-      right.values.map((two) => ({ made: "Tuple2", of: [one, two] })),
+    values: left.values.flatMap((first) =>
+      right.values.map((second) => ({ constructorName: "Tuple2", fields: [first, second] })),
     ),
     pattern: fc.oneof(
       fc
         .tuple(withUnions(left.pattern), withUnions(right.pattern))
-        .map(([one, two]) => constructorPattern("Tuple2", one, two)),
+        .map(([first, second]) => constructorPattern("Tuple2", first, second)),
       fc.constant(wildcard),
     ),
   };
 }
 
-function lists(inner: Domain, length: number): Domain {
+function listDomain(inner: Domain, length: number): Domain {
   return {
     type: namedType("List", inner.type),
     values: allSequences(inner.values, length),
@@ -111,17 +114,17 @@ function allSequences<Item>(items: readonly Item[], length: number): readonly (r
   if (length === 0) return [[]];
   const shorter = allSequences(items, length - 1);
   const longest = shorter.filter((it) => it.length === length - 1);
-  return [...shorter, ...longest.flatMap((word) => items.map((item) => [...word, item]))];
+  return [...shorter, ...longest.flatMap((sequence) => items.map((item) => [...sequence, item]))];
 }
 
 function withUnions(pattern: fc.Arbitrary<CorePattern>): fc.Arbitrary<CorePattern> {
   return fc.oneof(
     pattern,
-    fc.tuple(pattern, pattern).map(([one, two]) => either(one, two)),
+    fc.tuple(pattern, pattern).map(([first, second]) => either(first, second)),
   );
 }
 
-/** Returns whether a pattern matches a value, by the most direct method. */
+/** Returns whether a pattern matches a value. This naive implementation is the reference for the tests. */
 function matchesValue(pattern: CorePattern, value: Value): boolean {
   switch (pattern.tag) {
     case "wildcard":
@@ -137,14 +140,14 @@ function matchesValue(pattern: CorePattern, value: Value): boolean {
     case "constructor":
       return (
         typeof value === "object" &&
-        "made" in value &&
-        value.made === pattern.ref.name &&
-        pattern.args.every((it, index) => matchesValue(it, value.of[index] ?? 0))
+        "constructorName" in value &&
+        value.constructorName === pattern.ref.name &&
+        pattern.args.every((it, index) => matchesValue(it, value.fields[index] ?? 0))
       );
     case "list":
       return matchesItems(pattern.items, isSequence(value) ? value : []);
     case "string":
-      return stringPattern(pattern.parts).test(String(value));
+      return toRegExp(pattern.parts).test(String(value));
   }
 }
 
@@ -164,7 +167,7 @@ function matchesItems(items: ListItems, values: readonly Value[]): boolean {
   return first !== undefined && matchesValue(item.pattern, first) && matchesItems(others, rest);
 }
 
-function stringPattern(parts: readonly CoreStringPart[]): RegExp {
+function toRegExp(parts: readonly CoreStringPart[]): RegExp {
   const source = parts.map((part) => {
     if (part.tag === "text") return part.text;
     return part.tag === "char" ? "." : ".*";
@@ -174,20 +177,20 @@ function stringPattern(parts: readonly CoreStringPart[]): RegExp {
 
 const domains: readonly (readonly [string, Domain])[] = [
   ["Int", ints],
-  ["Option[Option[Bool]]", options(options(bools))],
-  ["(Option[Int], Bool)", pairs(options(ints), bools)],
-  ["((Bool, Int), Option[Bool])", pairs(pairs(bools, ints), options(bools))],
-  ["List[Bool]", lists(bools, 7)],
-  ["List[Option[Bool]]", lists(options(bools), 4)],
+  ["Option[Option[Bool]]", optionDomain(optionDomain(bools))],
+  ["(Option[Int], Bool)", pairDomain(optionDomain(ints), bools)],
+  ["((Bool, Int), Option[Bool])", pairDomain(pairDomain(bools, ints), optionDomain(bools))],
+  ["List[Bool]", listDomain(bools, 7)],
+  ["List[Option[Bool]]", listDomain(optionDomain(bools), 4)],
   ["String", strings],
-  ["(List[Bool], String)", pairs(lists(bools, 4), { ...strings, values: shortStrings })],
+  ["(List[Bool], String)", pairDomain(listDomain(bools, 4), { ...strings, values: shortStrings })],
 ];
 
 for (const [name, { type, values, pattern }] of domains) {
   const rows = fc.array(withUnions(pattern), { maxLength: 5 });
   const options = { numRuns: 300, seed: 20 };
 
-  test(`property: for ${name}, missing values are reported if and only if some value matches no pattern`, () => {
+  test(`property: a match on ${name} is reported as non-exhaustive if and only if some value matches no pattern`, () => {
     fc.assert(
       fc.property(rows, (patterns) => {
         const spaces = createSpaceFactory();
@@ -195,20 +198,20 @@ for (const [name, { type, values, pattern }] of domains) {
           spaces,
           declared,
           type,
-          taken: patterns.map((it) => patternToSpace(spaces, it)),
+          earlierPatterns: patterns.map((it) => patternToSpace(spaces, it)),
           within: spaces.any,
           inhabitedOnly: true,
         });
         const hasUncovered = values.some(
           (value) => !patterns.some((it) => matchesValue(it, value)),
         );
-        expect(result.tag).toBe(hasUncovered ? "left" : "covered");
+        expect(result.tag).toBe(hasUncovered ? "uncovered" : "covered");
       }),
       options,
     );
   });
 
-  test(`property: for ${name}, a pattern is reachable if and only if it is the first match for some value`, () => {
+  test(`property: a branch of a match on ${name} is reachable if and only if it is the first match for some value`, () => {
     fc.assert(
       fc.property(rows, withUnions(pattern), (earlierPatterns, last) => {
         const spaces = createSpaceFactory();
@@ -219,7 +222,7 @@ for (const [name, { type, values, pattern }] of domains) {
           spaces,
           declared,
           type,
-          taken: overlaps.findCandidates(within),
+          earlierPatterns: overlaps.findCandidates(within),
           within,
           inhabitedOnly: false,
         });
@@ -227,7 +230,7 @@ for (const [name, { type, values, pattern }] of domains) {
           (value) =>
             matchesValue(last, value) && !earlierPatterns.some((it) => matchesValue(it, value)),
         );
-        expect(result.tag).toBe(isReachable ? "left" : "covered");
+        expect(result.tag).toBe(isReachable ? "uncovered" : "covered");
       }),
       options,
     );

@@ -6,13 +6,13 @@ import { collectDeclaredTypes } from "../declared-types.ts";
 import {
   char,
   constructorPattern,
+  createPackageWithTypes,
   data,
   either,
   glob,
   int,
   list,
   namedType,
-  packageDeclaring,
   standardTypes,
   string,
   text,
@@ -38,16 +38,16 @@ const types: readonly TypeDeclaration[] = [
   data("Never", [], { Again: [namedType("Never")] }),
   data("Result", ["e", "r"], { Err: [variable("e")], Ok: [variable("r")] }),
   data("Box", ["a"], { Box: [functionType([variable("a")], variable("a"))] }),
-  data("Many", [], Object.fromEntries(manyNames().map((name) => [name, []]))),
+  data("Many", [], Object.fromEntries(listManyConstructorNames().map((name) => [name, []]))),
 ];
 
-function manyNames(): readonly string[] {
+function listManyConstructorNames(): readonly string[] {
   return Array.from({ length: 30 }, (_, index) => `M${index}`);
 }
 
-const declared = collectDeclaredTypes([packageDeclaring(...types)]);
+const declared = collectDeclaredTypes([createPackageWithTypes(...types)]);
 
-/** Returns a few of the shortest missing patterns, or `total`. */
+/** Returns a few of the shortest missing patterns, or `total` if the patterns are exhaustive. */
 function findMissing(type: Type, ...patterns: readonly CorePattern[]): string {
   const spaces = createSpaceFactory();
   const covered = patterns.map((it) => patternToSpace(spaces, it));
@@ -57,7 +57,7 @@ function findMissing(type: Type, ...patterns: readonly CorePattern[]): string {
       spaces,
       declared,
       type,
-      taken: [...covered, ...missing],
+      earlierPatterns: [...covered, ...missing],
       within: spaces.any,
       inhabitedOnly: true,
     });
@@ -215,19 +215,20 @@ const rows: readonly (readonly [string, string])[] = [
 ];
 
 for (const [index, [expected, actual]] of rows.entries()) {
-  test(`exhaustiveness case ${index} reports: ${expected}`, () => expect(actual).toBe(expected));
+  test(`the exhaustiveness check of example match ${index} lists its missing patterns, or "total" if there are none: ${expected}`, () =>
+    expect(actual).toBe(expected));
 }
 
-test("a constructor whose field is the scrutinee's forall variable is uninhabited and need not be covered", () => {
+test("a match need not cover a constructor whose field has a universally quantified type, because that type has no values", () => {
   const polymorphic = (body: Type): Type => ({
     tag: "forall",
     vars: [{ name: "e", kind: { tag: "star" } }],
     body,
   });
-  const mentions = polymorphic(namedType("Result", variable("e"), bool));
-  expect(findMissing(mentions, constructorPattern("Ok", wildcard))).toBe("total");
-  const phantom = polymorphic(namedType("Result", bool, bool));
-  expect(findMissing(phantom, constructorPattern("Ok", wildcard))).toBe("Err(_)");
+  const typeUsingVariable = polymorphic(namedType("Result", variable("e"), bool));
+  expect(findMissing(typeUsingVariable, constructorPattern("Ok", wildcard))).toBe("total");
+  const typeIgnoringVariable = polymorphic(namedType("Result", bool, bool));
+  expect(findMissing(typeIgnoringVariable, constructorPattern("Ok", wildcard))).toBe("Err(_)");
 });
 
 test("checks exhaustiveness of a match on three columns of thirty constructors each without giving up", () => {
@@ -235,20 +236,22 @@ test("checks exhaustiveness of a match on three columns of thirty constructors e
   const triple = namedType("Tuple3", many, many, many);
   const triplePattern = (...args: readonly CorePattern[]): CorePattern =>
     constructorPattern("Tuple3", ...args);
-  const diagonal = manyNames().map((name) =>
+  const diagonal = listManyConstructorNames().map((name) =>
     triplePattern(constructorPattern(name), constructorPattern(name), constructorPattern(name)),
   );
-  const planes = manyNames().flatMap((name) => [
+  const firstColumnPatterns = listManyConstructorNames().flatMap((name) => [
     triplePattern(constructorPattern(name), wildcard, wildcard),
   ]);
-  expect(findMissing(triple, ...diagonal, ...planes)).toBe("total");
-  expect(findMissing(triple, ...diagonal, ...planes.slice(1))).toMatch(/^\(M0, M1, _\);/);
+  expect(findMissing(triple, ...diagonal, ...firstColumnPatterns)).toBe("total");
+  expect(findMissing(triple, ...diagonal, ...firstColumnPatterns.slice(1))).toMatch(
+    /^\(M0, M1, _\);/,
+  );
   expect(findMissing(triple, ...diagonal, triplePattern(wildcard, wildcard, wildcard))).toBe(
     "total",
   );
 });
 
-test("a pattern of ten thousand items does not overflow the stack", () => {
+test("the exhaustiveness check does not overflow the stack on a pattern of ten thousand items", () => {
   const items = Array.from({ length: 10_000 }, () => int(7));
   expect(findMissing(ints, list(...items), list(glob))).toBe("total");
   expect(findMissing(ints, list(...items), list(), list(int(7), glob))).toBe("[_, *_]");

@@ -6,9 +6,9 @@ import { asDataType, getConstructors, getFieldTypes, typeKey } from "../declared
 import { checkInhabited } from "./inhabited.ts";
 import type { ConstructorSplit } from "./sequences.ts";
 import {
+  destructuresAnyString,
   getSequenceCases,
   isSequenceCase,
-  looksInsideStrings,
   prependColumns,
   splitByConstructor,
 } from "./sequences.ts";
@@ -21,7 +21,7 @@ export type UsefulnessQuery = {
   /** The type of the values, if it is known. */
   readonly type: Type | undefined;
   /** The patterns of earlier branches. */
-  readonly taken: readonly PatternSpace[];
+  readonly earlierPatterns: readonly PatternSpace[];
   /** The values among which to search. */
   readonly within: PatternSpace;
   /** Whether to ignore cases whose types have no values. */
@@ -31,17 +31,18 @@ export type UsefulnessQuery = {
 export type UsefulnessResult =
   | { readonly tag: "covered" }
   /** An uncovered part of `within`, reached by the fewest choices. */
-  | { readonly tag: "left"; readonly space: PatternSpace }
+  | { readonly tag: "uncovered"; readonly space: PatternSpace }
   /** The search gave up after `statesMax` states. */
   | { readonly tag: "undecided" };
 
 const statesMax = 50_000;
 
 /**
- * Looks for a value in `within` that no pattern in `taken` matches. This is Maranget's usefulness ("Warnings for
- * pattern matching", JFP 2007) as a graph search: a state is a matrix of rows, a step picks the constructor of the
- * first column and keeps the rows that agree, and a state without rows is a result. No state is visited twice, which
- * bounds the search even where globs lead a matrix back to itself. Breadth-first order finds short results first.
+ * Looks for a value in `within` that none of `earlierPatterns` matches. This is Maranget's usefulness algorithm
+ * ("Warnings for pattern matching", JFP 2007) as a graph search. A state is a matrix of pattern rows. A step picks a
+ * constructor for the first column and keeps the rows that match it. A state without rows represents uncovered values.
+ * No state is visited twice, which bounds the search even where globs lead a matrix back to itself. Breadth-first
+ * order finds short results first.
  */
 export function findUncovered(query: UsefulnessQuery): UsefulnessResult {
   const search = createSearch(query);
@@ -58,12 +59,12 @@ export function findUncovered(query: UsefulnessQuery): UsefulnessResult {
       if (uncovered !== undefined) break;
     }
   }
-  return uncovered === undefined ? { tag: "covered" } : { tag: "left", space: uncovered };
+  return uncovered === undefined ? { tag: "covered" } : { tag: "uncovered", space: uncovered };
 }
 
 type Column = { readonly id: number; readonly type: Type | undefined };
 
-/** The columns' types, first to last; equal lists are one object. */
+/** A linked list of the columns' types. Lists are interned, so equal lists are the same object. */
 type Columns = {
   readonly id: number;
   readonly first: { column: Column; rest: Columns } | undefined;
@@ -74,13 +75,13 @@ type State = {
   readonly rows: readonly PatternRow[];
   readonly query: PatternRow;
   /** How the state was reached: the choice made for the first column. */
-  readonly from: { readonly state: State; readonly choice: Choice } | undefined;
+  readonly parent: { readonly state: State; readonly choice: Choice } | undefined;
 };
 
 /** Either a case whose fields become columns of the next state, or a finished space that is not split further. */
 type Choice =
   | { readonly tag: "case"; readonly key: CaseKey; readonly arity: number }
-  | { readonly tag: "settled"; readonly space: PatternSpace };
+  | { readonly tag: "finished"; readonly space: PatternSpace };
 
 type Search = UsefulnessQuery & {
   readonly root: State;
@@ -92,7 +93,7 @@ function createSearch(query: UsefulnessQuery): Search {
   const { spaces, declared, inhabitedOnly } = query;
   const internedColumns = new Map<string, Columns>();
   const columnsByType = new Map<string, Column>();
-  const none: Columns = { id: 0, first: undefined };
+  const emptyColumns: Columns = { id: 0, first: undefined };
   const internColumn = (type: Type | undefined): Column => {
     const key = type === undefined ? "" : typeKey(type);
     const cached = columnsByType.get(key) ?? { id: columnsByType.size, type };
@@ -117,19 +118,22 @@ function createSearch(query: UsefulnessQuery): Search {
     inhabitedByColumn.set(key, cached);
     return cached;
   };
-  const { make, noColumns } = spaces;
+  const { create, emptyRow } = spaces;
   const root: State = {
-    columns: pushOne(query.type, none),
-    rows: distinct(query.taken.map((space) => make.row(space, noColumns))),
-    query: make.row(query.within, noColumns),
-    from: undefined,
+    columns: pushOne(query.type, emptyColumns),
+    rows: dedupeRows(query.earlierPatterns.map((space) => create.row(space, emptyRow))),
+    query: create.row(query.within, emptyRow),
+    parent: undefined,
   };
   const push: Search["push"] = (types, rest) =>
     types.reduceRight((columns: Columns, type) => pushOne(type, columns), rest);
   return { ...query, root, push, mayBeInhabited };
 }
 
-/** Queues a state unless it is covered or seen. Returns the missing values when no row is left. */
+/**
+ * Queues a state, unless one of its rows matches everything or it was already visited. If the state has no rows,
+ * returns the uncovered values that it represents.
+ */
 function enqueueState(
   { spaces }: Search,
   { queue, seen: visited }: { readonly queue: State[]; readonly seen: Set<string> },
@@ -146,7 +150,7 @@ function enqueueState(
   return undefined;
 }
 
-function distinct(rows: readonly PatternRow[]): readonly PatternRow[] {
+function dedupeRows(rows: readonly PatternRow[]): readonly PatternRow[] {
   return [...new Set(rows)].sort((left, right) => left.id - right.id);
 }
 
@@ -155,8 +159,8 @@ function* getSuccessors(search: Search, state: State): Iterable<State> {
   const query = state.query.first;
   if (column === undefined || query === undefined) return;
   const { spaces } = search;
-  const firsts = state.rows.map((row) => row.first?.space ?? spaces.any);
-  const splitStrings = looksInsideStrings([...firsts, query.space]);
+  const firstColumnSpaces = state.rows.map((row) => row.first?.space ?? spaces.any);
+  const splitStrings = destructuresAnyString([...firstColumnSpaces, query.space]);
   const split = splitRows(search, state, splitStrings);
   const queryCases = splitByConstructor(spaces, query.space, splitStrings);
   const rest = column.rest;
@@ -168,7 +172,7 @@ function* getSuccessors(search: Search, state: State): Iterable<State> {
         columns: search.push(plan.types, rest),
         rows,
         query: prependColumns(spaces, parts, query.rest),
-        from: { state, choice: { tag: "case", key: plan.key, arity: plan.types.length } },
+        parent: { state, choice: { tag: "case", key: plan.key, arity: plan.types.length } },
       };
     }
   }
@@ -176,8 +180,8 @@ function* getSuccessors(search: Search, state: State): Iterable<State> {
     ? findUnmentionedCase(search, column.column.type, split)
     : undefined;
   if (other === undefined) return;
-  const choice: Choice = { tag: "settled", space: other };
-  yield { columns: rest, rows: split.others, query: query.rest, from: { state, choice } };
+  const choice: Choice = { tag: "finished", space: other };
+  yield { columns: rest, rows: split.others, query: query.rest, parent: { state, choice } };
 }
 
 type Split = {
@@ -195,22 +199,22 @@ function splitRows({ spaces }: Search, state: State, splitStrings: boolean): Spl
     if (first === undefined) continue;
     const cases = splitByConstructor(spaces, first.space, splitStrings);
     if (cases.matchesOthers) others.push(first.rest);
-    for (const [text, { key, parts }] of cases.byKey) {
+    for (const [text, { key, fieldVectors }] of cases.byKey) {
       mentioned.set(text, key);
       const rows = byCase.get(text) ?? [];
-      for (const part of parts) rows.push(prependColumns(spaces, part, first.rest));
+      for (const part of fieldVectors) rows.push(prependColumns(spaces, part, first.rest));
       byCase.set(text, rows);
     }
   }
   const getRows = (key: CaseKey, arity: number): readonly PatternRow[] => {
     const wildcards = Array.from({ length: arity }, () => spaces.any);
     const wildcardRows = others.map((rest) => prependColumns(spaces, wildcards, rest));
-    return distinct([...(byCase.get(key.text) ?? []), ...wildcardRows]);
+    return dedupeRows([...(byCase.get(key.text) ?? []), ...wildcardRows]);
   };
-  return { mentioned, others: distinct(others), getRows };
+  return { mentioned, others: dedupeRows(others), getRows };
 }
 
-type Plan = {
+type CasePlan = {
   readonly key: CaseKey;
   readonly types: readonly (Type | undefined)[];
   /** The field vectors that the query matches for this case. */
@@ -222,14 +226,14 @@ function* planCases(
   search: Search,
   type: Type | undefined,
   { split, queryCases }: { readonly split: Split; readonly queryCases: ConstructorSplit },
-): Iterable<Plan> {
-  for (const { key, parts } of queryCases.byKey.values()) {
-    const [firstParts] = parts;
+): Iterable<CasePlan> {
+  for (const { key, fieldVectors } of queryCases.byKey.values()) {
+    const [firstParts] = fieldVectors;
     if (firstParts === undefined) continue;
     yield {
       key,
       types: getFieldTypesForCase(search, type, key) ?? firstParts.map(() => undefined),
-      queries: parts,
+      queries: fieldVectors,
     };
   }
   if (!queryCases.matchesOthers) return;
@@ -272,7 +276,7 @@ function findUnmentionedCase(
   type: Type | undefined,
   split: Split,
 ): PatternSpace | undefined {
-  const { any, make } = search.spaces;
+  const { any, create } = search.spaces;
   const [first] = split.mentioned.values();
   if (first === undefined) return any;
   if (first.head.tag === "literal") return any;
@@ -285,30 +289,33 @@ function findUnmentionedCase(
     if (split.mentioned.has(key.text) || isSequenceCase(key)) continue;
     const types = getFieldTypesForCase(search, type, key) ?? [];
     if (types.some((it) => !search.mayBeInhabited(it))) continue;
-    return make.case(key, anyFields(search.spaces, variant));
+    return create.case(key, createWildcardFields(search.spaces, variant));
   }
   return undefined;
 }
 
-function anyFields(spaces: SpaceFactory, variant: ConstructorDeclaration): readonly PatternSpace[] {
+function createWildcardFields(
+  spaces: SpaceFactory,
+  variant: ConstructorDeclaration,
+): readonly PatternSpace[] {
   return variant.fields.map(() => spaces.any);
 }
 
 /** Returns the space that the choices up to this state describe. */
 function reconstructSpace(spaces: SpaceFactory, state: State): PatternSpace {
-  const built: PatternSpace[] = [];
+  const stack: PatternSpace[] = [];
   for (let row: PatternRow = state.query; row.first !== undefined; row = row.first.rest) {
-    built.push(row.first.space);
+    stack.push(row.first.space);
   }
-  built.reverse();
-  for (let from = state.from; from !== undefined; from = from.state.from) {
-    const { choice } = from;
-    if (choice.tag === "settled") built.push(choice.space);
-    else built.push(spaces.make.case(choice.key, popSpaces(built, choice.arity)));
+  stack.reverse();
+  for (let parent = state.parent; parent !== undefined; parent = parent.state.parent) {
+    const { choice } = parent;
+    if (choice.tag === "finished") stack.push(choice.space);
+    else stack.push(spaces.create.case(choice.key, popSpaces(stack, choice.arity)));
   }
-  const [space] = built;
-  if (space === undefined || built.length !== 1) {
-    throw new Error(`the choices leave ${built.length} spaces instead of one`);
+  const [space] = stack;
+  if (space === undefined || stack.length !== 1) {
+    throw new Error(`the choices leave ${stack.length} spaces instead of one`);
   }
   return space;
 }

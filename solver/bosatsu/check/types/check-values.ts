@@ -7,12 +7,12 @@ import { typeChecker } from "./infer.ts";
 import { inferDefinition } from "./infer-block.ts";
 import { getDeclaredType } from "./infer-sigma.ts";
 import type { InferenceState, LocatedTypeProblem, NameLookup } from "./inference.ts";
-import { kindOfParameters } from "./kind.ts";
-import { locateUnknownTypes, zonkProblem } from "./report.ts";
+import { buildConstructorKind } from "./kind.ts";
+import { recordUnimportedTypeUses, resolveProblemMetas } from "./report.ts";
 import type { TypeSolver } from "./solver.ts";
 import { createSolver, freshName, setSolution } from "./solver.ts";
 import { findKindError } from "./type-annotation.ts";
-import { mapParts, zonk } from "./type-walk.ts";
+import { mapTypeChildren, resolveMetas } from "./type-walk.ts";
 
 /** The results of type inference for the values of a package. */
 export type TypedValues = Pick<
@@ -26,8 +26,8 @@ type Imports = ReadonlyMap<string, CheckedPackage>;
 type Types = ReadonlyMap<string, KindedType>;
 
 /**
- * Infers the type of each top-level value in order. After an error in a value without a full
- * annotation, values that use it report nothing. Partial types are kept for editors.
+ * Infers the type of each top-level value in order. If a value has an error and no full type annotation, no errors are
+ * reported for the values that use it. Partially inferred types are kept for editor features.
  */
 export function inferValues(
   resolved: ResolvedPackage,
@@ -44,17 +44,17 @@ export function inferValues(
   };
   const getTypes = (packageName: string): Types | undefined =>
     packageName === resolved.name ? types : imports.get(packageName)?.types;
-  const kindOfConstant = (packageName: string, name: string) => {
+  const getConstantKind = (packageName: string, name: string) => {
     const kinded = getTypes(packageName)?.get(name);
     if (kinded === undefined) throw new Error(`no kind for ${packageName}::${name}`);
-    return kindOfParameters(kinded.params);
+    return buildConstructorKind(kinded.params);
   };
   const knownPackages = new Set([
     resolved.name,
     predef,
     ...resolved.imports.map((it) => it.package),
   ]);
-  const solver = createSolver(kindOfConstant, (packageName) => knownPackages.has(packageName));
+  const solver = createSolver(getConstantKind, (packageName) => knownPackages.has(packageName));
   const names: NameLookup = {
     global: (ref) =>
       ref.package === resolved.name
@@ -69,9 +69,9 @@ export function inferValues(
       result.valueTypes.set(value.name, assumed),
     );
     if (type === undefined) result.valueTypes.delete(value.name);
-    else result.valueTypes.set(value.name, tidyType(zonk(type)));
-    if (!inference.tainted && !inference.broken) {
-      result.problems.push(...collectProblems(inference, value, reported).map(zonkProblem));
+    else result.valueTypes.set(value.name, tidyType(resolveMetas(type)));
+    if (!inference.usesUntypedValue && !inference.broken) {
+      result.problems.push(...collectProblems(inference, value, reported).map(resolveProblemMetas));
     }
     copyRecordedTypes(solver, inference.exprTypes, result.exprTypes);
     copyRecordedTypes(solver, inference.patternTypes, result.patternTypes);
@@ -89,10 +89,10 @@ function collectProblems(
   value: TopLevel,
   reported: Set<string>,
 ): readonly LocatedTypeProblem[] {
-  locateUnknownTypes(inference, value.region);
-  const { problems, unknownTypes } = inference;
+  recordUnimportedTypeUses(inference, value.region);
+  const { problems, unimportedTypeProblems } = inference;
   if (problems.length > 0) return problems;
-  const unreported = [...unknownTypes].filter(([type]) => !reported.has(type));
+  const unreported = [...unimportedTypeProblems].filter(([type]) => !reported.has(type));
   for (const [type] of unreported) reported.add(type);
   return unreported.map(([, problem]) => problem);
 }
@@ -107,9 +107,9 @@ function createInference(solver: TypeSolver, names: NameLookup, broken: boolean)
     exprTypes: new Map(),
     patternTypes: new Map(),
     problems: [],
-    unknownTypes: new Map(),
+    unimportedTypeProblems: new Map(),
     broken,
-    tainted: false,
+    usesUntypedValue: false,
   };
 }
 
@@ -118,8 +118,8 @@ function isBroken(value: TopLevel): boolean {
 }
 
 /**
- * Returns a value's type, or `undefined` if errors hide it. A broken value is still inferred, for
- * editors.
+ * Returns a value's type, or `undefined` if errors prevent inferring it. A value that failed an earlier phase
+ * (`broken`) is still inferred, for editor features.
  */
 function inferTopLevel(
   inference: InferenceState,
@@ -134,25 +134,25 @@ function inferTopLevel(
   }
   const type = inferDefinition(inference, value, assume);
   if (inference.broken) return undefined;
-  if (inference.problems.length === 0 && !inference.tainted) return type;
+  if (inference.problems.length === 0 && !inference.usesUntypedValue) return type;
   const declaredType = getDeclaredType(inference, value.value);
-  const usable =
+  const isDeclaredTypeValid =
     declaredType !== undefined && findKindError(inference.solver, declaredType) === undefined;
-  return usable ? declaredType : undefined;
+  return isDeclaredTypeValid ? declaredType : undefined;
 }
 
-/** Copies recorded types into the result, and turns unsolved metas into type variables. */
+/** Copies recorded types into the result, and turns unsolved metas (unification variables) into type variables. */
 function copyRecordedTypes<Node>(
   solver: TypeSolver,
-  from: ReadonlyMap<Node, Type>,
-  into: Map<Node, Type>,
+  source: ReadonlyMap<Node, Type>,
+  destination: Map<Node, Type>,
 ): void {
   const replaceMetas = (type: Type): Type => {
     const pruned = prune(type);
-    if (pruned.tag !== "meta") return mapParts(pruned, replaceMetas);
+    if (pruned.tag !== "meta") return mapTypeChildren(pruned, replaceMetas);
     const variable: Type = { tag: "variable", name: freshName(solver, "") };
     setSolution(solver, pruned.meta, variable);
     return variable;
   };
-  for (const [node, type] of from) into.set(node, replaceMetas(type));
+  for (const [node, type] of source) destination.set(node, replaceMetas(type));
 }

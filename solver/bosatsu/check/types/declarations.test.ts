@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { formatKind } from "../../report/kind-text.ts";
-import { kindOfParameters } from "./kind.ts";
+import { buildConstructorKind } from "./kind.ts";
 import { findProblems, inferStatements } from "./typed.testing.ts";
 
 /** Returns the kind of the last declared type, or the codes and positions of the problems. */
-function kindOfLast(declarations: string): string {
+function formatLastKind(declarations: string): string {
   const problems = findProblems(declarations);
-  if (problems.length > 0) return problems.map(({ at }) => at).join(", ");
+  if (problems.length > 0) return problems.map(({ codeAndPosition }) => codeAndPosition).join(", ");
   const last = [...inferStatements(declarations).kinded.types.values()].at(-1);
-  return last === undefined ? "no type" : formatKind(kindOfParameters(last.params));
+  return last === undefined ? "no type" : formatKind(buildConstructorKind(last.params));
 }
 
 describe("kinds and variances of declared types", () => {
@@ -48,8 +48,8 @@ describe("kinds and variances of declared types", () => {
     ["enum A[a]: V[b](x: b, f: b -> a)", "+* -> *"],
     ["enum A[a]: V[g](x: g[a])", "* -> *"],
   ];
-  test.each(rows)("%s : %s", (source, kind) => {
-    expect(kindOfLast(source)).toBe(kind);
+  test.each(rows)("`%s` has kind %s", (source, kind) => {
+    expect(formatLastKind(source)).toBe(kind);
   });
 });
 
@@ -91,9 +91,9 @@ describe("invalid type declarations", () => {
       "`W`",
     ],
   ];
-  test.each(rows)("%s : %s", (source, location, messagePart) => {
+  test.each(rows)("`%s` is rejected with %s", (source, location, messagePart) => {
     const problems = findProblems(source);
-    expect(problems.map((it) => it.at)).toEqual([location]);
+    expect(problems.map((it) => it.codeAndPosition)).toEqual([location]);
     expect(problems[0]?.message).toContain(messagePart);
   });
 });

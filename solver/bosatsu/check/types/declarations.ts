@@ -3,13 +3,13 @@ import type { DeclaredParameter, ResolvedPackage, TypeDeclaration } from "../../
 import type { DeclarationError, KindProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Kind, Type, Variance } from "../../tree/type.ts";
-import { functionArity, star } from "../../tree/type.ts";
+import { getFunctionArity, star } from "../../tree/type.ts";
 import { collectConstants } from "../../tree/type-leaves.ts";
-import { kindOfFunction, kindOfParameters } from "./kind.ts";
+import { buildConstructorKind, buildFunctionKind } from "./kind.ts";
 import type { Shape, ShapeScope } from "./shape.ts";
-import { constrainToStar, inferShape, kindOfShape, unknownShape } from "./shape.ts";
+import { constrainToStar, createUnknownShape, inferShape, shapeToKind } from "./shape.ts";
 import type { OpenKind, OpenParameter, VarianceSubject } from "./variance.ts";
-import { closeKind, openKind, solveVariances } from "./variance.ts";
+import { closeKind, solveVariances, toOpenVarianceKind } from "./variance.ts";
 
 export type KindLookup = (packageName: string, name: string) => Kind | undefined;
 
@@ -19,8 +19,8 @@ export type KindedDeclarations = {
 };
 
 /**
- * Infers the kinds and variances of the types that a package declares, in order. An invalid declaration gets the
- * closest kind, and types that mention it get no error of their own.
+ * Infers the kinds and variances of the types that a package declares, in order. An invalid declaration is reported
+ * and gets a best-effort kind, and types that mention it get no error of their own.
  */
 export function inferDeclarationKinds(
   { name, types }: Pick<ResolvedPackage, "name" | "types">,
@@ -29,15 +29,15 @@ export function inferDeclarationKinds(
   const kindedTypes = new Map<string, KindedType>();
   const failed = new Set<string>();
   const problems: { readonly problem: KindProblem; readonly region: Region }[] = [];
-  const kindOfConstant = (packageName: string, typeName: string): Kind => {
-    const arity = functionArity({ tag: "constant", package: packageName, name: typeName });
-    if (arity !== undefined) return kindOfFunction(arity);
+  const getConstantKind = (packageName: string, typeName: string): Kind => {
+    const arity = getFunctionArity({ tag: "constant", package: packageName, name: typeName });
+    if (arity !== undefined) return buildFunctionKind(arity);
     if (packageName !== name) return imported(packageName, typeName) ?? star;
     const kinded = kindedTypes.get(typeName);
-    return kinded === undefined ? star : kindOfParameters(kinded.params);
+    return kinded === undefined ? star : buildConstructorKind(kinded.params);
   };
   for (const declaration of types) {
-    const { kinded, error } = inferDeclarationKind(declaration, kindOfConstant);
+    const { kinded, error } = inferDeclarationKind(declaration, getConstantKind);
     kindedTypes.set(declaration.name, kinded);
     if (error === undefined) continue;
     const dependsOnInvalidType = getFieldGroups(declaration)
@@ -48,23 +48,26 @@ export function inferDeclarationKinds(
     const problem: KindProblem = {
       code: "KindInferenceError",
       typeName: declaration.name,
-      fault: error,
+      error,
     };
     problems.push({ problem, region: declaration.region });
   }
   return { types: kindedTypes, problems };
 }
 
-type Outcome = { readonly kinded: KindedType; readonly error: DeclarationError | undefined };
+type DeclarationKindResult = {
+  readonly kinded: KindedType;
+  readonly error: DeclarationError | undefined;
+};
 
 function inferDeclarationKind(
   declaration: TypeDeclaration,
-  kindOfConstant: (packageName: string, name: string) => Kind,
-): Outcome {
+  getConstantKind: (packageName: string, name: string) => Kind,
+): DeclarationKindResult {
   if (declaration.body.tag === "external") return getExternalKind(declaration);
   const groups = getFieldGroups(declaration);
   const shapes = new Map(declaration.params.map((param) => [param.name, getDeclaredShape(param)]));
-  const hidden = groups.map(
+  const existentialShapes = groups.map(
     ({ existentials }) => new Map(existentials.map((it) => [it.name, getDeclaredShape(it)])),
   );
   const errors: DeclarationError[] = [];
@@ -73,8 +76,8 @@ function inferDeclarationKind(
       constants: (packageName, name) =>
         packageName === declaration.package && name === declaration.name
           ? getSelfShape(declaration, shapes)
-          : kindOfConstant(packageName, name),
-      variables: withExistentials(shapes, hidden[index]),
+          : getConstantKind(packageName, name),
+      variables: withExistentials(shapes, existentialShapes[index]),
       errors,
     };
     for (const field of fields) constrainField(scope, declaration, field);
@@ -83,12 +86,14 @@ function inferDeclarationKind(
     self: declaration,
     params: declaration.params.map((param) => toOpenParameter(param, shapes.get(param.name))),
     groups: groups.map(({ existentials, fields }, index) => ({
-      hidden: new Map(
-        existentials.map((it) => [it.name, toOpenKind(it, hidden[index]?.get(it.name))] as const),
+      existentialKinds: new Map(
+        existentials.map(
+          (it) => [it.name, toOpenKind(it, existentialShapes[index]?.get(it.name))] as const,
+        ),
       ),
       fields,
     })),
-    kindOfConstant,
+    kindOfConstant: getConstantKind,
   };
   const [shapeError] = errors;
   const varianceError = solveVariances(subject);
@@ -98,9 +103,9 @@ function inferDeclarationKind(
 /** Adds a constructor's existentials to the scope, without copying in the usual case of none. */
 function withExistentials<Shape>(
   shapes: ReadonlyMap<string, Shape>,
-  hidden: ReadonlyMap<string, Shape> = new Map(),
+  existentialShapes: ReadonlyMap<string, Shape> = new Map(),
 ): ReadonlyMap<string, Shape> {
-  return hidden.size === 0 ? shapes : new Map([...shapes, ...hidden]);
+  return existentialShapes.size === 0 ? shapes : new Map([...shapes, ...existentialShapes]);
 }
 
 type FieldGroup = {
@@ -131,7 +136,7 @@ function constrainField(scope: ShapeScope, { body }: TypeDeclaration, field: Typ
 }
 
 function getDeclaredShape({ kind }: DeclaredParameter): Shape {
-  return kind ?? unknownShape();
+  return kind ?? createUnknownShape();
 }
 
 function getSelfShape({ params }: TypeDeclaration, shapes: ReadonlyMap<string, Shape>): Shape {
@@ -157,11 +162,11 @@ function getDeclaredVariance({ variance, kind }: DeclaredParameter): Variance | 
 }
 
 function toOpenKind({ kind }: DeclaredParameter, shape: Shape | undefined): OpenKind {
-  return openKind(kind ?? kindOfShape(shape ?? star), kind !== undefined);
+  return toOpenVarianceKind(kind ?? shapeToKind(shape ?? star), kind !== undefined);
 }
 
 /** Returns the kind of an external type, whose parameters are invariant unless declared otherwise. */
-function getExternalKind(declaration: TypeDeclaration): Outcome {
+function getExternalKind(declaration: TypeDeclaration): DeclarationKindResult {
   const params = declaration.params.map(({ name, variance, kind }) => ({
     name,
     variance: variance ?? ("invariant" as const),
@@ -177,8 +182,8 @@ function toKindedType(
   const existentials = getFieldGroups(declaration).map(
     ({ name }, index): readonly [string, readonly BoundVariable[]] => [
       name,
-      [...(groups[index]?.hidden ?? [])].map(([hidden, kind]) => ({
-        name: hidden,
+      [...(groups[index]?.existentialKinds ?? [])].map(([existentialName, kind]) => ({
+        name: existentialName,
         kind: closeKind(kind),
       })),
     ],

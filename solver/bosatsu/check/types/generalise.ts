@@ -1,7 +1,7 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { type Kind, quantify, unapply } from "../../tree/type.ts";
 import type { TypeSolver } from "./solver.ts";
-import { freshName, levelOfSkolem, lowerLevel, setSolution } from "./solver.ts";
+import { freshName, getSkolemLevel, lowerLevel, setSolution } from "./solver.ts";
 import { abstractOver, collectMetasAndSkolems } from "./type-walk.ts";
 
 /**
@@ -18,14 +18,14 @@ export function generalise(solver: TypeSolver, type: Type): Type {
     setSolution(solver, meta, { tag: "variable", name });
     generalised.push({ name, kind: meta.kind });
   }
-  const local = free.skolems.filter((it) => levelOfSkolem(solver, it) > solver.level);
+  const localSkolems = free.skolems.filter((it) => getSkolemLevel(solver, it) > solver.level);
   const signature = createVariables(
     solver,
-    local.filter((it) => !it.existential),
+    localSkolems.filter((it) => !it.existential),
   );
   const existentials = createVariables(
     solver,
-    local.filter((it) => it.existential),
+    localSkolems.filter((it) => it.existential),
   );
   const body = abstractOver(type, new Map([...signature, ...existentials]));
   return quantify(
@@ -42,12 +42,15 @@ export function generalise(solver: TypeSolver, type: Type): Type {
 export function closeScope(solver: TypeSolver, type: Type): Type {
   const free = collectMetasAndSkolems(type);
   for (const meta of free.metas) lowerLevel(solver, meta, solver.level);
-  const local = free.skolems.filter((it) => levelOfSkolem(solver, it) > solver.level);
-  const existentials = createVariables(solver, local);
+  const localSkolems = free.skolems.filter((it) => getSkolemLevel(solver, it) > solver.level);
+  const existentials = createVariables(solver, localSkolems);
   return quantify("exists", [...existentials.values()], abstractOver(type, existentials));
 }
 
-/** Generalises over every meta and skolem, for a value such as `[]` that holds nothing of those types. */
+/**
+ * Generalises over every meta and skolem in the type. This is for a value such as `[]`, which contains no values of
+ * those types.
+ */
 export function generaliseEmpty(solver: TypeSolver, type: Type): Type {
   if (unapply(type).head.tag !== "constant") return type;
   const { metas, skolems } = collectMetasAndSkolems(type);
@@ -58,9 +61,9 @@ export function generaliseEmpty(solver: TypeSolver, type: Type): Type {
 /** Returns a fresh variable for each skolem or meta, by its id. */
 function createVariables(
   solver: TypeSolver,
-  parts: readonly { readonly id: number; readonly kind: Kind; readonly name?: string }[],
+  metasAndSkolems: readonly { readonly id: number; readonly kind: Kind; readonly name?: string }[],
 ): ReadonlyMap<number, BoundVariable> {
   return new Map(
-    parts.map(({ id, kind, name = "" }) => [id, { name: freshName(solver, name), kind }]),
+    metasAndSkolems.map(({ id, kind, name = "" }) => [id, { name: freshName(solver, name), kind }]),
   );
 }

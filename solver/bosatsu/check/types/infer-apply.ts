@@ -2,24 +2,24 @@ import type { Expr, ExprOf } from "../../tree/core.ts";
 import type { TypeProblem } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import {
-  argumentsByName,
   arityMax,
   asFunction,
   type FunctionParts,
   functionType,
+  mapArgumentsByName,
   prune,
   type Quantified,
 } from "../../tree/type.ts";
 import { getArgumentReason } from "./argument-reason.ts";
 import { generalise } from "./generalise.ts";
-import { getSourceName, isName, typeOfName } from "./infer-name.ts";
+import { getSourceName, getTypeOfName, isName } from "./infer-name.ts";
 import { checkSigmaStep } from "./infer-sigma.ts";
 import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import type { TypeMatch } from "./match-type.ts";
 import { matchTypes } from "./match-type.ts";
 import { chooseWitness, instantiate, openExistential, skolemiseRoot } from "./quantifiers.ts";
-import { addProblem, checkAssignable, locateUnknownTypes, makeEqual } from "./report.ts";
+import { addProblem, checkAssignable, recordUnimportedTypeUses, unifyOrReport } from "./report.ts";
 import type { TypeSolver } from "./solver.ts";
 import { freshName, inScope, newMeta } from "./solver.ts";
 import type { InferenceStep, TypeContinuation } from "./step.ts";
@@ -27,8 +27,9 @@ import { done, inferThen } from "./step.ts";
 import { substitute } from "./type-walk.ts";
 
 /**
- * A call is typed by the first of three strategies that applies: from its arguments, from its expected result, or by
- * the ordinary rule. The first two only match types, so a type variable may stand for a polymorphic type.
+ * A function call. It is typed by the first of three strategies that applies: from its arguments, from its expected
+ * result, or by the ordinary rule. The first two use one-sided matching instead of unification, so a type variable may
+ * stand for a polymorphic type.
  */
 
 export type Call = ExprOf<"apply">;
@@ -64,8 +65,8 @@ type Scheme = {
 };
 
 /**
- * Returns the callee's scheme, if it is known without inference to be polymorphic and of the right
- * arity.
+ * Returns the callee's type scheme, if the callee is a name or an annotated expression whose type is a polymorphic
+ * function of the right arity.
  */
 function getCalleeScheme(inference: InferenceState, { fn, args }: Call): Scheme | undefined {
   const type = getTypeWithoutInference(inference, fn);
@@ -82,19 +83,27 @@ function getCalleeScheme(inference: InferenceState, { fn, args }: Call): Scheme 
 function renameVariables(solver: TypeSolver, { vars, body }: Quantified): Quantified {
   const renamed = vars.map((bound) => ({ ...bound, name: freshName(solver, bound.name) }));
   const variables = renamed.map(({ name }): Type => ({ tag: "variable", name }));
-  return { tag: "forall", vars: renamed, body: substitute(body, argumentsByName(vars, variables)) };
+  return {
+    tag: "forall",
+    vars: renamed,
+    body: substitute(body, mapArgumentsByName(vars, variables)),
+  };
 }
 
-/** Returns the polymorphic type of an expression that has one without inference. */
+/**
+ * Returns the type of an expression if it is known without inference, as it is for a name, a literal or an annotated
+ * expression.
+ */
 function getTypeWithoutInference(inference: InferenceState, expr: Expr): Type | undefined {
-  if (isName(expr)) return prune(typeOfName(inference, expr));
+  if (isName(expr)) return prune(getTypeOfName(inference, expr));
   if (expr.tag === "annotate") return prune(substitute(expr.type, inference.typeVariables));
   return undefined;
 }
 
 /**
- * Types a call from its arguments (first strategy). Applies if the function and all arguments have types without
- * inference, and the argument types equal the parameter types for some choice of the function's variables.
+ * Types a call from its arguments (first strategy). This applies if the types of the function and of all arguments are
+ * known without inference, and the argument types equal the parameter types for some choice of the function's type
+ * variables.
  */
 function inferFromArguments(inference: InferenceState, call: Call): Type | undefined {
   const scheme = getCalleeScheme(inference, call);
@@ -120,12 +129,12 @@ function matchArguments(
 ): Type | undefined {
   const { solver } = inference;
   const result = inScope(solver, () => {
-    const shapes = types.map((type) => skolemiseOuterForall(solver, type));
-    const match = solveVariables(solver, scheme, scheme.params, shapes);
-    return match && { shapes, type: substitute(scheme.result, match) };
+    const argumentTypes = types.map((type) => skolemiseOuterForall(solver, type));
+    const match = solveVariables(solver, scheme, scheme.params, argumentTypes);
+    return match && { shapes: argumentTypes, type: substitute(scheme.result, match) };
   });
   if (result === undefined) return undefined;
-  locateUnknownTypes(inference, call.region);
+  recordUnimportedTypeUses(inference, call.region);
   recordExpr(inference, call.fn, functionType(result.shapes, result.type));
   if (call.fn.tag === "annotate") inference.checker.infer(inference, call.fn);
   for (const [index, arg] of call.args.entries()) {
@@ -135,7 +144,10 @@ function matchArguments(
   return generalise(solver, result.type);
 }
 
-/** Lifts an argument's outer `forall`s around the call, by opening them with skolems that `generalise` binds later. */
+/**
+ * Moves an argument's outer `forall`s outside the call, by replacing their variables with skolems (rigid type
+ * variables) that `generalise` quantifies later.
+ */
 function skolemiseOuterForall(solver: TypeSolver, type: Type): Type {
   return prune(type).tag === "forall" ? skolemiseRoot(solver, type, { from: "signature" }) : type;
 }
@@ -168,7 +180,7 @@ function inferFromResult(
   const scheme = getCalleeScheme(inference, call);
   const match = scheme && solveVariables(solver, scheme, [scheme.result], [expected]);
   if (scheme === undefined || match === undefined) return undefined;
-  locateUnknownTypes(inference, call.region);
+  recordUnimportedTypeUses(inference, call.region);
   if (call.fn.tag === "annotate") inference.checker.infer(inference, call.fn);
   const params = scheme.params.map((param) => substitute(param, match));
   recordExpr(inference, call.fn, functionType(params, expected));
@@ -182,7 +194,7 @@ function inferFromResult(
 function inferGeneralCall(
   inference: InferenceState,
   call: Call,
-  then: TypeContinuation,
+  continuation: TypeContinuation,
 ): InferenceStep {
   const { solver } = inference;
   return inferThen(call.fn, (type) => {
@@ -190,15 +202,15 @@ function inferGeneralCall(
     const parts = asFunction(fn) ?? unifyAsFunction(inference, call, fn);
     if (parts !== undefined && parts.params.length === call.args.length) {
       const { params, result } = parts;
-      return checkArguments(inference, { call, params, index: 0 }, () => then(result));
+      return checkArguments(inference, { call, params, index: 0 }, () => continuation(result));
     }
     if (parts !== undefined) reportArity(inference, call, parts.params.length);
     for (const arg of call.args) inference.checker.infer(inference, arg);
-    return then(newMeta(solver));
+    return continuation(newMeta(solver));
   });
 }
 
-type Arguments = {
+type RemainingArguments = {
   readonly call: Call;
   readonly params: readonly Type[];
   /** The index of the next argument to check. */
@@ -207,17 +219,17 @@ type Arguments = {
 
 function checkArguments(
   inference: InferenceState,
-  args: Arguments,
-  then: () => InferenceStep,
+  args: RemainingArguments,
+  continuation: () => InferenceStep,
 ): InferenceStep {
   const { call, params, index } = args;
   const arg = call.args[index];
-  if (arg === undefined) return then();
+  if (arg === undefined) return continuation();
   const type = params[index];
   if (type === undefined) throw new Error(`argument ${index} has no parameter`);
-  const expected = { type, because: getArgumentReason(call, index) };
+  const expected = { type, reason: getArgumentReason(call, index) };
   return checkSigmaStep(inference, arg, expected, () =>
-    checkArguments(inference, { ...args, index: index + 1 }, then),
+    checkArguments(inference, { ...args, index: index + 1 }, continuation),
   );
 }
 
@@ -238,10 +250,10 @@ function unifyAsFunction(
   const result = newMeta(solver);
   const expected: ExpectedType = {
     type: functionType(params, result),
-    because: { from: "call", count },
+    reason: { from: "call", count },
   };
-  const fits = makeEqual(inference, { actual: fn, expected, region: call.fn.region });
-  return fits ? { params, result } : undefined;
+  const isFunction = unifyOrReport(inference, { actual: fn, expected, region: call.fn.region });
+  return isFunction ? { params, result } : undefined;
 }
 
 function reportArity(inference: InferenceState, call: Call, expected: number): void {
@@ -258,6 +270,10 @@ function reportArity(inference: InferenceState, call: Call, expected: number): v
     addProblem(inference, problem, call.region);
     return;
   }
-  const of = getSourceName(fn);
-  addProblem(inference, { code: "ArityMismatch", role: "call", of, expected, actual }, fn.region);
+  const calleeName = getSourceName(fn);
+  addProblem(
+    inference,
+    { code: "ArityMismatch", role: "call", patternKind: calleeName, expected, actual },
+    fn.region,
+  );
 }

@@ -20,7 +20,7 @@ type Parameter = Lambda["params"][number];
 export function inferLambda(
   inference: InferenceState,
   lambda: Lambda,
-  then: TypeContinuation,
+  continuation: TypeContinuation,
 ): InferenceStep {
   const { solver } = inference;
   const params = lambda.params.map((param) => {
@@ -31,7 +31,9 @@ export function inferLambda(
   enterScope(solver);
   return inferThen(lambda.body, (result) => {
     leaveScope(solver);
-    return then(recordExpr(inference, lambda, functionType(params, closeScope(solver, result))));
+    return continuation(
+      recordExpr(inference, lambda, functionType(params, closeScope(solver, result))),
+    );
   });
 }
 
@@ -44,14 +46,14 @@ export function checkLambda(
   const type = chooseWitness(solver, expected.type);
   const parts = asFunction(type);
   if (parts === undefined) {
-    return checkAgainstUnknown(inference, lambda, { type, because: expected.because });
+    return checkAgainstUnknown(inference, lambda, { type, reason: expected.reason });
   }
   recordExpr(inference, lambda, type);
   if (parts.params.length !== lambda.params.length) {
     const problem: TypeProblem = {
       code: "ArityMismatch",
       role: "lambda",
-      of: undefined,
+      patternKind: undefined,
       expected: parts.params.length,
       actual: lambda.params.length,
     };
@@ -62,7 +64,7 @@ export function checkLambda(
     bindParameter(inference, param, parts.params[index] ?? newMeta(solver));
   }
   enterScope(solver);
-  const result = { type: parts.result, because: expected.because };
+  const result = { type: parts.result, reason: expected.reason };
   return checkSigmaStep(inference, lambda.body, result, () => {
     leaveScope(solver);
     return done(type);
@@ -89,7 +91,7 @@ function bindParameter(inference: InferenceState, param: Parameter, argumentType
   if (annotation === undefined) return;
   const expected: ExpectedType = {
     type: annotation,
-    because: { from: "parameter", name: local.name },
+    reason: { from: "parameter", name: local.name },
   };
   checkAssignable(inference, { actual: argumentType, expected, region: local.region });
 }

@@ -16,22 +16,22 @@ import { subsume } from "./subsume.ts";
 
 type Match = ExprOf<"match">;
 
-/** Infers the type of a match: the branch type that all other branches can be used as. */
+/** Infers the type of a match, which is the branch type to which all other branch types are assignable. */
 export function inferMatch(
   inference: InferenceState,
   match: Match,
-  then: TypeContinuation,
+  continuation: TypeContinuation,
 ): InferenceStep {
   const { solver } = inference;
   enterScope(solver);
   const scrutinee = inferScrutinee(inference, match);
   return inferBranches(inference, { match, scrutinee, index: 0, widest: undefined }, (type) => {
     leaveScope(solver);
-    return then(recordExpr(inference, match, closeScope(solver, type)));
+    return continuation(recordExpr(inference, match, closeScope(solver, type)));
   });
 }
 
-type Branches = {
+type RemainingBranches = {
   readonly match: Match;
   readonly scrutinee: Type;
   /** The index of the next branch to check. */
@@ -41,39 +41,45 @@ type Branches = {
 
 function inferBranches(
   inference: InferenceState,
-  branches: Branches,
-  then: TypeContinuation,
+  branches: RemainingBranches,
+  continuation: TypeContinuation,
 ): InferenceStep {
   const { solver } = inference;
   const { match, scrutinee, index, widest } = branches;
   const branch = match.branches[index];
-  if (branch === undefined) return then(widest ?? newMeta(solver));
+  if (branch === undefined) return continuation(widest ?? newMeta(solver));
   enterScope(solver);
   enterBranch(inference, branch, scrutinee);
   return inferThen(branch.body, (bodyType) => {
     leaveScope(solver);
-    const because: ExpectationReason = { from: "other-branch", origin: match.origin, index };
-    const wider = widen(inference, branch, closeScope(solver, bodyType), { type: widest, because });
-    return inferBranches(inference, { ...branches, index: index + 1, widest: wider }, then);
+    const reason: ExpectationReason = { from: "other-branch", origin: match.origin, index };
+    const wider = widen(inference, branch, closeScope(solver, bodyType), { type: widest, reason });
+    return inferBranches(inference, { ...branches, index: index + 1, widest: wider }, continuation);
   });
 }
 
-type Widest = { readonly type: Type | undefined; readonly because: ExpectationReason };
+type WidestBranchType = { readonly type: Type | undefined; readonly reason: ExpectationReason };
 
-function widen(inference: InferenceState, branch: CoreBranch, type: Type, widest: Widest): Type {
+function widen(
+  inference: InferenceState,
+  branch: CoreBranch,
+  type: Type,
+  widest: WidestBranchType,
+): Type {
   const { solver } = inference;
   const widestType = widest.type;
   if (widestType === undefined) return type;
   if (attempt(solver, () => subsume(solver, type, widestType)) === undefined) return widestType;
   if (attempt(solver, () => subsume(solver, widestType, type)) === undefined) return type;
-  const expected: ExpectedType = { type: widestType, because: widest.because };
+  const expected: ExpectedType = { type: widestType, reason: widest.reason };
   checkAssignable(inference, { actual: type, expected, region: branch.body.region });
   return widestType;
 }
 
 /**
- * Checks a match against a type. Each branch picks its own witness for an `exists`. If the type is
- * still a meta, the match is inferred instead, so that existentials opened by patterns do not escape.
+ * Checks a match against an expected type. For an `exists` type, each branch may choose a different concrete type. If
+ * the expected type is still an unsolved meta (unification variable), the match is inferred instead, so that
+ * existential types opened by patterns do not escape.
  */
 export function checkMatch(
   inference: InferenceState,
@@ -93,7 +99,7 @@ export function checkMatch(
   return checkBranches(inference, { match, scrutinee, index: 0, expected });
 }
 
-type BranchesToCheck = Pick<Branches, "match" | "scrutinee" | "index"> & {
+type BranchesToCheck = Pick<RemainingBranches, "match" | "scrutinee" | "index"> & {
   readonly expected: ExpectedType;
 };
 
@@ -107,8 +113,8 @@ function checkBranches(inference: InferenceState, branches: BranchesToCheck): In
   }
   enterScope(solver);
   enterBranch(inference, branch, scrutinee);
-  const because = getBranchReason(match.origin, index, expected.because);
-  return checkThen(branch.body, { type: expected.type, because }, () => {
+  const reason = getBranchReason(match.origin, index, expected.reason);
+  return checkThen(branch.body, { type: expected.type, reason }, () => {
     leaveScope(solver);
     return checkBranches(inference, { ...branches, index: index + 1 });
   });
@@ -123,21 +129,29 @@ const originsWithSourceBranches: ReadonlySet<MatchOrigin> = new Set([
   "if-matches",
 ]);
 
-/** Returns why a branch must have its type. Branches of a generated match are not mentioned. */
+/**
+ * Returns the reason that a branch must have its type, for error messages. For a match that desugaring generated, the
+ * outer reason is passed through, since the user wrote no branches.
+ */
 function getBranchReason(
   origin: MatchOrigin,
   index: number,
   reason: ExpectationReason,
 ): ExpectationReason {
   if (!originsWithSourceBranches.has(origin)) return reason;
-  return { from: "branch", origin, index, why: reason.from === "branch" ? reason.why : reason };
+  return {
+    from: "branch",
+    origin,
+    index,
+    matchReason: reason.from === "branch" ? reason.matchReason : reason,
+  };
 }
 
 /** Infers the scrutinee's type, and opens its existentials once for all branches. */
 function inferScrutinee(inference: InferenceState, match: Match): Type {
   const { solver, checker } = inference;
   if (match.origin === "if") {
-    checker.check(inference, match.scrutinee, { type: boolType, because: { from: "condition" } });
+    checker.check(inference, match.scrutinee, { type: boolType, reason: { from: "condition" } });
     return boolType;
   }
   return openExistential(solver, inferSigma(inference, match.scrutinee));
@@ -152,7 +166,7 @@ function enterBranch(inference: InferenceState, branch: CoreBranch, scrutinee: T
 function checkGuard(inference: InferenceState, guard: Guard): void {
   const { solver, checker } = inference;
   if (guard.tag === "condition") {
-    checker.check(inference, guard.condition, { type: boolType, because: { from: "guard" } });
+    checker.check(inference, guard.condition, { type: boolType, reason: { from: "guard" } });
     return;
   }
   const type = openExistential(solver, inferSigma(inference, guard.value));

@@ -1,15 +1,15 @@
 import type { Expr, ExprOf } from "../../tree/core.ts";
-import { withoutTypes } from "../../tree/expr-children.ts";
-import { literalType } from "../../tree/literal-type.ts";
+import { stripTypeAnnotations } from "../../tree/expr-children.ts";
+import { getLiteralType } from "../../tree/literal-type.ts";
 import type { Type } from "../../tree/type.ts";
 import type { InferenceState } from "./inference.ts";
 import { getLocalType } from "./inference.ts";
 import { newMeta } from "./solver.ts";
 
-/** Expressions whose type needs no inference, as it is in scope: names and literals. */
-export type Name = ExprOf<"local" | "global" | "constructor" | "literal">;
+/** An expression whose type can be looked up without inference: a name or a literal. */
+export type NameOrLiteral = ExprOf<"local" | "global" | "constructor" | "literal">;
 
-export function isName(expr: Expr): expr is Name {
+export function isName(expr: Expr): expr is NameOrLiteral {
   return (
     expr.tag === "local" ||
     expr.tag === "global" ||
@@ -19,24 +19,24 @@ export function isName(expr: Expr): expr is Name {
 }
 
 /** Returns the polymorphic type of a name or literal. */
-export function typeOfName(inference: InferenceState, name: Name): Type {
+export function getTypeOfName(inference: InferenceState, name: NameOrLiteral): Type {
   switch (name.tag) {
     case "local":
       return getLocalType(inference, name.id);
     case "constructor":
       return inference.names.constructor(name.ref).type;
     case "literal":
-      return literalType(name.literal);
+      return getLiteralType(name.literal);
     case "global": {
       const type = inference.names.global(name);
       if (type !== undefined) return type;
-      inference.tainted = true;
+      inference.usesUntypedValue = true;
       return newMeta(inference.solver);
     }
   }
 }
 
-/** Returns the name as it stands in the source, for messages. */
+/** Returns the name as it is written in the source, for error messages. */
 export function getSourceName(expr: Expr): string | undefined {
   switch (expr.tag) {
     case "local":
@@ -47,7 +47,7 @@ export function getSourceName(expr: Expr): string | undefined {
       return expr.ref.name;
     case "annotate":
     case "generic":
-      return getSourceName(withoutTypes(expr));
+      return getSourceName(stripTypeAnnotations(expr));
     default:
       return undefined;
   }

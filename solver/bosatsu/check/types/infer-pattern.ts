@@ -1,20 +1,20 @@
 import type { CoreListItem, CorePattern, Local, LocalId } from "../../tree/core.ts";
-import { literalType } from "../../tree/literal-type.ts";
+import { getLiteralType } from "../../tree/literal-type.ts";
 import type { ExpectationReason, TypeProblem } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import {
   applyType,
-  argumentsByName,
   charType,
   constant,
   isSameConstant,
+  mapArgumentsByName,
   stringType,
   unapply,
 } from "../../tree/type.ts";
 import { generaliseEmpty } from "./generalise.ts";
 import type { ConstructorSignature, ExpectedType, InferenceState } from "./inference.ts";
 import { instantiate, openExistential, pushForall } from "./quantifiers.ts";
-import { addProblem, checkAssignable, makeEqual } from "./report.ts";
+import { addProblem, checkAssignable, unifyOrReport } from "./report.ts";
 import { newMeta, newSkolem } from "./solver.ts";
 import { readType } from "./type-annotation.ts";
 import { substitute } from "./type-walk.ts";
@@ -30,7 +30,7 @@ type Bindings = ReadonlyMap<LocalId, { readonly name: string; readonly type: Typ
 type PatternOf<Tag extends CorePattern["tag"]> = Extract<CorePattern, { readonly tag: Tag }>;
 
 const noBindings: Bindings = new Map();
-const because: ExpectationReason = { from: "pattern" };
+const patternReason: ExpectationReason = { from: "pattern" };
 
 function inferBindings(inference: InferenceState, pattern: CorePattern, type: Type): Bindings {
   inference.patternTypes.set(pattern, type);
@@ -40,7 +40,7 @@ function inferBindings(inference: InferenceState, pattern: CorePattern, type: Ty
     case "bind":
       return createBinding(pattern.local, type);
     case "literal":
-      checkPatternType(inference, pattern, literalType(pattern.literal), type);
+      checkPatternType(inference, pattern, getLiteralType(pattern.literal), type);
       return noBindings;
     case "string":
       return inferStringBindings(inference, pattern, type);
@@ -61,8 +61,8 @@ function createBinding({ id, name }: Local, type: Type): Bindings {
   return new Map([[id, { name, type }]]);
 }
 
-function merge(all: readonly Bindings[]): Bindings {
-  return new Map(all.flatMap((bindings) => [...bindings]));
+function mergeBindings(bindingMaps: readonly Bindings[]): Bindings {
+  return new Map(bindingMaps.flatMap((bindings) => [...bindings]));
 }
 
 /** Checks that a pattern of type `ownType` can match a value of `type`. */
@@ -75,7 +75,7 @@ function checkPatternType(
   inference.patternTypes.set(pattern, ownType);
   checkAssignable(inference, {
     actual: ownType,
-    expected: { type, because },
+    expected: { type, reason: patternReason },
     region: pattern.region,
   });
 }
@@ -86,7 +86,7 @@ function inferStringBindings(
   type: Type,
 ): Bindings {
   checkPatternType(inference, pattern, stringType, type);
-  return merge(
+  return mergeBindings(
     pattern.parts.map((part) => {
       if (part.tag === "text" || part.local === undefined) return noBindings;
       return createBinding(part.local, part.tag === "char" ? charType : stringType);
@@ -102,18 +102,18 @@ function inferListBindings(
   const item = getItemType(inference, pattern, type);
   const list = applyType(constant("List"), item);
   inference.patternTypes.set(pattern, list);
-  return merge(pattern.items.map((it) => inferItemBindings(inference, it, { item, list })));
+  return mergeBindings(pattern.items.map((it) => inferItemBindings(inference, it, { item, list })));
 }
 
 type ListTypes = { readonly item: Type; readonly list: Type };
 
 function inferItemBindings(
   inference: InferenceState,
-  it: CoreListItem,
+  listItem: CoreListItem,
   { item, list }: ListTypes,
 ): Bindings {
-  if (it.tag === "item") return inferBindings(inference, it.pattern, item);
-  return it.local === undefined ? noBindings : createBinding(it.local, list);
+  if (listItem.tag === "item") return inferBindings(inference, listItem.pattern, item);
+  return listItem.local === undefined ? noBindings : createBinding(listItem.local, list);
 }
 
 function getItemType(inference: InferenceState, pattern: CorePattern, type: Type): Type {
@@ -121,22 +121,22 @@ function getItemType(inference: InferenceState, pattern: CorePattern, type: Type
 }
 
 /** A type constructor and its parameters. */
-type Owner = { readonly owner: Type; readonly params: readonly BoundVariable[] };
+type TypeConstructor = { readonly owner: Type; readonly params: readonly BoundVariable[] };
 
-const listOwner: Owner = {
+const listOwner: TypeConstructor = {
   owner: constant("List"),
   params: [{ name: "a", kind: { tag: "star" } }],
 };
 
 /**
- * Returns the arguments of `type` as an instance of `owner`, or fresh metas if unknown. Pushes an outer
- * `forall` into them where that is equivalent.
+ * Returns the type arguments of `type` as an instance of the type constructor `owner`, or fresh metas (unification
+ * variables) if they are unknown. An outer `forall` is moved into the arguments where that gives an equivalent type.
  */
 function getTypeArguments(
   inference: InferenceState,
   pattern: CorePattern,
   type: Type,
-  { owner, params }: Owner,
+  { owner, params }: TypeConstructor,
 ): readonly Type[] {
   const { solver } = inference;
   const opened = openExistential(solver, instantiate(solver, pushForall(solver, type)));
@@ -145,9 +145,9 @@ function getTypeArguments(
     return applied.args;
   const args = params.map(({ kind }) => newMeta(solver, kind));
   const ownType = applyType(owner, ...args);
-  makeEqual(inference, {
+  unifyOrReport(inference, {
     actual: ownType,
-    expected: { type: opened, because },
+    expected: { type: opened, reason: patternReason },
     region: pattern.region,
   });
   return args;
@@ -162,7 +162,7 @@ function inferConstructorBindings(
   const args = getTypeArguments(inference, pattern, type, signature);
   inference.patternTypes.set(pattern, applyType(signature.owner, ...args));
   const fields = instantiateFields(inference, signature, args);
-  return merge(
+  return mergeBindings(
     pattern.args.map((arg, index) =>
       inferBindings(inference, arg, fields[index] ?? newMeta(inference.solver)),
     ),
@@ -176,12 +176,12 @@ function instantiateFields(
   args: readonly Type[],
 ): readonly Type[] {
   const { solver } = inference;
-  const typeArguments = argumentsByName(params, args);
-  const hidden = existentials.map((bound): readonly [string, Type] => [
+  const typeArguments = mapArgumentsByName(params, args);
+  const existentialSkolems = existentials.map((bound): readonly [string, Type] => [
     bound.name,
     newSkolem(solver, bound, { from: "hidden" }),
   ]);
-  const replacements = new Map([...typeArguments, ...hidden]);
+  const replacements = new Map([...typeArguments, ...existentialSkolems]);
   return fields.map((field) => substitute(field, replacements));
 }
 
@@ -192,7 +192,7 @@ function inferAsBindings(
 ): Bindings {
   const inner = inferBindings(inference, pattern.pattern, type);
   const ownType = isEmptyCase(pattern.pattern) ? generaliseEmpty(inference.solver, type) : type;
-  return merge([inner, createBinding(pattern.local, ownType)]);
+  return mergeBindings([inner, createBinding(pattern.local, ownType)]);
 }
 
 /** Recognizes `[]` and constructors without fields, which hold no value of the type's parameters. */
@@ -210,7 +210,7 @@ function isEmptyCase(pattern: CorePattern): boolean {
   }
 }
 
-/** Checks that all alternatives bind the same names, each at one type. */
+/** Checks that all alternatives bind the same names, and that each name has the same type in every alternative. */
 function inferUnionBindings(
   inference: InferenceState,
   pattern: PatternOf<"union">,
@@ -229,24 +229,24 @@ function inferUnionBindings(
   if (first === undefined) throw new Error("a union has alternatives");
   const ids = new Set([first, ...rest].flatMap(({ bindings }) => [...bindings.keys()]));
   const shared = [...ids].filter((id) => [first, ...rest].every((it) => it.bindings.has(id)));
-  if (shared.length < ids.size) reportUnshared(inference, pattern, [first, ...rest]);
+  if (shared.length < ids.size) reportUnsharedNames(inference, pattern, [first, ...rest]);
   for (const id of shared) {
     const firstBinding = first.bindings.get(id);
     if (firstBinding === undefined) continue;
     for (const { bindings, region } of rest) {
       const actual = bindings.get(id)?.type ?? firstBinding.type;
       const reason: ExpectationReason = { from: "alternative", name: firstBinding.name };
-      makeEqual(inference, {
+      unifyOrReport(inference, {
         actual,
-        expected: { type: firstBinding.type, because: reason },
+        expected: { type: firstBinding.type, reason },
         region,
       });
     }
   }
-  return merge([...rest.map(({ bindings }) => bindings).reverse(), first.bindings]);
+  return mergeBindings([...rest.map(({ bindings }) => bindings).reverse(), first.bindings]);
 }
 
-function reportUnshared(
+function reportUnsharedNames(
   inference: InferenceState,
   { region }: CorePattern,
   alternatives: readonly { readonly bindings: Bindings }[],
@@ -274,7 +274,7 @@ function inferAnnotatedBindings(
   const { region } = pattern;
   const annotation = readType(inference, pattern.type, region);
   inference.patternTypes.set(pattern, annotation);
-  const expected: ExpectedType = { type: annotation, because: { from: "pattern-annotation" } };
+  const expected: ExpectedType = { type: annotation, reason: { from: "pattern-annotation" } };
   checkAssignable(inference, { actual: type, expected, region });
   return inferBindings(inference, pattern.pattern, annotation);
 }

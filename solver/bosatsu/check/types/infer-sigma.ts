@@ -1,5 +1,5 @@
 import type { Expr, ExprOf } from "../../tree/core.ts";
-import { literalType } from "../../tree/literal-type.ts";
+import { getLiteralType } from "../../tree/literal-type.ts";
 import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { functionType, quantify } from "../../tree/type.ts";
@@ -8,7 +8,7 @@ import { generalise } from "./generalise.ts";
 import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { needsSkolems, skolemise } from "./quantifiers.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import { enterScope, inScope, leaveScope, newSkolem } from "./solver.ts";
 import type { InferenceStep } from "./step.ts";
 import { checkThen } from "./step.ts";
@@ -28,7 +28,7 @@ export function inferSigma(
   wrap: InferenceWrapper = noWrapper,
 ): Type {
   const { solver } = inference;
-  const type = inScope(solver, () => inferOpen(inference, expr, wrap));
+  const type = inScope(solver, () => inferUngeneralised(inference, expr, wrap));
   return recordExpr(inference, expr, generalise(solver, type));
 }
 
@@ -36,7 +36,7 @@ export function inferSigma(
  * Infers a type without generalising it. The variables of a signature become skolems of the enclosing scope, which
  * generalises them later.
  */
-function inferOpen(inference: InferenceState, expr: Expr, wrap: InferenceWrapper): Type {
+function inferUngeneralised(inference: InferenceState, expr: Expr, wrap: InferenceWrapper): Type {
   if (expr.tag !== "generic") return wrap(expr, () => inference.checker.infer(inference, expr));
   const outer = inference.typeVariables;
   const skolems = expr.vars.map((bound): readonly [string, Type] => [
@@ -44,7 +44,7 @@ function inferOpen(inference: InferenceState, expr: Expr, wrap: InferenceWrapper
     newSkolem(inference.solver, bound, { from: "signature" }),
   ]);
   inference.typeVariables = new Map([...outer, ...skolems]);
-  const type = inferOpen(inference, expr.body, wrap);
+  const type = inferUngeneralised(inference, expr.body, wrap);
   inference.typeVariables = outer;
   return recordExpr(inference, expr, type);
 }
@@ -54,37 +54,40 @@ export function checkSigma(
   inference: InferenceState,
   expr: Expr,
   type: Type,
-  because: ExpectationReason,
+  reason: ExpectationReason,
 ): void {
   const { solver, checker } = inference;
   if (!needsSkolems(solver, type)) {
-    checker.check(inference, expr, { type, because });
+    checker.check(inference, expr, { type, reason });
     return;
   }
   inScope(solver, () => {
     const { region } = expr;
     const skolemised = skolemise(solver, type, { from: "expression", region, type });
-    checker.check(inference, expr, { type: skolemised, because });
+    checker.check(inference, expr, { type: skolemised, reason });
   });
   recordExpr(inference, expr, type);
 }
 
-/** Does what `checkSigma` does as an `InferenceStep`, so that long chains need no stack. */
+/**
+ * Does the same as `checkSigma`, but as a step of the trampoline, so that a long chain of expressions cannot overflow
+ * the stack.
+ */
 export function checkSigmaStep(
   inference: InferenceState,
   expr: Expr,
-  { type, because }: ExpectedType,
-  then: () => InferenceStep,
+  { type, reason }: ExpectedType,
+  continuation: () => InferenceStep,
 ): InferenceStep {
   const { solver } = inference;
-  if (!needsSkolems(solver, type)) return checkThen(expr, { type, because }, then);
+  if (!needsSkolems(solver, type)) return checkThen(expr, { type, reason }, continuation);
   enterScope(solver);
   const { region } = expr;
   const skolemised = skolemise(solver, type, { from: "expression", region, type });
-  return checkThen(expr, { type: skolemised, because }, () => {
+  return checkThen(expr, { type: skolemised, reason }, () => {
     leaveScope(solver);
     recordExpr(inference, expr, type);
-    return then();
+    return continuation();
   });
 }
 
@@ -95,8 +98,8 @@ export function getDeclaredType({ typeVariables }: InferenceState, expr: Expr): 
 }
 
 /**
- * Returns the annotated type, on which all branches must agree. The last branch is handled by a loop instead of
- * recursion, because long chains nest there.
+ * Returns the type that an expression's annotations state. All branches of a match must state the same type. The last
+ * branch is handled by a loop instead of recursion, because that is where long chains nest.
  */
 function getAnnotatedType(expr: Expr): Type | undefined {
   const annotatedTypes: Type[] = [];
@@ -106,21 +109,21 @@ function getAnnotatedType(expr: Expr): Type | undefined {
       last = last.body;
       continue;
     }
-    const end = last.branches.at(-1);
-    if (end === undefined) return undefined;
+    const lastBranch = last.branches.at(-1);
+    if (lastBranch === undefined) return undefined;
     for (const { body } of last.branches.slice(0, -1)) {
       const type = getAnnotatedType(body);
-      if (type === undefined || !agrees(type, annotatedTypes)) return undefined;
+      if (type === undefined || !agreesWithFirst(type, annotatedTypes)) return undefined;
       annotatedTypes.push(type);
     }
-    last = end.body;
+    last = lastBranch.body;
   }
   const type = getPlainAnnotatedType(last);
-  return type !== undefined && agrees(type, annotatedTypes) ? type : undefined;
+  return type !== undefined && agreesWithFirst(type, annotatedTypes) ? type : undefined;
 }
 
-function agrees(type: Type, [first]: readonly Type[]): boolean {
-  return first === undefined || sameType(type, first);
+function agreesWithFirst(type: Type, [first]: readonly Type[]): boolean {
+  return first === undefined || isSameType(type, first);
 }
 
 function getPlainAnnotatedType(expr: Expr): Type | undefined {
@@ -128,7 +131,7 @@ function getPlainAnnotatedType(expr: Expr): Type | undefined {
     case "annotate":
       return expr.type;
     case "literal":
-      return literalType(expr.literal);
+      return getLiteralType(expr.literal);
     case "lambda":
       return getAnnotatedLambdaType(expr);
     case "generic": {

@@ -5,7 +5,7 @@ import type { Expr, Local, ResolvedPackage } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { functionType, intType, predef, quantify, star, tupleType } from "../../tree/type.ts";
 import { inferValues } from "./check-values.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import { checkedPredef } from "./typed.testing.ts";
 
 /** Terms of the lambda calculus with `let`, pairs and lists. A name may shadow another one. */
@@ -120,13 +120,16 @@ type Scheme = { readonly vars: readonly number[]; readonly body: Monotype };
 /** The substitution so far, and the number of type variables created. */
 type InferenceState = { readonly substitution: Map<number, Monotype>; variables: number };
 
-class IllTyped extends Error {}
+class IllTypedError extends Error {}
 
-function con(name: "Int" | "Fn" | "Pair" | "List", ...args: readonly Monotype[]): Monotype {
+function constructType(
+  name: "Int" | "Fn" | "Pair" | "List",
+  ...args: readonly Monotype[]
+): Monotype {
   return { tag: "con", name, args };
 }
 
-function fresh(state: InferenceState): Monotype {
+function createFreshVariable(state: InferenceState): Monotype {
   state.variables += 1;
   return { tag: "var", id: state.variables };
 }
@@ -147,7 +150,7 @@ function makeEqual(state: InferenceState, one: Monotype, other: Monotype): void 
   const right = applySubstitution(state, other);
   if (left.tag === "var" && right.tag === "var" && left.id === right.id) return;
   if (left.tag === "var") {
-    if (freeVariables(right).includes(left.id)) throw new IllTyped();
+    if (freeVariables(right).includes(left.id)) throw new IllTypedError();
     state.substitution.set(left.id, right);
     return;
   }
@@ -155,7 +158,7 @@ function makeEqual(state: InferenceState, one: Monotype, other: Monotype): void 
     makeEqual(state, right, left);
     return;
   }
-  if (left.name !== right.name) throw new IllTyped();
+  if (left.name !== right.name) throw new IllTypedError();
   for (const [index, arg] of left.args.entries()) makeEqual(state, arg, right.args[index] ?? arg);
 }
 
@@ -164,19 +167,19 @@ function algorithmW(state: InferenceState, term: Term, names: readonly Scheme[])
   const infer = (part: Term, inner = names): Monotype => algorithmW(state, part, inner);
   switch (term.tag) {
     case "int":
-      return con("Int");
+      return constructType("Int");
     case "name": {
       const scheme = names[term.index % Math.max(names.length, 1)];
-      return scheme === undefined ? con("Int") : instantiateScheme(state, scheme);
+      return scheme === undefined ? constructType("Int") : instantiateScheme(state, scheme);
     }
     case "lambda": {
-      const param = fresh(state);
-      return con("Fn", param, infer(term.body, [{ vars: [], body: param }, ...names]));
+      const param = createFreshVariable(state);
+      return constructType("Fn", param, infer(term.body, [{ vars: [], body: param }, ...names]));
     }
     case "call": {
       const fn = infer(term.fn);
-      const result = fresh(state);
-      makeEqual(state, fn, con("Fn", infer(term.arg), result));
+      const result = createFreshVariable(state);
+      makeEqual(state, fn, constructType("Fn", infer(term.arg), result));
       return result;
     }
     case "let": {
@@ -184,17 +187,17 @@ function algorithmW(state: InferenceState, term: Term, names: readonly Scheme[])
       return infer(term.body, [scheme, ...names]);
     }
     case "pair":
-      return con("Pair", infer(term.one), infer(term.other));
+      return constructType("Pair", infer(term.one), infer(term.other));
     case "list": {
-      const item = fresh(state);
+      const item = createFreshVariable(state);
       for (const it of term.items) makeEqual(state, item, infer(it));
-      return con("List", item);
+      return constructType("List", item);
     }
   }
 }
 
 function instantiateScheme(state: InferenceState, { vars, body }: Scheme): Monotype {
-  const freshVariables = new Map(vars.map((id) => [id, fresh(state)]));
+  const freshVariables = new Map(vars.map((id) => [id, createFreshVariable(state)]));
   const replace = (type: Monotype): Monotype =>
     type.tag === "var"
       ? (freshVariables.get(type.id) ?? type)
@@ -212,14 +215,14 @@ function generaliseType(state: InferenceState, type: Monotype, names: readonly S
   return { vars: freeVariables(body).filter((id) => !environmentVariables.has(id)), body };
 }
 
-function principalType(term: Term): Type | undefined {
+function inferPrincipalType(term: Term): Type | undefined {
   const state: InferenceState = { substitution: new Map(), variables: 0 };
   try {
     const { vars, body } = generaliseType(state, algorithmW(state, term, []), []);
     const bound = [...new Set(vars)].map((id) => ({ name: `t${id}`, kind: star }));
     return quantify("forall", bound, toType(body));
   } catch (error) {
-    if (error instanceof IllTyped) return undefined;
+    if (error instanceof IllTypedError) return undefined;
     throw error;
   }
 }
@@ -243,23 +246,23 @@ function toType(type: Monotype): Type {
   }
 }
 
-test("property: inference agrees with algorithm W on first-order programs", () => {
+test("property: type inference agrees with a reference implementation of algorithm W on programs without higher-rank types", () => {
   const counts = { typed: 0, polymorphic: 0, illTyped: 0 };
   assertProperty(
-    fc.property(term, (random) => {
-      const expected = principalType(random);
-      const actual = inferType(random);
+    fc.property(term, (randomTerm) => {
+      const expected = inferPrincipalType(randomTerm);
+      const actual = inferType(randomTerm);
       if (expected === undefined) counts.illTyped += 1;
       else counts.typed += 1;
       if (expected?.tag === "forall") counts.polymorphic += 1;
       expect(actual === undefined).toBe(expected === undefined);
       if (actual !== undefined && expected !== undefined) {
-        expect(sameType(actual, expected)).toBe(true);
+        expect(isSameType(actual, expected)).toBe(true);
       }
     }),
     {
       numRuns: 2000,
-      reached: () =>
+      assertCoverage: () =>
         expect(Math.min(counts.typed, counts.polymorphic, counts.illTyped)).toBeGreaterThan(100),
     },
   );

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { findProblems, typeOfLast } from "./typed.testing.ts";
+import { findProblems, formatLastValueType } from "./typed.testing.ts";
 
 /** A program and the expected type of its last statement, or the expected errors as `Code line:column`. */
 type Row = readonly [source: string, type: string];
 
 function testRows(rows: readonly Row[]): void {
-  test.each(rows)("%s : %s", (source, type) => {
-    expect(typeOfLast(source)).toBe(type);
+  test.each(rows)("type inference of `%s` gives %s", (source, type) => {
+    expect(formatLastValueType(source)).toBe(type);
   });
 }
 
@@ -36,7 +36,7 @@ describe("inferred types of names, literals and functions", () => {
 
 describe("generalisation of inferred types", () => {
   testRows([
-    // A let is polymorphic, a parameter is not.
+    // A let-bound name can be polymorphic, but an unannotated parameter cannot.
     ['x = (\n  id = y -> y\n  (id(1), id("a"))\n)', "(Int, String)"],
     ["f = y -> (\n  same = z -> [y, z]\n  same\n)", "forall a. a -> a -> List[a]"],
     // A type that depends on an outer parameter is not generalised in the inner binding.
@@ -145,7 +145,7 @@ describe("polymorphic types as arguments of types", () => {
     ["struct I[a: *](get: a)\nx: I[forall a. a -> a] = I(y -> 1)", "NotPolymorphicEnough 2:28"],
     [`${id}x: List[forall a. a -> a] = [id, y -> y]`, "List[forall a. a -> a]"],
     [`${id}x: List[forall a. a -> a] = [id, y -> 1]`, "NotPolymorphicEnough 2:29"],
-    // Covariant parameters let a `forall` through, invariant ones do not.
+    // A `forall` can move through a covariant type parameter, but not through an invariant one.
     [
       "struct Inv[a: *](get: a -> a)\nx: forall a. Inv[a] = Inv(y -> y)\ny: Inv[Int] = x",
       "Inv[Int]",
@@ -216,7 +216,7 @@ describe("the common type of branches", () => {
     ['x = 1 if True else "a"', "NotUnifiable 1:20"],
     ['x: Int = 1 if True else "a"', "ContextualTypeError 1:25"],
     ["x = if 1: 2\nelse: 3", "NotUnifiable 1:8"],
-    // The branch whose type fits all the others need not come first.
+    // The branch with the most general type does not have to come first.
     [
       "id: Option[forall a. a -> a] = Some(y -> y)\ninc: Option[Int -> Int] = None\nx = b -> id if b else inc",
       "Bool -> Option[Int -> Int]",

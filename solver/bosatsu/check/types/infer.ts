@@ -1,11 +1,11 @@
 import type { Expr, ExprOf } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { checkApply, inferApply } from "./infer-apply.ts";
-import { bindAll } from "./infer-block.ts";
+import { inferBlockBindings } from "./infer-block.ts";
 import { checkLambda, inferLambda } from "./infer-lambda.ts";
 import { checkList, inferList } from "./infer-list.ts";
 import { checkMatch, inferMatch } from "./infer-match.ts";
-import { typeOfName } from "./infer-name.ts";
+import { getTypeOfName } from "./infer-name.ts";
 import { checkSigma, inferSigma } from "./infer-sigma.ts";
 import type { ExpectedType, InferenceState, TypeChecker } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
@@ -16,35 +16,35 @@ import { checkThen, done, inferThen } from "./step.ts";
 import { readType } from "./type-annotation.ts";
 
 /**
- * Bidirectional inference for types of any rank (Peyton Jones, Vytiniotis, Weirich and Shields,
- * "Practical type inference for arbitrary-rank types", 2007), with variances, existential types and,
- * for calls whose parts have known types, impredicative instantiation.
+ * Bidirectional inference for types of any rank (Peyton Jones, Vytiniotis, Weirich and Shields, "Practical type
+ * inference for arbitrary-rank types", 2007). It adds variances, existential types, and impredicative instantiation
+ * for calls whose function and arguments have known types.
  */
 export const typeChecker: TypeChecker = {
-  infer: (inference, expr) => run(inference, inferStep(inference, expr)),
+  infer: (inference, expr) => runTrampoline(inference, inferStep(inference, expr)),
   check: (inference, expr, expected) => {
-    run(inference, checkStep(inference, expr, expected));
+    runTrampoline(inference, checkStep(inference, expr, expected));
   },
 };
 
-function run(inference: InferenceState, first: InferenceStep): Type {
+function runTrampoline(inference: InferenceState, first: InferenceStep): Type {
   const continuations: TypeContinuation[] = [];
   let step = first;
   while (true) {
-    if (step.tag === "ask") {
-      const { expr, expected, then } = step;
-      continuations.push(then);
+    if (step.tag === "subexpression") {
+      const { expr, expected, then: continuation } = step;
+      continuations.push(continuation);
       step =
         expected === undefined ? inferStep(inference, expr) : checkStep(inference, expr, expected);
     } else {
-      const then = continuations.pop();
-      if (then === undefined) return step.type;
-      step = then(step.type);
+      const continuation = continuations.pop();
+      if (continuation === undefined) return step.type;
+      step = continuation(step.type);
     }
   }
 }
 
-/** Infers the type of an expression, without outer `forall`. Problems are reported on the way. */
+/** Infers the type of an expression, and records any problems. The resulting type has no outer `forall`. */
 function inferStep(inference: InferenceState, expr: Expr): InferenceStep {
   const { solver } = inference;
   switch (expr.tag) {
@@ -52,13 +52,13 @@ function inferStep(inference: InferenceState, expr: Expr): InferenceStep {
     case "global":
     case "constructor":
     case "literal":
-      return done(recordExpr(inference, expr, instantiate(solver, typeOfName(inference, expr))));
+      return done(recordExpr(inference, expr, instantiate(solver, getTypeOfName(inference, expr))));
     case "lambda":
       return inferLambda(inference, expr, done);
     case "apply":
       return inferApply(inference, expr);
     case "block":
-      bindAll(inference, expr);
+      inferBlockBindings(inference, expr);
       return inferThen(expr.body, (type) => done(recordExpr(inference, expr, type)));
     case "list":
       return done(inferList(inference, expr));
@@ -81,14 +81,14 @@ function checkStep(inference: InferenceState, expr: Expr, expected: ExpectedType
     case "global":
     case "constructor":
     case "literal":
-      checkAssignable(inference, { actual: typeOfName(inference, expr), expected, region });
+      checkAssignable(inference, { actual: getTypeOfName(inference, expr), expected, region });
       break;
     case "lambda":
       return checkLambda(inference, expr, expected);
     case "apply":
       return checkApply(inference, expr, expected);
     case "block":
-      bindAll(inference, expr);
+      inferBlockBindings(inference, expr);
       return checkThen(expr.body, expected, () => {
         return done(recordExpr(inference, expr, expected.type));
       });
@@ -107,7 +107,7 @@ function checkStep(inference: InferenceState, expr: Expr, expected: ExpectedType
   return done(recordExpr(inference, expr, expected.type));
 }
 
-/** Checks a value against its annotation, and returns the annotated type either way. */
+/** Checks a value against its annotation, and returns the annotated type even if the check fails. */
 function checkAnnotated(inference: InferenceState, expr: ExprOf<"annotate">): Type {
   const type = readType(inference, expr.type, expr.typeRegion);
   checkSigma(inference, expr.value, type, { from: "annotation" });

@@ -17,11 +17,11 @@ export type InferenceState = {
   readonly patternTypes: Map<CorePattern, Type>;
   readonly problems: LocatedTypeProblem[];
   /** The first use of each inferred type from a package that is not imported. */
-  readonly unknownTypes: Map<string, LocatedTypeProblem>;
+  readonly unimportedTypeProblems: Map<string, LocatedTypeProblem>;
   /** Set when name resolution failed in this value, so that a name may be unbound. */
   readonly broken: boolean;
   /** Set when the value uses another value whose type could not be inferred. */
-  tainted: boolean;
+  usesUntypedValue: boolean;
 };
 
 export type LocatedTypeProblem = { readonly problem: TypeProblem; readonly region: Region };
@@ -45,7 +45,7 @@ export type ConstructorSignature = {
 };
 
 /** The type that an expression must have, and why. The type has no outer `forall`. */
-export type ExpectedType = { readonly type: Type; readonly because: ExpectationReason };
+export type ExpectedType = { readonly type: Type; readonly reason: ExpectationReason };
 
 /** The entry points of `infer.ts`, passed as a record to avoid an import cycle. */
 export type TypeChecker = {

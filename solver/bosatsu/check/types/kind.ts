@@ -1,7 +1,7 @@
 import type { Kind, Variance } from "../../tree/type.ts";
 import { star } from "../../tree/type.ts";
 
-/** Returns the variance of `x` in `f[g[x]]`, from those of the two positions it goes through. */
+/** Returns the variance of `x` in `f[g[x]]`, given the variance of the parameter of `f` (outer) and of `g` (inner). */
 export function composeVariance(outer: Variance, inner: Variance): Variance {
   if (outer === "phantom" || inner === "phantom") return "phantom";
   if (outer === "invariant" || inner === "invariant") return "invariant";
@@ -35,7 +35,7 @@ export function kindAllows(expected: Kind, actual: Kind): boolean {
 export type KindedParameter = { readonly variance: Variance; readonly kind: Kind };
 
 /** Returns the kind of a type constructor with these parameters. */
-export function kindOfParameters(params: readonly KindedParameter[]): Kind {
+export function buildConstructorKind(params: readonly KindedParameter[]): Kind {
   return params.reduceRight<Kind>(
     (result, { variance, kind }) => ({ tag: "arrow", variance, argument: kind, result }),
     star,
@@ -43,9 +43,9 @@ export function kindOfParameters(params: readonly KindedParameter[]): Kind {
 }
 
 /** Returns the kind of the function type with this arity: contravariant in each parameter and covariant in the result. */
-export function kindOfFunction(arity: number): Kind {
-  const params = Array.from({ length: arity }, (): KindedParameter => contra);
-  return kindOfParameters([...params, { variance: "co", kind: star }]);
+export function buildFunctionKind(arity: number): Kind {
+  const params = Array.from({ length: arity }, (): KindedParameter => contravariantParameter);
+  return buildConstructorKind([...params, { variance: "co", kind: star }]);
 }
 
-const contra: KindedParameter = { variance: "contra", kind: star };
+const contravariantParameter: KindedParameter = { variance: "contra", kind: star };

@@ -1,8 +1,8 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import { argumentsByName, prune, type Quantified } from "../../tree/type.ts";
+import { mapArgumentsByName, prune, type Quantified } from "../../tree/type.ts";
 import { collectConstants } from "../../tree/type-leaves.ts";
 import { kindAllows } from "./kind.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import type { TypeSolver } from "./solver.ts";
 import { getKind, newSkolem, recordIfUnimported } from "./solver.ts";
 import { collectMetasAndSkolems, substitute } from "./type-walk.ts";
@@ -14,7 +14,7 @@ export type MatchPair = { readonly pattern: Type; readonly target: Type };
 
 /**
  * Finds types for `vars` that make each `pattern` equal to its `target`, or returns `undefined`. Unlike unification,
- * it may choose a polymorphic type, and it solves no metas: a meta equals only itself.
+ * this may choose a polymorphic type, and it solves no metas (unification variables): a meta equals only itself.
  */
 export function matchTypes(
   solver: TypeSolver,
@@ -47,7 +47,7 @@ function matches(state: MatchState, pattern: Type, target: Type): boolean {
   const right = prune(target);
   if (left.tag === "variable") {
     const bound = state.vars.get(left.name);
-    return bound === undefined ? sameType(left, right) : bindVariable(state, bound, right);
+    return bound === undefined ? isSameType(left, right) : bindVariable(state, bound, right);
   }
   if (left.tag === "apply") {
     return (
@@ -59,12 +59,12 @@ function matches(state: MatchState, pattern: Type, target: Type): boolean {
   if (left.tag === "forall" || left.tag === "exists") {
     return right.tag === left.tag && matchesQuantified(state, left, right);
   }
-  return sameType(left, right);
+  return isSameType(left, right);
 }
 
 function bindVariable(state: MatchState, bound: BoundVariable, type: Type): boolean {
   const solution = state.solutions.get(bound.name);
-  if (solution !== undefined) return sameType(solution, type);
+  if (solution !== undefined) return isSameType(solution, type);
   if (collectMetasAndSkolems(type).skolems.some(({ id }) => state.innerSkolemIds.has(id)))
     return false;
   if (!kindAllows(bound.kind, getKind(state.solver, type))) return false;
@@ -74,8 +74,9 @@ function bindVariable(state: MatchState, bound: BoundVariable, type: Type): bool
 
 function matchesQuantified(state: MatchState, left: Quantified, right: Quantified): boolean {
   if (left.vars.length !== right.vars.length) return false;
-  const rigid = left.vars.map((bound) => newSkolem(state.solver, bound, { from: "use" }));
-  for (const { id } of rigid) state.innerSkolemIds.add(id);
-  const opened = ({ vars, body }: Quantified) => substitute(body, argumentsByName(vars, rigid));
-  return matches(state, opened(left), opened(right));
+  const skolems = left.vars.map((bound) => newSkolem(state.solver, bound, { from: "use" }));
+  for (const { id } of skolems) state.innerSkolemIds.add(id);
+  const openBody = ({ vars, body }: Quantified) =>
+    substitute(body, mapArgumentsByName(vars, skolems));
+  return matches(state, openBody(left), openBody(right));
 }

@@ -3,17 +3,17 @@ import { applyType, prune, quantify, unapply, type Variance } from "../../tree/t
 import { freeVariables } from "../../tree/type-leaves.ts";
 import type { SkolemOrigin, TypeSolver } from "./solver.ts";
 import { getKind, newMeta, newSkolem } from "./solver.ts";
-import { hasQuantifier, openWith } from "./type-walk.ts";
+import { hasQuantifier, openQuantifier } from "./type-walk.ts";
 
-/** Opens quantifiers: with metas where the checker may choose the type, and with skolems where it may not. */
+/** Opens quantifiers: with metas (unification variables) where the checker may choose the type, and with skolems (rigid variables) where it may not. */
 
-/** Replaces the outer `forall`s by fresh metas: what is left has no outer `forall`. */
+/** Replaces the variables of all outer `forall`s with fresh metas. The result has no outer `forall`. */
 export function instantiate(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
   return instantiate(
     solver,
-    openWith(pruned, ({ kind }) => newMeta(solver, kind)),
+    openQuantifier(pruned, ({ kind }) => newMeta(solver, kind)),
   );
 }
 
@@ -23,7 +23,7 @@ export function chooseWitness(solver: TypeSolver, type: Type): Type {
   if (pruned.tag !== "exists") return pruned;
   return chooseWitness(
     solver,
-    openWith(pruned, ({ kind }) => newMeta(solver, kind)),
+    openQuantifier(pruned, ({ kind }) => newMeta(solver, kind)),
   );
 }
 
@@ -37,7 +37,9 @@ export function openExistential(solver: TypeSolver, type: Type): Type {
     return openExistential(solver, instantiate(solver, pruned));
   }
   if (pruned.tag !== "exists") return pruned;
-  const opened = prune(openWith(pruned, (bound) => newSkolem(solver, bound, { from: "hidden" })));
+  const opened = prune(
+    openQuantifier(pruned, (bound) => newSkolem(solver, bound, { from: "hidden" })),
+  );
   return opened.tag === "exists" ? openExistential(solver, opened) : opened;
 }
 
@@ -60,7 +62,7 @@ export function skolemise(solver: TypeSolver, type: Type, origin: SkolemOrigin):
 export function skolemiseRoot(solver: TypeSolver, type: Type, origin: SkolemOrigin): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
-  const opened = openWith(pruned, (bound) => newSkolem(solver, bound, origin));
+  const opened = openQuantifier(pruned, (bound) => newSkolem(solver, bound, origin));
   return skolemiseRoot(solver, opened, origin);
 }
 
@@ -77,8 +79,8 @@ export function needsSkolems(solver: TypeSolver, type: Type): boolean {
 }
 
 /**
- * Moves variables of an outer `forall` into the one covariant argument that mentions them:
- * `forall a. List[a -> a]` is `List[forall a. a -> a]`. The others stay outside.
+ * Moves each variable of an outer `forall` into a covariant argument, if that argument is the only one that mentions
+ * it: `forall a. List[a -> a]` becomes `List[forall a. a -> a]`. The other variables stay outside.
  */
 export function pushForall(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);

@@ -1,18 +1,18 @@
-import type { TypeDetail, TypeProblem } from "../../tree/problem-type.ts";
+import type { MismatchDetail, TypeProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
 import { prune } from "../../tree/type.ts";
 import type { ExpectedType, InferenceState, LocatedTypeProblem } from "./inference.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import type { TypeSolver } from "./solver.ts";
 import { attempt } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
-import { zonk } from "./type-walk.ts";
+import { resolveMetas } from "./type-walk.ts";
 import type { UnifyError } from "./unify-error.ts";
 
 // Turns failures of unification and subsumption into type errors with a source position.
 
-/** An expression of type `actual` at `region`, where `expected` is needed. */
+/** An expression of type `actual` at `region`, in a context that requires the type `expected`. */
 type TypeCheckSite = {
   readonly actual: Type;
   readonly expected: ExpectedType;
@@ -25,7 +25,7 @@ export function checkAssignable(inference: InferenceState, site: TypeCheckSite):
 }
 
 /** Makes two types equal, or reports that they cannot be. */
-export function makeEqual(inference: InferenceState, site: TypeCheckSite): boolean {
+export function unifyOrReport(inference: InferenceState, site: TypeCheckSite): boolean {
   return relateOrReport(inference, site, unify);
 }
 
@@ -37,16 +37,22 @@ function relateOrReport(
   const { solver } = inference;
   const error = attempt(solver, () => relate(solver, site.actual, site.expected.type));
   if (error !== undefined) addUniqueProblem(inference, toProblem(solver, site, error));
-  else locateUnknownTypes(inference, site.region);
+  else recordUnimportedTypeUses(inference, site.region);
   return error === undefined;
 }
 
-/** Attributes to `region` the unimported types that the solver has met since the last call. */
-export function locateUnknownTypes({ solver, unknownTypes }: InferenceState, region: Region): void {
+/**
+ * Records a problem at `region` for each type from an unimported package that the solver has encountered since the
+ * last call.
+ */
+export function recordUnimportedTypeUses(
+  { solver, unimportedTypeProblems }: InferenceState,
+  region: Region,
+): void {
   for (const { package: owner, name } of solver.unimportedTypes.splice(0)) {
     const key = `${owner}::${name}`;
     const problem: TypeProblem = { code: "UnknownDefined", package: owner, name };
-    if (!unknownTypes.has(key)) unknownTypes.set(key, { problem, region });
+    if (!unimportedTypeProblems.has(key)) unimportedTypeProblems.set(key, { problem, region });
   }
 }
 
@@ -71,10 +77,14 @@ function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): 
     case "mismatch":
       return createMismatchProblem(solver, site, error);
     case "escape":
-      return createRigidProblem(solver, site, { skolem: error.skolem, known: undefined });
+      return createRigidProblem(solver, site, { skolem: error.skolem, forcedType: undefined });
     case "infinite": {
-      const errorRegion = expected.because.from === "argument" ? expected.because.call : region;
-      const problem: TypeProblem = { code: "UnexpectedMeta", part: error.part, whole: error.whole };
+      const errorRegion = expected.reason.from === "argument" ? expected.reason.call : region;
+      const problem: TypeProblem = {
+        code: "UnexpectedMeta",
+        innerType: error.innerType,
+        outerType: error.outerType,
+      };
       return { problem, region: errorRegion };
     }
     case "arity":
@@ -82,7 +92,7 @@ function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): 
         problem: {
           code: "ArityMismatch",
           role: "value",
-          of: undefined,
+          patternKind: undefined,
           expected: error.expected,
           actual: error.actual,
         },
@@ -119,10 +129,10 @@ function createPlainMismatch({ actual, expected }: TypeCheckSite, error: Mismatc
   const mismatch = {
     actual,
     expected: expected.type,
-    because: expected.because,
+    reason: expected.reason,
     detail: getMismatchDetail(actual, expected.type, error),
   };
-  switch (expected.because.from) {
+  switch (expected.reason.from) {
     case "argument":
     case "form":
     case "item":
@@ -138,29 +148,34 @@ function createPlainMismatch({ actual, expected }: TypeCheckSite, error: Mismatc
   }
 }
 
-function getMismatchDetail(actual: Type, expected: Type, error: Mismatch): TypeDetail | undefined {
-  if (sameType(error.actual, actual) && sameType(error.expected, expected)) return undefined;
+function getMismatchDetail(
+  actual: Type,
+  expected: Type,
+  error: Mismatch,
+): MismatchDetail | undefined {
+  if (isSameType(error.actual, actual) && isSameType(error.expected, expected)) return undefined;
   return { actual: error.actual, expected: error.expected };
 }
 
-type RigidMismatch = { readonly skolem: Type; readonly known: Type | undefined };
+/** A mismatch with a rigid type variable (a skolem), and the type that the variable would have to be, if there is one. */
+type RigidMismatch = { readonly skolem: Type; readonly forcedType: Type | undefined };
 
 /** Recognizes a mismatch with a type variable that must stay polymorphic. */
 function findRigidMismatch(
   solver: TypeSolver,
   skolem: Type,
-  known: Type,
+  forcedType: Type,
 ): RigidMismatch | undefined {
   if (skolem.tag !== "skolem") return undefined;
   const from = solver.skolems.get(skolem.id)?.origin.from;
   if (from !== "expression" && from !== "use") return undefined;
-  return { skolem, known };
+  return { skolem, forcedType };
 }
 
 function createRigidProblem(
   solver: TypeSolver,
   site: TypeCheckSite,
-  { skolem, known }: RigidMismatch,
+  { skolem, forcedType }: RigidMismatch,
 ): LocatedTypeProblem {
   const { actual, expected, region } = site;
   const { name, origin } = getSkolemOrigin(solver, skolem);
@@ -169,7 +184,7 @@ function createRigidProblem(
       code: "NotPolymorphicEnough",
       expected: origin.type,
       variable: name,
-      known,
+      knownFacts: forcedType,
     };
     return { problem, region: origin.region };
   }
@@ -186,7 +201,7 @@ function createRigidProblem(
     code: "SubsumptionCheckFailure",
     actual,
     expected: expected.type,
-    because: expected.because,
+    reason: expected.reason,
     detail: undefined,
     variable: name,
   };
@@ -199,37 +214,45 @@ function getSkolemOrigin(solver: TypeSolver, type: Type) {
   return { name: skolem.name, origin: solver.skolems.get(skolem.id)?.origin };
 }
 
-/** Substitutes solved metas in the types of a problem. */
-export function zonkProblem(located: LocatedTypeProblem): LocatedTypeProblem {
-  return { region: located.region, problem: zonkTypes(located.problem) };
+/** Replaces each solved meta (unification variable) in the types of a problem with its solution. */
+export function resolveProblemMetas(located: LocatedTypeProblem): LocatedTypeProblem {
+  return { region: located.region, problem: resolveMetasInProblemData(located.problem) };
 }
 
-function zonkTypes(problem: TypeProblem): TypeProblem {
+function resolveMetasInProblemData(problem: TypeProblem): TypeProblem {
   switch (problem.code) {
     case "NotUnifiable":
     case "ContextualTypeError":
     case "SubsumptionCheckFailure":
       return {
         ...problem,
-        actual: zonk(problem.actual),
-        expected: zonk(problem.expected),
+        actual: resolveMetas(problem.actual),
+        expected: resolveMetas(problem.expected),
         detail: problem.detail && {
-          actual: zonk(problem.detail.actual),
-          expected: zonk(problem.detail.expected),
+          actual: resolveMetas(problem.detail.actual),
+          expected: resolveMetas(problem.detail.expected),
         },
       };
     case "NotPolymorphicEnough":
       return {
         ...problem,
-        expected: zonk(problem.expected),
-        known: problem.known && zonk(problem.known),
+        expected: resolveMetas(problem.expected),
+        knownFacts: problem.knownFacts && resolveMetas(problem.knownFacts),
       };
     case "HiddenTypeEscapes":
-      return { ...problem, actual: zonk(problem.actual), expected: zonk(problem.expected) };
+      return {
+        ...problem,
+        actual: resolveMetas(problem.actual),
+        expected: resolveMetas(problem.expected),
+      };
     case "UnexpectedMeta":
-      return { ...problem, part: zonk(problem.part), whole: zonk(problem.whole) };
+      return {
+        ...problem,
+        innerType: resolveMetas(problem.innerType),
+        outerType: resolveMetas(problem.outerType),
+      };
     case "KindMismatch":
-      return { ...problem, type: zonk(problem.type) };
+      return { ...problem, type: resolveMetas(problem.type) };
     default:
       return problem;
   }

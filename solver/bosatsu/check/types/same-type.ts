@@ -4,11 +4,14 @@ import { freeVariables } from "../../tree/type-leaves.ts";
 import { kindsEqual } from "./type-walk.ts";
 
 /** Returns whether two types are equal up to names and order of bound variables. */
-export function sameType(one: Type, other: Type): boolean {
+export function isSameType(one: Type, other: Type): boolean {
   return isSameInScope(one, other, undefined);
 }
 
-/** The variables bound on the way down, and which of them have been found to correspond. */
+/**
+ * The variables that the enclosing quantifiers bind on each side, and the correspondence between them that has been
+ * found so far.
+ */
 type Scope = {
   readonly left: ReadonlyMap<string, BoundVariable>;
   readonly right: ReadonlyMap<string, BoundVariable>;
@@ -35,14 +38,14 @@ function isSameInScope(one: Type, other: Type, scope: Scope | undefined): boolea
     case "meta":
       return right.tag === "meta" && left.meta === right.meta;
     case "variable":
-      return right.tag === "variable" && sameVariable(left.name, right.name, scope);
+      return right.tag === "variable" && isSameVariable(left.name, right.name, scope);
     case "forall":
     case "exists":
-      return right.tag === left.tag && sameQuantified(left, right, scope);
+      return right.tag === left.tag && isSameQuantified(left, right, scope);
   }
 }
 
-function sameQuantified(left: Quantified, right: Quantified, outer: Scope | undefined): boolean {
+function isSameQuantified(left: Quantified, right: Quantified, outer: Scope | undefined): boolean {
   const leftUsed = getUsedVariables(left);
   const rightUsed = getUsedVariables(right);
   if (leftUsed.size !== rightUsed.size) return false;
@@ -60,12 +63,12 @@ function getUsedVariables({ vars, body }: Quantified): ReadonlyMap<string, Bound
   return new Map(vars.filter(({ name }) => free.has(name)).map((it) => [it.name, it]));
 }
 
-function sameVariable(left: string, right: string, scope: Scope | undefined): boolean {
+function isSameVariable(left: string, right: string, scope: Scope | undefined): boolean {
   if (scope === undefined) return left === right;
   const leftBound = scope.left.get(left);
   const rightBound = scope.right.get(right);
   if (leftBound === undefined && rightBound === undefined) {
-    return sameVariable(left, right, scope.outer);
+    return isSameVariable(left, right, scope.outer);
   }
   if (leftBound === undefined || rightBound === undefined) return false;
   const counterpart = scope.toRight.get(left);

@@ -9,15 +9,15 @@ export type Shape =
   | { readonly tag: "arrow"; readonly argument: Shape; readonly result: Shape }
   | { readonly tag: "unknown"; solution: Shape | undefined };
 
-export function unknownShape(): Shape {
+export function createUnknownShape(): Shape {
   return { tag: "unknown", solution: undefined };
 }
 
-/** Returns a shape as an invariant kind. Parts that no use has decided become `*`. */
-export function kindOfShape(shape: Shape): Kind {
+/** Converts a shape to a kind in which every parameter is invariant. Parts that are still unknown become `*`. */
+export function shapeToKind(shape: Shape): Kind {
   const pruned = pruneShape(shape);
   if (pruned.tag !== "arrow") return star;
-  const [argument, result] = [kindOfShape(pruned.argument), kindOfShape(pruned.result)];
+  const [argument, result] = [shapeToKind(pruned.argument), shapeToKind(pruned.result)];
   return { tag: "arrow", variance: "invariant", argument, result };
 }
 
@@ -44,8 +44,8 @@ export function inferShape(scope: ShapeScope, type: Type): Shape {
       return inferAppliedShape(scope, type);
     case "forall":
     case "exists": {
-      const own = type.vars.map(({ name, kind }) => [name, kind] as const);
-      const variables = new Map([...scope.variables, ...own]);
+      const quantifiedVariables = type.vars.map(({ name, kind }) => [name, kind] as const);
+      const variables = new Map([...scope.variables, ...quantifiedVariables]);
       constrainToStar({ ...scope, variables }, type.body);
       return star;
     }
@@ -69,7 +69,7 @@ function inferAppliedShape(
     expectShape(scope, { type: argument, actual, expected: shape.argument });
     return shape.result;
   }
-  const result = unknownShape();
+  const result = createUnknownShape();
   const arrow: Shape = { tag: "arrow", argument: actual, result };
   if (occurs(shape, arrow)) scope.errors.push({ reason: "loop", type: fn });
   else shape.solution = arrow;
@@ -85,8 +85,8 @@ function expectShape(scope: ShapeScope, { type, actual, expected }: Expectation)
   scope.errors.push({
     reason: "shape",
     type,
-    actual: kindOfShape(actual),
-    expected: kindOfShape(expected),
+    actual: shapeToKind(actual),
+    expected: shapeToKind(expected),
   });
 }
 

@@ -1,15 +1,16 @@
 import type { Region } from "../../tree/source.ts";
 import { stripRenameSuffix } from "../../tree/tidy-type.ts";
 import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
-import { functionArity, prune, star } from "../../tree/type.ts";
-import { kindAllows, kindOfFunction } from "./kind.ts";
+import { getFunctionArity, prune, star } from "../../tree/type.ts";
+import { buildFunctionKind, kindAllows } from "./kind.ts";
 import type { Skolem } from "./type-walk.ts";
 import type { UnifyError } from "./unify-error.ts";
 
 /**
  * The state of the unifier. A meta is a unification variable, and a skolem is a rigid type variable. `level` counts
  * the open generalising scopes. A meta or skolem of a deeper level belongs to a closed scope, so the meta may be
- * generalised and the skolem must not escape. These are Rémy's levels, which avoid a walk over the environment.
+ * generalised and the skolem must not escape. This is Rémy's level-based generalisation, which avoids a walk over the
+ * environment.
  */
 export type TypeSolver = {
   level: number;
@@ -19,8 +20,11 @@ export type TypeSolver = {
   /** The changes to undo, last first, when an attempt fails. */
   readonly trail: Change[];
   readonly skolems: Map<number, SkolemInfo>;
-  readonly kindOfConstant: (packageName: string, name: string) => Kind;
-  /** Whether this package knows the types of another: its own, Predef's, and those that it imports from. */
+  readonly getConstantKind: (packageName: string, name: string) => Kind;
+  /**
+   * Returns whether a package's types are visible here. That holds for this package, for Predef and for imported
+   * packages.
+   */
   readonly isKnown: (packageName: string) => boolean;
   /** Inferred types from packages that are not imported. */
   readonly unimportedTypes: TypeConstant[];
@@ -40,11 +44,11 @@ export type SkolemOrigin =
   | { readonly from: "expression"; readonly region: Region; readonly type: Type }
   /** A value was used where a polymorphic one is needed. */
   | { readonly from: "use" }
-  /** Hidden by an `exists` or by a constructor. */
+  /** An existential type, which an `exists` or a constructor hides. */
   | { readonly from: "hidden" };
 
 export function createSolver(
-  kindOfConstant: TypeSolver["kindOfConstant"],
+  getConstantKind: TypeSolver["getConstantKind"],
   isKnown: TypeSolver["isKnown"] = () => true,
 ): TypeSolver {
   return {
@@ -53,7 +57,7 @@ export function createSolver(
     attempts: 0,
     trail: [],
     skolems: new Map(),
-    kindOfConstant,
+    getConstantKind,
     isKnown,
     unimportedTypes: [],
   };
@@ -89,7 +93,7 @@ export function freshName(solver: TypeSolver, base: string): string {
   return `${stripRenameSuffix(base)}$${freshId(solver)}`;
 }
 
-/** Opens a scope that outlasts the caller. `leaveScope` must follow. */
+/** Opens a scope that stays open after the caller returns. It must be closed with `leaveScope`. */
 export function enterScope(solver: TypeSolver): void {
   solver.level += 1;
 }
@@ -158,7 +162,7 @@ export function getKind(solver: TypeSolver, type: Type): Kind {
   const pruned = prune(type);
   switch (pruned.tag) {
     case "constant":
-      return kindOfConstant(solver, pruned);
+      return getConstantKind(solver, pruned);
     case "skolem":
       return pruned.kind;
     case "meta":
@@ -174,10 +178,10 @@ export function getKind(solver: TypeSolver, type: Type): Kind {
   }
 }
 
-function kindOfConstant(solver: TypeSolver, constant: TypeConstant): Kind {
-  const arity = functionArity(constant);
-  if (arity !== undefined) return kindOfFunction(arity);
-  return solver.kindOfConstant(constant.package, constant.name);
+function getConstantKind(solver: TypeSolver, constant: TypeConstant): Kind {
+  const arity = getFunctionArity(constant);
+  if (arity !== undefined) return buildFunctionKind(arity);
+  return solver.getConstantKind(constant.package, constant.name);
 }
 
 /**
@@ -186,7 +190,8 @@ function kindOfConstant(solver: TypeSolver, constant: TypeConstant): Kind {
  */
 export function solve(solver: TypeSolver, meta: Meta, type: Type): UnifyError | undefined {
   const error = checkSolution(solver, meta, type);
-  if (error !== undefined) return error.reason === "infinite" ? { ...error, whole: type } : error;
+  if (error !== undefined)
+    return error.reason === "infinite" ? { ...error, outerType: type } : error;
   const actual = getKind(solver, type);
   if (!kindAllows(meta.kind, actual)) {
     return { reason: "kind", type, actual, expected: meta.kind };
@@ -205,11 +210,11 @@ function checkSolution(solver: TypeSolver, meta: Meta, type: Type): UnifyError |
     case "forall":
       return { reason: "mismatch", actual: pruned, expected: { tag: "meta", meta } };
     case "skolem":
-      return levelOfSkolem(solver, pruned) > meta.level
+      return getSkolemLevel(solver, pruned) > meta.level
         ? { reason: "escape", skolem: pruned }
         : undefined;
     case "meta":
-      if (pruned.meta === meta) return { reason: "infinite", part: pruned, whole: pruned };
+      if (pruned.meta === meta) return { reason: "infinite", innerType: pruned, outerType: pruned };
       lowerLevel(solver, pruned.meta, meta.level);
       return undefined;
     case "constant":
@@ -225,8 +230,8 @@ export function recordIfUnimported(solver: TypeSolver, constant: TypeConstant): 
   if (!solver.isKnown(constant.package)) solver.unimportedTypes.push(constant);
 }
 
-export function levelOfSkolem(solver: TypeSolver, { id }: Skolem): number {
-  const rigid = solver.skolems.get(id);
-  if (rigid === undefined) throw new Error(`skolem ${id} is unknown`);
-  return rigid.level;
+export function getSkolemLevel(solver: TypeSolver, { id }: Skolem): number {
+  const skolemInfo = solver.skolems.get(id);
+  if (skolemInfo === undefined) throw new Error(`skolem ${id} is unknown`);
+  return skolemInfo.level;
 }

@@ -9,7 +9,7 @@ import type { ExpectedType } from "./inference.ts";
 export type InferenceStep =
   | { readonly tag: "done"; readonly type: Type }
   | {
-      readonly tag: "ask";
+      readonly tag: "subexpression";
       readonly expr: Expr;
       /** The type to check against, or `undefined` to infer one. */
       readonly expected: ExpectedType | undefined;
@@ -24,7 +24,7 @@ export function done(type: Type): InferenceStep {
 }
 
 export function inferThen(expr: Expr, then: TypeContinuation): InferenceStep {
-  return { tag: "ask", expr, expected: undefined, then };
+  return { tag: "subexpression", expr, expected: undefined, then };
 }
 
 export function checkThen(
@@ -32,5 +32,5 @@ export function checkThen(
   expected: ExpectedType,
   then: TypeContinuation,
 ): InferenceStep {
-  return { tag: "ask", expr, expected, then };
+  return { tag: "subexpression", expr, expected, then };
 }

@@ -15,14 +15,14 @@ import {
   tupleType,
 } from "../../tree/type.ts";
 import { freeVariables } from "../../tree/type-leaves.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import { attempt, createSolver, inScope, newMeta } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
 import { substitute } from "./type-walk.ts";
 import { createKindLookup } from "./typed.testing.ts";
 
-const invariant = "struct Inv[a: *](get: a)";
-const kinds = createKindLookup(invariant);
+const invariantDeclaration = "struct Inv[a: *](get: a)";
+const kinds = createKindLookup(invariantDeclaration);
 
 function isSubtype(actual: Type, supertype: Type): boolean {
   const solver = createSolver(kinds);
@@ -33,21 +33,24 @@ function isSubtype(actual: Type, supertype: Type): boolean {
 
 const variable = (name: string): Type => ({ tag: "variable", name });
 const bound = (name: string): BoundVariable => ({ name, kind: star });
-const inv = (type: Type): Type => applyType(constant("Inv", "T"), type);
+const invariantType = (type: Type): Type => applyType(constant("Inv", "T"), type);
 const list = (type: Type): Type => applyType(constant("List"), type);
 
-/** Types of a few constructors of each variance, closed by quantifiers where variables are free. */
-function types(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
+/**
+ * Generates closed types from a few type constructors of each variance. `scope` lists the variables that enclosing
+ * quantifiers bind.
+ */
+function typeArbitrary(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
   const leaves: fc.Arbitrary<Type>[] = [fc.constantFrom(intType, stringType)];
   if (scope.length > 0) leaves.push(fc.constantFrom(...scope).map(variable));
   if (depth === 0) return fc.oneof(...leaves);
-  const inner = types(depth - 1, scope);
+  const inner = typeArbitrary(depth - 1, scope);
   const name = `v${scope.length}`;
-  const quantifiedBody = types(depth - 1, [...scope, name]);
+  const quantifiedBody = typeArbitrary(depth - 1, [...scope, name]);
   return fc.oneof(
     ...leaves,
     inner.map(list),
-    inner.map(inv),
+    inner.map(invariantType),
     fc.tuple(inner, inner).map((items) => tupleType(items)),
     fc.tuple(inner, inner).map(([param, result]) => functionType([param], result)),
     quantifiedBody.map((body) => quantifyUsed("forall", name, body)),
@@ -85,31 +88,31 @@ function renameBound(type: Type, suffix: string): Type {
 
 test("property: a type is a subtype of itself under any renaming of bound variables", () => {
   fc.assert(
-    fc.property(types(4, []), (type) => {
+    fc.property(typeArbitrary(4, []), (type) => {
       expect(isSubtype(type, type)).toBe(true);
       expect(isSubtype(type, renameBound(type, "x"))).toBe(true);
-      expect(sameType(type, renameBound(type, "x"))).toBe(true);
+      expect(isSameType(type, renameBound(type, "x"))).toBe(true);
     }),
   );
 });
 
 test("property: renaming bound variables does not affect subtyping", () => {
   fc.assert(
-    fc.property(types(3, []), types(3, []), (one, other) => {
+    fc.property(typeArbitrary(3, []), typeArbitrary(3, []), (one, other) => {
       expect(isSubtype(renameBound(one, "x"), renameBound(other, "y"))).toBe(isSubtype(one, other));
     }),
   );
 });
 
-/** Types without quantifiers, which a meta can be. */
-function plainTypes(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
+/** Generates types without quantifiers, which are the types that a unification variable can stand for. */
+function monotypeArbitrary(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
   const leaves = fc.constantFrom(intType, stringType, ...scope.map(variable));
   if (depth === 0) return leaves;
-  const inner = plainTypes(depth - 1, scope);
+  const inner = monotypeArbitrary(depth - 1, scope);
   return fc.oneof(
     leaves,
     inner.map(list),
-    inner.map(inv),
+    inner.map(invariantType),
     fc.tuple(inner, inner).map(([param, result]) => functionType([param], result)),
   );
 }
@@ -120,16 +123,20 @@ function checkInstanceProperty([body, choice]: readonly [Type, Type]): void {
   expect(isSubtype(instance, quantifyUsed("exists", "a", body))).toBe(true);
 }
 
-test("property: an instance is a supertype of its forall type and a subtype of its exists type", () => {
-  fc.assert(fc.property(fc.tuple(types(3, ["a"]), plainTypes(2, [])), checkInstanceProperty));
-  fc.assert(fc.property(fc.tuple(plainTypes(3, ["a"]), types(2, [])), checkInstanceProperty));
+test("property: T[x] is a supertype of `forall a. T[a]` and a subtype of `exists a. T[a]`", () => {
+  fc.assert(
+    fc.property(fc.tuple(typeArbitrary(3, ["a"]), monotypeArbitrary(2, [])), checkInstanceProperty),
+  );
+  fc.assert(
+    fc.property(fc.tuple(monotypeArbitrary(3, ["a"]), typeArbitrary(2, [])), checkInstanceProperty),
+  );
 });
 
 /** Decides subtyping without inner quantifiers by brute force, trying every choice. */
 function hasInstance(body: Type, supertype: Type, choices: readonly Type[]): boolean {
   return choices.some((one) =>
     choices.some((two) =>
-      sameType(
+      isSameType(
         substitute(
           body,
           new Map([
@@ -149,55 +156,62 @@ function listSubterms(type: Type): readonly Type[] {
   return [type, ...listSubterms(type.fn), ...listSubterms(type.argument)];
 }
 
-test("property: a polymorphic type is a subtype of a monomorphic one if and only if that is an instance of it", () => {
+test("property: a polymorphic type is a subtype of a monomorphic type if and only if the monomorphic type is one of its instances", () => {
   let instances = 0;
   assertProperty(
-    fc.property(plainTypes(2, ["a", "b"]), plainTypes(3, []), (body, supertype) => {
+    fc.property(monotypeArbitrary(2, ["a", "b"]), monotypeArbitrary(3, []), (body, supertype) => {
       const expected = hasInstance(body, supertype, listSubterms(supertype));
       if (expected) instances += 1;
       expect(isSubtype(quantify("forall", [bound("a"), bound("b")], body), supertype)).toBe(
         expected,
       );
     }),
-    { numRuns: 500, reached: () => expect(instances).toBeGreaterThan(20) },
+    { numRuns: 500, assertCoverage: () => expect(instances).toBeGreaterThan(20) },
   );
 });
 
 test("property: unification either makes two types equal or leaves them unchanged", () => {
-  const outcomes = { equal: 0, apart: 0 };
+  const outcomes = { equal: 0, failed: 0 };
   assertProperty(
-    fc.property(plainTypes(3, ["a", "b", "c"]), plainTypes(3, ["a", "b", "c"]), (one, other) => {
-      const solver = createSolver(kinds);
-      const metas = new Map(["a", "b", "c"].map((name) => [name, newMeta(solver)]));
-      const [left, right] = [substitute(one, metas), substitute(other, metas)];
-      const error = attempt(solver, () => unify(solver, left, right));
-      outcomes[error === undefined ? "equal" : "apart"] += 1;
-      if (error === undefined) expect(sameType(left, right)).toBe(true);
-      else for (const meta of metas.values()) expect(prune(meta)).toBe(meta);
-    }),
+    fc.property(
+      monotypeArbitrary(3, ["a", "b", "c"]),
+      monotypeArbitrary(3, ["a", "b", "c"]),
+      (one, other) => {
+        const solver = createSolver(kinds);
+        const metas = new Map(["a", "b", "c"].map((name) => [name, newMeta(solver)]));
+        const [left, right] = [substitute(one, metas), substitute(other, metas)];
+        const error = attempt(solver, () => unify(solver, left, right));
+        outcomes[error === undefined ? "equal" : "failed"] += 1;
+        if (error === undefined) expect(isSameType(left, right)).toBe(true);
+        else for (const meta of metas.values()) expect(prune(meta)).toBe(meta);
+      },
+    ),
     {
       numRuns: 300,
-      reached: () => expect(Math.min(outcomes.equal, outcomes.apart)).toBeGreaterThan(20),
+      assertCoverage: () => expect(Math.min(outcomes.equal, outcomes.failed)).toBeGreaterThan(20),
     },
   );
 });
 
-/** All types up to this many constructors over `Int`, the variables and one constructor of each variance. */
-function allTypes(size: number, scope: readonly string[]): readonly Type[] {
+/**
+ * Lists all types of the given size that are built from `Int`, the variables in scope, and one type constructor of
+ * each variance.
+ */
+function enumerateTypes(size: number, scope: readonly string[]): readonly Type[] {
   if (size === 1) return [intType, ...scope.map(variable)];
   const name = `v${scope.length}`;
   const generated: Type[] = [];
-  const smaller = allTypes(size - 1, scope);
-  generated.push(...smaller.map(list), ...smaller.map(inv));
+  const smaller = enumerateTypes(size - 1, scope);
+  generated.push(...smaller.map(list), ...smaller.map(invariantType));
   for (let left = 1; left < size - 1; left += 1) {
-    for (const param of allTypes(left, scope)) {
-      for (const result of allTypes(size - 1 - left, scope)) {
+    for (const param of enumerateTypes(left, scope)) {
+      for (const result of enumerateTypes(size - 1 - left, scope)) {
         generated.push(functionType([param], result));
       }
     }
   }
   if (scope.length < 2) {
-    for (const body of allTypes(size - 1, [...scope, name])) {
+    for (const body of enumerateTypes(size - 1, [...scope, name])) {
       if (!freeVariables(body).has(name)) continue;
       generated.push(
         quantify("forall", [bound(name)], body),
@@ -209,8 +223,8 @@ function allTypes(size: number, scope: readonly string[]): readonly Type[] {
 }
 
 /**
- * Subtyping is undecidable in general once a variable may stand for a polymorphic type. These cases need a choice that
- * the one-sided match does not find.
+ * The known exceptions to transitivity. Subtyping is undecidable in general once a variable may stand for a
+ * polymorphic type, and these cases need an instantiation that `matchTypes` does not find.
  */
 const knownIntransitiveTriples = [
   "List[exists a. List[a]] <: List[List[exists a. a]] <: exists a. List[List[a]]",
@@ -218,8 +232,8 @@ const knownIntransitiveTriples = [
   "forall a. Inv[List[a]] <: Inv[List[forall a. a]] <: Inv[forall a. List[a]]",
 ];
 
-test("property: subtyping is transitive for all triples of small types", () => {
-  const all = [1, 2, 3, 4].flatMap((size) => allTypes(size, []));
+test("property: subtyping is transitive for all triples of small types, apart from three known exceptions", () => {
+  const all = [1, 2, 3, 4].flatMap((size) => enumerateTypes(size, []));
   const supertypes = new Map(all.map((one) => [one, all.filter((other) => isSubtype(one, other))]));
   const missing: string[] = [];
   let triples = 0;

@@ -1,5 +1,5 @@
 import type { Kind, Meta, Type } from "../../tree/type.ts";
-import { applyType, functionArity, prune, unapply } from "../../tree/type.ts";
+import { applyType, getFunctionArity, prune, unapply } from "../../tree/type.ts";
 import { kindAllows } from "./kind.ts";
 import { matchTypes } from "./match-type.ts";
 import {
@@ -9,7 +9,7 @@ import {
   openExistential,
   skolemise,
 } from "./quantifiers.ts";
-import { sameType } from "./same-type.ts";
+import { isSameType } from "./same-type.ts";
 import type { TypeSolver } from "./solver.ts";
 import { getKind, inScope, newMeta, solve } from "./solver.ts";
 import { hasQuantifier } from "./type-walk.ts";
@@ -17,9 +17,10 @@ import type { UnifyError } from "./unify-error.ts";
 import { flipError } from "./unify-error.ts";
 
 /**
- * Checks whether a value of type `actual` can be used as `expected`: a polymorphic type as any of its instances, a
- * type as an `exists` that hides part of it, and recursively by the variance of each parameter. Solves metas along the
- * way, even on failure: see `attempt`.
+ * Checks whether a value of type `actual` can be used as `expected`. A polymorphic type can be used as any of its
+ * instances, and a type can be used as an `exists` that hides part of it. Type arguments are compared according to
+ * their variance. This solves metas (unification variables) as a side effect, even on failure; wrap the call in
+ * `attempt` to undo that.
  */
 export function subsume(solver: TypeSolver, actual: Type, expected: Type): UnifyError | undefined {
   if (isExistsForall(expected)) return subsumeExistsForall(solver, prune(actual), expected);
@@ -54,7 +55,7 @@ export function unify(solver: TypeSolver, actual: Type, expected: Type): UnifyEr
   if (left.tag === "meta") return flipError(solve(solver, left.meta, right));
   if (right.tag === "meta") return solve(solver, right.meta, left);
   if (left.tag === "apply" && right.tag === "apply") return unifyApplied(solver, left, right);
-  if (sameType(left, right)) return undefined;
+  if (isSameType(left, right)) return undefined;
   const equivalent =
     (isQuantified(left) || isQuantified(right)) &&
     subsume(solver, left, right) === undefined &&
@@ -73,9 +74,9 @@ function unifyApplied(solver: TypeSolver, left: Applied, right: Applied): UnifyE
 /** Unifies two metas. The older one is kept, unless its kind is the wider one. */
 function joinMetas(solver: TypeSolver, left: Meta, right: Meta): UnifyError | undefined {
   if (left === right) return undefined;
-  const leftStays = kindAllows(right.kind, left.kind);
-  const rightStays = kindAllows(left.kind, right.kind);
-  if (leftStays && (left.id < right.id || !rightStays)) {
+  const canKeepLeft = kindAllows(right.kind, left.kind);
+  const canKeepRight = kindAllows(left.kind, right.kind);
+  if (canKeepLeft && (left.id < right.id || !canKeepRight)) {
     return solve(solver, right, { tag: "meta", meta: left });
   }
   return flipError(solve(solver, left, { tag: "meta", meta: right }));
@@ -96,7 +97,7 @@ function subsumeMono(solver: TypeSolver, actual: Type, expected: Type): UnifyErr
   if (left === right) return undefined;
   if (left.tag === "exists") {
     const canSolveMeta = right.tag === "meta" && !hasQuantifier(left, "forall");
-    if (canSolveMeta || sameType(left, right)) return unify(solver, left, right);
+    if (canSolveMeta || isSameType(left, right)) return unify(solver, left, right);
     return subsumeRho(solver, openExistential(solver, left), right);
   }
   if (right.tag === "exists") {
@@ -160,9 +161,9 @@ function subsumeArgument(
     case "invariant":
       return unify(solver, left, right);
     case "co":
-      return subsumeInside(solver, left, right);
+      return subsumeInOwnScope(solver, left, right);
     case "contra":
-      return flipError(subsumeInside(solver, right, left));
+      return flipError(subsumeInOwnScope(solver, right, left));
   }
 }
 
@@ -170,7 +171,7 @@ function subsumeArgument(
  * Checks subsumption of a type argument. An inner `exists` may hide a different type in each part of the value, so it
  * is opened in its own scope and cannot escape.
  */
-function subsumeInside(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
+function subsumeInOwnScope(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
   if (!hasQuantifier(left, "exists")) return subsume(solver, left, right);
   return inScope(solver, () => subsume(solver, left, right));
 }
@@ -187,7 +188,7 @@ function checkHeads(left: Type, right: Type): UnifyError | undefined {
   ) {
     return undefined;
   }
-  if (functionArity(leftHead) !== undefined && functionArity(rightHead) !== undefined) {
+  if (getFunctionArity(leftHead) !== undefined && getFunctionArity(rightHead) !== undefined) {
     return { reason: "arity", actual: leftArgs.length - 1, expected: rightArgs.length - 1 };
   }
   return mismatch(left, right);

@@ -9,7 +9,10 @@ import type { TypeSolver } from "./solver.ts";
 import { getKind, newMeta } from "./solver.ts";
 import { substitute } from "./type-walk.ts";
 
-/** Reads a type annotation in the current scope. After a kind error, returns a fresh meta. */
+/**
+ * Reads a type annotation in the current scope. If it has a kind error, reports the error and returns a fresh meta
+ * (unification variable).
+ */
 export function readType(inference: InferenceState, type: Type, region: Region): Type {
   const { solver, typeVariables } = inference;
   const substituted = substitute(type, typeVariables);
@@ -21,13 +24,13 @@ export function readType(inference: InferenceState, type: Type, region: Region):
 
 /** Returns the kind error of a type that should have kind `*`, if any. */
 export function findKindError(solver: TypeSolver, type: Type): KindProblem | undefined {
-  const kindOrError = kindOfAnnotation(solver, type, new Map());
+  const kindOrError = inferAnnotationKind(solver, type, new Map());
   if ("code" in kindOrError) return kindOrError;
   if (kindOrError.tag === "star") return undefined;
   return { code: "KindExpectedType", type, kind: kindOrError };
 }
 
-function kindOfAnnotation(
+function inferAnnotationKind(
   solver: TypeSolver,
   type: Type,
   bound: ReadonlyMap<string, Kind>,
@@ -35,10 +38,10 @@ function kindOfAnnotation(
   const pruned = prune(type);
   switch (pruned.tag) {
     case "apply":
-      return kindOfApplied(solver, pruned, bound);
+      return inferAppliedKind(solver, pruned, bound);
     case "forall":
     case "exists":
-      return kindOfQuantified(solver, pruned, withBound(bound, pruned.vars));
+      return inferQuantifiedKind(solver, pruned, addBoundVariables(bound, pruned.vars));
     case "variable":
       return bound.get(pruned.name) ?? star;
     case "constant":
@@ -48,31 +51,31 @@ function kindOfAnnotation(
   }
 }
 
-function kindOfApplied(
+function inferAppliedKind(
   solver: TypeSolver,
   { fn, argument }: Extract<Type, { readonly tag: "apply" }>,
   bound: ReadonlyMap<string, Kind>,
 ): Kind | KindProblem {
-  const kind = kindOfAnnotation(solver, fn, bound);
+  const kind = inferAnnotationKind(solver, fn, bound);
   if ("code" in kind) return kind;
-  const actual = kindOfAnnotation(solver, argument, bound);
+  const actual = inferAnnotationKind(solver, argument, bound);
   if ("code" in actual) return actual;
   if (kind.tag === "star") return { code: "KindCannotTyApply", fn };
   if (kindAllows(kind.argument, actual)) return kind.result;
   return { code: "KindInvalidApply", fn, argument, actual, expected: kind.argument };
 }
 
-function kindOfQuantified(
+function inferQuantifiedKind(
   solver: TypeSolver,
   { body }: Extract<Type, { readonly tag: "forall" | "exists" }>,
   bound: ReadonlyMap<string, Kind>,
 ): Kind | KindProblem {
-  const kind = kindOfAnnotation(solver, body, bound);
+  const kind = inferAnnotationKind(solver, body, bound);
   if ("code" in kind || kind.tag === "star") return kind;
   return { code: "KindExpectedType", type: body, kind };
 }
 
-function withBound(
+function addBoundVariables(
   bound: ReadonlyMap<string, Kind>,
   vars: readonly BoundVariable[],
 ): ReadonlyMap<string, Kind> {

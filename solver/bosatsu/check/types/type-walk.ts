@@ -2,12 +2,12 @@ import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
 import { prune, type Quantified } from "../../tree/type.ts";
 import { collectLeaves } from "../../tree/type-leaves.ts";
 
-/** Plain operations on types. All of them look through solved metas. */
+/** A rigid type variable. All operations in this file look through solved metas (unification variables). */
 
 export type Skolem = Extract<Type, { readonly tag: "skolem" }>;
 
 /** Applies `change` to the direct children of a type. Returns the same object if nothing changed. */
-export function mapParts(type: Type, change: (part: Type) => Type): Type {
+export function mapTypeChildren(type: Type, change: (part: Type) => Type): Type {
   switch (type.tag) {
     case "apply": {
       const fn = change(type.fn);
@@ -29,13 +29,13 @@ export function mapParts(type: Type, change: (part: Type) => Type): Type {
 }
 
 /** Returns the type with every solved meta replaced by its solution. */
-export function zonk(type: Type): Type {
-  return mapParts(prune(type), zonk);
+export function resolveMetas(type: Type): Type {
+  return mapTypeChildren(prune(type), resolveMetas);
 }
 
 /**
- * Replaces free variables. The replacements must have no free variables of their own, which holds
- * while a package is inferred: variables in scope are skolems or metas there.
+ * Replaces free variables. The replacements must have no free variables of their own. That holds during the inference
+ * of a package, where every variable in scope is represented by a skolem or a meta.
  */
 export function substitute(type: Type, replacements: ReadonlyMap<string, Type>): Type {
   if (replacements.size === 0) return type;
@@ -43,13 +43,13 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
   if (pruned.tag === "variable") return replacements.get(pruned.name) ?? pruned;
   if (pruned.tag === "forall" || pruned.tag === "exists") {
     if (!pruned.vars.some(({ name }) => replacements.has(name))) {
-      return mapParts(pruned, (part) => substitute(part, replacements));
+      return mapTypeChildren(pruned, (part) => substitute(part, replacements));
     }
     const bound = new Set(pruned.vars.map(({ name }) => name));
     const inner = new Map([...replacements].filter(([name]) => !bound.has(name)));
-    return mapParts(pruned, (part) => substitute(part, inner));
+    return mapTypeChildren(pruned, (part) => substitute(part, inner));
   }
-  return mapParts(pruned, (part) => substitute(part, replacements));
+  return mapTypeChildren(pruned, (part) => substitute(part, replacements));
 }
 
 /** The unsolved metas and the skolems of a type, in order of first appearance. */
@@ -76,15 +76,18 @@ export function abstractOver(type: Type, variables: ReadonlyMap<number, BoundVar
   if (variables.size === 0) return type;
   const pruned = prune(type);
   if (pruned.tag !== "skolem" && pruned.tag !== "meta") {
-    return mapParts(pruned, (part) => abstractOver(part, variables));
+    return mapTypeChildren(pruned, (part) => abstractOver(part, variables));
   }
   const bound = variables.get(pruned.tag === "skolem" ? pruned.id : pruned.meta.id);
   return bound === undefined ? pruned : { tag: "variable", name: bound.name };
 }
 
-/** Returns the body of a quantifier, with each of its variables replaced by what `fresh` returns. */
-export function openWith({ vars, body }: Quantified, fresh: (bound: BoundVariable) => Type): Type {
-  return substitute(body, new Map(vars.map((bound) => [bound.name, fresh(bound)])));
+/** Returns the body of a quantifier, with each of its variables replaced by the result of `createReplacement`. */
+export function openQuantifier(
+  { vars, body }: Quantified,
+  createReplacement: (bound: BoundVariable) => Type,
+): Type {
+  return substitute(body, new Map(vars.map((bound) => [bound.name, createReplacement(bound)])));
 }
 
 /** Returns whether a type contains a quantifier. If `tag` is given, only that kind of quantifier counts. */

@@ -13,7 +13,7 @@ import type { TypedValues } from "./check-values.ts";
 import { inferValues } from "./check-values.ts";
 import type { KindedDeclarations } from "./declarations.ts";
 import { inferDeclarationKinds } from "./declarations.ts";
-import { kindOfParameters } from "./kind.ts";
+import { buildConstructorKind } from "./kind.ts";
 
 /** Runs source text through kind and type inference only. The other checks have their own tests. */
 
@@ -29,10 +29,10 @@ function resolveSource(
   const parsed = parse(source);
   if (!parsed.ok)
     throw new Error(parsed.problems.map((it) => renderProblem(it, source.text)).join("\n"));
-  const phase = resolve(parsed.product, imports);
+  const phase = resolve(parsed.output, imports);
   if (!phase.ok)
     throw new Error(phase.problems.map((it) => renderProblem(it, source.text)).join("\n"));
-  return phase.product;
+  return phase.output;
 }
 
 function inferPackage(
@@ -41,7 +41,7 @@ function inferPackage(
 ): InferredPackage {
   const kinded = inferDeclarationKinds(resolvedPackage, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
-    return params && kindOfParameters(params);
+    return params && buildConstructorKind(params);
   });
   const typed = inferValues(resolvedPackage, kinded.types, imports);
   return { resolved: resolvedPackage, kinded, typed };
@@ -56,22 +56,24 @@ export const checkedPredef: CheckedPackage = loadLibraryPackage(predef);
 export function inferStatements(statements: string): InferredPackage & { readonly text: string } {
   const text = `package T\n${statements}\n`;
   const imports = new Map([[predef, checkedPredef.resolved]]);
-  const product = resolveSource({ path: "t.bosatsu", text }, imports);
-  return { ...inferPackage(product, new Map([[predef, checkedPredef]])), text };
+  const resolvedPackage = resolveSource({ path: "t.bosatsu", text }, imports);
+  return { ...inferPackage(resolvedPackage, new Map([[predef, checkedPredef]])), text };
 }
 
 /** Returns the printed type of the last value, or `Code line:column` for each problem. */
-export function typeOfLast(statements: string): string {
+export function formatLastValueType(statements: string): string {
   const result = inferStatements(statements);
-  const { typed, resolved: product } = result;
+  const { typed, resolved: resolvedPackage } = result;
   const problems = describeProblems(result);
-  if (problems.length > 0) return problems.map(({ at }) => at).join(", ");
-  const type = typed.valueTypes.get(product.values.at(-1)?.name ?? "");
+  if (problems.length > 0) return problems.map(({ codeAndPosition }) => codeAndPosition).join(", ");
+  const type = typed.valueTypes.get(resolvedPackage.values.at(-1)?.name ?? "");
   return type === undefined ? "no type" : formatType(type);
 }
 
 /** Returns `Code line:column` and the message of each problem, in the order found. */
-export function findProblems(statements: string): readonly { at: string; message: string }[] {
+export function findProblems(
+  statements: string,
+): readonly { codeAndPosition: string; message: string }[] {
   return describeProblems(inferStatements(statements));
 }
 
@@ -80,7 +82,7 @@ export function describeProblems({ kinded, typed, text }: ReturnType<typeof infe
     const { line, column } = getLineAndColumn(text, region.start);
     const { message, hint } = getProblemMessage(problem, text);
     return {
-      at: `${problem.code} ${line - 1}:${column}`,
+      codeAndPosition: `${problem.code} ${line - 1}:${column}`,
       message: hint === undefined ? message : `${message} ${hint}`,
     };
   });
@@ -89,8 +91,8 @@ export function describeProblems({ kinded, typed, text }: ReturnType<typeof infe
 /** Parses type expressions, which may refer to the given declarations. */
 export function parseTypes(declarations: string, types: readonly string[]): readonly Type[] {
   const externals = types.map((type, index) => `external written_${index}: ${type}`);
-  const { resolved: product } = inferStatements([declarations, ...externals].join("\n"));
-  return product.values.flatMap((value) => (value.tag === "external" ? [value.type] : []));
+  const { resolved: resolvedPackage } = inferStatements([declarations, ...externals].join("\n"));
+  return resolvedPackage.values.flatMap((value) => (value.tag === "external" ? [value.type] : []));
 }
 
 /** Returns a lookup of the kinds of Predef's types and of the declared types. */
@@ -100,6 +102,6 @@ export function createKindLookup(
   const { kinded } = inferStatements(declarations);
   return (packageName, name) => {
     const types = packageName === predef ? checkedPredef.types : kinded.types;
-    return kindOfParameters(types.get(name)?.params ?? []);
+    return buildConstructorKind(types.get(name)?.params ?? []);
   };
 }

@@ -7,7 +7,7 @@ import type { Kind, Type } from "../../tree/type.ts";
 export type UnifyError =
   | { readonly reason: "mismatch"; readonly actual: Type; readonly expected: Type }
   /** The type would have to contain itself. */
-  | { readonly reason: "infinite"; readonly part: Type; readonly whole: Type }
+  | { readonly reason: "infinite"; readonly innerType: Type; readonly outerType: Type }
   /** A rigid type variable would escape its scope. */
   | { readonly reason: "escape"; readonly skolem: Type }
   | { readonly reason: "arity"; readonly actual: number; readonly expected: number }

@@ -10,13 +10,14 @@ import { composeVariance, joinVariance, kindAllows, varianceAllows } from "./kin
  */
 
 /** The variance of an argument position inside a kind. It is `fixed` if the source declares it. */
-type Slot = { variance: Variance; readonly fixed: boolean };
+type VarianceSlot = { variance: Variance; readonly fixed: boolean };
 
+/** A kind whose variances are mutable slots, which inference may still change. */
 export type OpenKind =
   | { readonly tag: "star" }
   | {
       readonly tag: "arrow";
-      readonly slot: Slot;
+      readonly slot: VarianceSlot;
       readonly argument: OpenKind;
       readonly result: OpenKind;
     };
@@ -30,13 +31,13 @@ export type OpenParameter = {
   variance: Variance;
 };
 
-export function openKind(kind: Kind, fixed = true): OpenKind {
+export function toOpenVarianceKind(kind: Kind, fixed = true): OpenKind {
   if (kind.tag === "star") return openStar;
   return {
     tag: "arrow",
     slot: { variance: kind.variance, fixed },
-    argument: openKind(kind.argument, fixed),
-    result: openKind(kind.result, fixed),
+    argument: toOpenVarianceKind(kind.argument, fixed),
+    result: toOpenVarianceKind(kind.result, fixed),
   };
 }
 
@@ -56,17 +57,17 @@ export type VarianceSubject = {
   readonly params: readonly OpenParameter[];
   /** One group per constructor, with its existential variables. */
   readonly groups: readonly {
-    readonly hidden: ReadonlyMap<string, OpenKind>;
+    readonly existentialKinds: ReadonlyMap<string, OpenKind>;
     readonly fields: readonly Type[];
   }[];
   readonly kindOfConstant: (packageName: string, name: string) => Kind;
 };
 
-type Violation = { readonly error: DeclarationError; readonly slots: readonly Slot[] };
+type Violation = { readonly error: DeclarationError; readonly slots: readonly VarianceSlot[] };
 
 /** Sets the variances. Returns an error if no choice obeys all rules. */
 export function solveVariances(subject: VarianceSubject): DeclarationError | undefined {
-  const violation = analyse(subject);
+  const violation = inferAndFindViolation(subject);
   if (violation === undefined) return undefined;
   for (const slot of violation.slots) {
     if (slot.fixed || slot.variance !== "invariant") continue;
@@ -80,7 +81,7 @@ export function solveVariances(subject: VarianceSubject): DeclarationError | und
 }
 
 /** Infers the parameters' variances for the current slots, and returns the first violated rule. */
-function analyse(subject: VarianceSubject): Violation | undefined {
+function inferAndFindViolation(subject: VarianceSubject): Violation | undefined {
   for (const param of subject.params) param.variance = param.declared ?? "phantom";
   let walk = walkFields(subject);
   while (widen(subject.params, walk)) walk = walkFields(subject);
@@ -116,36 +117,42 @@ function findTooNarrowDeclaration(
 type VarianceWalk = {
   readonly subject: VarianceSubject;
   readonly needed: Map<string, Variance>;
-  /** The slots on the way to uses of a parameter. */
-  readonly slots: Map<string, Set<Slot>>;
+  /** For each parameter, the slots on the paths from a field's root to its uses. */
+  readonly slots: Map<string, Set<VarianceSlot>>;
   readonly violations: Violation[];
 };
 
 /** The position of a subterm within a field's type. */
 type Position = {
   readonly variance: Variance;
-  readonly path: readonly Slot[];
+  readonly path: readonly VarianceSlot[];
   readonly bound: ReadonlyMap<string, OpenKind>;
 };
 
 function walkFields(subject: VarianceSubject): VarianceWalk {
   const walk: VarianceWalk = { subject, needed: new Map(), slots: new Map(), violations: [] };
-  for (const { hidden, fields } of subject.groups) {
-    for (const field of fields) walkType(walk, field, { variance: "co", path: [], bound: hidden });
+  for (const { existentialKinds, fields } of subject.groups) {
+    for (const field of fields)
+      walkType(walk, field, { variance: "co", path: [], bound: existentialKinds });
   }
   return walk;
 }
 
 function walkType(walk: VarianceWalk, type: Type, position: Position): void {
   if (type.tag === "forall" || type.tag === "exists") {
-    const own = type.vars.map(({ name, kind }) => [name, openKind(kind)] as const);
-    walkType(walk, type.body, { ...position, bound: new Map([...position.bound, ...own]) });
+    const quantifiedVariables = type.vars.map(
+      ({ name, kind }) => [name, toOpenVarianceKind(kind)] as const,
+    );
+    walkType(walk, type.body, {
+      ...position,
+      bound: new Map([...position.bound, ...quantifiedVariables]),
+    });
     return;
   }
   const { head, args } = unapply(type);
   if (head.tag === "variable") recordVariableUse(walk, head.name, position);
   if (isSelf(walk.subject, head)) checkSelfUse(walk, position);
-  let kind = kindOfHead(walk.subject, head, position);
+  let kind = getHeadKind(walk.subject, head, position);
   for (const argument of args) {
     if (kind.tag === "star") return;
     checkKind(walk, argument, kind.argument, position);
@@ -182,7 +189,7 @@ function checkKind(
   expectedKind: OpenKind,
   position: Position,
 ): void {
-  const actualKind = kindOfPart(walk.subject, argument, position);
+  const actualKind = getSubtermKind(walk.subject, argument, position);
   const actual = closeKind(actualKind);
   const expected = closeKind(expectedKind);
   if (kindAllows(expected, actual)) return;
@@ -192,24 +199,24 @@ function checkKind(
   });
 }
 
-function kindOfPart(subject: VarianceSubject, type: Type, position: Position): OpenKind {
+function getSubtermKind(subject: VarianceSubject, type: Type, position: Position): OpenKind {
   if (type.tag === "forall" || type.tag === "exists") return openStar;
   const { head, args } = unapply(type);
-  let kind = kindOfHead(subject, head, position);
+  let kind = getHeadKind(subject, head, position);
   for (const _ of args) {
     if (kind.tag === "arrow") kind = kind.result;
   }
   return kind;
 }
 
-function kindOfHead(subject: VarianceSubject, head: Type, { bound }: Position): OpenKind {
+function getHeadKind(subject: VarianceSubject, head: Type, { bound }: Position): OpenKind {
   if (head.tag === "variable") {
     const param = subject.params.find(({ name }) => name === head.name);
     return bound.get(head.name) ?? param?.kind ?? openStar;
   }
   if (head.tag !== "constant") return openStar;
   if (!isSelf(subject, head)) {
-    return openKind(subject.kindOfConstant(head.package, head.name));
+    return toOpenVarianceKind(subject.kindOfConstant(head.package, head.name));
   }
   return subject.params.reduceRight<OpenKind>(
     (result, { variance, kind }) => ({
@@ -226,7 +233,7 @@ function isSelf({ self }: VarianceSubject, type: Type): boolean {
   return type.tag === "constant" && type.name === self.name && type.package === self.package;
 }
 
-function collectSlots(kind: OpenKind): readonly Slot[] {
+function collectSlots(kind: OpenKind): readonly VarianceSlot[] {
   if (kind.tag === "star") return [];
   return [kind.slot, ...collectSlots(kind.argument), ...collectSlots(kind.result)];
 }

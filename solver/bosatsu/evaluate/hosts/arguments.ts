@@ -1,7 +1,7 @@
 import type { External, Fn, Opaque, Resumable, Value } from "../../tree/value.ts";
 
-// Narrows the arguments of native functions. Programs are type-checked, so these throw only when an
-// external is declared with another type than its implementation has.
+// Narrows the arguments of native functions. Programs are type-checked, so these functions throw only when the
+// declared type of an external differs from the type of its implementation.
 
 export function requireArgument(value: Value | undefined): Value {
   if (value === undefined) throw new TypeError("an argument is missing");
@@ -32,7 +32,7 @@ export function asOpaque<Kind extends Opaque>(
   value: Value | undefined,
   name: Kind["opaque"],
 ): Kind {
-  // Each name belongs to one type.
+  // The cast is safe, because each `opaque` name belongs to exactly one type.
   if (typeof value === "object" && "opaque" in value && value.opaque === name) return value as Kind;
   throw new TypeError(`not a value of ${name}: ${String(value)}`);
 }
@@ -48,7 +48,10 @@ export function toIndex(value: Value | undefined, size: number): number | undefi
   return index >= 0 && index < size ? Number(index) : undefined;
 }
 
-/** Builds the externals of one package: plain values, and functions that call back. */
+/**
+ * Builds the externals of one package. `plain` holds ordinary values and functions. `resumable` holds generator
+ * functions, which yield whenever they need to call a Bosatsu function.
+ */
 export function defineExternals(
   plain: Readonly<Record<string, Value>>,
   resumable: Readonly<Record<string, Resumable>> = {},

@@ -13,7 +13,10 @@ import {
   toIndex,
 } from "./arguments.ts";
 
-/** The items `from .. to - 1` of `data`, which never changes: slices share it. */
+/**
+ * An array made of the items of `data` from index `from` up to, but excluding, `to`. `data` is never modified, so
+ * slices can share it.
+ */
 export type ArrayValue = Opaque & {
   readonly opaque: "Array";
   readonly data: readonly Value[];
@@ -21,7 +24,7 @@ export type ArrayValue = Opaque & {
   readonly to: number;
 };
 
-/** The largest array, as in implementations with 32-bit indices. */
+/** The maximum array length, which matches implementations with 32-bit indices. */
 const sizeMax = 2 ** 31 - 1;
 
 export function createArray(data: readonly Value[]): ArrayValue {
@@ -32,12 +35,12 @@ export function asArray(value: Value | undefined): ArrayValue {
   return asOpaque<ArrayValue>(value, "Array");
 }
 
-export function arrayItems({ data, from, to }: ArrayValue): readonly Value[] {
+export function getArrayItems({ data, from, to }: ArrayValue): readonly Value[] {
   return data.slice(from, to);
 }
 
 function getItems(value: Value | undefined): readonly Value[] {
-  return arrayItems(asArray(value));
+  return getArrayItems(asArray(value));
 }
 
 /** Zips two arrays, up to the length of the shorter. */
@@ -45,7 +48,7 @@ function zipItems(left: Value | undefined, right: Value | undefined): readonly [
   const rightItems = getItems(right);
   return getItems(left)
     .slice(0, rightItems.length)
-    .map((item, at) => [item, requireArgument(rightItems[at])]);
+    .map((item, position) => [item, requireArgument(rightItems[position])]);
 }
 
 /** Adds without an initial zero, so that the sum of a lone `-0.0` is `-0.0`. */
@@ -64,8 +67,10 @@ const plainExternals = {
     sum(zipItems(left, right).map(([a, b]) => asFloat(a) * asFloat(b))),
   set_or_self_Array: (array: Value, index: Value, item: Value) => {
     const source = asArray(array);
-    const at = toIndex(index, getSize(source));
-    return at === undefined ? source : createArray(arrayItems(source).with(at, item));
+    const position = toIndex(index, getSize(source));
+    return position === undefined
+      ? source
+      : createArray(getArrayItems(source).with(position, item));
   },
   concat_all_Array: (arrays: Value) => createArray(listToArray(arrays).flatMap(getItems)),
   slice_Array: (array: Value, start: Value, end: Value) => {
@@ -88,22 +93,23 @@ const resumableExternals: Readonly<Record<string, Resumable>> = {
   *tabulate_Array(size, fn) {
     const count = asIntArgument(size) > sizeMax ? 0 : Number(asIntArgument(size));
     const output: Value[] = [];
-    for (let at = 0; at < count; at += 1) output.push(yield { fn: asFnArgument(fn), args: [at] });
+    for (let position = 0; position < count; position += 1)
+      output.push(yield { fn: asFnArgument(fn), args: [position] });
     return createArray(output);
   },
   *get_map_Array(array, index, onMissing, fn) {
     const { data, from, to } = asArray(array);
-    const at = toIndex(index, to - from);
-    return at === undefined
+    const position = toIndex(index, to - from);
+    return position === undefined
       ? yield { fn: asFnArgument(onMissing), args: [requireArgument(index)] }
-      : yield { fn: asFnArgument(fn), args: [requireArgument(data[from + at])] };
+      : yield { fn: asFnArgument(fn), args: [requireArgument(data[from + position])] };
   },
   *get_or_Array(array, index, onMissing) {
     const { data, from, to } = asArray(array);
-    const at = toIndex(index, to - from);
-    return at === undefined
+    const position = toIndex(index, to - from);
+    return position === undefined
       ? yield { fn: asFnArgument(onMissing), args: [requireArgument(index)] }
-      : requireArgument(data[from + at]);
+      : requireArgument(data[from + position]);
   },
   *foldl_Array(array, start, fn) {
     let accumulator = requireArgument(start);
@@ -113,8 +119,8 @@ const resumableExternals: Readonly<Record<string, Resumable>> = {
   },
   *foldl_with_index_Array(array, start, fn) {
     let accumulator = requireArgument(start);
-    for (const [at, item] of getItems(array).entries()) {
-      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, item, at] };
+    for (const [position, item] of getItems(array).entries()) {
+      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, item, position] };
     }
     return accumulator;
   },
@@ -132,8 +138,8 @@ const resumableExternals: Readonly<Record<string, Resumable>> = {
   },
   *map_with_index_Array(array, fn) {
     const output: Value[] = [];
-    for (const [at, item] of getItems(array).entries()) {
-      output.push(yield { fn: asFnArgument(fn), args: [item, at] });
+    for (const [position, item] of getItems(array).entries()) {
+      output.push(yield { fn: asFnArgument(fn), args: [item, position] });
     }
     return createArray(output);
   },
@@ -174,8 +180,8 @@ const resumableExternals: Readonly<Record<string, Resumable>> = {
     let runs = getItems(array).map((item): readonly Value[] => [item]);
     while (runs.length > 1) {
       const merged: (readonly Value[])[] = [];
-      for (let at = 0; at < runs.length; at += 2) {
-        const [left = [], right = []] = runs.slice(at, at + 2);
+      for (let position = 0; position < runs.length; position += 2) {
+        const [left = [], right = []] = runs.slice(position, position + 2);
         merged.push(yield* merge(left, right, requireArgument(order)));
       }
       runs = merged;

@@ -11,9 +11,9 @@ import {
   requireArgument,
   toIndex,
 } from "./arguments.ts";
-import { arrayItems, asArray, createArray } from "./array.ts";
+import { asArray, createArray, getArrayItems } from "./array.ts";
 
-/** Immutable bytes, which slices share. */
+/** An immutable byte sequence. Its slices share the same buffer. */
 export type BytesValue = Opaque & { readonly opaque: "Bytes"; readonly bytes: Uint8Array };
 
 export function createBytes(byteArray: Uint8Array): BytesValue {
@@ -40,10 +40,10 @@ export function encodeUtf8(text: string): Uint8Array {
 
 export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array {
   const buffer = new Uint8Array(chunks.reduce((size, chunk) => size + chunk.length, 0));
-  let at = 0;
+  let offset = 0;
   for (const chunk of chunks) {
-    buffer.set(chunk, at);
-    at += chunk.length;
+    buffer.set(chunk, offset);
+    offset += chunk.length;
   }
   return buffer;
 }
@@ -54,21 +54,22 @@ function fromInts(ints: readonly Value[]): BytesValue {
   );
 }
 
-function matchesAt(byteArray: Uint8Array, needle: Uint8Array, at: number): boolean {
+function matchesAt(byteArray: Uint8Array, needle: Uint8Array, offset: number): boolean {
   return (
-    at + needle.length <= byteArray.length && needle.every((byte, i) => byteArray[at + i] === byte)
+    offset + needle.length <= byteArray.length &&
+    needle.every((byte, i) => byteArray[offset + i] === byte)
   );
 }
 
-function find(byteArray: Uint8Array, needle: Uint8Array, start: number): number {
-  for (let at = start; at + needle.length <= byteArray.length; at += 1) {
-    if (matchesAt(byteArray, needle, at)) return at;
+function findBytes(byteArray: Uint8Array, needle: Uint8Array, start: number): number {
+  for (let offset = start; offset + needle.length <= byteArray.length; offset += 1) {
+    if (matchesAt(byteArray, needle, offset)) return offset;
   }
   return -1;
 }
 
 /** Returns the length of a UTF-8 sequence from its first byte, or 0 if that is invalid. */
-function utf8Length(first: number): number {
+function getUtf8Length(first: number): number {
   if (first < 0x80) return 1;
   if (first >= 0xc2 && first < 0xe0) return 2;
   if (first >= 0xe0 && first < 0xf0) return 3;
@@ -78,7 +79,7 @@ function utf8Length(first: number): number {
 const plainExternals = {
   empty_Bytes: createBytes(new Uint8Array(0)),
   from_List_Int: (ints: Value) => fromInts(listToArray(ints)),
-  from_Array_Int: (ints: Value) => fromInts(arrayItems(asArray(ints))),
+  from_Array_Int: (ints: Value) => fromInts(getArrayItems(asArray(ints))),
   to_List_Int: (bytes: Value) => toList([...asBytes(bytes)]),
   to_Array_Int: (bytes: Value) => createArray([...asBytes(bytes)]),
   size_Bytes: (bytes: Value) => asBytes(bytes).length,
@@ -99,7 +100,7 @@ const plainExternals = {
   },
   find_Bytes: (bytes: Value, needle: Value, start: Value) => {
     const byteArray = asBytes(bytes);
-    return find(byteArray, asBytes(needle), clamp(asIntArgument(start), 0, byteArray.length));
+    return findBytes(byteArray, asBytes(needle), clamp(asIntArgument(start), 0, byteArray.length));
   },
   utf8_bytes_from_String: (text: Value) => createBytes(encodeUtf8(asString(text))),
   utf8_bytes_to_String: (bytes: Value) => {
@@ -108,10 +109,10 @@ const plainExternals = {
   },
   utf8_Char_at: (bytes: Value, index: Value) => {
     const byteArray = asBytes(bytes);
-    const at = toIndex(index, byteArray.length);
-    const length = at === undefined ? 0 : utf8Length(byteArray[at] ?? 0);
-    if (at === undefined || length === 0 || at + length > byteArray.length) return none;
-    const char = decodeUtf8(byteArray.subarray(at, at + length));
+    const offset = toIndex(index, byteArray.length);
+    const length = offset === undefined ? 0 : getUtf8Length(byteArray[offset] ?? 0);
+    if (offset === undefined || length === 0 || offset + length > byteArray.length) return none;
+    const char = decodeUtf8(byteArray.subarray(offset, offset + length));
     return char === undefined ? none : some(char);
   },
 };
@@ -119,17 +120,17 @@ const plainExternals = {
 const resumableExternals: Readonly<Record<string, Resumable>> = {
   *get_map_Bytes(bytes, index, onMissing, fn) {
     const byteArray = asBytes(bytes);
-    const at = toIndex(index, byteArray.length);
-    return at === undefined
+    const offset = toIndex(index, byteArray.length);
+    return offset === undefined
       ? yield { fn: asFnArgument(onMissing), args: [unit] }
-      : yield { fn: asFnArgument(fn), args: [requireArgument(byteArray[at])] };
+      : yield { fn: asFnArgument(fn), args: [requireArgument(byteArray[offset])] };
   },
   *get_or_Bytes(bytes, index, onMissing) {
     const byteArray = asBytes(bytes);
-    const at = toIndex(index, byteArray.length);
-    return at === undefined
+    const offset = toIndex(index, byteArray.length);
+    return offset === undefined
       ? yield { fn: asFnArgument(onMissing), args: [unit] }
-      : requireArgument(byteArray[at]);
+      : requireArgument(byteArray[offset]);
   },
   *foldl_Bytes(bytes, start, fn) {
     let accumulator = requireArgument(start);

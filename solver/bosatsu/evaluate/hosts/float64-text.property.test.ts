@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { floatBits, floatFromBits, floatFromText, floatToText } from "./float64-text.ts";
+import { floatFromBits, floatFromText, floatToBits, floatToText } from "./float64-text.ts";
 
 /** Arbitrary 64-bit patterns, which cover all magnitudes evenly, unlike `fc.double`. */
 const anyFloat = fc.oneof(fc.bigInt(0n, 2n ** 64n - 1n).map(floatFromBits), fc.double());
@@ -14,7 +14,7 @@ test("property: a formatted float parses back to the same number", () => {
   );
 });
 
-test("property: a float is formatted with an exponent only outside the plain range", () => {
+test("property: a float is formatted with an exponent only if its magnitude is nonzero and outside 0.001 to 10,000,000", () => {
   const finite = anyFloat.filter(Number.isFinite);
   fc.assert(
     fc.property(finite, (value) => {
@@ -49,7 +49,7 @@ test("property: a float round-trips through its bits", () => {
   fc.assert(
     fc.property(fc.bigInt(0n, 2n ** 64n - 1n), (bits) => {
       const value = floatFromBits(bits);
-      expect(floatBits(value)).toBe(Number.isNaN(value) ? 0x7ff8_0000_0000_0000n : bits);
+      expect(floatToBits(value)).toBe(Number.isNaN(value) ? 0x7ff8_0000_0000_0000n : bits);
     }),
   );
 });

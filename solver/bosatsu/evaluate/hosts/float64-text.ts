@@ -1,6 +1,6 @@
 /**
- * Formats a Float64 so that it reads back exactly. Like Java's `Double.toString`, uses an exponent
- * outside 0.001 .. 10,000,000. Writes `∞`, `-∞`, and NaN as its bits.
+ * Formats a Float64 so that it parses back exactly. Like Java's `Double.toString`, it uses an exponent for magnitudes
+ * outside 0.001 to 10,000,000. Infinities are written as `∞` and `-∞`, and NaN is written with its bit pattern.
  */
 export function floatToText(value: number): string {
   if (Number.isNaN(value)) return "NaN:0x7ff8000000000000";
@@ -19,7 +19,7 @@ export function floatToText(value: number): string {
 type Decimal = { readonly digits: string; readonly exponent: number };
 
 /**
- * Returns the fewest digits that identify the number. Prefers two digits to one where they are closer,
+ * Returns the fewest digits that identify the number. Prefers two digits to one if they are closer to the exact value,
  * which happens only for the smallest subnormals.
  */
 function findShortestDigits(value: number): Decimal {
@@ -83,7 +83,7 @@ export function floatFromBits(bits: bigint): number {
 }
 
 /** Returns the IEEE 754 bits of a double. Every NaN maps to the same bits. */
-export function floatBits(value: number): bigint {
+export function floatToBits(value: number): bigint {
   if (Number.isNaN(value)) return 0x7ff8_0000_0000_0000n;
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value);

@@ -2,7 +2,7 @@ import type { External, Fn, Value } from "../../tree/value.ts";
 import { none, some } from "../../tree/value.ts";
 import { fromBigInt, toBigInt } from "../int.ts";
 import { asFloat, asIntArgument, asString, defineExternals } from "./arguments.ts";
-import { floatBits, floatFromBits, floatFromText, floatToText } from "./float64-text.ts";
+import { floatFromBits, floatFromText, floatToBits, floatToText } from "./float64-text.ts";
 import { integralFloatToInt, roundToEven } from "./int64.ts";
 
 /**
@@ -16,8 +16,8 @@ export const float64Externals: ReadonlyMap<string, External> = defineExternals({
   atan: liftUnary(Math.atan),
   atan2: liftBinary(Math.atan2),
   ceil: liftUnary(Math.ceil),
-  copy_sign: liftBinary((size, sign) =>
-    isNegative(size) === isNegative(sign) || Number.isNaN(size) ? size : -size,
+  copy_sign: liftBinary((magnitude, sign) =>
+    isNegative(magnitude) === isNegative(sign) || Number.isNaN(magnitude) ? magnitude : -magnitude,
   ),
   cos: liftUnary(Math.cos),
   cosh: liftUnary(Math.cosh),
@@ -44,7 +44,7 @@ export const float64Externals: ReadonlyMap<string, External> = defineExternals({
     const float = asFloat(value);
     return Number.isFinite(float) ? some(integralFloatToInt(roundToEven(float))) : none;
   },
-  float64_bits_to_Int: (value) => fromBigInt(floatBits(asFloat(value))),
+  float64_bits_to_Int: (value) => fromBigInt(floatToBits(asFloat(value))),
   int_bits_to_Float64: (bits) => floatFromBits(toBigInt(bits)),
   float32_bits_to_Float64: (bits) => {
     const view = new DataView(new ArrayBuffer(4));

@@ -19,14 +19,14 @@ function call(name: string, ...args: readonly bigint[]): Value {
   return external.value(...args.map(fromBigInt));
 }
 
-const floor = (a: bigint, b: bigint) => (a - (((a % b) + b) % b)) / b;
+const floorDivide = (a: bigint, b: bigint) => (a - (((a % b) + b) % b)) / b;
 
 const operations: readonly (readonly [string, (a: bigint, b: bigint) => bigint])[] = [
   ["add_Int64", (a, b) => a + b],
   ["sub_Int64", (a, b) => a - b],
   ["mul_Int64", (a, b) => a * b],
-  ["div_Int64", (a, b) => (b === 0n ? 0n : floor(a, b))],
-  ["mod_Int64", (a, b) => (b === 0n ? a : a - floor(a, b) * b)],
+  ["div_Int64", (a, b) => (b === 0n ? 0n : floorDivide(a, b))],
+  ["mod_Int64", (a, b) => (b === 0n ? a : a - floorDivide(a, b) * b)],
   ["and_Int64", (a, b) => a & b],
   ["or_Int64", (a, b) => a | b],
   ["xor_Int64", (a, b) => a ^ b],
@@ -58,9 +58,10 @@ test.each(shifts)(
         // All three functions agree when the shift goes left. A left shift by a negative count goes right and extends
         // the sign.
         const isRight = shiftCount > 0n === (name !== "shift_left_Int64");
-        const by = shiftCount < 0n ? -shiftCount : shiftCount;
-        const fill = name === "shift_left_Int64" ? a >> by : exact(a, by);
-        const expected = isRight ? fill : a << by;
+        const shiftMagnitude = shiftCount < 0n ? -shiftCount : shiftCount;
+        const shiftedRight =
+          name === "shift_left_Int64" ? a >> shiftMagnitude : exact(a, shiftMagnitude);
+        const expected = isRight ? shiftedRight : a << shiftMagnitude;
         expect(toBigInt(call(name, a, shiftCount))).toBe(BigInt.asIntN(64, expected));
       }),
       { numRuns: 500 },

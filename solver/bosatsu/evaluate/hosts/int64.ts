@@ -10,8 +10,8 @@ import { asFloat, asIntArgument, defineExternals } from "./arguments.ts";
 export const int64Externals: ReadonlyMap<string, External> = defineExternals({
   min_i64: -(2n ** 63n),
   max_i64: 2n ** 63n - 1n,
-  int_to_Int64: (value) => (wrap(value) === value ? some(value) : none),
-  int_low_bits_to_Int64: (value) => wrap(value),
+  int_to_Int64: (value) => (wrapToInt64(value) === value ? some(value) : none),
+  int_low_bits_to_Int64: (value) => wrapToInt64(value),
   int64_to_Int: (value) => value,
   int64_to_Float64: (value) => Number(value),
   float64_to_Int64: (value) => roundToInt64(asFloat(value)),
@@ -28,40 +28,42 @@ export const int64Externals: ReadonlyMap<string, External> = defineExternals({
   shift_right_Int64: (value, shiftCount) =>
     shift(value, -asIntArgument(shiftCount), int.shiftRight),
   shift_right_unsigned_Int64: (value, shiftCount) =>
-    shift(value, -asIntArgument(shiftCount), (bits, by) => int.shiftRight(unsigned(bits), by)),
-  popcount_Int64: (value) => int.populationCount(unsigned(value)),
+    shift(value, -asIntArgument(shiftCount), (bits, bitCount) =>
+      int.shiftRight(toUnsigned(bits), bitCount),
+    ),
+  popcount_Int64: (value) => int.populationCount(toUnsigned(value)),
   cmp_Int64: int.compare,
   eq_Int64: int.equalInt,
 });
 
 /** Wraps an Int to 64 bits, in two's complement. */
-function wrap(value: Value): Value {
+function wrapToInt64(value: Value): Value {
   return typeof value === "bigint" ? int.fromBigInt(BigInt.asIntN(64, value)) : value;
 }
 
 function withWrapping(fn: (left: Value, right: Value) => Value): Fn {
-  return (left: Value, right: Value) => wrap(fn(left, right));
+  return (left: Value, right: Value) => wrapToInt64(fn(left, right));
 }
 
 /** Returns the low 64 bits as a number that is not negative. */
-function unsigned(value: Value): Value {
+function toUnsigned(value: Value): Value {
   return typeof value === "number" && value >= 0
     ? value
     : int.fromBigInt(BigInt.asUintN(64, int.toBigInt(value)));
 }
 
-/** Shifts left when `shiftCount` is positive, and otherwise right using `toRight`. */
+/** Shifts left when `shiftCount` is positive, and otherwise shifts right with `shiftRight`. */
 function shift(
   value: Value,
   shiftCount: number | bigint,
-  toRight: (value: Value, by: number) => Value,
+  shiftRight: (value: Value, bitCount: number) => Value,
 ): Value {
   if (shiftCount >= 64) return 0;
-  if (shiftCount > 0) return wrap(int.shiftLeft(value, Number(shiftCount)));
+  if (shiftCount > 0) return wrapToInt64(int.shiftLeft(value, Number(shiftCount)));
   // Shifting right by more than 64 bits leaves only the sign.
   return shiftCount === 0
     ? value
-    : wrap(toRight(value, shiftCount < -64 ? 64 : -Number(shiftCount)));
+    : wrapToInt64(shiftRight(value, shiftCount < -64 ? 64 : -Number(shiftCount)));
 }
 
 /** Rounds half to even, and returns `None` if the result needs more than 64 bits. */
@@ -73,9 +75,9 @@ function roundToInt64(value: number): Value {
 /** Rounds to the nearest integer, with ties to even, as IEEE 754 does. */
 export function roundToEven(value: number): number {
   const below = Math.floor(value);
-  const rest = value - below;
-  if (rest < 0.5) return below;
-  return rest > 0.5 || below % 2 !== 0 ? below + 1 : below;
+  const fraction = value - below;
+  if (fraction < 0.5) return below;
+  return fraction > 0.5 || below % 2 !== 0 ? below + 1 : below;
 }
 
 /** Converts an integral Float64 to an Int. */

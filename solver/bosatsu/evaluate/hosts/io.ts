@@ -11,7 +11,7 @@ import {
   requireArgument,
 } from "./arguments.ts";
 import { asBytes, concatBytes, createBytes, decodeUtf8, encodeUtf8 } from "./bytes.ts";
-import { done, effect, type Prog, type ProgHost, type ProgOutcome } from "./prog.ts";
+import { createEffect, type Prog, type ProgHost, type ProgOutcome, succeed } from "./prog.ts";
 
 /** One of the three streams that every program has. */
 type Handle = Opaque & {
@@ -38,39 +38,39 @@ function failWith(error: keyof typeof ioError, context: string): ProgOutcome {
 /** The maximum number of bytes read at once, since a host may allocate a buffer of that size. */
 const chunkMax = 2 ** 16;
 
-/** Returns a `Prog` that reads standard input. `functionName` appears in errors. */
+/** Returns a `Prog` (a Bosatsu effect) that reads standard input. `functionName` appears in error messages. */
 function createReadProg(
   handle: Value | undefined,
   size: Value | undefined,
   functionName: string,
-  then: (host: ProgHost, max: number) => ProgOutcome,
+  read: (host: ProgHost, max: number) => ProgOutcome,
 ): Prog {
-  return effect((host) => {
+  return createEffect((host) => {
     if (getStream(handle) !== "stdin") {
       return failWith("BadFileDescriptor", `${functionName}: this stream is for writing`);
     }
     if (asIntArgument(size) <= 0)
       return failWith("InvalidArgument", `${functionName}: the size must be above 0`);
-    return then(host, clamp(asIntArgument(size), 1, chunkMax));
+    return read(host, clamp(asIntArgument(size), 1, chunkMax));
   });
 }
 
 /** Reads up to `max` bytes as UTF-8, and then any further bytes needed to complete the last character. */
 function readText(host: ProgHost, max: number): ProgOutcome {
   let bytes = host.read(max);
-  if (bytes.length === 0) return done(none);
+  if (bytes.length === 0) return succeed(none);
   let text = decodeUtf8(bytes);
-  for (let missing = 3; text === undefined && missing > 0; missing -= 1) {
+  for (let retriesLeft = 3; text === undefined && retriesLeft > 0; retriesLeft -= 1) {
     bytes = concatBytes([bytes, host.read(1)]);
     text = decodeUtf8(bytes);
   }
-  return text === undefined ? failWith("InvalidUtf8", "read_utf8") : done(some(text));
+  return text === undefined ? failWith("InvalidUtf8", "read_utf8") : succeed(some(text));
 }
 
 function readAll(host: ProgHost, max: number): ProgOutcome {
   const chunks: Uint8Array[] = [];
   for (let chunk = host.read(max); chunk.length > 0; chunk = host.read(max)) chunks.push(chunk);
-  return done(createBytes(concatBytes(chunks)));
+  return succeed(createBytes(concatBytes(chunks)));
 }
 
 function createWriteProg(
@@ -78,7 +78,7 @@ function createWriteProg(
   functionName: string,
   bytes: () => Uint8Array,
 ): Prog {
-  return effect((host) => write(host, handle, functionName, bytes()));
+  return createEffect((host) => write(host, handle, functionName, bytes()));
 }
 
 function write(
@@ -92,7 +92,7 @@ function write(
     return failWith("BadFileDescriptor", `${functionName}: this stream is for reading`);
   }
   host.write(stream, bytes);
-  return done(unit);
+  return succeed(unit);
 }
 
 /** Copies standard input until it ends or `limit` bytes have been copied. */
@@ -106,7 +106,7 @@ function copy(
   for (;;) {
     const readSize = limit === undefined ? max : clamp(BigInt(limit) - BigInt(total), 0, max);
     const chunk = readSize === 0 ? new Uint8Array(0) : host.read(readSize);
-    if (chunk.length === 0) return done(total);
+    if (chunk.length === 0) return succeed(total);
     const writeOutcome = write(host, target, "copy_bytes", chunk);
     if (!writeOutcome.ok) return writeOutcome;
     total = asIntArgument(add(total, chunk.length));
@@ -114,8 +114,8 @@ function copy(
 }
 
 /** Returns a `Prog` that raises `Unsupported`, from which the program may recover. */
-function unsupported(name: string): Prog {
-  return effect(() => failWith("Unsupported", name));
+function createUnsupportedProg(name: string): Prog {
+  return createEffect(() => failWith("Unsupported", name));
 }
 
 const fileFunctionNames = [
@@ -154,7 +154,7 @@ export const ioCoreExternals: ReadonlyMap<string, External> = defineExternals({
   read_bytes: (handle: Value, max: Value) =>
     createReadProg(handle, max, "read_bytes", (host, chunkSize) => {
       const bytes = host.read(chunkSize);
-      return done(bytes.length === 0 ? none : some(createBytes(bytes)));
+      return succeed(bytes.length === 0 ? none : some(createBytes(bytes)));
     }),
   read_all_bytes: (handle: Value, chunk: Value) =>
     createReadProg(handle, chunk, "read_all_bytes", readAll),
@@ -172,10 +172,10 @@ export const ioCoreExternals: ReadonlyMap<string, External> = defineExternals({
       return copy(host, target, chunkSize, total);
     }),
   // Nothing is buffered, and the streams stay open.
-  flush: () => effect(() => done(unit)),
-  close: () => effect(() => done(unit)),
-  get_env: () => effect(() => done(none)),
-  now_wall: unsupported("now_wall"),
-  now_mono: unsupported("now_mono"),
-  ...Object.fromEntries(fileFunctionNames.map((name) => [name, () => unsupported(name)])),
+  flush: () => createEffect(() => succeed(unit)),
+  close: () => createEffect(() => succeed(unit)),
+  get_env: () => createEffect(() => succeed(none)),
+  now_wall: createUnsupportedProg("now_wall"),
+  now_mono: createUnsupportedProg("now_mono"),
+  ...Object.fromEntries(fileFunctionNames.map((name) => [name, () => createUnsupportedProg(name)])),
 });

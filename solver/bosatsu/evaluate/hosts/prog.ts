@@ -12,10 +12,10 @@ export type Prog = Opaque & { readonly opaque: "Prog" } & (
     | { readonly tag: "effect"; readonly run: Effect }
   );
 
-/** One step that only the host can take. */
-export type Effect = (host: ProgHost, call: Call) => ProgOutcome;
+/** A primitive effect, which is performed by JavaScript code with access to the standard streams. */
+export type Effect = (host: ProgHost, call: CallFn) => ProgOutcome;
 
-export type Call = (fn: Fn, ...args: readonly Value[]) => Value;
+export type CallFn = (fn: Fn, ...args: readonly Value[]) => Value;
 
 export type ProgOutcome = Result<Value, Value>;
 
@@ -26,7 +26,7 @@ export type ProgHost = {
   readonly read: (max: number) => Uint8Array;
 };
 
-export function effect(run: Effect): Prog {
+export function createEffect(run: Effect): Prog {
   return { opaque: "Prog", tag: "effect", run };
 }
 
@@ -41,7 +41,7 @@ function asVar(value: Value | undefined): Var {
   return asOpaque<Var>(value, "Var");
 }
 
-export function done(value: Value): ProgOutcome {
+export function succeed(value: Value): ProgOutcome {
   return { ok: true, value };
 }
 
@@ -64,41 +64,41 @@ export const progExternals: ReadonlyMap<string, External> = defineExternals({
     return { opaque: "Prog", tag: "recover", first: asProg(prog), fn: asFnArgument(fn) };
   },
   apply_fix: (argument: Value, fn: Value) => applyFix(requireArgument(argument), asFnArgument(fn)),
-  observe: () => effect(() => done(unit)),
-  new_var: (value: Value) => effect(() => done(newVar(requireArgument(value)))),
-  get: (cell: Value) => effect(() => done(asVar(cell).value)),
+  observe: () => createEffect(() => succeed(unit)),
+  new_var: (value: Value) => createEffect(() => succeed(createVar(requireArgument(value)))),
+  get: (cell: Value) => createEffect(() => succeed(asVar(cell).value)),
   set: (cell: Value, value: Value) =>
-    effect(() => {
+    createEffect(() => {
       asVar(cell).value = requireArgument(value);
-      return done(unit);
+      return succeed(unit);
     }),
   swap: (cell: Value, value: Value) =>
-    effect(() => {
+    createEffect(() => {
       const before = asVar(cell).value;
       asVar(cell).value = requireArgument(value);
-      return done(before);
+      return succeed(before);
     }),
   update: (cell: Value, fn: Value) =>
-    effect((_, call) => {
+    createEffect((_, call) => {
       const pair = asData(call(asFnArgument(fn), asVar(cell).value));
       asVar(cell).value = getField(pair, 1);
-      return done(getField(pair, 2));
+      return succeed(getField(pair, 2));
     }),
 });
 
-function newVar(value: Value): Var {
+function createVar(value: Value): Var {
   return { opaque: "Var", value };
 }
 
 /** A pending continuation or error handler. */
-type PendingHandler = { readonly for: "result" | "error"; readonly fn: Fn };
+type PendingHandler = { readonly handles: "result" | "error"; readonly fn: Fn };
 
 /** Runs a `Prog` on an explicit stack, so that it may nest to any depth. `call` is `Evaluation.call`. */
-export function runProg(program: Value, host: ProgHost, call: Call): ProgOutcome {
+export function runProg(program: Value, host: ProgHost, call: CallFn): ProgOutcome {
   const pending: PendingHandler[] = [];
   let current = asProg(program);
   for (;;) {
-    const outcome = step(current, pending, { host, call });
+    const outcome = runStep(current, pending, { host, call });
     if ("opaque" in outcome) {
       current = outcome;
       continue;
@@ -109,22 +109,22 @@ export function runProg(program: Value, host: ProgHost, call: Call): ProgOutcome
   }
 }
 
-/** Takes one step, and returns the next program or the outcome. */
-function step(
+/** Runs one step of a program, and returns either the next program or the outcome. */
+function runStep(
   current: Prog,
   pending: PendingHandler[],
-  { host, call }: { readonly host: ProgHost; readonly call: Call },
+  { host, call }: { readonly host: ProgHost; readonly call: CallFn },
 ): Prog | ProgOutcome {
   switch (current.tag) {
     case "pure":
-      return done(current.value);
+      return succeed(current.value);
     case "raise":
       return { ok: false, error: current.value };
     case "flat_map":
-      pending.push({ for: "result", fn: current.fn });
+      pending.push({ handles: "result", fn: current.fn });
       return current.first;
     case "recover":
-      pending.push({ for: "error", fn: current.fn });
+      pending.push({ handles: "error", fn: current.fn });
       return current.first;
     case "apply_fix": {
       const { fn, argument } = current;
@@ -136,9 +136,9 @@ function step(
   }
 }
 
-function popHandler(kind: PendingHandler["for"], pending: PendingHandler[]): Fn | undefined {
+function popHandler(kind: PendingHandler["handles"], pending: PendingHandler[]): Fn | undefined {
   for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
-    if (each.for === kind) return each.fn;
+    if (each.handles === kind) return each.fn;
   }
   return undefined;
 }

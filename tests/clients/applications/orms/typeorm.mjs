@@ -8,14 +8,14 @@ const Order = new EntitySchema({
   name: "orders",
   columns: { buyer: { type: "text", primary: true } },
 });
-const source = await new DataSource({
+const dataSource = await new DataSource({
   type: "postgres",
   url: process.env.DATABASE_URL,
   entities: [Product, Order],
 }).initialize();
 
 export function buy(buyer, lock) {
-  return source.transaction(async (manager) => {
+  return dataSource.transaction(async (manager) => {
     const product = await manager.findOne(Product, {
       where: { id: 1 },
       lock: lock ? { mode: "pessimistic_write" } : undefined,
@@ -27,4 +27,4 @@ export function buy(buyer, lock) {
   });
 }
 
-export const close = () => source.destroy();
+export const close = () => dataSource.destroy();

@@ -1,0 +1,14 @@
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { explorationBenchmark } from "./exploration.ts";
+import { raceFileBenchmark } from "./race-files.ts";
+import { raceProxyBenchmark } from "./race-proxy.ts";
+import { isolationTesterBenchmark, raceSizeBenchmark } from "./race-size.ts";
+
+/** The benchmarks for exploring interleavings, both in a model and between transactions on a server. */
+export const benchmarks: readonly BenchmarkDefinition[] = [
+  explorationBenchmark,
+  raceFileBenchmark,
+  raceSizeBenchmark,
+  raceProxyBenchmark,
+  isolationTesterBenchmark,
+];

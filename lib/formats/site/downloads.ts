@@ -1,0 +1,72 @@
+import type { Run } from "../engine/manifest.ts";
+
+// Paths and commands for the site's downloads. Both programs are offered as npm packages, and each run is offered as
+// an archive with its inputs and expected outputs, so that readers can repeat it on their own machine. The site's
+// pages show these commands, and the archives include them too.
+
+export const downloadablePrograms = ["yichus", "evenly"] as const;
+
+/** The package that audits the whole site and repeats all runs, relative to the site's base. */
+export const siteAuditFile = "archives/site-audit.tgz";
+
+/** Without this flag, npm 12 and newer refuse to install an archive from a URL. */
+const allowRemoteFlag = "--allow-remote=root";
+
+/** Returns the path of a program's package, relative to the site's base. */
+export function getProgramPath(program: string, version: string): string {
+  return `programs/${getPackageFileName(program, version)}`;
+}
+
+/** Returns the name that `npm pack` gives a package's archive. */
+export function getPackageFileName(name: string, version: string): string {
+  return `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
+}
+
+/** Finds a program's version in the names of the site's files. */
+export function findProgramVersion(program: string, files: readonly string[]): string | undefined {
+  const [start, end] = getProgramPath(program, "|").split("|");
+  if (start === undefined || end === undefined) return undefined;
+  return files
+    .find((file) => file.startsWith(start) && file.endsWith(end))
+    ?.slice(start.length, -end.length);
+}
+
+/** Returns the path of a run's archive, relative to the site's base. */
+export function getArchivePath({ id }: Pick<Run, "id">): string {
+  return `archives/${id}.tgz`;
+}
+
+/** Returns the command that installs a program globally. `baseUrl` is the site's base URL, ending in a slash. */
+export function formatInstallCommand(baseUrl: string, program: string, version: string): string {
+  return `npm install --global ${allowRemoteFlag} ${baseUrl}${getProgramPath(program, version)}`;
+}
+
+/**
+ * Returns the command that repeats a run with only Node and npm and compares the bytes. npx caches by URL,
+ * so the archive's `digest` is part of the URL.
+ */
+export function formatRerunCommand(
+  baseUrl: string,
+  run: Pick<Run, "id" | "command">,
+  { version, digest }: { readonly version: string; readonly digest: string },
+): string {
+  const program = `${baseUrl}${getProgramPath(run.command[0], version)}`;
+  const archive = `${baseUrl}${getArchivePath(run)}#${digest.slice(0, 8)}`;
+  return `npx --yes ${allowRemoteFlag} --package=${program} --package=${archive} rerun`;
+}
+
+/**
+ * Returns the command that audits the site at `baseUrl` and repeats all its runs with only Node and npm.
+ * `packages` are the paths and digests of the programs and of `siteAuditFile`.
+ */
+export function formatSiteAuditCommand(
+  baseUrl: string,
+  packages: readonly { readonly file: string; readonly digest: string }[],
+): string {
+  const options = packages.map(
+    ({ file, digest }) => `  --package=${baseUrl}${file}#${digest.slice(0, 8)}`,
+  );
+  return [`npx --yes ${allowRemoteFlag}`, ...options, `  site-audit ${baseUrl} --rerun`].join(
+    " \\\n",
+  );
+}

@@ -1,0 +1,28 @@
+import { inRoot } from "../paths.ts";
+
+/**
+ * The path of the native TypeScript compiler, which checks this project in a fifth of the time of the JavaScript one.
+ * The JavaScript compiler is installed too, because it provides the API that tools use to read our sources.
+ */
+export const compilerPath = "node_modules/typescript-native/bin/tsc";
+
+/**
+ * Limits the compiler to one type checker. With several, each one infers the same schema types again, which doubles
+ * the CPU time.
+ */
+export const singleCheckerArgs = ["--checkers", "1"];
+
+/** The checks that need no test runner: the tool and its arguments, quickest first. */
+export const checks: readonly (readonly [tool: string, ...args: readonly string[]])[] = [
+  ["biome", "check", "."],
+  ["node", "scripts/deps.ts", "--check"],
+  ["node", compilerPath, "--noEmit", "--project", ".", ...singleCheckerArgs],
+  // The root tsconfig excludes the site, whose modules use bundler resolution.
+  ["node", "scripts/checks/pages.ts"],
+  ["knip", "--no-config-hints"],
+];
+
+/** Returns the path of a tool: the current Node executable, or a binary in node_modules/.bin. */
+export function resolveTool(tool: string): string {
+  return tool === "node" ? process.execPath : inRoot("node_modules", ".bin", tool);
+}

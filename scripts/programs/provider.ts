@@ -1,0 +1,32 @@
+import path from "node:path";
+import type { NodeProgram, Provided } from "receipts/runs/starting/index.ts";
+import { listInstallations } from "../servers/postgres.ts";
+import { openRequirements } from "../servers/requirements.ts";
+import { bundleDirectory, getReadableDirectories, isProgram } from "./bundle.ts";
+import { writeBundle } from "./bundle-cache.ts";
+import { getUnsandboxedEnvironment } from "./trusted-runs.ts";
+
+/**
+ * Supplies the commands in deploy-manifest.json with what they need from this repository: the bundled programs,
+ * PostgreSQL and npm packages.
+ */
+export const runtimeProvider: Provided = {
+  async programs(names) {
+    const entries = [...names].filter(isProgram).map(async (name) => {
+      // Write the bundle first, because a run can only be allowed to read directories that exist.
+      const identity = await writeBundle(name, bundleDirectory);
+      const program = toNodeProgram(path.join(bundleDirectory, `${name}.mjs`));
+      return [name, { program, identity }] as const;
+    });
+    return new Map(await Promise.all(entries));
+  },
+  requirements: () => ({
+    ...openRequirements(listInstallations, { useClusterCache: true }),
+    withoutBubblewrap: getUnsandboxedEnvironment,
+  }),
+};
+
+/** Returns the engine's description of a bundled program: its entry module and the directories that it may read. */
+export function toNodeProgram(module: string): NodeProgram {
+  return { kind: "node", module, reads: getReadableDirectories() };
+}

@@ -1,0 +1,39 @@
+/**
+ * The functions that supply Markdown replacements for the MDX components on a concept page, which is a design note in
+ * the documentation.
+ */
+export type ConceptResolvers = {
+  /** Returns the lines that an `<Excerpt>` shows. */
+  readonly excerpt: (file: string, from: string, to: string) => string;
+  /** Returns a Markdown link to a run's page. */
+  readonly runLink: (run: string) => string;
+  /** Returns the absolute URL of a link on the page. */
+  readonly resolve: (url: string) => string;
+};
+
+/** Turns the MDX body of a concept page into plain Markdown. Throws on a component that it cannot replace. */
+export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): string {
+  const replaceComponent = (tag: string, name: string): string => {
+    const getAttribute = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
+    if (name === "Formerly") return "";
+    if (name === "Excerpt") {
+      const language = getAttribute("file").replace(/^.*\./, "");
+      return `\`\`\`${language}\n${resolvers.excerpt(getAttribute("file"), getAttribute("from"), getAttribute("to"))}\n\`\`\`\n\n`;
+    }
+    if (getAttribute("run") !== "") return `${resolvers.runLink(getAttribute("run"))}\n\n`;
+    throw new Error(
+      `${tag.trim()} has no Markdown form. Add one in site/docs/concept-to-markdown.ts.`,
+    );
+  };
+  // The pieces at odd indices are code blocks, which are left unchanged.
+  const pieces = mdx
+    .split(/(^```[\s\S]*?^```)/m)
+    .map((piece, index) =>
+      index % 2 === 1
+        ? piece
+        : piece
+            .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
+            .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replaceComponent),
+    );
+  return pieces.join("").trim();
+}

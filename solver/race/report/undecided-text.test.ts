@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { sampleResults } from "../page/sample-results.testing.ts";
+import { renderRaceText } from "./text.ts";
+
+const timeout = "timeouts are not explored, and ana reached its statement timeout";
+
+// The reasons are written out as literals, because stored results contain these exact texts.
+test.for([
+  ["the bound of 3 orders is reached", "BROKEN, not counted"],
+  ["stopped at the first violation", "BROKEN, not counted"],
+  ["ana is not deterministic: it sends a statement only in some runs", "NOT DECIDED"],
+  ["ben is not deterministic: it sends a statement only in some runs", "NOT DECIDED"],
+  [`${timeout}: select 'ben is not deterministic: no'`, "BROKEN, not counted"],
+] as const)(
+  "a violation in a race that stopped early with the reason %j is reported as %s",
+  ([text, verdict]) => {
+    const levels = sampleResults.stoppedAtFirstViolation.levels.map((level) => ({
+      ...level,
+      undecided: text,
+    }));
+    expect(renderRaceText({ ...sampleResults.stoppedAtFirstViolation, levels }, 100)).toContain(
+      `${verdict}: ${text}`,
+    );
+  },
+);
