@@ -88,8 +88,8 @@ Examples:
   yichus race --setup 'python manage.py migrate' --serve 'gunicorn shop.wsgi -b 127.0.0.1:$PORT' \\
     --call 'ana: POST /buy' --call 'ben: POST /buy' --rule 'select count(*) <= 1 from orders'
 
-Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an interleaving breaks a rule,
---strict finds a database error, the counts differ from --expect, or the race is undecided; 2 could not run,
+Exit codes: 0 no interleaving breaks a rule, or the result matches --expect; 1 an interleaving breaks a rule,
+--strict finds a database error, the result differs from --expect, or the race is undecided; 2 could not run,
 and no result was written.`,
   operands: {
     file: {
@@ -114,7 +114,7 @@ and no result was written.`,
     },
     expect: {
       valueName: "file",
-      description: "an earlier result whose counts must match",
+      description: "an earlier result whose verdicts and counts must match",
       reads: true,
     },
     strict: {

@@ -1,37 +1,54 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { overlapLabel } from "./undecided-text.ts";
+import { hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
 
 /**
- * Compares a race result with an earlier one, and returns a message for each count that differs. Only the isolation
- * levels that both results contain are compared.
+ * Compares a race result with an earlier one, and returns a message for each verdict or count that differs. An
+ * isolation level that the earlier result lacks differs only if it is broken and the earlier result has no violation.
  */
 export function compareRaces(earlier: Race, current: Race): readonly string[] {
-  const levelPairs = current.levels.flatMap((level) => {
-    const earlierLevel = earlier.levels.find((candidate) => candidate.level === level.level);
-    return earlierLevel === undefined ? [] : [{ earlierLevel, level }];
-  });
-  if (levelPairs.length === 0) return ["the earlier result has none of these isolation levels"];
-  return levelPairs.flatMap(({ earlierLevel, level }) => {
-    const [expectedCounts, actualCounts] = [
-      formatCounts(earlier, earlierLevel),
-      formatCounts(current, level),
-    ];
-    if (expectedCounts !== actualCounts && !isNowDecided(earlierLevel, level)) {
-      return [`${level.level}: expected ${expectedCounts}, found ${actualCounts}`];
-    }
-    const [[, earlierOverlapPass], [, overlapPass]] = [getPasses(earlierLevel), getPasses(level)];
-    if (overlapPass === undefined) return [];
-    // Older versions did not run the second pass, in which autocommit writes overlap. A stored result without that
-    // pass is taken to expect no violation in it.
-    if (earlierOverlapPass === undefined && !overlapPass.outcomes.some(isBroken)) return [];
-    const expected =
-      earlierOverlapPass === undefined ? "none broken" : formatCounts(earlier, earlierOverlapPass);
-    const actual = formatCounts(current, overlapPass);
-    return expected === actual
+  const findEarlier = ({ level }: RaceLevel) =>
+    earlier.levels.find((candidate) => candidate.level === level);
+  if (!current.levels.some(findEarlier))
+    return ["the earlier result has none of these isolation levels"];
+  const wasBroken = earlier.levels.some((level) => findBrokenPass(earlier, level));
+  return current.levels.flatMap((level) => {
+    const earlierLevel = findEarlier(level);
+    if (earlierLevel !== undefined) return compareLevels(earlier, earlierLevel, current, level);
+    const brokenPass = wasBroken ? undefined : findBrokenPass(current, level);
+    return brokenPass === undefined
       ? []
-      : [`${level.level}, ${overlapLabel}: expected ${expected}, found ${actual}`];
+      : [`${level.level}: expected none broken, found ${formatPass(current, brokenPass)}`];
   });
+}
+
+function findBrokenPass(race: Race, level: RaceLevel): RaceLevel | undefined {
+  return getPasses(level).find((pass) => hasViolationDespiteEarlyStop(race, pass));
+}
+
+/** Compares both passes of an isolation level, and returns a message for the first one that differs. */
+function compareLevels(
+  earlier: Race,
+  earlierLevel: RaceLevel,
+  current: Race,
+  level: RaceLevel,
+): readonly string[] {
+  const [expectedFirst, actualFirst] = [
+    formatPass(earlier, earlierLevel),
+    formatPass(current, level),
+  ];
+  if (expectedFirst !== actualFirst && !isNowDecided(earlierLevel, level))
+    return [`${level.level}: expected ${expectedFirst}, found ${actualFirst}`];
+  const [[, earlierOverlapPass], [, overlapPass]] = [getPasses(earlierLevel), getPasses(level)];
+  // A result has no second pass if it has no autocommit writes, or if an older version wrote it. A missing pass is
+  // taken to have no violation.
+  const isMissing = earlierOverlapPass === undefined || overlapPass === undefined;
+  if (isMissing && !(earlierOverlapPass ?? overlapPass)?.outcomes.some(isBroken)) return [];
+  const expected = earlierOverlapPass ? formatPass(earlier, earlierOverlapPass) : "none broken";
+  const actual = overlapPass ? formatPass(current, overlapPass) : "none broken";
+  return expected === actual
+    ? []
+    : [`${level.level}, ${overlapLabel}: expected ${expected}, found ${actual}`];
 }
 
 /** Returns whether a previously undecided level now has counts, and the same verdict as before. */
@@ -40,12 +57,13 @@ function isNowDecided(earlierLevel: RaceLevel, current: RaceLevel): boolean {
   return earlierLevel.orders === null && current.orders !== null && hasSameVerdict;
 }
 
-/** Renders a level's counts with the names of transactions and rules. */
-function formatCounts(
-  race: Race,
-  { orders: interleavingCount, broken: brokenCount, outcomes, undecided }: RaceLevel,
-): string {
-  if (interleavingCount === null) return `no counts (${undecided})`;
+/** Renders a pass's counts with the names of transactions and rules, or its verdict if it has no counts. */
+function formatPass(race: Race, pass: RaceLevel): string {
+  const { orders: interleavingCount, broken: brokenCount, outcomes, undecided } = pass;
+  if (interleavingCount === null) {
+    const verdict = hasViolationDespiteEarlyStop(race, pass) ? "a violation" : "no verdict";
+    return `${verdict} and no counts (${undecided})`;
+  }
   const ends = outcomes.map(
     ({ ends: finalStatuses, broken: brokenRuleIndexes, orders: outcomeCount, statuses }) => {
       const participantEnds = race.transactions
