@@ -104,6 +104,24 @@ test("a commit inside a multi-statement query is not reordered with a reader, an
   );
 });
 
+test.for(["shop-eu", "shop--eu", "shop/*eu"])(
+  "a query that follows BEGIN and a setting with the value %j in one text is scheduled",
+  async (name) => {
+    const { race: result } = await runRace({
+      schema: "create table a as select 0 as n; create table b as select 0 as n",
+      calls: {
+        writer: sendStatements("update a set n = 1", "update b set n = 1"),
+        reader: sendStatements(
+          `begin; set local application_name = '${name}'; update b set n = 2 from a where a.n <> b.n /**/`,
+          "commit",
+        ),
+      },
+      rule: () => true,
+    });
+    expect(result.statements.map(({ text }) => text)).toContainEqual(expect.stringContaining(name));
+  },
+);
+
 test("calls that share state in JavaScript turn off partial-order reduction, and the report says that no interleaving was skipped", async () => {
   let isSent = false;
   const notify = (table: string) =>

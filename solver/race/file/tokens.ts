@@ -20,7 +20,8 @@ const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
   ["word", /[^\s\u200B\0-/:-@[-^`{-\x7F](?:[^\s\u200B\0-/:-@[-^`{-\x7F]|\$)*/y],
 ];
 
-const openingDelimiterPattern = /[eE]?'|"|\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$|\/\*/uy;
+/** The tag of a dollar quote may contain any character outside ASCII. */
+const openingDelimiterPattern = /[eE]?'|"|\$(?:[A-Za-z_\x80-\uFFFF][\w\x80-\uFFFF]*)?\$|\/\*/y;
 
 /** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
 export function readToken(sql: string, start: number): SqlToken {

@@ -1,6 +1,7 @@
 import type { Result } from "@receipts/formats/result.ts";
 import type pg from "pg";
 import type { DriverResult, RaceSession, StatementReply } from "./session.ts";
+import { readStatements } from "./sql-text.ts";
 
 /** The connection that a call uses. */
 export type CallConnection = {
@@ -113,10 +114,9 @@ export function getNextRequest({ requests }: Participant): StatementRequest | un
  * it takes no step. SET CONSTRAINTS is excluded because it runs checks.
  */
 export function isBegin(text: string): boolean {
-  const textWithoutComments = text.replace(/--[^\n]*|\/\*[\s\S]*?\*\//g, " ");
-  const [first = "", ...rest] = textWithoutComments.split(";").map((part) => part.trim());
+  const [first = "", ...rest] = readStatements(text) ?? [];
   return (
-    /^(begin|start\s+transaction)\b/i.test(first) &&
-    rest.every((part) => part === "" || /^set\s+(?!constraints\b)/i.test(part))
+    /^(?:begin|start\s+transaction)\b/.test(first) &&
+    rest.every((part) => part === "" || /^set\s(?!\s*constraints\b)/.test(part))
   );
 }

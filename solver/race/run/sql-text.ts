@@ -1,3 +1,5 @@
+import { readToken, type SqlToken } from "../file/tokens.ts";
+
 /**
  * What the scheduler knows about an SQL text from its syntax alone:
  * - `query`: one statement that reads or writes rows, and takes a snapshot;
@@ -8,9 +10,8 @@
  */
 export type StatementKind = "query" | "session-only" | "release" | "end" | "other";
 
-/** Comments, strings and quoted names. Nested comments are not matched as a whole. */
-const quotedPattern =
-  /--[^\n\r]*|\/\*[\s\S]*?\*\/|(?<![\w$])[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'(?:[^']|'')*'|"(?:[^"]|"")*"|(?<![\w$])(\$(?:[^\W\d]\w*)?\$)[\s\S]*?\1/g;
+/** A comment, a string or quoted name, the rest of a text after an unclosed delimiter, or the code between those. */
+type Segment = { readonly kind: "comment" | "quoted" | "unclosed" | "code"; readonly text: string };
 
 const kindPatterns: readonly (readonly [StatementKind, RegExp])[] = [
   ["query", /^[\s(]*(?:select|insert|update|delete|merge|with|values|table)\b/],
@@ -23,21 +24,30 @@ const kindPatterns: readonly (readonly [StatementKind, RegExp])[] = [
 ];
 
 export function getStatementKind(text: string): StatementKind {
-  const normalizedSql = normalizeSql(text).replace(/[\s;]+$/, "");
-  // Whether a backslash escapes a following quote depends on a server setting.
-  const isAmbiguous =
-    /\*\/|['$]\w*\$|'/.test(normalizedSql) || (text.includes("\\'") && text.includes(";"));
-  const hasNestedComment = /\/\*(?:(?!\*\/)[\s\S])*\/\*/.test(text);
-  if (isAmbiguous || hasNestedComment || normalizedSql.includes(";")) return "other";
-  return kindPatterns.find(([, pattern]) => pattern.test(normalizedSql))?.[0] ?? "other";
+  const [statement = "", ...others] = readStatements(text) ?? [];
+  if (others.some((other) => other !== "")) return "other";
+  return kindPatterns.find(([, pattern]) => pattern.test(statement))?.[0] ?? "other";
+}
+
+/**
+ * Returns the parts of a text between its semicolons, as `normalizeSql` writes them, or `undefined` if the text alone
+ * does not determine them.
+ */
+export function readStatements(text: string): readonly string[] | undefined {
+  const segments = readSegments(text);
+  // Whether a backslash escapes a quote in an ordinary string depends on standard_conforming_strings, and on whether the
+  // string continues an escape string.
+  const isAmbiguous = ({ kind, text: part }: Segment) =>
+    kind === "unclosed" || (part.startsWith("'") && part.includes("\\'") && text.includes(";"));
+  if (segments.some(isAmbiguous)) return undefined;
+  return normalizeSegments(segments)
+    .split(";")
+    .map((statement) => statement.trim());
 }
 
 /** Returns a text in lower case and without comments, with `?` for each string and quoted name. */
 export function normalizeSql(text: string): string {
-  return text
-    .replace(quotedPattern, (match) => (/^(?:--|\/\*)/.test(match) ? " " : " ? "))
-    .trim()
-    .toLowerCase();
+  return normalizeSegments(readSegments(text));
 }
 
 /**
@@ -60,10 +70,9 @@ export function isCompound(text: string, isAutocommit: boolean): boolean {
   );
 }
 
-const literalPattern = new RegExp(
-  String.raw`(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)(?:\w+|"[^"]*")|${quotedPattern.source}|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?`,
-  "gi",
-);
+/** Savepoint names, fractions and long numbers. */
+const unquotedValuePattern =
+  /(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)\w+|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?/gi;
 
 /**
  * Replaces each value that a client may have written into a text: strings, long numbers, fractions, comments
@@ -74,11 +83,49 @@ export function replaceLiterals(
   replace: (value: string, index: number) => string,
 ): string {
   let count = 0;
-  return text.replace(literalPattern, (match: string, _tag: unknown, offset: number) => {
-    const isName =
-      match.startsWith('"') && !/(?:savepoint|to|release)\s+$/i.test(text.slice(0, offset));
-    if (isName) return match;
-    count += 1;
-    return replace(match, count - 1);
-  });
+  const replaceNext = (value: string) => replace(value, count++);
+  return readSegments(text)
+    .map(({ kind, text: part }, index, segments) => {
+      if (kind === "code" || kind === "unclosed")
+        return part.replace(unquotedValuePattern, replaceNext);
+      const isName =
+        part.startsWith('"') &&
+        !/(?:savepoint|to|release)\s+$/i.test(segments[index - 1]?.text ?? "");
+      return isName ? part : replaceNext(part);
+    })
+    .join("");
+}
+
+function readSegments(text: string): readonly Segment[] {
+  const segments: Segment[] = [];
+  for (let offset = 0; offset < text.length; ) {
+    const token = readToken(text, offset);
+    offset += token.text.length;
+    const kind = getSegmentKind(token);
+    const last = segments.at(-1);
+    // A string or name with a doubled quote inside consists of several tokens.
+    const continuesLast =
+      last?.kind === kind &&
+      (kind === "code" || (/^['"]/.test(token.text) && last.text[0] === token.text[0]));
+    if (continuesLast) segments[segments.length - 1] = { kind, text: last.text + token.text };
+    else segments.push({ kind, text: token.text });
+  }
+  return segments;
+}
+
+function getSegmentKind({ kind, isUnclosed }: SqlToken): Segment["kind"] {
+  if (isUnclosed) return "unclosed";
+  if (kind === "lineComment" || kind === "blockComment") return "comment";
+  return kind === "quoted" ? "quoted" : "code";
+}
+
+function normalizeSegments(segments: readonly Segment[]): string {
+  return segments
+    .map(({ kind, text }) => {
+      if (kind === "comment") return " ";
+      return kind === "quoted" ? " ? " : text;
+    })
+    .join("")
+    .trim()
+    .toLowerCase();
 }
