@@ -36,7 +36,8 @@ const applicationFlags = {
   },
   rule: {
     valueName: "sql",
-    description: "a query that must return true after every interleaving",
+    description:
+      "a query run after every interleaving: false fails the race, no row or null adds a note",
     many: "repeated",
   },
   restart: {

@@ -60,6 +60,8 @@ export type LevelOptions = {
   readonly formatStatus?: (outcome: CallOutcome) => string;
   /** Called before every interleaving. */
   readonly before?: (() => unknown) | undefined;
+  /** Called after the rules were checked, with the object that represents the outcome in the graph. */
+  readonly onOutcome?: (end: RaceEnd) => void;
   /** Called after every interleaving. */
   readonly onRun?: (runs: number) => void;
   /** Called once with the partial result when an interleaving breaks a rule while the exploration is still running. */
@@ -250,6 +252,7 @@ function createRunner(
       ends: executed.ended.map(formatOutcome),
       ...(statuses && { statuses }),
     };
+    options.onOutcome?.(end);
     return { enabled, steps, end, doesRuleReadIds: dbState.flags.areIdsObserved };
   };
 }

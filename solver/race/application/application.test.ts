@@ -123,6 +123,25 @@ test("the report adds a note when a call never writes to a table, and when the f
 });
 
 test.for([
+  ["select true from stock where n = 0", "in 3 of 6 interleavings"],
+  ["select nullif(n, 1) = 0 from stock", "in 3 of 6 interleavings"],
+  ["select null::boolean from stock", "in 6 of 6 interleavings"],
+  ["select n < 5 from stock", undefined],
+] as const)(
+  "an application race with the rule %j passes, and a note counts the interleavings without a row or with null",
+  async ([rule, count]) => {
+    // The last writer determines n.
+    const result = await raceRoute("", {
+      call: ["ana: POST /set/0", "ben: POST /set/1"],
+      rule: [rule],
+    });
+    expect(isPassingRace(result)).toBe(true);
+    const notes = result.levels[0]?.notes?.filter((note) => note.includes("coalesce"));
+    expect(notes).toEqual(count ? [expect.stringContaining(`no row or null ${count}`)] : []);
+  },
+);
+
+test.for([
   ["expiring/users", ["22 of 24"], "took no step"],
   ["expiring/stock", [expect.stringContaining("is not deterministic")], "housekeeping"],
   ["polling/users", ["22 of 24"], "took no step"],

@@ -1,6 +1,6 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import type { VaryingValues } from "../explore/varying.ts";
-import { createFileRuleChecker } from "../file/rules.ts";
+import { createFileRuleChecker, type FileRuleChecker } from "../file/rules.ts";
 import { computingMsMax, watchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { ProxyPort } from "../proxy/listen.ts";
@@ -25,6 +25,7 @@ import {
 import { type ApplicationCall, createCommandCall, createRequestCall } from "./calls.ts";
 import { formatCallStatus, getMaskedColumnsNote, trackCallCoverage } from "./coverage.ts";
 import { createChildEnv } from "./environment.ts";
+import { getInconclusiveNotes, type InconclusiveRules } from "./inconclusive-rules.ts";
 import { createProcessManager } from "./processes.ts";
 import { runSetup } from "./run-setup.ts";
 import { getUnreachableHint } from "./sandbox.ts";
@@ -156,6 +157,7 @@ async function raceLevels(
       comparesResults: true,
     });
     const stuckReasons = new Set<string>();
+    const inconclusive: InconclusiveRules = new WeakMap();
     const levelResult = await proxiedRace.explore({
       runsMax,
       stopsAtFirst,
@@ -166,6 +168,7 @@ async function raceLevels(
       formatStatus: formatCallStatus,
       checkRules: coverage.wrapChecker(checker.checkRules),
       onStuck: (reasons) => reasons.forEach((reason) => void stuckReasons.add(`${reason}.`)),
+      onOutcome: (end) => inconclusive.set(end, checker.getInconclusiveRules()),
       onRun: (runs) => onRun?.(level, runs),
       onViolation: options.onViolation,
     });
@@ -176,6 +179,7 @@ async function raceLevels(
     const notes = [
       ...[...stuckReasons].sort(),
       ...(levelResult.notes ?? []),
+      ...(isPassing ? getInconclusiveNotes(rules, levelResult, inconclusive) : []),
       ...(isPassing ? [...coverage.getNotes(), ...checker.getNotes(), externalStateNote] : []),
     ];
     levelResults.push({ level, ...levelResult, notes });
@@ -192,10 +196,11 @@ function createChecker(
   { dbState, calls }: ProxiedRace,
   rules: ApplicationSettings["rules"],
   serialOptions: SerialOptions,
-): { readonly checkRules: RuleChecker; readonly getNotes: () => readonly string[] } {
+): FileRuleChecker {
   if (rules.length === 0) {
     return {
       checkRules: createSerialChecker(dbState, calls, serialOptions),
+      getInconclusiveRules: () => [],
       getNotes: () => getMaskedColumnsNote(dbState.schema, serialOptions.varying),
     };
   }
@@ -216,5 +221,5 @@ function createChecker(
       ? [rules.length]
       : brokenRules;
   };
-  return { checkRules, getNotes: checker.getNotes };
+  return { ...checker, checkRules };
 }

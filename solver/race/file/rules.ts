@@ -7,6 +7,8 @@ import { type ColumnValues, getColumnValue } from "./transaction-call.ts";
 
 export type FileRuleChecker = {
   readonly checkRules: RuleChecker;
+  /** Returns the indexes of the rules that returned no row or null in the last check. */
+  readonly getInconclusiveRules: () => readonly number[];
   /** Returns a note for each rule that has only ever returned null. */
   readonly getNotes: () => readonly string[];
 };
@@ -26,7 +28,9 @@ export function createFileRuleChecker(
    * become null, and these values supply the SQL types of those nulls.
    */
   const lastValues = new Map<number, ColumnValues>();
+  let inconclusiveRules: number[] = [];
   const checkRules: RuleChecker = async ({ ended: callOutcomes }) => {
+    inconclusiveRules = [];
     const getValueReadBy = (transactionName: string, column: string, line: number): TypedValue => {
       const participantIndex = transactionNames.indexOf(
         findName(transactionNames, transactionName) ?? "",
@@ -50,6 +54,8 @@ export function createFileRuleChecker(
       );
       const rows = await queryRule(observer, sql, line);
       hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
+      if (rows.length === 0 || rows.some(([first]) => first === null))
+        inconclusiveRules.push(index);
       if (rows.some((row) => row.includes(false))) brokenRules.push(index);
     }
     return brokenRules;
@@ -58,7 +64,7 @@ export function createFileRuleChecker(
     rules
       .filter((_, index) => !hasNonNullResult[index])
       .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
-  return { checkRules, getNotes };
+  return { checkRules, getInconclusiveRules: () => inconclusiveRules, getNotes };
 }
 
 async function queryRule(
