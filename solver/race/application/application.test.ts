@@ -2,6 +2,7 @@ import { fileURLToPath } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { getRaceNotes } from "../report/notes.ts";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
@@ -138,6 +139,28 @@ test.for([
     expect(isPassingRace(result)).toBe(true);
     const notes = result.levels[0]?.notes?.filter((note) => note.includes("coalesce"));
     expect(notes).toEqual(count ? [expect.stringContaining(`no row or null ${count}`)] : []);
+  },
+);
+
+test.for([
+  ["select count(*) <= 1 from orders", "(orders)"],
+  ["select (select count(*) from flags) = (select count(*) from users)", "(flags, users)"],
+  ["select count(*) <= 1 from buyers", "(orders)"],
+  ["select count(*) <= 1 from orders, stock", undefined],
+  ["select /*ana.status*/0 < 500", undefined],
+] as const)(
+  "a passing application race with the rule %j begins its notes with a warning if no call changes a table that the rule reads",
+  async ([rule, tables]) => {
+    const result = await raceRoute("claim", {
+      setup: `${nodeCommand} shop.mjs setup`,
+      rule: [rule],
+    });
+    const [first] = getRaceNotes(result);
+    if (tables === undefined) expect(first).not.toContain("POSSIBLY UNTESTED");
+    else
+      expect(first).toContain(
+        `POSSIBLY UNTESTED: no call changes a table that the rule "${rule}" reads ${tables}`,
+      );
   },
 );
 

@@ -30,6 +30,7 @@ import { createProcessManager } from "./processes.ts";
 import { runSetup } from "./run-setup.ts";
 import { getUnreachableHint } from "./sandbox.ts";
 import type { ApplicationSettings } from "./settings.ts";
+import { getUntestedNotes, type RuleReads } from "./untested-rules.ts";
 
 export type ApplicationOptions = Omit<RaceFileOptions, "logs" | "onViolation"> & {
   /** Called when an interleaving breaks a rule while the race is still running. */
@@ -150,7 +151,8 @@ async function raceLevels(
   const levelResults = [];
   for (const level of levels) {
     const coverage = trackCallCoverage(calls);
-    const checker = createChecker(proxiedRace, rules, {
+    const ruleReads = rules.map(({ name }): RuleReads => ({ name, relations: new Set() }));
+    const checker = createChecker(proxiedRace, rules, ruleReads, {
       level,
       varying,
       before,
@@ -176,12 +178,17 @@ async function raceLevels(
     const vacuousReason = isPassing ? coverage.explainVacuousPass() : undefined;
     if (vacuousReason !== undefined)
       throw new RaceProblem(`${vacuousReason}${renderNotes(levelResult.notes ?? [])}`.trimEnd());
-    const notes = [
-      ...[...stuckReasons].sort(),
-      ...(levelResult.notes ?? []),
-      ...(isPassing ? getInconclusiveNotes(rules, levelResult, inconclusive) : []),
-      ...(isPassing ? [...coverage.getNotes(), ...checker.getNotes(), externalStateNote] : []),
-    ];
+    const explorationNotes = [...[...stuckReasons].sort(), ...(levelResult.notes ?? [])];
+    const notes = isPassing
+      ? [
+          ...getUntestedNotes(ruleReads, levelResult, dbState.schema.tables),
+          ...explorationNotes,
+          ...getInconclusiveNotes(rules, levelResult, inconclusive),
+          ...coverage.getNotes(),
+          ...checker.getNotes(),
+          externalStateNote,
+        ]
+      : explorationNotes;
     levelResults.push({ level, ...levelResult, notes });
     if (levelResult.isBroken && stopsAtFirst === true) break;
   }
@@ -195,6 +202,7 @@ async function raceLevels(
 function createChecker(
   { dbState, calls }: ProxiedRace,
   rules: ApplicationSettings["rules"],
+  ruleReads: readonly RuleReads[],
   serialOptions: SerialOptions,
 ): FileRuleChecker {
   if (rules.length === 0) {
@@ -210,6 +218,9 @@ function createChecker(
     dbState.observer,
     calls.map(({ name }) => name),
     numberedRules,
+    (ruleIndex, relations) => {
+      for (const oid of relations) ruleReads[ruleIndex]?.relations.add(oid);
+    },
   );
   const hasUnexpectedError = createExceptionCheck(dbState, calls, serialOptions);
   const checkRules: RuleChecker = async (executed) => {

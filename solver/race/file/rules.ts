@@ -15,12 +15,13 @@ export type FileRuleChecker = {
 
 /**
  * Creates a checker for a race file's rules, which are SQL queries. As with a CHECK constraint, a rule is broken if
- * any row is false, but not if it is null.
+ * any row is false, but not if it is null. `onRead` receives a rule's index and the oids of the relations that it read.
  */
 export function createFileRuleChecker(
   observer: ObserverClient,
   transactionNames: readonly string[],
   rules: RaceFile["rules"],
+  onRead?: (ruleIndex: number, relations: readonly number[]) => void,
 ): FileRuleChecker {
   const hasNonNullResult = rules.map(() => false);
   /**
@@ -52,7 +53,10 @@ export function createFileRuleChecker(
       const sql = fillPlaceholders(text, ({ transactionName, column }) =>
         transactionName === undefined ? undefined : getValueReadBy(transactionName, column, line),
       );
-      const rows = await queryRule(observer, sql, line);
+      const query = () => queryRule(observer, sql, line);
+      const rows = await (onRead === undefined
+        ? query()
+        : observeRelations(observer, query, (relations) => onRead(index, relations)));
       hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
       if (rows.length === 0 || rows.some(([first]) => first === null))
         inconclusiveRules.push(index);
@@ -65,6 +69,29 @@ export function createFileRuleChecker(
       .filter((_, index) => !hasNonNullResult[index])
       .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
   return { checkRules, getInconclusiveRules: () => inconclusiveRules, getNotes };
+}
+
+/**
+ * Runs a query in a transaction, and passes the relations that it locked to `onRead`. Unlike the query's text, the locks
+ * include the tables behind views and functions.
+ */
+async function observeRelations<Rows>(
+  observer: ObserverClient,
+  query: () => Promise<Rows>,
+  onRead: (relations: readonly number[]) => void,
+): Promise<Rows> {
+  await observer.query("begin");
+  try {
+    const rows = await query();
+    const locks = await observer.query<{ relation: number }>(
+      "select relation from pg_catalog.pg_locks where pid = pg_backend_pid() and locktype = 'relation'",
+    );
+    onRead(locks.rows.map(({ relation }) => relation));
+    return rows;
+  } finally {
+    // This rolls back if the query failed.
+    await observer.query("commit");
+  }
 }
 
 async function queryRule(
