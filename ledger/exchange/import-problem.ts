@@ -3,8 +3,7 @@ import type { TableProblem } from "@receipts/formats/tables/find-table.ts";
 /** The reason that a row of the file cannot be imported. Rows are numbered from 1, including the header. */
 export type RowProblem = {
   readonly row: number;
-} & // The row has a different number of cells than the header.
-(
+} & ( // The row has a different number of cells than the header.
   | { readonly code: "cells"; readonly found: number; readonly expected: number }
   | { readonly code: "date"; readonly text: string }
   /** The day and the month could be swapped. */
