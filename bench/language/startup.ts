@@ -36,7 +36,7 @@ export const startupBenchmark: BenchmarkDefinition = {
 };
 
 /**
- * Measures `npx yichus --help` in a checkout of this repository, including the time that npm takes to find the
+ * Measures `npx --no -- yichus --help` in a checkout of this repository, including the time that npm takes to find the
  * command.
  */
 export const checkoutBenchmark: BenchmarkDefinition = {

@@ -109,6 +109,6 @@ for (const [name, value] of shapes) {
     expect(checkUnusedTopLevels(checked)).toEqual([]);
     const unused = checkUnused(checked.resolved).length;
     // Each pattern binding is used by the next one, so only the last is unused.
-    expect(unused).toBe(name.startsWith("patterns") ? 1 : 0);
+    expect(unused).toBe(name.includes("pattern bindings") ? 1 : 0);
   });
 }
