@@ -214,7 +214,8 @@ describe("a newly accepted demo in another checkout", () => {
       const names = lines.filter((line) => !otherLines.has(line)).map((line) => line.slice(66));
       // These bundles name their dependencies by relative path. Those paths differ in the copy, whose node_modules
       // contains only symlinks.
-      return names.filter((name) => !name.startsWith("programs/receipts-"));
+      const engineBundles = /^(?:programs\/receipts-|archives\/site-audit\.tgz$)/;
+      return names.filter((name) => !engineBundles.test(name));
     };
     expect(findMissing(ownLines, copyLines)).toEqual(["deploy-manifest.json"]);
     const addedFiles = findMissing(copyLines, ownLines);
