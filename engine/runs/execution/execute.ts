@@ -9,7 +9,7 @@ import { root } from "../../project.ts";
 import { checkUnchanged } from "../inputs/content.ts";
 import { getOutputPath } from "../inputs/project-view.ts";
 import { readInputs } from "../inputs/read-inputs.ts";
-import type { Program } from "../programs/program.ts";
+import { listProgramFiles, type Program } from "../programs/program.ts";
 import { normalizeOutput } from "../variation.ts";
 import type { Execution } from "./execution.ts";
 import { createLaunch } from "./launch.ts";
@@ -22,7 +22,11 @@ import { collectWrittenFiles, type WrittenFiles } from "./written-files.ts";
 
 export type WorkspaceResult = ProcessResult &
   WrittenFiles &
-  TracedAccesses & { readonly sandbox: Sandbox };
+  TracedAccesses & {
+    readonly sandbox: Sandbox;
+    /** Node and the files of a provided program, relative to the project. Every execution can read them. */
+    readonly runtime: readonly string[];
+  };
 
 /** Executes a run once, with only its inputs, and normalizes its outputs. Throws if an input does not exist. */
 export async function execute(
@@ -66,7 +70,10 @@ export async function executeInWorkspace(
     const result = await runProcess(command, path.join(workspace.copy, run.directory), run);
     const accesses = workspace.options.isTraced ? await readAccesses(workspace) : undefined;
     const files = collectWrittenFiles(workspace, accesses);
-    return { ...result, ...files, sandbox, accesses, readOnly: workspace.readOnly };
+    const runtime = [process.execPath, ...listProgramFiles(program)].map((file) =>
+      path.relative(realpathSync(root), file),
+    );
+    return { ...result, ...files, sandbox, accesses, runtime, readOnly: workspace.readOnly };
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }

@@ -170,13 +170,19 @@ function listAbsentPaths(run: Run, observation: Observation, view: ProjectView):
     .filter((name) => view.getKind(path.posix.dirname(name)) === "directory");
 }
 
-/** Returns the directories of libraries from which the command opened a file. A search along PATH opens none. */
-function listLibraries({ copy }: Observation, accesses: Accesses): readonly string[] {
+/**
+ * Returns the directories of libraries from which the command opened a file. A search along PATH opens none, and Node
+ * is no library even if it is installed in `node_modules`.
+ */
+function listLibraries({ copy, runtime }: Observation, accesses: Accesses): readonly string[] {
+  const isLibraryFile = (name: string) => !runtime.some((file) => isWithin(name, file));
   return copy.libraries.filter((library) => {
     const [paths, directory] = isInHome(library)
       ? [accesses.machine, getDependencyPath(library)]
       : [accesses.project, library];
-    return [...paths].some(([name, { uses }]) => uses.has("read") && isWithin(name, directory));
+    return [...paths].some(
+      ([name, { uses }]) => uses.has("read") && isWithin(name, directory) && isLibraryFile(name),
+    );
   });
 }
 

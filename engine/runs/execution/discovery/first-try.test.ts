@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, symlinkSync } from "node:fs";
+import { copyFileSync, existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 import { inRoot } from "../../../project.ts";
@@ -11,6 +11,7 @@ import {
   newProject,
   read,
   rerunReport,
+  runNamed,
   write,
 } from "./project.testing.ts";
 
@@ -67,6 +68,15 @@ console.log(diffChars("cat", "cut").length * limit);
   expect(listNames(run.materials)).toEqual(["limit.ts", "main.ts", "package.json"]);
   expect(run.dependencies).toEqual(["node_modules"]);
   expect(read(".receipts/artifacts/demo/tsx/stdout.txt")).toBe("8\n");
+});
+
+test.skipIf(isUntraced)("a Node that is installed in node_modules is no library", () => {
+  newProject({ "main.mjs": "console.log(6 * 7);\n", "node_modules/node/package.json": "{}" });
+  const node = inRoot("node_modules/node/node");
+  copyFileSync(process.execPath, node);
+  const receipts = path.resolve(import.meta.dirname, "../../../receipts.mjs");
+  execFileSync(node, [receipts, "add", "demo/answer", "--", "node", "main.mjs"], { stdio: "pipe" });
+  expect(runNamed("demo/answer")).not.toHaveProperty("dependencies");
 });
 
 test.skipIf(isUntraced || !has("make"))(
