@@ -1,7 +1,7 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { diffRows } from "../explore/row-diff.ts";
 import { toColumnKey, type VaryingValues } from "../explore/varying.ts";
-import type { RuleChecker } from "../race-level.ts";
+import type { RuleChecker } from "../level/options.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import type { CallOutcome } from "../run/participant.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";

@@ -1,6 +1,7 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import type { VaryingValues } from "../explore/varying.ts";
 import { createFileRuleChecker, type FileRuleChecker } from "../file/rules.ts";
+import type { RuleChecker } from "../level/options.ts";
 import { watchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { ProxyPort } from "../proxy/listen.ts";
@@ -8,7 +9,6 @@ import { type ProxiedRace, raceThroughProxy } from "../proxy/proxied-race.ts";
 import { createProxyState, type ProxyState } from "../proxy/proxy-state.ts";
 import type { ProxiedOptions } from "../proxy/race-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
-import type { RuleChecker } from "../race-level.ts";
 import type { RaceFileOptions } from "../race-transactions.ts";
 import { getInconclusiveNotes, type InconclusiveRules } from "../report/inconclusive-rules.ts";
 import { renderNotes } from "../report/text.ts";

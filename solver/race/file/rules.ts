@@ -1,5 +1,5 @@
+import type { RuleChecker } from "../level/options.ts";
 import { RaceProblem } from "../problem.ts";
-import type { RuleChecker } from "../race-level.ts";
 import { observeRelations } from "../run/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../run/session.ts";
 import { normalizeSql } from "../run/sql-text.ts";

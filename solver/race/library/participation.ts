@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import type { RuleChecker } from "../race-level.ts";
+import type { RuleChecker } from "../level/options.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 
 /** What one call (a concurrent function of the race) did across the executed interleavings. */

@@ -1,12 +1,8 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import type { VaryingValues } from "../explore/varying.ts";
+import type { LevelOptions, RuleChecker } from "../level/options.ts";
 import { runsMaxDefault } from "../limits.ts";
-import {
-  type ExploredLevel,
-  isPassingExploration,
-  type LevelOptions,
-  type RuleChecker,
-} from "../race-level.ts";
+import { type ExploredLevel, isPassingExploration } from "../race-level.ts";
 import { buildRaceResult } from "../result/build-result.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import type { RaceDatabaseState } from "../run/database-state.ts";

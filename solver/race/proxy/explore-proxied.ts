@@ -1,12 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { toStatementShape } from "../explore/varying.ts";
+import type { LevelOptions, RuleChecker } from "../level/options.ts";
 import { UndecidedError } from "../problem.ts";
-import {
-  type ExploredLevel,
-  type LevelOptions,
-  type RuleChecker,
-  raceLevel,
-} from "../race-level.ts";
+import { type ExploredLevel, raceLevel } from "../race-level.ts";
 import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
 import { allowPollers, watchIdle } from "./pollers.ts";
 import type { CallPacing } from "./proxied-call.ts";

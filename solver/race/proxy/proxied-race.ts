@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { LevelOptions } from "../level/options.ts";
 import { RaceProblem } from "../problem.ts";
-import type { LevelOptions } from "../race-level.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
 import {
   endInterleaving,

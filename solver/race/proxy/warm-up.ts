@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { compareSteps } from "../explore/varying.ts";
+import type { LevelOptions } from "../level/options.ts";
 import { RaceProblem } from "../problem.ts";
-import type { LevelOptions } from "../race-level.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../run/run-interleaving.ts";
 import { throwPendingError } from "./between-interleavings.ts";
 import type { ProxyRaceState } from "./race-state.ts";

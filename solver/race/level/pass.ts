@@ -1,0 +1,102 @@
+import { exploreClasses, MispredictionError } from "../explore/equivalence-classes.ts";
+import { exploreExhaustively } from "../explore/exhaustive.ts";
+import type { ExplorationResult, StepComparer, StepGraph } from "../explore/graph.ts";
+import {
+  compareSteps,
+  hasPartiallyVaryingValues,
+  hasUnmaskedValues,
+  type VaryingValues,
+} from "../explore/varying.ts";
+import { earlyReportRuns } from "../limits.ts";
+import { UndecidedError } from "../problem.ts";
+import type { RaceDatabaseState } from "../run/database-state.ts";
+import type { RaceCall } from "../run/participant.ts";
+import { createNondeterminismReason } from "../undecided.ts";
+import type { LevelProgress, PassOptions } from "./options.ts";
+import { createRunner, NewLoopError, NotReducibleError } from "./runner.ts";
+
+/** Explores the interleavings, and starts again whenever one of them reveals a loop. */
+export async function explorePass(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: PassOptions,
+  progress: LevelProgress,
+): Promise<ExplorationResult> {
+  for (;;) {
+    try {
+      return await attemptPass(dbState, calls, options, progress);
+    } catch (error) {
+      if (!(error instanceof NewLoopError)) throw error;
+    }
+  }
+}
+
+/**
+ * Explores the interleavings with partial-order reduction. If the reduction turns out not to apply, starts again
+ * without it.
+ */
+async function attemptPass(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: PassOptions,
+  progress: LevelProgress,
+): Promise<ExplorationResult> {
+  const { runsMax, stopsAtFirst, onViolation } = options;
+  const run = createRunner(dbState, calls, options, progress);
+  const comparer = createComparer(dbState, calls, options.varying);
+  if (options.isExhaustive === true) return exploreExhaustively(run, runsMax, comparer.learn);
+  const onBroken = (graph: () => StepGraph) => {
+    if (stopsAtFirst === true)
+      throw new UndecidedError({
+        code: "first_violation",
+        message: "stopped at the first violation",
+      });
+    if (progress.hasReportedViolation || progress.runs < earlyReportRuns) return;
+    progress.hasReportedViolation = true;
+    onViolation?.({
+      graph: graph(),
+      undecided: { code: "still_running", message: "still running" },
+      runs: progress.runs,
+    });
+  };
+  const names = calls.map(({ name }) => name);
+  const strictness = { areIdsRead: !progress.isReduced, areStartsRead: !progress.isReduced };
+  try {
+    return await exploreClasses(
+      run,
+      { runsMax, comparer, names, onViolation: onBroken },
+      strictness,
+    );
+  } catch (error) {
+    if (!(error instanceof MispredictionError || error instanceof NotReducibleError)) throw error;
+    if (!progress.isReduced) throw error;
+    if (error instanceof MispredictionError) {
+      options.onMisprediction?.();
+      progress.notes.add(
+        `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
+      );
+    }
+    progress.isReduced = false;
+    return attemptPass(dbState, calls, options, progress);
+  }
+}
+
+function createComparer(
+  { schema }: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  varying: VaryingValues,
+): StepComparer {
+  return {
+    learn: (previous, current) => {
+      const difference = compareSteps(previous, current, varying, schema.tables);
+      if (difference === undefined) return undefined;
+      return createNondeterminismReason(calls[previous.participantIndex]?.name, difference);
+    },
+    check: (previous, current) => {
+      const observed: VaryingValues = { columns: new Set(), positions: new Set() };
+      if (compareSteps(previous, current, observed, schema.tables) !== undefined) return "more";
+      return hasUnmaskedValues(observed, varying) ? "values" : "nothing";
+    },
+    hasPartiallyVaryingValues: () => hasPartiallyVaryingValues(varying),
+  };
+}
