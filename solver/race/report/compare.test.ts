@@ -83,3 +83,12 @@ test.for<[Verdict, Verdict, number]>([
     expect(compareRaces(createRace(createLevel([stored])), current)).toHaveLength(count);
   },
 );
+
+test.for<[Verdict, Verdict?]>([["broken"], ["broken, not counted"]])(
+  "a stored result that stopped at one rule's violation differs from a race that is %s by another rule",
+  (verdicts) => {
+    const stored = createRace(createLevel(["broken, not counted"]));
+    const current = { ...createRace(createLevel(verdicts)), rules: [{ name: "paid", sql: "" }] };
+    expect(compareRaces(stored, current)).toEqual([expect.stringContaining('"paid" fails')]);
+  },
+);

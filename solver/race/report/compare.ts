@@ -13,7 +13,12 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
     return ["the earlier result has none of these isolation levels"];
   return current.levels.flatMap((level) => {
     const earlierLevel = findEarlier(level);
-    if (earlierLevel !== undefined) return compareLevels(earlier, earlierLevel, current, level);
+    if (earlierLevel !== undefined) {
+      const differences = compareLevels(earlier, earlierLevel, current, level);
+      return differences.length > 0
+        ? differences
+        : findNewFailures(earlier, earlierLevel, current, level);
+    }
     const failedPass = getPasses(level).find(
       (pass) => hasViolationDespiteEarlyStop(current, pass) || level.orders === null,
     );
@@ -45,6 +50,27 @@ function compareLevels(
   return expected === actual
     ? []
     : [`${level.level}, ${overlapLabel}: expected ${expected}, found ${actual}`];
+}
+
+/** Names the rules that fail only now. Comparing counts misses them if the earlier race stopped early. */
+function findNewFailures(
+  earlier: Race,
+  earlierLevel: RaceLevel,
+  current: Race,
+  level: RaceLevel,
+): readonly string[] {
+  const known = listFailedRules(earlier, earlierLevel);
+  return [...listFailedRules(current, level)]
+    .filter((name) => !known.has(name))
+    .map(
+      (name) =>
+        `${level.level}: the rule "${name}" fails, which the earlier result does not record. To expect it, save a new result with --result`,
+    );
+}
+
+function listFailedRules({ rules }: Race, level: RaceLevel): ReadonlySet<string | undefined> {
+  const outcomes = getPasses(level).flatMap((pass) => pass.outcomes);
+  return new Set(outcomes.flatMap(({ broken }) => broken.map((index) => rules[index]?.name)));
 }
 
 /** Returns whether a previously undecided level now has counts, and the same verdict as before. */
