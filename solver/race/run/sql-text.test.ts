@@ -24,6 +24,10 @@ test.for([
     `select ?, 12, ?, ?, t1234567, "x" ?`,
   ],
   ['ROLLBACK TO SAVEPOINT "a-1"', "ROLLBACK TO SAVEPOINT ?"],
+  ['DECLARE "c_1" CURSOR FOR SELECT "a" FROM "t"', 'DECLARE ? CURSOR FOR SELECT "a" FROM "t"'],
+  ['DECLARE c CURSOR FOR TABLE "t"', 'DECLARE c CURSOR FOR TABLE "t"'],
+  ['FETCH FORWARD 100 FROM "c_1"', "FETCH FORWARD 100 FROM ?"],
+  ['CLOSE "c_1"', "CLOSE ?"],
   ["savepoint trx12", "savepoint ?"],
 ] as const)("replaceLiterals turns %j into %j", ([text, shape]) => {
   expect(replaceLiterals(text, () => "?")).toBe(shape);

@@ -74,9 +74,12 @@ export function isCompound(text: string, isAutocommit: boolean): boolean {
 const unquotedValuePattern =
   /(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)\w+|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?/gi;
 
+/** The start of a statement up to the name of its cursor, which Django derives from a thread id and a counter. */
+const beforeCursorNamePattern = /^\s*(?:declare\s+|close\s+|(?:fetch|move)\s[\w\s-]*)$/i;
+
 /**
  * Replaces each value that a client may have written into a text: strings, long numbers, fractions, comments
- * and savepoint names. `replace` receives the value and its index.
+ * and the names of savepoints and cursors. `replace` receives the value and its index.
  */
 export function replaceLiterals(
   text: string,
@@ -88,9 +91,11 @@ export function replaceLiterals(
     .map(({ kind, text: part }, index, segments) => {
       if (kind === "code" || kind === "unclosed")
         return part.replace(unquotedValuePattern, replaceNext);
+      const before = segments[index - 1]?.text ?? "";
       const isName =
         part.startsWith('"') &&
-        !/(?:savepoint|to|release)\s+$/i.test(segments[index - 1]?.text ?? "");
+        !/(?:savepoint|to|release)\s+$/i.test(before) &&
+        !(index === 1 && beforeCursorNamePattern.test(before));
       return isName ? part : replaceNext(part);
     })
     .join("");
