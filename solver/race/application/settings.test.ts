@@ -92,6 +92,7 @@ test.for([
     { ...twoCallFlags, call: ["a-1: GET /", "a-2: GET /"], rule: ["select /*a-1.status*/0 = 200"] },
     "needs a call name of letters",
   ],
+  [{ call: ["ana: $ ./buy", "ben: $ ./buy"], header: ["X-User: 1"] }, "remove the headers"],
   [{ ...twoCallFlags, rule: ["select 'x"] }, "this quote is not closed"],
 ] as const)("the flags %j are rejected", ([flags, message]) => {
   expect(() => readTestInput(flags)).toThrow(message);

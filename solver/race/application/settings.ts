@@ -183,6 +183,12 @@ function validateSettings(settings: ApplicationSettings, prefix: string): Applic
       `${request.name} is an HTTP request, so ${prefix}serve must give the command that starts the application on $PORT.`,
     );
   }
+  const withHeaders = calls.find(({ headers = [] }) => headers.length > 0);
+  if (withHeaders !== undefined && !serve?.trim()) {
+    throw new RaceProblem(
+      `${withHeaders.name} has headers, which are added only to requests to the application that ${prefix}serve starts. Give ${prefix}serve, or remove the headers.`,
+    );
+  }
   if (prepare !== undefined && !serve?.trim()) {
     throw new RaceProblem(
       `${prefix}prepare sends requests to the application, so ${prefix}serve must give the command that starts it on $PORT. A command that needs no server belongs in ${prefix}setup.`,
