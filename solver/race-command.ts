@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { countMax, formatFlags, resultFlags } from "./command-line.ts";
-import { runsMaxDefault } from "./race/limits.ts";
+import { runsMaxDefault, stepsMaxDefault } from "./race/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
 const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {
@@ -137,6 +137,12 @@ is undecided; 2 could not run, and no result was written.`,
       description: "run at most this many interleavings per isolation level",
       range: [1, countMax],
       default: runsMaxDefault,
+    },
+    steps: {
+      valueName: "n",
+      description: "run at most this many steps in one interleaving",
+      range: [1, countMax],
+      default: stepsMaxDefault,
     },
     first: {
       description: "stop at the first interleaving that breaks a rule, without counting the others",

@@ -3,8 +3,8 @@
 /** The default maximum number of interleavings to run at each isolation level. */
 export const runsMaxDefault = 2000;
 
-/** The maximum number of steps in one interleaving. */
-export const stepsMax = 2000;
+/** The default maximum number of steps in one interleaving. */
+export const stepsMaxDefault = 2000;
 
 /**
  * A call polls if it repeats the same statements with the same responses this often. That is more than `retriesMax`

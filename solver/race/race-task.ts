@@ -26,6 +26,7 @@ export type IsolationLevel = RaceLevel["level"];
 export type RaceCommandOptions = InputFlags & {
   readonly levels: readonly IsolationLevel[];
   readonly runs: number;
+  readonly steps?: number | undefined;
   readonly first?: boolean | undefined;
   /** The comma-separated names of log tables, in which the order of inserted rows does not matter. */
   readonly logs?: string | undefined;
@@ -107,6 +108,7 @@ function runRace(
     source: input.source,
     levels: options.levels,
     runsMax: options.runs,
+    stepsMax: options.steps,
     stopsAtFirst: options.first,
     onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };

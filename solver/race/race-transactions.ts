@@ -7,6 +7,7 @@ import { createTransactionCall, readTypeNames } from "./file/transaction-call.ts
 import { loadSetup } from "./load-setup.ts";
 import { type ExploredLevel, isPassingExploration, raceLevel } from "./race-level.ts";
 import { getInconclusiveNotes, type InconclusiveRules } from "./report/inconclusive-rules.ts";
+import { getMaskedColumnsNote } from "./report/masked-columns.ts";
 import { getUntestedNotes, type RuleReads } from "./report/untested-rules.ts";
 import { buildRaceResult } from "./result/build-result.ts";
 import { withTemporaryDatabase } from "./run/database.ts";
@@ -18,6 +19,8 @@ export type RaceFileOptions = {
   readonly source: Race["source"];
   readonly levels: readonly RaceLevel["level"][];
   readonly runsMax: number;
+  /** The maximum number of steps in one interleaving. */
+  readonly stepsMax?: number | undefined;
   /** Whether to run every interleaving instead of skipping equivalent ones. */
   readonly isExhaustive?: boolean;
   /** Whether to stop at the first interleaving that fails. */
@@ -48,6 +51,7 @@ async function raceInDatabase(
     source,
     levels,
     runsMax,
+    stepsMax,
     isExhaustive = false,
     onRun,
     stopsAtFirst,
@@ -59,6 +63,7 @@ async function raceInDatabase(
   const dbState = await openDatabaseState(address, {
     participantCount: file.transactions.length,
     logs,
+    stepsMax,
   });
   const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   try {
@@ -78,7 +83,7 @@ async function raceInDatabase(
     const levelResults = [];
     let hasReportedViolation = false;
     for (const level of levels) {
-      const checker = createChecker(dbState, file);
+      const checker = createChecker(dbState, file, varying);
       const checkRules =
         rules.length > 0
           ? checker.checkRules
@@ -111,7 +116,11 @@ async function raceInDatabase(
 const untestedAdvice = "Check that the transactions make the changes that the rule is about.";
 
 /** Creates the checker of a file's rules at one level, which also collects the notes about those rules. */
-function createChecker({ observer, schema }: RaceDatabaseState, { transactions, rules }: RaceFile) {
+function createChecker(
+  { observer, schema }: RaceDatabaseState,
+  { transactions, rules }: RaceFile,
+  varying: VaryingValues,
+) {
   const reads = rules.map(({ name }): RuleReads => ({ name, relations: new Set() }));
   const names = transactions.map(({ name }) => name);
   const checker = createFileRuleChecker(observer, names, rules, (ruleIndex, relations) => {
@@ -125,6 +134,9 @@ function createChecker({ observer, schema }: RaceDatabaseState, { transactions, 
           ...(level.notes ?? []),
           ...getInconclusiveNotes(rules, level, inconclusive),
           ...checker.getNotes(),
+          ...(rules.length > 0
+            ? []
+            : getMaskedColumnsNote(schema, varying, schema.timeAndUuidColumns)),
         ]
       : [...(level.notes ?? []), ...checker.getFailureNotes()];
   const onOutcome = (end: RaceEnd) => void inconclusive.set(end, checker.getInconclusiveRules());

@@ -1,11 +1,9 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { diffRows } from "../explore/row-diff.ts";
-import { toColumnKey, type VaryingValues } from "../explore/varying.ts";
 import type { RuleChecker } from "../level/options.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import type { CallOutcome } from "../run/participant.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
-import type { RaceSchema } from "../run/schema.ts";
 import { type ApplicationCall, getCallStatus } from "./calls.ts";
 import { trackRequestCoverage } from "./request-coverage.ts";
 
@@ -67,26 +65,6 @@ export function trackCallCoverage(calls: readonly ApplicationCall[]): CallCovera
           : `${call.name} wrote to no table in any interleaving. If it should, check that its request is accepted.`,
       ),
   };
-}
-
-/**
- * Returns a note that lists the columns which the default rule ignores because their values vary between runs. Serial
- * id columns are not listed.
- */
-export function getMaskedColumnsNote(
-  { tables, serialColumns }: RaceSchema,
-  { columns }: VaryingValues,
-): readonly string[] {
-  const names = tables.flatMap(({ name, oid, numbers: columnNumbers, columns: tableColumns }) =>
-    tableColumns.flatMap((column, index) => {
-      const key = toColumnKey(oid, columnNumbers[index] ?? 0);
-      return columns.has(key) && !serialColumns.has(key) ? `${name}.${column}` : [];
-    }),
-  );
-  if (names.length === 0) return [];
-  return [
-    `These columns differ between runs, and were not compared with serial orders: ${names.join(", ")}.`,
-  ];
 }
 
 /**

@@ -11,6 +11,7 @@ import type { ProxiedOptions } from "../proxy/race-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
 import type { RaceFileOptions } from "../race-transactions.ts";
 import { getInconclusiveNotes, type InconclusiveRules } from "../report/inconclusive-rules.ts";
+import { getMaskedColumnsNote } from "../report/masked-columns.ts";
 import { renderNotes } from "../report/text.ts";
 import { getUntestedNotes, type RuleReads } from "../report/untested-rules.ts";
 import { buildRaceResult } from "../result/build-result.ts";
@@ -25,7 +26,7 @@ import {
   withErrorRule,
 } from "../serial.ts";
 import type { ApplicationCall } from "./calls.ts";
-import { formatCallStatus, getMaskedColumnsNote, trackCallCoverage } from "./coverage.ts";
+import { formatCallStatus, trackCallCoverage } from "./coverage.ts";
 import { urlVariable } from "./environment.ts";
 import { fillValues } from "./fill-values.ts";
 import { openCalls } from "./open-calls.ts";
@@ -77,6 +78,7 @@ export function raceApplication(
       options.onStage?.("warming up");
       const proxyOptions = {
         ...createProxyOptions(proxy, calls, settings),
+        stepsMax: options.stepsMax,
         watchMs: options.watchMs ?? watchMs.application,
       };
       return await raceThroughProxy(proxy, proxyOptions, (proxiedRace) =>

@@ -156,3 +156,15 @@ test.for([
     expect(await getReport({ calls: overwrites, runs: 3, strict })).toMatch(expected);
   },
 );
+
+test.for([
+  ["text", /^passed .*not compared with serial orders: stamps\.value\./s],
+  ["timestamptz", /^passed$/],
+] as const)(
+  "the default rule names a varying %s column unless it holds times",
+  async ([type, report]) => {
+    const stamp = (pool: pg.Pool) => pool.query("update stamps set value = clock_timestamp()");
+    const stamps = `create table stamps (value ${type}); insert into stamps values (null)`;
+    expect(await getReport({ schema: stamps, calls: forBothCalls(stamp) })).toMatch(report);
+  },
+);

@@ -38,7 +38,11 @@ export async function raceCalls(
     return raceProxiedCalls(request.database, { ...request, labels }, driver);
   return withTemporaryDatabase(directory, async (address) => {
     await loadSchema(address, request.schema, driver);
-    const dbState = await openDatabaseState(address, { participantCount, logs: request.logs });
+    const dbState = await openDatabaseState(address, {
+      participantCount,
+      logs: request.logs,
+      stepsMax: request.steps,
+    });
     try {
       return await raceInDatabase(dbState, { ...request, labels }, driver, true);
     } finally {

@@ -3,10 +3,12 @@ import type { VaryingValues } from "../explore/varying.ts";
 import type { LevelOptions, RuleChecker } from "../level/options.ts";
 import { runsMaxDefault } from "../limits.ts";
 import { type ExploredLevel, isPassingExploration } from "../race-level.ts";
+import { getMaskedColumnsNote } from "../report/masked-columns.ts";
 import { buildRaceResult } from "../result/build-result.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { RaceCall } from "../run/participant.ts";
+import type { RaceSchema } from "../run/schema.ts";
 import {
   createExceptionCheck,
   createSerialChecker,
@@ -112,8 +114,7 @@ export async function runRacePass(
     },
   });
   if (labels !== undefined && failureMessages.length === 0) failureMessages.push(labels.rule);
-  const hasRuleNotes = checkRule !== undefined && isPassingExploration(exploredLevel);
-  const levelNotes = hasRuleNotes ? checkRule.getLevelNotes(exploredLevel) : exploredLevel.notes;
+  const levelNotes = getLevelNotes(exploredLevel, checkRule, dbState.schema, varying);
   const race = buildResult({ ...exploredLevel, notes: levelNotes });
   return {
     race: labels === undefined ? race : withChangedTables(race),
@@ -122,6 +123,21 @@ export async function runRacePass(
     silentCallError: participation.getSilentCallError(),
     failingCallError: participation.getFailingCallError(),
   };
+}
+
+/** Returns the notes of a level. One that passes also says what its rule did not check. */
+function getLevelNotes(
+  level: ExploredLevel,
+  checkRule: RuleCheck | undefined,
+  schema: RaceSchema,
+  varying: VaryingValues,
+): ExploredLevel["notes"] {
+  if (!isPassingExploration(level)) return level.notes;
+  if (checkRule !== undefined) return checkRule.getLevelNotes(level);
+  return [
+    ...(level.notes ?? []),
+    ...getMaskedColumnsNote(schema, varying, schema.timeAndUuidColumns),
+  ];
 }
 
 type CheckerOptions = SerialOptions & {

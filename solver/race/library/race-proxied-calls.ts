@@ -50,6 +50,7 @@ export function raceProxiedCalls(
     const options = {
       proxiedCalls,
       logs,
+      stepsMax: request.steps,
       watchMs: watchMs.library,
       hasSeparateMemory: false,
       before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {

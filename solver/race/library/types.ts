@@ -55,6 +55,8 @@ export type RaceOptions = {
   readonly max?: number;
   /** The maximum number of interleavings to run. Default: 2000. */
   readonly runs?: number;
+  /** The maximum number of steps in one interleaving. Default: 2000. */
+  readonly steps?: number;
   /** Stops at the first interleaving that fails, without counting the others. Default: false. */
   readonly first?: boolean;
   /** Tables, such as audit logs, in which the order, the serial ids and the timestamps of inserted rows do not matter. */

@@ -38,13 +38,14 @@ export async function raceThroughProxy<Result>(
   options: ProxiedOptions,
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
-  const { proxiedCalls, watchMs, logs } = options;
+  const { proxiedCalls, watchMs, logs, stepsMax } = options;
   const hasBackgroundTraffic = (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
   const dbState = await openDatabaseState(proxy.address, {
     participantCount: proxiedCalls.length,
     logs,
+    stepsMax,
     applicationPids,
   });
   try {

@@ -1,5 +1,6 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
+import { stepsMaxDefault } from "../limits.ts";
 import { createConnections, type RaceConnections } from "./connections.ts";
 import type { Loop } from "./executed-step.ts";
 import { findHazards } from "./hazards.ts";
@@ -38,6 +39,7 @@ export type RaceDatabaseState = Pick<
     readonly flags: DatabaseFlags;
     /** The loops that the interleavings so far have revealed. */
     readonly loops: Loop[];
+    readonly stepsMax: number;
   };
 
 type DatabaseFlags = {
@@ -51,6 +53,8 @@ export type DatabaseStateOptions = {
   readonly participantCount: number;
   /** The names of the log tables, whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
+  /** The maximum number of steps in one interleaving. */
+  readonly stepsMax?: number | undefined;
   /** The server processes of an application's own connections. They must have flushed their write statistics. */
   readonly applicationPids?: readonly number[] | undefined;
 };
@@ -61,7 +65,12 @@ const readAllTablesMax = 8;
 /** Takes the current contents of a database as the state from which every interleaving starts. */
 export async function openDatabaseState(
   address: DatabaseAddress,
-  { participantCount, logs = [], applicationPids }: DatabaseStateOptions,
+  {
+    participantCount,
+    logs = [],
+    stepsMax = stepsMaxDefault,
+    applicationPids,
+  }: DatabaseStateOptions,
 ): Promise<RaceDatabaseState> {
   const client = await connect(address);
   const schema = await readSchema(client, logs);
@@ -85,6 +94,7 @@ export async function openDatabaseState(
     initial,
     flags,
     loops: [],
+    stepsMax,
     hasApplicationConnections,
     needsWriteCounts: tables.length > readAllTablesMax || schema.logs.size > 0,
     reset: async (level) => {

@@ -1,5 +1,5 @@
 import type { VaryingValues } from "../explore/varying.ts";
-import { loopsMax, pollRepeatsMax, stepsMax } from "../limits.ts";
+import { loopsMax, pollRepeatsMax, stepsMaxDefault } from "../limits.ts";
 import { UndecidedError } from "../problem.ts";
 import type { ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
 import { createEmptyAccessSet } from "./footprint.ts";
@@ -31,7 +31,7 @@ export type FairScheduler = {
 /** Creates a scheduler under which a call that yields in a polling loop goes on only when no other call can. */
 export function createFairScheduler(
   participants: readonly Participant[],
-  knownLoops: readonly Loop[],
+  { loops: knownLoops, stepsMax }: { readonly loops: readonly Loop[]; readonly stepsMax: number },
   varying: VaryingValues,
 ): FairScheduler {
   const histories = participants.map(({ index }) => createCallHistory(index, knownLoops, varying));
@@ -40,13 +40,15 @@ export function createFairScheduler(
   const actors: number[] = [];
   /** How often only yielding calls were left, by the progress of all calls at that time. */
   const stallCounts = new Map<string, number>();
+  // Further steps also go to a long loop that ends by itself, which looks like a livelock until then.
+  const stallsMax = pollRepeatsMax + Math.max(0, stepsMax - stepsMaxDefault);
   let wasYielding = false;
   /** Returns the participant that has yielded longest. */
   const chooseYielding = (loops: readonly Loop[]) => {
     const progress = histories.map(({ entries }) => entries.length).join();
     const stallCount = (stallCounts.get(progress) ?? 0) + 1;
     stallCounts.set(progress, stallCount);
-    if (stallCount > pollRepeatsMax) throw createLivelockError(participants, loops, varying);
+    if (stallCount > stallsMax) throw createLivelockError(participants, loops, varying);
     return loops
       .map(({ participantIndex }) => participantIndex)
       .sort((one, other) => actors.lastIndexOf(one) - actors.lastIndexOf(other))[0];
@@ -56,7 +58,7 @@ export function createFairScheduler(
       const requests = participants.map(getNextRequest);
       const step = { ...partialStep, enabled: requests.map((request) => request !== undefined) };
       if (actors.push(step.participantIndex) >= stepsMax && step.enabled.includes(true))
-        throw createStepLimitError(participants, step);
+        throw createStepLimitError(participants, step, stepsMax);
       const yielding = histories.map((history, index) => {
         recordStep(history, { ...step, observation: (knownStep ?? step).observation });
         const loop = discoverLoop(history);
@@ -120,17 +122,18 @@ function createLivelockError(
   );
   return new UndecidedError({
     code: "livelock",
-    message: `a loop does not end, and no other call can continue; check that every path releases its locks. ${repeats.join(". ")}`,
+    message: `a loop does not end, and no other call can continue; check that every path releases its locks. For a long loop that ends by itself, raise --steps or the option steps. ${repeats.join(". ")}`,
   });
 }
 
 function createStepLimitError(
   participants: readonly Participant[],
   { participantIndex, statement }: ExecutedStep,
+  stepsMax: number,
 ): UndecidedError {
   return new UndecidedError({
     code: "step_limit",
-    message: `an interleaving reached the limit of ${stepsMax} steps; bound the loop or race less data. ${participants[participantIndex]?.name} last sent: ${statement.text}`,
+    message: `an interleaving reached the limit of ${stepsMax} steps; bound the loop, or raise the limit with --steps or the option steps. ${participants[participantIndex]?.name} last sent: ${statement.text}`,
   });
 }
 

@@ -3,7 +3,7 @@ import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { raceCalls } from "../library/race-calls.ts";
 import type { RaceOptions } from "../library/types.ts";
-import { stepsMax } from "../limits.ts";
+import { stepsMaxDefault } from "../limits.ts";
 import { renderRaceText } from "../report/text.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 
@@ -116,7 +116,7 @@ test("a loop that writes in every iteration is not polling, and stops at the ste
     for (;;) await pool.query("update stock set n = n + 1");
   };
   expect(await renderRace({ ana, ben: (pool) => pool.query("table locks") })).toContain(
-    `NOT DECIDED: an interleaving reached the limit of ${stepsMax} steps`,
+    `NOT DECIDED: an interleaving reached the limit of ${stepsMaxDefault} steps`,
   );
 });
 
@@ -130,4 +130,18 @@ test("a rule that only many attempts break does not pass", async () => {
   expect(await renderRace({ ana, ben }, isNotOversold)).toContain(
     "NOT DECIDED: a rule is broken only after a call has polled many times",
   );
+});
+
+test.for([
+  ["a read that is repeated 320 times", "table stock", 320, undefined, "a loop does not end"],
+  ["the same with more steps", "table stock", 320, 2100, "good in all"],
+  ["ten writes with fewer steps", "update stock set n = 2", 10, 8, "the limit of 8 steps"],
+] as const)("the option steps decides how far a loop runs: %s", async (row) => {
+  const [, text, count, steps, verdict] = row;
+  const ana = async (pool: pg.Pool) => {
+    for (let index = 0; index < count; index += 1) await pool.query(text);
+  };
+  const calls = { ana, ben: (pool: pg.Pool) => pool.query("table locks") };
+  const { race } = await raceCalls(server.directory, { schema, calls, ...(steps && { steps }) });
+  expect(renderRaceText(race, 110)).toContain(verdict);
 });

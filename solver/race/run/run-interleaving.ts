@@ -129,7 +129,7 @@ async function runSteps(
   const watcher = createStepWatcher(interleaving, recordsFootprints);
   const scheduler = createFairScheduler(
     participants,
-    dbState.loops,
+    dbState,
     varying ?? { columns: new Set(), positions: new Set() },
   );
   // The rows of a locked table are known only if the steps before the lock were observed.

@@ -34,6 +34,8 @@ export type RaceSchema = {
   readonly relations: ReadonlyMap<number, Relation>;
   /** The columns whose values come from a sequence, as keys in the format of `toColumnKey`. */
   readonly serialColumns: ReadonlySet<string>;
+  /** The columns of a date, time or UUID type, in the same format. */
+  readonly timeAndUuidColumns: ReadonlySet<string>;
   readonly idDomains: readonly IdDomain[];
   /** The tables for which a commit may run deferred triggers, or checks other than those in `deferredKeys`. */
   readonly tablesWithDeferredChecks: ReadonlySet<number>;
@@ -63,6 +65,7 @@ export async function readSchema(
     tables: await readTableDefinitions(observer),
     relations: await readRelations(observer),
     serialColumns: await readSerialColumns(observer),
+    timeAndUuidColumns: await readTimeAndUuidColumns(observer),
     idDomains: await readIdDomains(observer),
     ...(await readDeferredChecks(observer)),
     logs: await readLogTables(observer, logs),
@@ -91,6 +94,13 @@ async function readSerialColumns(observer: pg.Client): Promise<ReadonlySet<strin
     select attrelid || ' ' || attnum as key from pg_attribute
       left join pg_attrdef on adrelid = attrelid and adnum = attnum
     where attnum > 0 and (attidentity <> '' or pg_get_expr(adbin, adrelid) like 'nextval(%')`);
+  return new Set(rows.map(({ key }) => key));
+}
+
+async function readTimeAndUuidColumns(observer: pg.Client): Promise<ReadonlySet<string>> {
+  const { rows } = await observer.query<{ key: string }>(`
+    select attrelid || ' ' || attnum as key from pg_attribute join pg_type t on t.oid = atttypid
+    where attnum > 0 and (typcategory = 'D' or 'uuid'::regtype in (t.oid, typbasetype))`);
   return new Set(rows.map(({ key }) => key));
 }
 
