@@ -147,6 +147,9 @@ is undecided; 2 could not run, and no result was written.`,
     first: {
       description: "stop at the first interleaving that breaks a rule, without counting the others",
     },
+    fullTrace: {
+      description: "print every step of a long failing interleaving, without folding any",
+    },
     logs: {
       valueName: "tables",
       description:

@@ -11,6 +11,7 @@ import {
 import { decodeText } from "./file/decode.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import type { RaceFile } from "./file/race-file.ts";
+import { toPortablePath } from "./diagnosis/portable-path.ts";
 import { RaceProblem } from "./problem.ts";
 
 /** The file access and error output that `readInput` needs. */
@@ -62,7 +63,7 @@ export function readInput(
     );
   }
   const { text, sha256 } = readText(path, context);
-  const source = { path: path.replaceAll("\\", "/"), sha256 };
+  const source = { path: toPortablePath(path), sha256 };
   if (/\.json$/i.test(path))
     return { source, settings: parseSettingsFile(path, text), directory: dirname(path) };
   if (flags.restart || flags.noSandbox) {

@@ -7,6 +7,8 @@ import {
   rerunInSandbox,
   sandboxTmpDirectory,
 } from "./application/sandbox.ts";
+import { createStatementSources } from "./diagnosis/sources.ts";
+import type { PageOptions } from "./page/race-page.ts";
 import { RaceProblem } from "./problem.ts";
 import {
   type InputContext,
@@ -35,6 +37,9 @@ export type RaceCommandOptions = InputFlags & {
   readonly expect?: string | undefined;
   /** Whether a database error or a partial second pass fails the race even if the rules hold. */
   readonly strict?: boolean;
+  readonly fullTrace?: boolean | undefined;
+  /** What the report shows in addition to the result. */
+  readonly reportOptions?: PageOptions;
   readonly format: "text" | "json";
 };
 
@@ -71,10 +76,15 @@ export async function runRaceCommand(
         throw new RaceProblem("This process is not allowed to start an application.");
       if (!shouldSkipSandbox(options, context)) return await rerunInSandbox(input.directory);
     }
+    const reportOptions = {
+      sources: createStatementSources(),
+      isFullTrace: options.fullTrace,
+      calls: "settings" in input ? input.settings.calls : [],
+    };
     return await reportResult(
-      await runRace(input, options, context),
+      await runRace(input, { ...options, reportOptions }, context),
       expectedRace,
-      options,
+      { ...options, reportOptions },
       context,
     );
   } catch (error) {
@@ -115,9 +125,9 @@ function runRace(
   // With --expect, a violation may be the expected result, so do not warn about it early.
   const warn = options.expect === undefined ? error : undefined;
   if ("file" in input) {
-    const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width)}\n`));
+    const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width, false, options.reportOptions)}\n`));
     return useServer((socketDirectory) =>
-      raceFile(socketDirectory, input.file, { ...commonOptions, logs, onViolation }),
+      raceFile(socketDirectory, input.file, { ...commonOptions, logs, onViolation, sources: options.reportOptions?.sources }),
     );
   }
   const pendingWarnings = [
@@ -149,15 +159,15 @@ async function reportResult(
   options: RaceCommandOptions,
   context: RaceCommandContext,
 ): Promise<number> {
-  const { result, report, expect, strict = false } = options;
+  const { result, report, expect, strict = false, reportOptions } = options;
   const json = encodeRace(race);
   const page =
-    report === undefined ? "" : (await import("./page/race-page.ts")).renderRacePage(race, strict);
+    report === undefined ? "" : (await import("./page/race-page.ts")).renderRacePage(race, strict, reportOptions);
   context.write([
     { path: result, text: json },
     { path: report, text: page },
   ]);
-  context.out(options.format === "json" ? json : renderRaceText(race, context.width, strict));
+  context.out(options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions));
   if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);

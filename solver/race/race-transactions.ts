@@ -1,4 +1,5 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { StatementSources } from "./diagnosis/sources.ts";
 import type { VaryingValues } from "./explore/varying.ts";
 import { assertSomethingCommits } from "./file/commits.ts";
 import type { RaceFile } from "./file/race-file.ts";
@@ -29,6 +30,8 @@ export type RaceFileOptions = {
   readonly logs?: readonly string[] | undefined;
   /** Called once with the result so far, when an interleaving first breaks a rule while the race is still running. */
   readonly onViolation?: ((race: Race) => void) | undefined;
+  /** Collects the line of each statement, for the diagnosis. */
+  readonly sources?: StatementSources | undefined;
   /** Called after every interleaving. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
 };
@@ -57,6 +60,7 @@ async function raceInDatabase(
     stopsAtFirst,
     logs,
     onViolation,
+    sources,
   }: RaceFileOptions,
 ): Promise<Race> {
   await loadSetup(address, file.setup);
@@ -68,7 +72,10 @@ async function raceInDatabase(
   const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   try {
     const types = await readTypeNames(dbState.observer);
-    const calls = file.transactions.map((transaction) => createTransactionCall(transaction, types));
+    const calls = file.transactions.map((transaction) => createTransactionCall(transaction, types, () => {
+const record = sources?.startRun(transaction.name);
+return (sql, line) => record?.(sql, `${source.path}:${line}`);
+}));
     const rules = file.rules.map(({ name, text }) => ({ name, sql: text }));
     const resultHeader = {
       source,

@@ -29,4 +29,6 @@ export type ReportedPass = {
    * fails.
    */
   readonly failingInterleaving: readonly number[] | undefined;
+  /** The one-based step of that interleaving's first conflicting statement, if the diagnosis found any. */
+  readonly firstConflictStep: number | undefined;
 };

@@ -41,7 +41,7 @@ function playReport(host: HTMLElement, report: RaceReport): void {
     level: (index) => {
       const level = Number(index);
       followedInterleaving = getExample(level);
-      player.open(view, level, followedInterleaving);
+      player.open(view, level, followedInterleaving.slice(0, passes[level]?.firstConflictStep));
     },
     // Shows the example interleaving, which is a failing one if there is any.
     clearest: () => player.show({ choices: getExample(player.getState().state.level) }),

@@ -111,7 +111,7 @@ test.for([
   },
 );
 
-test("the report adds a note when a call never writes to a table, and when the failing interleaving is serial", async () => {
+test("the report says when a call never writes to a table, and when the failing interleaving is serial", async () => {
   const callFlags = ["ana: POST /locked", "ben: POST /read"];
   expect(renderRaceText(await raceRoute("", { call: callFlags }), 100)).toContain(
     "Note: ben wrote to no table",
@@ -120,7 +120,7 @@ test("the report adds a note when a call never writes to a table, and when the f
     call: callFlags,
     rule: ["select count(*) = 0 from orders"],
   });
-  expect(renderRaceText(failedRace, 100)).toContain("Note: The interleaving shown is serial");
+  expect(renderRaceText(failedRace, 100)).toContain("fails too, so this is not a race");
 });
 
 test.for([

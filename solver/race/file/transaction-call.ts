@@ -18,6 +18,9 @@ export type ColumnValues = Readonly<Record<string, TypedValue>>;
 /** Maps each type's oid to its name, as it is written in a cast. */
 export type TypeNames = ReadonlyMap<number, string>;
 
+/** Receives each statement that one run of a transaction sends, with its line in the race file. */
+type LineRecorder = (sql: string, line: number) => void;
+
 /** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
 const retryableCodes = ["40001", "40P01"];
 
@@ -35,15 +38,16 @@ export async function readTypeNames(client: ObserverClient): Promise<TypeNames> 
  * error it rolls back and stops, as psql does with ON_ERROR_STOP, unless the error is retryable and the transaction
  * has retries left.
  */
-export function createTransactionCall(transaction: FileTransaction, types: TypeNames): RaceCall {
+export function createTransactionCall(transaction: FileTransaction, types: TypeNames, startRun?: () => LineRecorder): RaceCall {
   const { name, retries } = transaction;
   return {
     name,
     run: async (connect) => {
       const connection = await connect();
+      const recordLine = startRun?.();
       for (let attempt = 0; ; attempt += 1) {
         try {
-          return await attemptTransaction(transaction, connection, types);
+          return await attemptTransaction(transaction, connection, types, recordLine);
         } catch (error) {
           if (!isServerError(error) || attempt >= retries || !retryableCodes.includes(error.code)) {
             throw error;
@@ -78,13 +82,16 @@ async function attemptTransaction(
   { name, statements }: FileTransaction,
   connection: CallConnection,
   types: TypeNames,
+  recordLine: LineRecorder | undefined,
 ): Promise<ColumnValues> {
   let values: ColumnValues = {};
   try {
     for (const { text, line } of statements) {
       const resolve = createResolver(values, line);
+      const sql = fillPlaceholders(text, resolve);
+      recordLine?.(sql, line);
       const result = await connection
-        .query({ text: fillPlaceholders(text, resolve), types: textTypeParsers })
+        .query({ text: sql, types: textTypeParsers })
         .catch((error: unknown) => rethrowQueryError(error, { text, line }, resolve));
       values = { ...values, ...getFirstRow(result, types) };
     }

@@ -1,4 +1,5 @@
 import type pg from "pg";
+import { traceQuery } from "../diagnosis/call-sites.ts";
 import type { CallConnection } from "../run/participant.ts";
 import { isServerError } from "../run/session.ts";
 import type { PgDriver } from "./application-driver.ts";
@@ -39,7 +40,9 @@ export function routeQueries(
     });
     return toCallbackOrPromise(result, callback);
   };
-  Object.assign(client, { query });
+  Object.assign(client, {
+    query: (...args: readonly unknown[]) => traceQuery(args[0], () => query(...args)),
+  });
 }
 
 /**

@@ -62,7 +62,7 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
   });
   expect(message).toMatchInlineSnapshot(`
     "22 of 24 interleavings of ana and ben fail at read committed
-      22: "orders for one ticket: expected 2 to be less than or equal to 1" is broken
+      22: rule failed: orders for one ticket: expected 2 to be less than or equal to 1
 
     The simplest interleaving that breaks "orders for one ticket: expected 2 to be less than or equal to 1" at read committed:
 
@@ -114,7 +114,7 @@ test("a rule can check what the calls returned", async () => {
 
 test("without a rule, every interleaving must be serializable", async () => {
   expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
-    '"the outcome matches a serial order" is broken',
+    'rule failed: the outcome matches a serial order',
   );
   expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
     orders: "8",

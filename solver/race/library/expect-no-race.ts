@@ -1,9 +1,11 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { withCallSites } from "../diagnosis/call-sites.ts";
+import { createStatementSources } from "../diagnosis/sources.ts";
 import { RaceProblem } from "../problem.ts";
 import { formatSqlState } from "../report/format.ts";
 import { getRaceNotes } from "../report/notes.ts";
-import { formatPassingVerdict, renderFailureText, renderNotes } from "../report/text.ts";
+import { formatPassingVerdict, type ReportOptions, renderFailureText, renderNotes } from "../report/text.ts";
 import { formatUndecided, overlapLabel } from "../report/undecided-text.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
@@ -20,16 +22,19 @@ let server: Promise<RaceServer> | undefined;
 
 /**
  * Runs the calls in every interleaving of their statements on a private PostgreSQL server. Throws when an interleaving
- * breaks the rule. The message has the counts and the simplest failing interleaving, with the database's responses.
+ * breaks the rule. The message has the counts, a diagnosis and the simplest failing interleaving.
  */
 export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   server ??= startServer();
   const { directory } = await server;
+  const sources = createStatementSources();
+  const reportOptions = { sources, isFullTrace: options.fullTrace, fullTraceName: "fullTrace: true" };
   const { runs, race, notes, unexploredNotes, silentCallError, failingCallError } = await raceCalls(
     directory,
     {
       ...options,
-      onViolation,
+      calls: withCallSites(options.calls, sources),
+      onViolation: (partial) => onViolation(partial, reportOptions),
     },
   );
   if (silentCallError !== undefined) throw new RaceProblem(silentCallError);
@@ -40,7 +45,7 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   if (level?.orders && isPassingRace(race, options.strict)) {
     return { orders: level.orders, runs, ...reportPassingRace(race, level, allNotes) };
   }
-  const message = [renderFailureText(race, reportWidth, options.strict), ...notes].join("\n");
+  const message = [renderFailureText(race, reportWidth, options.strict, reportOptions), ...notes].join("\n");
   const error = new Error(
     `${message}${renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)])}`,
   );
@@ -88,9 +93,9 @@ function formatOverlapPass(race: Race, pass: RaceLevel): string {
 }
 
 /** Prints a violation as soon as it is found, because the test runner may time out before the race ends. */
-function onViolation(race: Race): void {
+function onViolation(race: Race, options: ReportOptions): void {
   // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-  console.warn(`yichus: ${renderFailureText(race, reportWidth)}`);
+  console.warn(`yichus: ${renderFailureText(race, reportWidth, false, options)}`);
 }
 
 /**

@@ -1,4 +1,5 @@
 import type pg from "pg";
+import { traceQuery } from "../diagnosis/call-sites.ts";
 import type { PgDriver } from "./application-driver.ts";
 import {
   parseQueryArgs,
@@ -102,7 +103,8 @@ export function createRacePool(
       ),
     query: (...args: readonly unknown[]) => {
       const { config, callback } = parseQueryArgs(args);
-      return toCallbackOrPromise(queryOnNewConnection(config), callback);
+      const result = traceQuery(config, () => queryOnNewConnection(config));
+      return toCallbackOrPromise(result, callback);
     },
     // The race closes its connections itself.
     end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),

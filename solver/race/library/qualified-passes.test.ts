@@ -59,7 +59,7 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   [
     "fails if it is expected but the rule is broken",
     { rule: async (db) => (await readVersion(db)) === 2, expectedErrors: ["stale"] },
-    /^4 of 6.*"the rule" is broken/s,
+    /^4 of 6.*rule failed: the rule/s,
   ],
   [
     "fails without a rule if it is expected but leaves a write behind",
@@ -67,7 +67,7 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
       calls: forBothCalls(createSave((pool) => pool.query("insert into log values (1)"))),
       expectedErrors: ["stale"],
     },
-    /"the outcome matches a serial order" is broken/,
+    /rule failed: the outcome matches a serial order/,
   ],
   [
     "fails without a rule if it is a database error, even one that matches",

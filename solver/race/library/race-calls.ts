@@ -1,3 +1,4 @@
+import { withTracedPrototypes } from "../diagnosis/call-sites.ts";
 import { RaceProblem } from "../problem.ts";
 import { raceLevel } from "../race-level.ts";
 import { hasPartialOverlap, isPassingRace } from "../result/errors.ts";
@@ -34,8 +35,11 @@ export async function raceCalls(
   const participantCount = Object.keys(request.calls).length;
   if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
   const driver = loadApplicationDriver();
-  if (request.database !== undefined)
-    return raceProxiedCalls(request.database, { ...request, labels }, driver);
+  const { database } = request;
+  if (database !== undefined)
+    return withTracedPrototypes([driver.Pool.prototype, driver.Client.prototype], () =>
+      raceProxiedCalls(database, { ...request, labels }, driver),
+    );
   return withTemporaryDatabase(directory, async (address) => {
     await loadSchema(address, request.schema, driver);
     const dbState = await openDatabaseState(address, {

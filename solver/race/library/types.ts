@@ -59,6 +59,8 @@ export type RaceOptions = {
   readonly steps?: number;
   /** Stops at the first interleaving that fails, without counting the others. Default: false. */
   readonly first?: boolean;
+  /** Prints every step of a long failing interleaving, without folding any. Default: false. */
+  readonly fullTrace?: boolean;
   /** Tables, such as audit logs, in which the order, the serial ids and the timestamps of inserted rows do not matter. */
   readonly logs?: readonly string[];
 };

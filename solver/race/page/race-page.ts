@@ -2,11 +2,15 @@ import { createHash } from "node:crypto";
 import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
+import type { CallSettings } from "../application/parse-call.ts";
+import { diagnoseRace } from "../diagnosis/diagnose.ts";
+import { renderDiagnosis } from "../report/diagnosis-text.ts";
 import { getRaceNotes } from "../report/notes.ts";
-import { partialOverlapLabel, renderRaceText } from "../report/text.ts";
+import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../report/text.ts";
 import { hasPartialOverlap, isPassingRace } from "../result/errors.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
+import { formatCall } from "./requests.ts";
 
 /** The line width of the text report, in characters. */
 const textWidth = 110;
@@ -14,8 +18,13 @@ const textWidth = 110;
 /** The page's headline for each CSS class of the verdict badge. */
 const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
 
+export type PageOptions = ReportOptions & {
+  /** The requests and commands of an application race. */
+  readonly calls?: readonly CallSettings[];
+};
+
 /** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */
-export function renderRacePage(result: Race, isStrict = false): string {
+export function renderRacePage(result: Race, isStrict = false, options: PageOptions = {}): string {
   // Round-trip through the canonical encoding, so that the page does not depend on the order of the result's keys.
   const race: Race = JSON.parse(encodeRace(result));
   const report = buildRaceReport(race, isStrict);
@@ -40,12 +49,12 @@ export function renderRacePage(result: Race, isStrict = false): string {
 <main class="page">
 <p class="crumbs">yichus race · ${escapeHtmlContent(race.source.path)}</p>
 <h1><span class="mark ${badgeClass}">${headline}:</span> ${title}</h1>
-${renderSummary(report, getRaceNotes(race))}
-<section id="player" class="race" hidden></section>
+${renderSummary(report, getRaceNotes(race), options)}
+${renderDiagnosisSection(race, isStrict, options)}<section id="player" class="race" hidden></section>
 <h2 id="text">Text report</h2>
 <noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
 <pre role="region" aria-labelledby="text" tabindex="0">
-${escapeHtmlContent(renderRaceText(race, textWidth, isStrict))}</pre>
+${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
 </main>
 <script id="report" type="application/json">${toEmbeddedJson(report)}</script>
 <script>${script}</script>
@@ -61,7 +70,7 @@ function getOverallBadgeClass({ passes }: RaceReport): keyof typeof headlines {
     : "unknown";
 }
 
-function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): string {
+function renderSummary({ race, passes }: RaceReport, notes: readonly string[], { calls = [] }: PageOptions): string {
   const verdicts = passes.map(({ label, badgeClass, verdictText }) =>
     renderEntry(label, [
       `<span class="mark ${badgeClass}">${escapeHtmlContent(verdictText)}</span>`,
@@ -71,12 +80,26 @@ function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): 
     const code = sql === null ? "" : `<code>${escapeHtmlContent(sql)}</code>`;
     return name === sql ? code : `${escapeHtmlContent(name)} ${code}`;
   });
+  const requests = calls.map(
+    (call) => `<code>${escapeHtmlContent(`${call.name}: ${formatCall(call)}`)}</code>`,
+  );
   const entries = [
     ...verdicts,
+    renderEntry("Requests", requests),
     renderEntry("Rules", rules),
     renderEntry("Notes", notes.map(escapeHtmlContent)),
   ];
   return `<dl class="summary">\n${entries.join("")}</dl>`;
+}
+
+function renderDiagnosisSection(race: Race, isStrict: boolean, { sources }: PageOptions): string {
+  const diagnosis = diagnoseRace(race, isStrict);
+  const text = diagnosis === undefined ? "" : renderDiagnosis(diagnosis, textWidth, sources);
+  if (text === "") return "";
+  return `<h2 id="diagnosis">Diagnosis</h2>
+<pre role="region" aria-labelledby="diagnosis" tabindex="0">
+${escapeHtmlContent(text)}</pre>
+`;
 }
 
 /** Renders one entry of a description list. The descriptions must already be escaped HTML. */

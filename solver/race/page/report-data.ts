@@ -1,6 +1,8 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
+import { analyzeFailure } from "../diagnosis/analysis.ts";
+import { diagnose } from "../diagnosis/diagnose.ts";
 import { failsStrictly, formatPassingVerdict, serialLabel } from "../report/text.ts";
 import {
   formatUndecided,
@@ -25,6 +27,7 @@ export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
       ...getVerdict(race, pass, isStrict),
       failingInterleaving: failingOutcome?.clearest,
+      firstConflictStep: failingOutcome && diagnose(analyzeFailure(race, { pass, outcome: failingOutcome })).statements[0]?.step,
     };
   });
   const initialPassCandidates = [

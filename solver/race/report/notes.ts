@@ -1,5 +1,4 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { isListen } from "../file/statements.ts";
 import { serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
@@ -22,17 +21,6 @@ export function getRaceNotes({ transactions, rules, levels, statements }: Race):
   }
   const levelNotes = levels.flatMap((level) => level.notes ?? []);
   const isApplication = outcomes.some(({ statuses }) => statuses !== undefined);
-  const { clearest: simplestInterleaving = [] } = outcomes.find(isBroken) ?? {};
-  if (
-    isApplication &&
-    simplestInterleaving.filter(
-      (participantIndex, index) => participantIndex !== simplestInterleaving[index - 1],
-    ).length === transactions.length
-  ) {
-    notes.push(
-      "The interleaving shown is serial, so this failure needs no concurrency. Check the setup and the rule.",
-    );
-  }
   // This note does not apply to an application, whose query results are not compared with serial orders.
   if (
     !isApplication &&

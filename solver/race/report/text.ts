@@ -3,12 +3,16 @@ import {
   getCommittedTables,
   getPasses,
   isBroken,
-  walkInterleaving,
 } from "@receipts/formats/solver/race-graph.ts";
+import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
+import { diagnose } from "../diagnosis/diagnose.ts";
+import type { StatementSources } from "../diagnosis/sources.ts";
+import type { RaceFailure } from "../diagnosis/types.ts";
 import { countErrors, hasError, hasPartialOverlap } from "../result/errors.ts";
 import { errorRule, serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
-import { collapseSteps } from "./collapse-steps.ts";
+import { collapseSteps, listSteps } from "./collapse-steps.ts";
+import { renderDiagnosis } from "./diagnosis-text.ts";
 import { formatErrorCount, formatSqlState } from "./format.ts";
 import { renderLanes } from "./lanes.ts";
 import { getRaceNotes } from "./notes.ts";
@@ -20,29 +24,27 @@ export const serialLabel = "the outcome matches a serial order";
 
 export const partialOverlapLabel = "overlapping writes were not fully checked";
 
-/** Renders a result: the counts of each level, and the simplest interleaving that breaks a rule. */
-export function renderRaceText(race: Race, width: number, isStrict = false): string {
+export type ReportOptions = {
+  readonly sources?: StatementSources | undefined;
+  /** Whether to print every step of the failing interleaving. */
+  readonly isFullTrace?: boolean | undefined;
+  /** How the user asks for that. */
+  readonly fullTraceName?: string;
+};
+
+/** Renders a result: the counts of each level, and the diagnosis and the simplest interleaving of a failure. */
+export function renderRaceText(race: Race, width: number, isStrict = false, options: ReportOptions = {}): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
   const levelsText = race.levels
     .flatMap((level) => getPasses(level).map((pass) => renderLevel(race, pass, isStrict)))
     .join("");
-  const findFailingOutcomes = (isFailure: (outcome: RaceOutcome) => boolean) =>
-    race.levels
-      .flatMap(getPasses)
-      .flatMap((level) => level.outcomes.filter(isFailure).map((outcome) => ({ level, outcome })));
-  const [firstFailure] = [
-    ...findFailingOutcomes(isBroken),
-    ...(isStrict ? findFailingOutcomes(hasError) : []),
-  ];
-  const trace =
-    firstFailure === undefined
-      ? ""
-      : `\n${renderInterleaving(race, firstFailure.level, firstFailure.outcome, width)}`;
+  const failure = findFirstFailure(race, isStrict);
+  const trace = failure === undefined ? "" : `\n${renderFailure(race, failure, width, options)}`;
   return `${title}\n\n${levelsText}${trace}${renderNotes(getRaceNotes(race))}`;
 }
 
 /** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
-export function renderFailureText(race: Race, width: number, isStrict = false): string {
+export function renderFailureText(race: Race, width: number, isStrict = false, options: ReportOptions = {}): string {
   const isFailingOutcome = (outcome: RaceOutcome) =>
     isBroken(outcome) || (isStrict && hasError(outcome));
   const passes = race.levels.flatMap(getPasses);
@@ -63,7 +65,7 @@ export function renderFailureText(race: Race, width: number, isStrict = false): 
   const outcomeLines = failingOutcomes.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
   const [firstFailure] = failingOutcomes;
   const trace =
-    firstFailure === undefined ? "" : `\n${renderInterleaving(race, level, firstFailure, width)}`;
+    firstFailure === undefined ? "" : `\n${renderFailure(race, { pass: level, outcome: firstFailure }, width, options)}`;
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
@@ -112,13 +114,13 @@ function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
   return `${heading}${verdict}\n${outcomeLines}`;
 }
 
-/** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
+/** Renders an outcome, such as `22: rule failed: one ticket is sold once`. */
 function formatOutcome(
   { transactions, rules }: Race,
   { orders: interleavingCount, broken, ends, statuses }: RaceOutcome,
 ): string {
   const namedRules = broken.filter((rule) => rules[rule]?.name !== errorRule);
-  const rulesBroken = namedRules.map((rule) => `${formatRuleLabel(rules[rule])} is broken`);
+  const rulesBroken = namedRules.map((rule) => `rule failed: ${getRuleName(rules[rule])}`);
   const participantFailures = ends.flatMap((end, participantIndex) => {
     if (end === "ok") return [];
     const name = transactions[participantIndex];
@@ -138,29 +140,42 @@ function formatOutcome(
   return `${interleavingCount ?? "found"}: ${summary === "" ? "all commit, every rule holds" : summary}`;
 }
 
-/** Renders an outcome's simplest interleaving with every response, and the tables at its end. */
-function renderInterleaving(
+/** Renders the diagnosis of a failure, its simplest interleaving with the responses, and the tables at its end. */
+function renderFailure(
   race: Race,
-  { level, start }: RaceLevel,
-  outcome: RaceOutcome,
+  failure: RaceFailure,
   width: number,
+  { sources, fullTraceName = "--full-trace", isFullTrace = false }: ReportOptions,
 ): string {
-  const steps = walkInterleaving(race, start, outcome.clearest);
-  const lanes = renderLanes(collapseSteps(race, steps), race.transactions, width);
-  return `The simplest interleaving that ${describeFailure(race, outcome)} at ${level}:\n\n${lanes}
-Final state:\n${renderFinalState(getCommittedTables(race, race.initial), steps.at(-1)?.committed ?? [])}`;
+  const analysis = analyzeFailure(race, failure);
+  const { steps, pass, outcome } = analysis;
+  const diagnosis = diagnose(analysis);
+  const entries = isFullTrace ? listSteps(steps) : collapseSteps(analysis, diagnosis);
+  const foldingHint = entries.every((entry) => "step" in entry)
+    ? ""
+    : `Statements that conflict with no other call are folded. Pass ${fullTraceName} to print them.\n`;
+  const initial = getCommittedTables(race, race.initial);
+  return [
+    renderDiagnosis(diagnosis, width, sources),
+    `The simplest interleaving that ${describeFailure(race, outcome)} at ${pass.level}:\n`,
+    renderLanes(entries, race.transactions, width),
+    foldingHint,
+    `Final state:\n${renderFinalState(initial, steps.at(-1)?.committed ?? [])}`,
+  ]
+    .filter((section) => section !== "")
+    .join("\n");
 }
 
 function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome): string {
   const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
-  if (namedRules.length > 0) return `breaks ${namedRules.map(formatRuleLabel).join(" and ")}`;
+  if (namedRules.length > 0) return `breaks ${namedRules.map((rule) => `"${getRuleName(rule)}"`).join(" and ")}`;
   return ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error";
 }
 
 /**
- * Returns a rule's name in quotes. The default rule is shown under a clearer label, because its stored name is
+ * Returns a rule's name. The default rule is shown under a clearer label, because its stored name is
  * compared by `--expect` and cannot change.
  */
-function formatRuleLabel(rule: Race["rules"][number] | undefined): string {
-  return `"${rule?.name === serialRule ? serialLabel : rule?.name}"`;
+function getRuleName(rule: Race["rules"][number] | undefined): string {
+  return rule?.name === serialRule ? serialLabel : (rule?.name ?? "");
 }

@@ -1,0 +1,83 @@
+import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
+import type { FailureAnalysis } from "./analysis.ts";
+import { mayIntersect } from "./conditions.ts";
+import { isSameResponse } from "./dependencies.ts";
+import { getErrorCode, listExchanges, type TracedExchange } from "./exchanges.ts";
+import { mayAffect, mayShareRow } from "./writes.ts";
+
+/**
+ * Returns the indexes of the steps that a folded trace keeps: those that may access a row that another call accesses
+ * too, with a write on at least one side, and those that begin or end a transaction, wait, fail or have unknown effects.
+ */
+export function findSharedSteps(analysis: FailureAnalysis): ReadonlySet<number> {
+  const { exchanges, writes, dependencies } = analysis;
+  const shared = new Set([
+    ...exchanges.filter((exchange) => isStructural(analysis, exchange)),
+    ...dependencies.flatMap(({ read, writes: causes }) => [
+      read,
+      ...causes.map(({ exchange }) => exchange),
+    ]),
+  ]);
+  const isConstant = createConstancyCheck(analysis);
+  for (const write of writes) {
+    const isForeign = ({ call }: TracedExchange) => call !== write.exchange.call;
+    const writers = writes.filter((other) => mayShareRow(write, other));
+    const readers = exchanges.filter(
+      (exchange) =>
+        !isConstant(exchange) &&
+        exchange.access.references.some(
+          (use) =>
+            (use.action === "read" || !writes.some((own) => own.exchange === exchange)) &&
+            use.action !== "insert" &&
+            mayAffect(write, use),
+        ),
+    );
+    const partners = [...writers.map(({ exchange }) => exchange), ...readers].filter(isForeign);
+    for (const exchange of partners) shared.add(exchange).add(write.exchange);
+  }
+  for (const wait of exchanges.filter(({ step, responseStep }) => responseStep > step))
+    for (const holder of exchanges) if (mayBlock(holder, wait)) shared.add(holder);
+  return new Set([...shared].map(({ step }) => step));
+}
+
+function isStructural({ steps }: FailureAnalysis, exchange: TracedExchange): boolean {
+  const { call, step, responseStep, statement, access } = exchange;
+  const unblocks = steps[step]?.responses.some(({ participantIndex }) => participantIndex !== call);
+  if (unblocks || responseStep > step || getErrorCode(exchange) !== undefined) return true;
+  if (statement.begin !== undefined) return true;
+  if (access.references.length > 0) return false;
+  if (["session-only", "release"].includes(getStatementKind(statement.text))) return false;
+  // The result of an application race lists only the tables that change, so a query may name none of them.
+  const sql = normalizeSql(statement.text);
+  return !/^\(*select\b.*\bfrom\b/s.test(sql) || /\b(?:update|share)\b|advisory/.test(sql);
+}
+
+/** Returns a function that checks whether every serial order sends a statement and gets the same response. */
+function createConstancyCheck({
+  serial,
+  exchanges,
+}: FailureAnalysis): (exchange: TracedExchange) => boolean {
+  const responses = serial.executions.map(
+    ({ steps }) => new Map(listExchanges(steps).map((next) => [next.identity, next.response])),
+  );
+  const constant = exchanges.filter(({ identity, response }) =>
+    responses.every((byIdentity) => {
+      const serialResponse = byIdentity.get(identity);
+      return response && serialResponse && isSameResponse(response, serialResponse);
+    }),
+  );
+  const constantSet = new Set(serial.isComplete ? constant : []);
+  return (exchange) => constantSet.has(exchange);
+}
+
+function mayBlock(holder: TracedExchange, wait: TracedExchange): boolean {
+  const { call, step, endStep, access } = holder;
+  if (call === wait.call || step > wait.step || endStep < wait.step) return false;
+  return access.references.some(
+    ({ table, action, conditions }) =>
+      (action !== "read" || access.words.has("for")) &&
+      wait.access.references.some(
+        (use) => use.table === table && mayIntersect(use.conditions, conditions),
+      ),
+  );
+}

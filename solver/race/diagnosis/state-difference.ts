@@ -1,0 +1,78 @@
+import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { formatValue } from "../report/abridge.ts";
+import type { FailureAnalysis } from "./analysis.ts";
+import type { Row } from "./conditions.ts";
+import type { Execution } from "./executions.ts";
+import type { Finding } from "./finding.ts";
+import { getChangedColumns, isEqual, listRowChanges } from "./row-changes.ts";
+import type { StateDifference } from "./types.ts";
+
+/** A property of a table's final rows. */
+type Measure = {
+  readonly table: number;
+  readonly read: (rows: readonly Row[]) => string;
+  readonly describe: (value: string) => string;
+};
+
+/** The most changed rows of one table that are compared one by one. */
+const changesMax = 20;
+
+/** Returns the first property of the final state that no serial order has. The conflict's tables are tried first. */
+export function findStateDifference(
+  { race, steps, serial }: FailureAnalysis,
+  { tables, lostColumns = [] }: Finding,
+): StateDifference | undefined {
+  if (!serial.isComplete) return undefined;
+  const initial = getCommittedTables(race, race.initial);
+  const getFinalRows = (execution: Pick<Execution, "steps">, table: number) =>
+    (execution.steps.at(-1)?.committed ?? initial)[table]?.rows ?? [];
+  const measures = [...new Set([...tables, ...race.tables.keys()])].flatMap((table) => {
+    const start = initial[table];
+    const isFirst = table === tables[0];
+    return start === undefined
+      ? []
+      : listMeasures(start, getFinalRows({ steps }, table), isFirst ? lostColumns : []).map(
+          (measure) => ({ ...measure, table }),
+        );
+  });
+  for (const { table, read, describe } of measures) {
+    const value = read(getFinalRows({ steps }, table));
+    const serialValues = serial.executions.map((execution) => read(getFinalRows(execution, table)));
+    if (!serialValues.includes(value))
+      return { description: describe(value), serialValues: [...new Set(serialValues)] };
+  }
+  return undefined;
+}
+
+function listMeasures(
+  { name, columns, rows: initialRows }: CommittedTable,
+  finalRows: readonly Row[],
+  lostColumns: readonly number[],
+): readonly Omit<Measure, "table">[] {
+  const cells = listRowChanges(initialRows, finalRows)
+    .slice(0, changesMax)
+    .flatMap((change) => {
+      const { before, after } = change;
+      // A lost update may restore the initial value.
+      const changed = new Set([...lostColumns, ...getChangedColumns(change)]);
+      return before && after ? [...changed].map((column) => ({ before, after, column })) : [];
+    })
+    .filter(({ after, column }) => after[column] === null || typeof after[column] === "string");
+  const values = cells.map(({ before, column }) => ({
+    read: (rows: readonly Row[]) => {
+      const change = listRowChanges(initialRows, rows).find((next) => isEqual(next.before, before));
+      const row = change === undefined ? before : change.after;
+      return row === undefined ? "no such row" : formatValue(row[column] ?? null);
+    },
+    describe: (value: string) => `${name}.${columns[column]} = ${value}`,
+  }));
+  const countRows = (count: string) => `${name} has ${formatCount(Number(count), "row")}`;
+  const counts = cells.map(({ after, column }) => ({
+    read: (rows: readonly Row[]) =>
+      String(rows.filter((row) => row[column] === after[column]).length),
+    describe: (count: string) =>
+      `${countRows(count)} with ${columns[column]} = ${formatValue(after[column] ?? null)}`,
+  }));
+  return [{ read: (rows) => String(rows.length), describe: countRows }, ...values, ...counts];
+}

@@ -1,0 +1,80 @@
+import type {
+  RaceLevel,
+  RaceOutcome,
+  RaceResponse,
+  RaceStatement,
+} from "@receipts/formats/solver/race.ts";
+
+export type Anomaly = "lost update" | "write skew" | "check-then-insert" | "read skew" | "deadlock";
+
+/** A failing outcome, with the pass (one exploration at one isolation level) in which it was found. */
+export type RaceFailure = { readonly pass: RaceLevel; readonly outcome: RaceOutcome };
+
+/** A statement of the failing interleaving. */
+export type TracedStatement = {
+  /** The name of the call that sent it. */
+  readonly call: string;
+  readonly callIndex: number;
+  /** The one-based number of its step, as in the printed trace. */
+  readonly step: number;
+  /** The SQL as the result stores it, with `(varies)` for a literal that differs between runs. */
+  readonly text: string;
+  readonly parameters: NonNullable<RaceStatement["parameters"]>;
+  /** How many statements with the same shape (see `toShapeKey`) the call has sent before. */
+  readonly occurrence: number;
+  /** Undefined if the statement waits forever. */
+  readonly response: RaceResponse | undefined;
+};
+
+/** A statement's part in a conflict. `other` is the name of the call that it conflicts with. */
+export type ConflictRole =
+  | {
+      /** A stale read misses a write of the other call, and a fresh read sees one. */
+      readonly kind: "stale read" | "fresh read";
+      readonly other: string;
+      /** The response in the serial order in which a stale read follows the other call, or a fresh read precedes it. */
+      readonly serialResponse: RaceResponse;
+    }
+  | { readonly kind: "write"; readonly commitStep: number | undefined }
+  | { readonly kind: "overwrite"; readonly other: string }
+  | { readonly kind: "lock" | "wait" | "statement" };
+
+export type ConflictingStatement = TracedStatement & { readonly role: ConflictRole };
+
+/** The statements that cause a failure. */
+export type Conflict = {
+  /** Undefined unless the statements have exactly the shape of the anomaly. */
+  readonly anomaly: Anomaly | undefined;
+  readonly tables: readonly string[];
+  /** The column values that identify the contended rows, if the statements give them. */
+  readonly key: readonly (readonly [column: string, value: string])[];
+  /** In the order of their steps. */
+  readonly statements: readonly ConflictingStatement[];
+  /**
+   * The queries that miss the other call's write, at most one for each call. The first belongs to the call that acts
+   * on the outdated result.
+   */
+  readonly staleReads: readonly TracedStatement[];
+};
+
+/** The interleaving fails wherever the `others` run between these two steps of `call`. */
+export type PreemptionWindow = {
+  readonly call: string;
+  readonly others: readonly string[];
+  readonly afterStep: number;
+  readonly beforeStep: number;
+};
+
+/** A property of the final state that no serial order has, such as `stock = 1`, with its serial values. */
+export type StateDifference = {
+  readonly description: string;
+  readonly serialValues: readonly string[];
+};
+
+/** The explanation of a failure's simplest interleaving. */
+export type Diagnosis = Conflict & {
+  readonly difference: StateDifference | undefined;
+  readonly window: PreemptionWindow | undefined;
+  /** The calls of a serial order that fails too. */
+  readonly failingSerialOrder: readonly string[] | undefined;
+};

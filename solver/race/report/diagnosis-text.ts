@@ -1,0 +1,104 @@
+import type { RaceResponse } from "@receipts/formats/solver/race.ts";
+import { padToWidth } from "@receipts/formats/text/align-text.ts";
+import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
+import { isEqual } from "../diagnosis/row-changes.ts";
+import { locateStatement, type StatementSources } from "../diagnosis/sources.ts";
+import type { ConflictingStatement, Diagnosis } from "../diagnosis/types.ts";
+import { formatBriefStatement, formatLiteral, shortenMiddle } from "./brief-statement.ts";
+import { formatResponse } from "./format.ts";
+
+/** The minimum width of a statement, in characters. */
+const statementWidthMin = 50;
+/** The most characters of a response, and the most of its columns. */
+const responseCharactersMax = 48;
+const responseColumnsMax = 3;
+const keyColumnsMax = 3;
+
+/** Renders a diagnosis in at most 12 lines: a heading, two lines for each statement, and up to three conclusions. */
+export function renderDiagnosis(
+  diagnosis: Diagnosis,
+  width: number,
+  sources?: StatementSources,
+): string {
+  const { statements, difference, window, failingSerialOrder } = diagnosis;
+  const getLabel = ({ call, step }: ConflictingStatement) => `  ${call}, step ${step}  `;
+  const indent = Math.max(0, ...statements.map(getLabel).map(measureDisplayWidth));
+  const lines = statements.flatMap((statement) => {
+    const label = padToWidth(getLabel(statement), indent, measureDisplayWidth);
+    const sql = formatBriefStatement(statement, Math.max(width - indent, statementWidthMin));
+    const location = locateStatement(statement, sources);
+    const details = [describeRole(statement), location && `(${location})`].filter(Boolean);
+    const detailLines = details.length === 0 ? [] : [`${" ".repeat(indent)}${details.join("  ")}`];
+    return [`${label}${sql}`, ...detailLines];
+  });
+  if (statements.length > 0) lines.unshift(formatHeading(diagnosis));
+  if (difference !== undefined) {
+    const values = difference.serialValues.join(" or ");
+    lines.push(`Result: ${difference.description}. Every serial order gives ${values}.`);
+  }
+  if (window !== undefined) {
+    const { call, others, afterStep, beforeStep } = window;
+    const subject = `${others.join(" and ")} ${others.length > 1 ? "run" : "runs"}`;
+    lines.push(`The race fails when ${subject} between ${call}'s steps ${afterStep} and ${beforeStep}.`);
+  }
+  if (failingSerialOrder !== undefined) {
+    const order = `A serial order (${failingSerialOrder.join(", then ")})`;
+    lines.push(
+      lines.length === 0
+        ? `${order} fails too, so this is not a race. Check the setup, the calls and the rule.`
+        : `${order} fails too, in another way. That failure is not a race.`,
+    );
+  }
+  return lines.map((line) => `${line}\n`).join("");
+}
+
+/** Formats a heading such as `Lost update on stock (id = 7)`. */
+function formatHeading({ anomaly = "conflicting statements", tables, key }: Diagnosis): string {
+  const values = key
+    .slice(0, keyColumnsMax)
+    .map(([column, value]) => `${column} = ${formatLiteral(value)}`);
+  return [
+    `${anomaly.charAt(0).toUpperCase()}${anomaly.slice(1)}`,
+    ...(tables.length > 0 ? [`on ${tables.join(" and ")}`] : []),
+    ...(values.length > 0 ? [`(${values.join(", ")})`] : []),
+  ].join(" ");
+}
+
+function describeRole({ role, response }: ConflictingStatement): string {
+  if (response === undefined) return "waits forever";
+  if ("serialResponse" in role && "done" in response) {
+    const { kind, other, serialResponse } = role;
+    const actual = formatDifferingPart(response, serialResponse);
+    const serial = formatDifferingPart(serialResponse, response);
+    return `→ ${actual}; run ${kind === "stale read" ? "after" : "before"} ${other}, it gives ${serial}`;
+  }
+  if (role.kind === "overwrite") return `overwrites ${role.other}'s write`;
+  if (role.kind === "lock") return "takes a lock";
+  if (role.kind === "wait") return "waits for a lock";
+  if (role.kind === "write")
+    return role.commitStep === undefined ? "commits at once" : `commits in step ${role.commitStep}`;
+  const text = shortenMiddle(formatResponse(response), responseCharactersMax * 2);
+  return text === "" ? "" : `→ ${text}`;
+}
+
+/** Formats the rows and columns of a response that differ from another response to the same statement. */
+function formatDifferingPart(response: RaceResponse, other: RaceResponse): string {
+  if ("refused" in response) return formatResponse(response);
+  const { done, columns = [], rows = [] } = response;
+  const otherRows = "done" in other ? (other.rows ?? []) : [];
+  const isSmall = rows.length <= 1 && columns.length <= responseColumnsMax;
+  if (rows.length !== otherRows.length && !isSmall)
+    return rows.length === 0 ? "no rows" : `${rows.length} row${rows.length > 1 ? "s" : ""}`;
+  const rowIndex = rows.findIndex((row, index) => !isEqual(row, otherRows[index]));
+  const row = rows[rowIndex];
+  if (row === undefined) return shortenMiddle(formatResponse(response), responseCharactersMax);
+  const differing = [...columns.keys()]
+    .filter((column) => !isEqual(row[column], otherRows[rowIndex]?.[column]))
+    .slice(0, responseColumnsMax);
+  const part = {
+    done,
+    columns: differing.map((column) => columns[column] ?? ""),
+    rows: [differing.map((column) => row[column] ?? null)],
+  };
+  return shortenMiddle(formatResponse(part), responseCharactersMax);
+}
