@@ -8,10 +8,10 @@ import {
   parseSettingsFile,
   parseSettingsFlags,
 } from "./application/settings.ts";
+import { toPortablePath } from "./diagnosis/portable-path.ts";
 import { decodeText } from "./file/decode.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import type { RaceFile } from "./file/race-file.ts";
-import { toPortablePath } from "./diagnosis/portable-path.ts";
 import { RaceProblem } from "./problem.ts";
 
 /** The file access and error output that `readInput` needs. */

@@ -125,9 +125,17 @@ function runRace(
   // With --expect, a violation may be the expected result, so do not warn about it early.
   const warn = options.expect === undefined ? error : undefined;
   if ("file" in input) {
-    const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width, false, options.reportOptions)}\n`));
+    const onViolation =
+      warn &&
+      ((partial: Race) =>
+        warn(`${renderRaceText(partial, width, false, options.reportOptions)}\n`));
     return useServer((socketDirectory) =>
-      raceFile(socketDirectory, input.file, { ...commonOptions, logs, onViolation, sources: options.reportOptions?.sources }),
+      raceFile(socketDirectory, input.file, {
+        ...commonOptions,
+        logs,
+        onViolation,
+        sources: options.reportOptions?.sources,
+      }),
     );
   }
   const pendingWarnings = [
@@ -162,12 +170,16 @@ async function reportResult(
   const { result, report, expect, strict = false, reportOptions } = options;
   const json = encodeRace(race);
   const page =
-    report === undefined ? "" : (await import("./page/race-page.ts")).renderRacePage(race, strict, reportOptions);
+    report === undefined
+      ? ""
+      : (await import("./page/race-page.ts")).renderRacePage(race, strict, reportOptions);
   context.write([
     { path: result, text: json },
     { path: report, text: page },
   ]);
-  context.out(options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions));
+  context.out(
+    options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions),
+  );
   if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);

@@ -72,10 +72,12 @@ async function raceInDatabase(
   const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   try {
     const types = await readTypeNames(dbState.observer);
-    const calls = file.transactions.map((transaction) => createTransactionCall(transaction, types, () => {
-const record = sources?.startRun(transaction.name);
-return (sql, line) => record?.(sql, `${source.path}:${line}`);
-}));
+    const calls = file.transactions.map((transaction) =>
+      createTransactionCall(transaction, types, () => {
+        const record = sources?.startRun(transaction.name);
+        return (sql, line) => record?.(sql, `${source.path}:${line}`);
+      }),
+    );
     const rules = file.rules.map(({ name, text }) => ({ name, sql: text }));
     const resultHeader = {
       source,

@@ -102,7 +102,9 @@ function findCheckThenInsert(analysis: FailureAnalysis, stale: Dependency): Find
     return undefined;
   // A search by a range or an expression is not a search for one particular row.
   const isLookup = check.conditions.length > 0 || !check.isFiltered;
-  const ownWrites = new Map(analysis.writes.map((own) => [`${own.exchange.step} ${own.table}`, own]));
+  const ownWrites = new Map(
+    analysis.writes.map((own) => [`${own.exchange.step} ${own.table}`, own]),
+  );
   const getWrite = ({ step }: TracedExchange) => ownWrites.get(`${step} ${table}`);
   const insert = analysis.exchanges.slice(read.step + 1).find((exchange) => {
     const inserts = exchange.access.references.some(

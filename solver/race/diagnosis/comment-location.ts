@@ -17,8 +17,7 @@ export function readCommentLocation(sql: string): string | undefined {
   }
   const [file, line] = [tags.get("file"), tags.get("line")];
   const location = tags.get("source_location") ?? [file, line].filter(Boolean).join(":");
-  const [, path, lineNumber] =
-    /^(?:file:\/\/)?([^\p{C}]+?):(\d+)(?::|$)/u.exec(location) ?? [];
+  const [, path, lineNumber] = /^(?:file:\/\/)?([^\p{C}]+?):(\d+)(?::|$)/u.exec(location) ?? [];
   if (path === undefined) return undefined;
   // Marginalia's `line` is relative to the application's directory, but starts with a slash.
   const isRootedInApplication = file === undefined && !tags.has("source_location");

@@ -1,6 +1,6 @@
 import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
-import { findSerialExecution } from "./executions.ts";
 import { type Exchange, listExchanges, type TracedExchange } from "./exchanges.ts";
+import { findSerialExecution } from "./executions.ts";
 import { getChangedColumns, isEqual } from "./row-changes.ts";
 import { mayAffect, type Write } from "./writes.ts";
 
@@ -61,7 +61,9 @@ export function listDependencies(
 /** Returns whether two responses are equal, apart from the rows that an INSERT returns, which hold generated values. */
 export function isSameResponse(one: RaceResponse, other: RaceResponse): boolean {
   if ("refused" in one || "refused" in other) return isEqual(one, other);
-  return one.done === other.done && (one.done.startsWith("INSERT") || isEqual(one.rows, other.rows));
+  return (
+    one.done === other.done && (one.done.startsWith("INSERT") || isEqual(one.rows, other.rows))
+  );
 }
 
 function findDependency(

@@ -48,7 +48,8 @@ export function diagnose(analysis: FailureAnalysis): Diagnosis {
     statements: statements.sort((one, other) => one.step - other.step),
     staleReads: (finding.staleReads ?? []).map(trace),
     // A transaction that an error rolls back changes the final state for that reason alone.
-    difference: sameFailure || hasError(outcome) ? undefined : findStateDifference(analysis, finding),
+    difference:
+      sameFailure || hasError(outcome) ? undefined : findStateDifference(analysis, finding),
     window: window && {
       call: getName(window.call),
       others: window.others.map(getName),

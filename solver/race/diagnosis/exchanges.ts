@@ -59,7 +59,8 @@ export function traceExchanges(
   );
   const traced = transactions.flatMap((transaction) => {
     const { response, responseStep: endStep = 0 } = transaction.at(-1) ?? {};
-    const isCommitted = response !== undefined && "done" in response && response.done !== "ROLLBACK";
+    const isCommitted =
+      response !== undefined && "done" in response && response.done !== "ROLLBACK";
     return transaction.map((exchange) => ({
       ...exchange,
       access: readStatementAccess(exchange.statement, race.tables),
@@ -84,7 +85,8 @@ export function toTracedStatement(
 ): TracedStatement {
   const shape = toShapeKey(text);
   const occurrence = exchanges.filter(
-    (other) => other.call === call && other.step < step && toShapeKey(other.statement.text) === shape,
+    (other) =>
+      other.call === call && other.step < step && toShapeKey(other.statement.text) === shape,
   ).length;
   const name = race.transactions[call] ?? "";
   return { call: name, callIndex: call, step: step + 1, text, parameters, occurrence, response };

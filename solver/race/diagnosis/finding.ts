@@ -1,6 +1,6 @@
+import type { FailureAnalysis } from "./analysis.ts";
 import type { Dependency } from "./dependencies.ts";
 import type { TracedExchange } from "./exchanges.ts";
-import type { FailureAnalysis } from "./analysis.ts";
 import type { Anomaly, Conflict, ConflictRole } from "./types.ts";
 import type { Write } from "./writes.ts";
 

@@ -11,7 +11,10 @@ const comparedRowsMax = 100;
  * Returns the changes between two states of a table. A result records no primary keys, so the new version of a row is
  * taken to be the added row that has the most values in common with it.
  */
-export function listRowChanges(before: readonly Row[], after: readonly Row[]): readonly RowChange[] {
+export function listRowChanges(
+  before: readonly Row[],
+  after: readonly Row[],
+): readonly RowChange[] {
   if (before === after) return [];
   const { removed, added } = diffRows(before, after);
   const unmatched = [...added];

@@ -51,7 +51,9 @@ export function listWrites(
   const unnamed = exchanges.flatMap((last) =>
     [...race.tables.keys()].flatMap((table) => {
       const commit = getCommit(last.step, table);
-      const isNamed = named.some((write) => write.commitStep === last.step && write.table === table);
+      const isNamed = named.some(
+        (write) => write.commitStep === last.step && write.table === table,
+      );
       if (isNamed || commit.changes.length === 0) return [];
       return { ...commit, exchange: findHiddenWriter(exchanges, last), reference: undefined };
     }),
@@ -62,7 +64,8 @@ export function listWrites(
 /** Returns whether a write may affect the rows that a reference selects. */
 export function mayAffect(write: Write, { table, conditions }: TableReference): boolean {
   if (write.table !== table) return false;
-  if (write.changes.length === 0) return mayIntersect(write.reference?.conditions ?? [], conditions);
+  if (write.changes.length === 0)
+    return mayIntersect(write.reference?.conditions ?? [], conditions);
   return write.changes.flatMap(getVersions).some((row) => mayMatch(conditions, row));
 }
 
@@ -93,7 +96,8 @@ function selectChanges(
   if (getWrittenRowCount(exchange) !== 1) return candidates;
   const scores = candidates.map(
     ({ after = [] }) =>
-      after.filter((value) => typeof value === "string" && exchange.access.values.has(value)).length,
+      after.filter((value) => typeof value === "string" && exchange.access.values.has(value))
+        .length,
   );
   const best = scores.reduce((one, other) => Math.max(one, other), 0);
   return candidates.filter((_, index) => scores[index] === best);

@@ -38,7 +38,11 @@ export async function readTypeNames(client: ObserverClient): Promise<TypeNames> 
  * error it rolls back and stops, as psql does with ON_ERROR_STOP, unless the error is retryable and the transaction
  * has retries left.
  */
-export function createTransactionCall(transaction: FileTransaction, types: TypeNames, startRun?: () => LineRecorder): RaceCall {
+export function createTransactionCall(
+  transaction: FileTransaction,
+  types: TypeNames,
+  startRun?: () => LineRecorder,
+): RaceCall {
   const { name, retries } = transaction;
   return {
     name,

@@ -60,7 +60,7 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
     calls: createBuyerCalls(),
     rule: soldOnceRule,
   });
-  expect(message).toMatchInlineSnapshot(`
+  expect(message.replace(/\.ts:\d+/g, ".ts:LINE")).toMatchInlineSnapshot(`
     "22 of 24 interleavings of ana and ben fail at read committed
       22: rule failed: orders for one ticket: expected 2 to be less than or equal to 1
 
@@ -114,7 +114,7 @@ test("a rule can check what the calls returned", async () => {
 
 test("without a rule, every interleaving must be serializable", async () => {
   expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
-    'rule failed: the outcome matches a serial order',
+    "rule failed: the outcome matches a serial order",
   );
   expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
     orders: "8",

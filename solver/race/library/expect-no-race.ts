@@ -5,7 +5,12 @@ import { createStatementSources } from "../diagnosis/sources.ts";
 import { RaceProblem } from "../problem.ts";
 import { formatSqlState } from "../report/format.ts";
 import { getRaceNotes } from "../report/notes.ts";
-import { formatPassingVerdict, type ReportOptions, renderFailureText, renderNotes } from "../report/text.ts";
+import {
+  formatPassingVerdict,
+  type ReportOptions,
+  renderFailureText,
+  renderNotes,
+} from "../report/text.ts";
 import { formatUndecided, overlapLabel } from "../report/undecided-text.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
@@ -28,7 +33,11 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   server ??= startServer();
   const { directory } = await server;
   const sources = createStatementSources();
-  const reportOptions = { sources, isFullTrace: options.fullTrace, fullTraceName: "fullTrace: true" };
+  const reportOptions = {
+    sources,
+    isFullTrace: options.fullTrace,
+    fullTraceName: "fullTrace: true",
+  };
   const { runs, race, notes, unexploredNotes, silentCallError, failingCallError } = await raceCalls(
     directory,
     {
@@ -45,7 +54,10 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   if (level?.orders && isPassingRace(race, options.strict)) {
     return { orders: level.orders, runs, ...reportPassingRace(race, level, allNotes) };
   }
-  const message = [renderFailureText(race, reportWidth, options.strict, reportOptions), ...notes].join("\n");
+  const message = [
+    renderFailureText(race, reportWidth, options.strict, reportOptions),
+    ...notes,
+  ].join("\n");
   const error = new Error(
     `${message}${renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)])}`,
   );

@@ -70,7 +70,11 @@ function getOverallBadgeClass({ passes }: RaceReport): keyof typeof headlines {
     : "unknown";
 }
 
-function renderSummary({ race, passes }: RaceReport, notes: readonly string[], { calls = [] }: PageOptions): string {
+function renderSummary(
+  { race, passes }: RaceReport,
+  notes: readonly string[],
+  { calls = [] }: PageOptions,
+): string {
   const verdicts = passes.map(({ label, badgeClass, verdictText }) =>
     renderEntry(label, [
       `<span class="mark ${badgeClass}">${escapeHtmlContent(verdictText)}</span>`,

@@ -27,7 +27,9 @@ export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
       ...getVerdict(race, pass, isStrict),
       failingInterleaving: failingOutcome?.clearest,
-      firstConflictStep: failingOutcome && diagnose(analyzeFailure(race, { pass, outcome: failingOutcome })).statements[0]?.step,
+      firstConflictStep:
+        failingOutcome &&
+        diagnose(analyzeFailure(race, { pass, outcome: failingOutcome })).statements[0]?.step,
     };
   });
   const initialPassCandidates = [

@@ -39,7 +39,9 @@ export function renderDiagnosis(
   if (window !== undefined) {
     const { call, others, afterStep, beforeStep } = window;
     const subject = `${others.join(" and ")} ${others.length > 1 ? "run" : "runs"}`;
-    lines.push(`The race fails when ${subject} between ${call}'s steps ${afterStep} and ${beforeStep}.`);
+    lines.push(
+      `The race fails when ${subject} between ${call}'s steps ${afterStep} and ${beforeStep}.`,
+    );
   }
   if (failingSerialOrder !== undefined) {
     const order = `A serial order (${failingSerialOrder.join(", then ")})`;
@@ -53,12 +55,13 @@ export function renderDiagnosis(
 }
 
 /** Formats a heading such as `Lost update on stock (id = 7)`. */
-function formatHeading({ anomaly = "conflicting statements", tables, key }: Diagnosis): string {
+function formatHeading({ anomaly, tables, key }: Diagnosis): string {
+  const name = anomaly ?? "conflicting statements";
   const values = key
     .slice(0, keyColumnsMax)
     .map(([column, value]) => `${column} = ${formatLiteral(value)}`);
   return [
-    `${anomaly.charAt(0).toUpperCase()}${anomaly.slice(1)}`,
+    `${name.charAt(0).toUpperCase()}${name.slice(1)}`,
     ...(tables.length > 0 ? [`on ${tables.join(" and ")}`] : []),
     ...(values.length > 0 ? [`(${values.join(", ")})`] : []),
   ].join(" ");

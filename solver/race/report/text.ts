@@ -1,9 +1,5 @@
 import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
-import {
-  getCommittedTables,
-  getPasses,
-  isBroken,
-} from "@receipts/formats/solver/race-graph.ts";
+import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
@@ -33,7 +29,12 @@ export type ReportOptions = {
 };
 
 /** Renders a result: the counts of each level, and the diagnosis and the simplest interleaving of a failure. */
-export function renderRaceText(race: Race, width: number, isStrict = false, options: ReportOptions = {}): string {
+export function renderRaceText(
+  race: Race,
+  width: number,
+  isStrict = false,
+  options: ReportOptions = {},
+): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
   const levelsText = race.levels
     .flatMap((level) => getPasses(level).map((pass) => renderLevel(race, pass, isStrict)))
@@ -44,7 +45,12 @@ export function renderRaceText(race: Race, width: number, isStrict = false, opti
 }
 
 /** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
-export function renderFailureText(race: Race, width: number, isStrict = false, options: ReportOptions = {}): string {
+export function renderFailureText(
+  race: Race,
+  width: number,
+  isStrict = false,
+  options: ReportOptions = {},
+): string {
   const isFailingOutcome = (outcome: RaceOutcome) =>
     isBroken(outcome) || (isStrict && hasError(outcome));
   const passes = race.levels.flatMap(getPasses);
@@ -65,7 +71,9 @@ export function renderFailureText(race: Race, width: number, isStrict = false, o
   const outcomeLines = failingOutcomes.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
   const [firstFailure] = failingOutcomes;
   const trace =
-    firstFailure === undefined ? "" : `\n${renderFailure(race, { pass: level, outcome: firstFailure }, width, options)}`;
+    firstFailure === undefined
+      ? ""
+      : `\n${renderFailure(race, { pass: level, outcome: firstFailure }, width, options)}`;
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
@@ -168,7 +176,8 @@ function renderFailure(
 
 function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome): string {
   const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
-  if (namedRules.length > 0) return `breaks ${namedRules.map((rule) => `"${getRuleName(rule)}"`).join(" and ")}`;
+  if (namedRules.length > 0)
+    return `breaks ${namedRules.map((rule) => `"${getRuleName(rule)}"`).join(" and ")}`;
   return ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error";
 }
 
