@@ -219,6 +219,8 @@ test("the report of a long interleaving shows the conflicting statements and the
         → UPDATE 1
     22  commit
 
+    Statements that conflict with no other call are folded. Pass --full-trace to print them.
+
     Final state:
       t: id 1, n 1; id 2, n 0
       (8 unchanged tables)

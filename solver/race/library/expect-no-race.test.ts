@@ -64,6 +64,16 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
     "22 of 24 interleavings of ana and ben fail at read committed
       22: rule failed: orders for one ticket: expected 2 to be less than or equal to 1
 
+    Conflicting statements on products (id = 1)
+      ana, step 1  select stock from products where id = 1
+                   → stock 1; run after ben, it gives stock 0  (solver/race/library/expect-no-race.test.ts:LINE)
+      ben, step 3  update products set stock = stock - 1 where id = 1
+                   commits in step 5  (solver/race/library/expect-no-race.test.ts:LINE)
+      ana, step 6  update products set stock = stock - 1 where id = 1
+                   commits in step 8  (solver/race/library/expect-no-race.test.ts:LINE)
+    Result: products.stock = -1. Every serial order gives 0.
+    The race fails when ben runs between ana's steps 1 and 8.
+
     The simplest interleaving that breaks "orders for one ticket: expected 2 to be less than or equal to 1" at read committed:
 
        ana                                                  ben
