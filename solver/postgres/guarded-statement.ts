@@ -30,13 +30,14 @@ const serverTimeSql = "date_part('epoch', clock_timestamp()) * 1000";
 
 /**
  * The condition that a write to the tables in `$1` runs no code of the user. Under read committed, a statement takes
- * its snapshot after its table locks, so it sees every trigger that it would fire.
+ * its snapshot after its table locks, so it sees every trigger that it would fire. Given a join instead of a subquery
+ * for each table, the planner reads all of `pg_class`, which takes a third of a small batch's time.
  */
 const isPlainSql = `current_setting('transaction_isolation') = 'read committed' and not exists (
-    select from pg_class r where r.oid = any((select $1::regclass[]::oid[])::oid[])
-    and (r.relhasrules or r.relrowsecurity or r.relhassubclass or r.relhastriggers and exists (
+    select from unnest((select $1::regclass[]::oid[])) as target (oid) where (select r.relhasrules or r.relrowsecurity or r.relhassubclass or r.relhastriggers and exists (
       select from pg_trigger t
-      where t.tgrelid = r.oid and not t.tgisinternal and t.tgenabled <> 'D' and t.tgtype & 20 <> 0 offset 0)))`;
+      where t.tgrelid = r.oid and not t.tgisinternal and t.tgenabled <> 'D' and t.tgtype & 20 <> 0 offset 0)
+    from pg_class r where r.oid = target.oid))`;
 
 /** Selects whether the tables allow a guarded write, and the server's time. */
 export function probe({ table, ids }: GuardedTables): SqlStatement {

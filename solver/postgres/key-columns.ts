@@ -88,7 +88,7 @@ function formatMissingIndex(
   const subject = `The key ${names.length === 1 ? "column" : "columns"} ${quote(names)} of ${table}`;
   const wider = uniqueKeys.find((index) => names.every((name) => index.includes(name)));
   if (wider === undefined) {
-    return `${subject} may contain duplicates; run: create unique index on ${table} (${quote(names)}).`;
+    return `${subject} may contain duplicates; use the primary key instead, or run: create unique index on ${table} (${quote(names)}).`;
   }
   return `${subject} cannot identify a row, because the unique key is (${quote(wider)}); pass --key-column ${wider.join(",")} and write the keys in the rules as "${wider.join("/")}".`;
 }
