@@ -70,6 +70,15 @@ describe("importing a row that changed since the last import", () => {
     },
   );
 
+  test("shows the members' amounts if only the split was corrected", async () => {
+    const { importCsv } = await createEmptyLedger();
+    await importCsv(file(rentRow));
+    const resplit = file(rentRow.replace("-300.00,-300.00", "-400.00,-200.00"));
+    expect((await importCsv(resplit, "--changed update")).out).toMatch(
+      /corrected entry 1: .*Bea Lind -300\.00 EUR.* is now .*Bea Lind -400\.00 EUR/,
+    );
+  });
+
   test("treats an identical row dated a month later as a new entry", async () => {
     const { importCsv } = await createEmptyLedger();
     await importCsv(octoberCsv);

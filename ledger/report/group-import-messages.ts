@@ -40,17 +40,10 @@ export function formatRowChange(
   change: RowChange,
   members: readonly Person[],
 ): string {
-  const formatEntry = (content: EntryContent) => {
-    const nets = content.nets.map(
-      ({ member, minor, currency }) =>
-        `${getMemberName(member, members)} ${formatMoney(minor, currency)}`,
-    );
-    return `${formatContent(content)}${nets.length === 0 ? "" : ` (${nets.sort().join(", ")})`}`;
-  };
   return [
     `${file}: row ${change.row} looks like a correction of entry ${change.number}`,
-    `  ledger: ${formatEntry(change.before)}`,
-    `  file:   ${formatEntry(change.after)}`,
+    `  ledger: ${formatWithNets(change.before, members)}`,
+    `  file:   ${formatWithNets(change.after, members)}`,
   ].join("\n");
 }
 
@@ -84,10 +77,7 @@ export function formatImportSummary(
     `${group.name}: ${counts.join(", ")}`,
     ...(isNewGroup ? [`${group.name} is a new group`] : []),
     ...(isNewGroup ? [] : joiningNames.map((name) => `${name} is new in ${group.name}`)),
-    ...corrected.map(
-      ({ number, before, after }) =>
-        `corrected entry ${number}: ${formatContent(before)} is now ${formatContent(after)}`,
-    ),
+    ...corrected.map((change) => formatCorrection(change, imported.members)),
     ...imported.overriddenRows.map(({ row, stored: { current, number } }) => {
       const change = current === undefined ? "deleted" : "edited";
       return `skipped row ${row}: it was ${change} in evenly (entry ${number})`;
@@ -121,6 +111,23 @@ export function formatBalanceDifferences(
       return `  ${getMemberName(member, members)}: ${formatMoney(minor, currency)} in the ledger, ${inFile} in the file`;
     }),
   ];
+}
+
+/** Shows each member's net amount if nothing else tells the two versions apart. */
+function formatCorrection(
+  { number, before, after }: RowChange,
+  members: readonly Person[],
+): string {
+  const format = formatContent(before) === formatContent(after) ? formatWithNets : formatContent;
+  return `corrected entry ${number}: ${format(before, members)} is now ${format(after, members)}`;
+}
+
+function formatWithNets(content: EntryContent, members: readonly Person[]): string {
+  const nets = content.nets.map(
+    ({ member, minor, currency }) =>
+      `${getMemberName(member, members)} ${formatMoney(minor, currency)}`,
+  );
+  return `${formatContent(content)}${nets.length === 0 ? "" : ` (${nets.sort().join(", ")})`}`;
 }
 
 function formatKeptEntry(stored: StoredEntry): string {
