@@ -65,7 +65,8 @@ export async function refresh({
       [formatTally(comparisons), ...unsuccessful.map(formatExplanation)].join("\n\n"),
     );
   }
-  const { stale, errors } = await checkMarkedFiles(rerun, { write: false });
+  const { stale, errors, warnings } = await checkMarkedFiles(rerun, { write: false });
+  for (const warning of warnings) log(warning);
   if (errors.length > 0) throw new ResultMismatchError(errors.join("\n"));
   if (stale.length > 0) {
     throw new ResultMismatchError(

@@ -83,8 +83,8 @@ export async function accept(
   for (const [run] of results) {
     for (const change of findToolChanges(run)) printLine(`${run.id}: recorded ${change}`);
   }
-  const { stale, errors } = await checkMarkedFiles(accepted, { write: true });
-  for (const message of stale) printLine(message);
+  const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true });
+  for (const message of [...stale, ...warnings]) printLine(message);
 
   printLine(
     `\n${changes.length} of ${rerun.comparisons.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedDirectory}`,

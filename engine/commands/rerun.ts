@@ -69,7 +69,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   for (const each of unsuccessful) log(`\n${formatExplanation(each)}`);
   await reportToWorkflow(comparisons);
   log(`\n${formatTally(comparisons)}`);
-  const problems = await findOtherProblems(rerun, text);
+  const problems = await findOtherProblems(rerun, text, log);
   const skipped = flags.mustExecute ? formatUnavailableError(report.runs) : undefined;
   if (skipped !== undefined) problems.push(skipped);
   const notes = [...formatToolNotes(comparisons), ...formatSandboxLines(rerun.executions)];
@@ -82,6 +82,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
 async function findOtherProblems(
   rerunResult: RerunResult,
   manifestText: string,
+  warn: (line: string) => void,
 ): Promise<string[]> {
   const problems: string[] = [];
   if (canPublish(rerunResult.comparisons) && !rerunResult.sameText) {
@@ -91,7 +92,8 @@ async function findOtherProblems(
         : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
     );
   }
-  const { stale, errors } = await checkMarkedFiles(rerunResult, { write: false });
+  const { stale, errors, warnings } = await checkMarkedFiles(rerunResult, { write: false });
+  for (const warning of warnings) warn(warning);
   problems.push(...errors, ...stale);
   if (stale.length > 0)
     problems.push("Run `npx --no -- receipts accept` to update the figures in Markdown files.");

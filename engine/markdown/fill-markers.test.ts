@@ -20,7 +20,11 @@ const files: Readonly<Record<string, string | Buffer>> = {
   "said.txt": "first\r\nsecond\r\n",
   "fence.txt": "```\n<!-- /receipts -->\n",
   "colours.txt": "\x1b[1;31mbold\x1b(B\x1b[m \x1b]8;;file:///a\x1b\\link\x1b]8;;\x1b\\\n",
-  "progress.txt": "10%\r100%\n",
+  "progress.txt": "10%\r100%\r\n|\b/\bok\x07\n\fwait\r\x1b[K\nend\r",
+  "numbers.json": "[2.50, 1E+05, 9007199254740993]",
+  "links.csv": "url\nhttps://example.org/~a/b_c\nhttps://example.org/_d\n",
+  "control.txt": "a\x01\n",
+  "signs.json": '["~5 *ms*  &amp; $1 to $2 <b>"]',
 };
 
 function filled(text: string, outputs = files) {
@@ -39,7 +43,7 @@ test.for([
   ["digits.json /price", "2.50"],
   ["digits.json /mean", "NaN"],
   ["digits.json /note", 'NaN "1.0'],
-  ["text.json /0", "\\<img src=x\\> \\[click\\](there)"],
+  ["text.json /0", "&lt;img src=x\\> \\[click\\](there)"],
   ["text.json /1", "p < 0.05, snake_case & more"],
   ["text.json /2", "a\\|b # c"],
   ["table.csv /0/share", "80"],
@@ -50,6 +54,13 @@ test.for([
   ["western.csv /0/city", "München"],
   ["said.txt /1", "second"],
   ["colours.txt /0", "bold link"],
+  ["signs.json /0", "&#126;5 \\*ms\\*  &amp;amp; &#36;1 to &#36;2 &lt;b\\>"],
+  [
+    "links.csv",
+    "\n\n| url |\n| --- |\n| https://example.org/~a/b_c |\n| https://example.org/\\_d |\n\n",
+  ],
+  ["progress.txt /0", "100%"],
+  ["progress.txt", "\n\n```\n100%\nok\n\nend\n```\n\n"],
   ["table.csv", "\n\n| city | share |\n| --- | --- |\n| Kyoto | 80 |\n| Nara | 19 |\n\n"],
   [
     "my table.csv",
@@ -65,7 +76,7 @@ test.for([
 
 test("a value in an HTML block is escaped with character references", async () => {
   const { text } = await filled(marker("text.json /0"));
-  expect(text).toBe(marker("text.json /0", "&lt;img src=x> [click](there)"));
+  expect(text).toBe(marker("text.json /0", "&lt;img src=x> &#91;click&#93;(there)"));
 });
 
 test.for([
@@ -78,7 +89,7 @@ test.for([
   [marker("twice.csv /0/n"), "several columns"],
   [marker("quote.csv"), "quote.csv: row 2 has a misplaced quote"],
   [marker("japanese.csv"), "japanese.csv is not valid UTF-8"],
-  [marker("progress.txt"), "control character U+000D"],
+  [marker("control.txt"), "control character U+0001"],
   [people.replace("cities/", "towns/"), "no such run"],
   [`${opening("said.txt /0")}\n\n## Prose\n\n${people}`, "not closed"],
   [opening("said.txt /0"), "not closed"],
@@ -87,6 +98,9 @@ test.for([
   ["<!-- receipts cities/people -->5<!-- /receipts -->", "malformed"],
   [people.replace(" -->", " ->"), "malformed"],
   [people.replace("receipts", "Receipts"), "malformed"],
+  [people.replace("cities/", ""), "malformed"],
+  [people.replaceAll("receipts", "Receipts"), "malformed"],
+  ["<!-- receipts -->5<!-- /receipts -->", "malformed"],
   [people.replace("/receipts", "/ receipts"), "malformed"],
   [`<pre>${marker("said.txt")}</pre>`, "cannot be shown in this position"],
 ] as const)("%j is an error (%s), and its file stays unchanged", async ([wrong, message]) => {
@@ -104,7 +118,13 @@ test.for([
   `Write \`\`${people}\`\` or \`${opening("a")}\``,
   `\ufeff\`${people}\``,
   `Write ${people.replaceAll("<", "\\<")}`,
-])("the example in %j is left alone", async (text) => {
+  `!!! note\n\n    \`\`\`md\n    ${people}\n    \`\`\``,
+  `=== "Tab"\n\n    Write \`${people}\`\n\n        ${people}`,
+  `<div>\n\n    \`\`\`\n    ${people}\n    \`\`\`\n\n</div>\n\n    ${people}`,
+  "<!-- Receipts -->\n## Receipts\n<!-- /Receipts -->",
+  "<!-- receipts -->\n\n## Receipts\n\n<!-- /receipts -->",
+  "<!-- receipts are kept for ten years -->\n<!-- Receipts 2024/2025 -->",
+])("the example or ordinary comment in %j is left alone", async (text) => {
   expect(await filled(text)).toEqual({ text, stale: [], errors: [] });
 });
 
@@ -115,8 +135,80 @@ test.for([
   `Note[^1]\n\n[^1]: First.\n\n    ${people}`,
   `> - ${people}`,
   `<p align="center">\n    ${people}\n</p>`,
+  `!!! note\n\n    It is ${people}.`,
+  `\ufeff!!! note "A \` title"\r\n\tIt is ${people} or \`0\`.`,
+  `???+ tip\n\n    === "Linux"\n\n        1. First\n\n            It is ${people}.`,
+  `- Item\n\n    !!! note\n\n        It is ${people}.`,
+  `> !!!note\n>\n>     It is ${people}.`,
+  `Term\n\n:   First.\n\n    It is ${people}.`,
+  `<table>\n\n    <tr><td>${people}</td></tr>\n\n</table>`,
+  `<details>\n\n    It is ${people}.\n\n</details>`,
+  `Text\n\n    <p>${people}</p>`,
+  `<!-- Receipts -->\n\nIt is ${people}. <!-- receipts are kept -->`,
 ])("the marker in %j is filled", async (text) => {
-  expect((await filled(text)).text).toBe(text.replace("?", "1818353"));
+  expect((await filled(text)).text).toBe(text.replace(">?<", ">1818353<"));
+});
+
+test.for([
+  ["!!! note\n\n    ", "    "],
+  ['??? note\n\n    === "Tab"\n\n        ', "        "],
+  ["10. Output: ", "    "],
+  ["> - [ ] Output: ", ">   "],
+  ["A[^note]\n\n[^note]: Output: ", "    "],
+  ["<details>\n    ", ""],
+] as const)("a block after %j is indented with %j", async ([before, indentation]) => {
+  for (const [file, lines] of [
+    ["said.txt", ["```", "first", "second", "```"]],
+    ["spaced.tsv", ["| city | share |", "| --- | --- |", "| Kyoto | 80 |"]],
+  ] as const) {
+    const block = lines.map((line) => `${indentation}${line}\n`).join("");
+    const blank = `${indentation.trimEnd()}\n`;
+    const text = before + marker(file, `\n${blank}${block}${blank}${indentation}`);
+    expect((await filled(before + marker(file))).text).toBe(text);
+    expect(await filled(text)).toEqual({ text, stale: [], errors: [] });
+  }
+});
+
+test.for([
+  ["said.txt", '```console title="Output"\nfirst\nsecond\n```', "second"],
+  ["said.txt", "~~~text\nfirst\nsecond\n~~~", "second"],
+  ["said.txt", "<!-- prettier-ignore -->\n```yaml\nfirst\nsecond\n```", "second"],
+  ["spaced.tsv", "| city | share |\n| :--- | ---: |\n| Kyoto | 80 |", "80"],
+] as const)("an update of %s keeps the settings of %j", async ([file, block, value]) => {
+  const text = marker(file, `\n\n${block}\n\n`);
+  expect((await filled(text.replace(value, "old"))).text).toBe(text);
+});
+
+test.for([
+  ["spaced.tsv", "\n\n| city  | share |\n| ----- | ----: |\n| Kyoto |    80 |\n\n", "80", "8 0"],
+  ["spaced.tsv", "\n\ncity | share\n--- | ---\nKyoto | 80\n\n", "80", "80 | 1"],
+  ["spaced.tsv", "\n\ncity | share\n--- | ---\nKyoto | 80\n\n", "80", "~~80~~"],
+  ["said.txt", "\n```\nfirst  \nsecond\n```\n", "second", " second"],
+  ["signs.json", '\n```json\n[\n  "~5 *ms*  &amp; $1 to $2 <b>"\n]\n```\n', "*  &", "* &"],
+  ["signs.json /0", "\\~5 \\*ms\\*\n\\&amp; \\$1 to \\$2 \\<b\\>", "\\<b\\>", "<b>"],
+  ["numbers.json", "\n```json\n[2.5, 1e5, 9007199254740993]\n```\n", "993", "992"],
+  [
+    "links.csv",
+    "\nurl |\n-|\nhttps://example.org/\\~a/b\\_c\nhttps://example.org/\\_d\n\n",
+    "_d",
+    "_e",
+  ],
+  ["text.json /1", "p < 0.05, snake\\_case &\nmore", "0.05", "0.050"],
+] as const)("%s is current as %j, and stale with %j as %j", async ([copy, shown, from, to]) => {
+  const text = `It is ${marker(copy, shown)}`;
+  expect(await filled(text)).toEqual({ text, stale: [], errors: [] });
+  expect((await filled(`It is ${marker(copy, shown.replace(from, to))}`)).stale).toHaveLength(1);
+});
+
+test("a stale table is reported with its first changed row", async () => {
+  const table = "| city  | share |\n| ----- | ----- |\n| Kyoto | 80    |\n| Nara  | 20    |";
+  const { stale } = await filled(marker("table.csv", `\n\n${table}\n\n`));
+  expect(stale).toEqual([
+    {
+      line: 1,
+      message: "cities/people table.csv has | Nara | 19 | where the text has | Nara | 20 |",
+    },
+  ]);
 });
 
 test("a block gets the file's line endings, and other line endings do not make it stale", async () => {

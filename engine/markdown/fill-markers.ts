@@ -1,7 +1,8 @@
-import { decodeResultText, UnreadableResultError } from "../results/result-text.ts";
+import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
 import { getResultValue, isTableName, parseTableResult } from "../results/result-value.ts";
 import { findMarkers, type Marker, type MarkerProblem } from "./find-markers.ts";
-import { renderCodeBlock, renderInlineValue, renderTable } from "./render-value.ts";
+import { type MarkerContent, renderContent } from "./render-value.ts";
+import { showsContent } from "./shown-content.ts";
 
 const shownMax = 60;
 
@@ -14,8 +15,8 @@ type FillResult = {
   readonly errors: readonly MarkerProblem[];
 };
 
-type RenderResult =
-  | { readonly ok: true; readonly value: string }
+type ReadResult =
+  | { readonly ok: true; readonly value: MarkerContent }
   | { readonly ok: false; readonly reason: string };
 
 /** Updates the content of the markers in a Markdown text, and nothing else. */
@@ -37,13 +38,19 @@ export async function fillMarkers(
       stale.push({ line, message: `${id} has no accepted result` });
       continue;
     }
-    const rendered = render(marker, outputs);
+    const content = readContent(marker, outputs);
+    if (!content.ok) {
+      errors.push({ line, message: `${id}: ${content.reason}` });
+      continue;
+    }
+    const value = renderContent(content.value, marker, text);
     const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
-    if (!rendered.ok) errors.push({ line, message: `${id}: ${rendered.reason}` });
-    else if (rendered.value !== shown) {
-      stale.push({ line, message: describeDifference(marker, rendered.value, shown) });
+    const control = describeControlCharacter(marker, value);
+    if (control !== undefined) errors.push({ line, message: control });
+    else if (value !== shown && !showsContent(content.value, marker, text)) {
+      stale.push({ line, message: describeDifference(marker, value, shown) });
       changed.add(marker);
-      filled += `${text.slice(copied, start)}${rendered.value.replaceAll("\n", lineEnding)}`;
+      filled += `${text.slice(copied, start)}${value.replaceAll("\n", lineEnding)}`;
       copied = end;
     }
   }
@@ -53,34 +60,41 @@ export async function fillMarkers(
   return { text: errors.length > 0 ? text : filled, stale, errors };
 }
 
-function render(marker: Marker, outputs: Exclude<MarkerOutputs, "not accepted">): RenderResult {
+function readContent(marker: Marker, outputs: Exclude<MarkerOutputs, "not accepted">): ReadResult {
   if (outputs === "unknown run")
     return { ok: false, reason: "deploy-manifest.json has no such run" };
   const bytes = outputs.get(marker.file);
   if (bytes === undefined) return { ok: false, reason: `the run has no output ${marker.file}` };
   try {
-    const rendered = renderOutput(marker, bytes);
-    const [control] = (rendered.ok && /[^\P{Cc}\t\n]|\p{Cs}/u.exec(rendered.value)) || [];
-    if (control === undefined) return rendered;
-    const code = control.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
-    const reason = `${marker.file} has the control character U+${code}, which Markdown cannot show. Remove it from the output`;
-    return { ok: false, reason };
+    return selectContent(marker, bytes);
   } catch (error) {
     if (!(error instanceof UnreadableResultError)) throw error;
     return { ok: false, reason: error.message };
   }
 }
 
-function renderOutput(marker: Marker, bytes: Uint8Array): RenderResult {
-  const { file, pointer } = marker;
+function selectContent({ file, pointer }: Marker, bytes: Uint8Array): ReadResult {
   if (pointer !== undefined) {
     const found = getResultValue(file, bytes, pointer);
-    return found.ok ? { ok: true, value: renderInlineValue(String(found.value), marker) } : found;
+    return found.ok ? { ok: true, value: { kind: "value", text: String(found.value) } } : found;
   }
-  const value = isTableName(file)
-    ? renderTable(parseTableResult(file, bytes))
-    : renderCodeBlock(decodeResultText(file, bytes));
-  return { ok: true, value };
+  if (!isTableName(file)) {
+    return { ok: true, value: { kind: "code", text: decodeTerminalText(file, bytes) } };
+  }
+  // Short rows are padded, because renderers drop the cells that have no heading.
+  const table = parseTableResult(file, bytes);
+  const length = table.reduce((most, row) => Math.max(most, row.length), 1);
+  const rows = (table.length > 0 ? table : [[]]).map((row) =>
+    Array.from({ length }, (_, column) => row[column] ?? ""),
+  );
+  return { ok: true, value: { kind: "table", rows } };
+}
+
+function describeControlCharacter({ id, file }: Marker, value: string): string | undefined {
+  const [control] = /[^\P{Cc}\t\n]|\p{Cs}/u.exec(value) ?? [];
+  if (control === undefined) return undefined;
+  const code = control.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
+  return `${id}: ${file} has the control character U+${code}, which Markdown cannot show. Remove it from the output`;
 }
 
 /**
@@ -97,15 +111,30 @@ function findMisplacedMarker(
     const after = markers[index];
     if (after === undefined || formatTarget(after) !== formatTarget(marker)) return true;
     if (marker.pointer !== undefined) return after.isInHtml !== marker.isInHtml;
-    return changed.has(marker) && !after.hasBlock;
+    return changed.has(marker) && after.block === undefined;
   });
   if (broken === undefined) return [];
-  const message = `${formatTarget(broken)} cannot be shown in this position. Move the marker to a paragraph of its own, outside HTML elements and lists`;
+  const message = `${formatTarget(broken)} cannot be shown in this position. Move the marker to a paragraph of its own, outside HTML elements and tables`;
   return [{ line: broken.line, message }];
 }
 
 function describeDifference(marker: Marker, value: string, shown: string): string {
-  return `${formatTarget(marker)} is ${abbreviate(value)}; the text says ${abbreviate(shown)}`;
+  if (marker.pointer !== undefined || marker.block === undefined) {
+    return `${formatTarget(marker)} is ${abbreviate(value)}; the text says ${abbreviate(shown)}`;
+  }
+  // Blocks often start alike, so this quotes the first line that differs in more than its padding.
+  const [now, before] = [listLines(value), listLines(shown)];
+  const unpad = (line = "") => line.replaceAll(/\s|-(?=-)/g, "");
+  const index = (now.length > before.length ? now : before).findIndex(
+    (_, at) => unpad(now[at]) !== unpad(before[at]),
+  );
+  if (index === -1) return `${formatTarget(marker)} differs from the text in its spacing`;
+  return `${formatTarget(marker)} has ${abbreviate(now[index] ?? "")} where the text has ${abbreviate(before[index] ?? "")}`;
+}
+
+function listLines(block: string): readonly string[] {
+  const lines = block.split("\n").map((line) => line.replace(/^[\s>]*/, ""));
+  return lines.filter((line) => line !== "");
 }
 
 function formatTarget({ id, file, pointer }: Marker): string {

@@ -6,13 +6,15 @@ import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { listMarkdownFiles } from "./markdown-files.ts";
-import { markerStart } from "./marker-syntax.ts";
+import { isUnfilledName, listMarkdownFiles } from "./markdown-files.ts";
+import { hasMarkerComment } from "./marker-syntax.ts";
 
 type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
-/** Messages that begin with a file and a line. `accept` fixes the stale figures; the user must fix the errors. */
-type MarkerReport = { readonly stale: readonly string[]; readonly errors: readonly string[] };
+/** Messages that begin with a location. `accept` fixes the stale figures; the user must fix the errors. */
+type MarkerReport = Readonly<Record<"stale" | "errors" | "warnings", readonly string[]>>;
+
+const emptyReport: MarkerReport = { stale: [], errors: [], warnings: [] };
 
 /**
  * Compares the marked figures in the project's Markdown files with the runs' results (the accepted ones for runs
@@ -27,6 +29,7 @@ export async function checkMarkedFiles(
   return {
     stale: reports.flatMap(({ stale }) => stale),
     errors: reports.flatMap(({ errors }) => errors),
+    warnings: reports.flatMap(({ warnings }) => warnings),
   };
 }
 
@@ -35,25 +38,38 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   const before = bytes.toString("utf8");
   // Without its zero bytes, the ASCII in UTF-16 text can be searched too.
   const ascii = before.replaceAll("\0", "");
-  if (ascii.search(markerStart) === -1) return { stale: [], errors: [] };
-  const isWide = before.search(markerStart) === -1;
+  if (!hasMarkerComment(ascii)) return emptyReport;
+  if (isUnfilledName(file)) return checkUnfilledFile(file, ascii);
+  const isWide = !hasMarkerComment(before);
   if (isWide || !isUtf8(bytes)) {
     const line = isWide ? 1 : before.slice(0, before.indexOf("\ufffd")).split(/\r\n?|\n/).length;
     const encoding = isWide ? "UTF-16" : "Windows-1252 or another legacy encoding";
     const error = `${file}:${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
-    return { stale: [], errors: [error] };
+    return { ...emptyReport, errors: [error] };
   }
   // The parser takes longer to load than most reruns take, and many projects have no markers.
   const { fillMarkers } = await import("./fill-markers.ts");
+  const { findMarkerWarnings } = await import("./marker-warnings.ts");
   const { text, stale, errors } = await fillMarkers(before, async (id) => getOutputs(id, rerun));
   if (write && text !== before) saveUserFile(file, text);
-  const withLocations = (problems: typeof stale) =>
-    problems.map(({ line, message }) => `${file}:${line}: ${message}`);
+  const withLocations = (problems: typeof stale, label = "") =>
+    problems.map(({ line, message }) => `${file}:${line}: ${label}${message}`);
   // When writing, a stale figure is reported as a change, and a file with an error has none.
   return {
     stale: write && errors.length > 0 ? [] : withLocations(stale),
     errors: withLocations(errors),
+    warnings: withLocations(findMarkerWarnings(write ? text : before), "warning: "),
   };
+}
+
+async function checkUnfilledFile(file: string, text: string): Promise<MarkerReport> {
+  const { findMarkers } = await import("./find-markers.ts");
+  // A notebook has each line of a cell in a JSON string on a line of its own.
+  const markdown = /\.mdx$/i.test(file) ? text : text.replaceAll(/^ *"|(?:\\n)?",?\r?$/gm, "");
+  const [marker] = findMarkers(markdown).markers;
+  if (marker === undefined) return emptyReport;
+  const warning = `${file}:${marker.line}: warning: markers in MDX files and notebooks are not checked. Move the figure to a .md file`;
+  return { ...emptyReport, warnings: [warning] };
 }
 
 function getOutputs(id: string, { executions, unavailable, after }: Results) {

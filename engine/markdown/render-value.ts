@@ -1,52 +1,87 @@
 // Writes results as Markdown that shows them as text. Characters that cannot start markup stay unescaped, so that
 // the source remains readable.
+import { type Marker, prettierIgnore } from "./find-markers.ts";
+
+/** The part of an output that a marker shows. */
+export type MarkerContent =
+  | { readonly kind: "value" | "code"; readonly text: string }
+  /** The first row is the heading. All rows have the same length. */
+  | { readonly kind: "table"; readonly rows: readonly (readonly string[])[] };
 
 /** An ampersand that could start a character reference. */
 const ampersand = /&(?=#?\w+;)/g;
 
-/** Returns a value on one line, escaped for a paragraph or for an HTML block. */
-export function renderInlineValue(
-  value: string,
-  { isInHtml }: { readonly isInHtml: boolean },
-): string {
-  const text = oneLine(value);
-  if (isInHtml) return text.replaceAll(/&(?=[#\w])/g, "&amp;").replaceAll("<", "&lt;");
+/** Inline syntax. An underscore within a word and the tilde of `/~user` start none, and an escape would break a URL. */
+const markup = /[\\`*[\]|]|(?<!\/)~|~(?!\w)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu;
+
+/** MkDocs shows a backslash before these characters instead of treating it as an escape. */
+const references: Readonly<Record<string, string>> = { "<": "&lt;", "~": "&#126;", $: "&#36;" };
+
+const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" };
+
+/**
+ * Returns the text between a marker's comments, with LF line endings. A block keeps what the author chose for the
+ * previous one: the language of its fence, the alignment of its columns, and a `prettier-ignore` comment.
+ */
+export function renderContent(content: MarkerContent, marker: Marker, page: string): string {
+  if (content.kind === "value") return renderValue(content.text, marker);
+  const { block, indentation, start } = marker;
+  const source = block === undefined ? "" : page.slice(block.start, block.end);
+  const lines =
+    content.kind === "table" ? renderTable(content.rows, marker) : renderCode(content.text, source);
+  const isIgnored = page.slice(start, block?.start ?? start).includes(prettierIgnore);
+  const indented = ["", ...(isIgnored ? [prettierIgnore] : []), ...lines, ""].map((line) =>
+    line === "" ? indentation.trimEnd() : indentation + line,
+  );
+  return `\n${indented.join("\n")}\n${indentation}`;
+}
+
+/** Returns a text with each line break, and the white space around it, replaced by a space. */
+export function toOneLine(text: string): string {
+  return text.replaceAll(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? " " : blanks));
+}
+
+/** Escapes the characters that start a tag or a character reference. */
+export function escapeHtml(text: string): string {
+  return text.replaceAll(/&(?=[#\w])/g, "&amp;").replaceAll("<", "&lt;");
+}
+
+/** Returns a value on one line. In HTML, MkDocs can render Markdown, but GitHub would show a backslash. */
+function renderValue(value: string, { isInHtml }: Marker): string {
+  const text = toOneLine(value);
+  if (isInHtml) return escapeHtml(text).replaceAll(markup, (sign) => `&#${sign.charCodeAt(0)};`);
   const escaped = text
-    .replaceAll(/[\\`*[\]|~]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu, "\\$&")
-    .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![\s\d=])/g, "\\$&")
-    .replaceAll(ampersand, "\\&");
+    .replaceAll(ampersand, "&amp;")
+    .replaceAll(markup, escapeSign)
+    .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![\s\d=])/g, escapeSign);
   return withoutMath(escaped);
 }
 
-/** Returns a table whose first row is the heading. Short rows are padded, because renderers drop extra cells. */
-export function renderTable(table: readonly (readonly string[])[]): string {
-  const columns = Array.from({
-    length: table.reduce((most, row) => Math.max(most, row.length), 1),
-  });
-  const [heading = columns.map(() => ""), ...rows] = table.map((row) =>
-    columns.map((_, at) => cellText(row[at] ?? "")),
-  );
-  const lines = [heading, columns.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`);
-  return `\n\n${lines.join("\n")}\n\n`;
+function renderTable(table: readonly (readonly string[])[], { block }: Marker): readonly string[] {
+  const [heading = [], ...rows] = table.map((row) => row.map(renderCell));
+  const alignments = block?.node.type === "table" ? block.node.align : undefined;
+  const delimiterRow = heading.map((_, column) => delimiters[alignments?.[column] ?? "none"]);
+  return [heading, delimiterRow, ...rows].map((row) => `| ${row.join(" | ")} |`);
 }
 
-/** Returns a code block whose fence is longer than any run of backticks in the text. */
-export function renderCodeBlock(text: string): string {
-  const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 2);
-  const fence = "`".repeat(longest + 1);
-  return `\n\n${fence}\n${text.trimEnd()}\n${fence}\n\n`;
+/** Returns a code block whose fence is longer than any in the text. */
+function renderCode(text: string, previous: string): readonly string[] {
+  const [, sign = "`", info = ""] = /^([`~])\1+(.*)/.exec(previous) ?? [];
+  const runs = text.match(sign === "`" ? /`+/g : /~+/g) ?? [];
+  const fence = sign.repeat(runs.reduce((most, run) => Math.max(most, run.length), 2) + 1);
+  return [fence + info, ...text.trimEnd().split("\n"), fence];
 }
 
-function cellText(cell: string): string {
-  const escaped = oneLine(cell).replaceAll(/[\\`*_[\]<>|~]/g, "\\$&");
-  return withoutMath(escaped.replaceAll(ampersand, "\\&"));
+function renderCell(cell: string): string {
+  const text = toOneLine(cell).replaceAll(ampersand, "&amp;");
+  return withoutMath(text.replaceAll(markup, escapeSign).replaceAll(/[<>]/g, escapeSign));
 }
 
 /** GitHub renders the text between two dollar signs as a formula. */
 function withoutMath(text: string): string {
-  return text.indexOf("$") === text.lastIndexOf("$") ? text : text.replaceAll("$", "\\$");
+  return text.indexOf("$") === text.lastIndexOf("$") ? text : text.replaceAll("$", escapeSign);
 }
 
-function oneLine(text: string): string {
-  return text.replaceAll(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? " " : blanks));
+function escapeSign(sign: string): string {
+  return references[sign] ?? `\\${sign}`;
 }

@@ -1,7 +1,12 @@
 import { parseJsonForDisplay } from "@receipts/formats/json/display-json.ts";
 import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import { type CellSeparator, splitRows } from "@receipts/formats/tables/split-rows.ts";
-import { decodeResultText, stripColors, UnreadableResultError } from "./result-text.ts";
+import {
+  decodeResultText,
+  decodeTerminalText,
+  stripColors,
+  UnreadableResultError,
+} from "./result-text.ts";
 
 /** The value at a pointer of an output, or the reason why there is none. */
 export type ResultValue =
@@ -46,7 +51,7 @@ const ambiguous = Symbol("ambiguous");
 /** Parses a result by its file extension. Throws `UnreadableResultError`. */
 function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
   if (name.endsWith(".json")) return parseJsonResult(name, bytes);
-  if (!isTableName(name)) return decodeResultText(name, bytes).replace(/\n$/, "").split("\n");
+  if (!isTableName(name)) return decodeTerminalText(name, bytes).replace(/\n$/, "").split("\n");
   const [rawHeading = [], ...rows] = parseTableResult(name, bytes);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
   const heading = rawHeading.map((head) =>

@@ -3,6 +3,7 @@ import { tableSubjects } from "./admission-tables.ts";
 import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
+import { markerSubject } from "./markers.ts";
 import { publishingSubjects } from "./publishing.ts";
 import { raceSubjects } from "./race.ts";
 import type { FuzzSubject } from "./subject.ts";
@@ -18,4 +19,5 @@ export const subjects: readonly FuzzSubject[] = [
   ...ledgerSubjects,
   ...publishingSubjects,
   traceSubject,
+  markerSubject,
 ];

@@ -70,6 +70,7 @@ export const messages: StressTestMessages = {
     "audit of a damaged copy": "壊れた複製の監査",
     "fragment of the workbench": "受理デモのURL",
     "fragment of a schedule": "実行順序のURL",
+    "Markdown markers": "Markdownのマーカー",
     "strace output": "straceの出力",
   },
 };

@@ -1,0 +1,69 @@
+// Compares a marker's text with its result as a reader would. A formatter such as Prettier pads tables, wraps lines
+// and changes escapes, and none of that makes a figure stale.
+import type { Marker } from "./find-markers.ts";
+import { type MarkdownNode, parseMarkdown } from "./markdown-layout.ts";
+import { escapeHtml, type MarkerContent, toOneLine } from "./render-value.ts";
+
+/** Returns whether the text between a marker's comments displays the content, however it is formatted. */
+export function showsContent(content: MarkerContent, marker: Marker, page: string): boolean {
+  const node = marker.block?.node;
+  if (content.kind === "table") {
+    if (node?.type !== "table") return false;
+    const shown = node.children.map((row) => row.children.map((cell) => getText(cell)?.trim()));
+    const rows = content.rows.map((row) => row.map((cell) => collapse(toOneLine(cell)).trim()));
+    return JSON.stringify(shown) === JSON.stringify(rows);
+  }
+  if (content.kind === "code") {
+    if (node?.type !== "code") return false;
+    const normalize = node.lang === "json" && isJson(content.text) ? listJsonTokens : trimLines;
+    return normalize(node.value) === normalize(content.text);
+  }
+  const value = collapse(toOneLine(content.text));
+  const shown = page.slice(marker.start, marker.end);
+  if (marker.isInHtml) return collapse(shown) === escapeHtml(value);
+  const quoteMarks = marker.indentation.includes(">") ? /[\r\n][\s>]*/g : /[\r\n]\s*/g;
+  // The full stops keep white space at both ends, and keep the value from starting a block.
+  const [paragraph] = parseMarkdown(`.${shown.replaceAll(quoteMarks, " ")}.`);
+  return paragraph !== undefined && getText(paragraph) === `.${value}.`;
+}
+
+/** Returns the text of a paragraph or cell, or undefined if it has markup. A bare URL is a link without a position. */
+function getText(node: MarkdownNode): string | undefined {
+  if (node.type === "text") return collapse(node.value);
+  const isBareUrl = node.type === "link" && node.position === undefined;
+  if (node.type !== "paragraph" && node.type !== "tableCell" && !isBareUrl) return undefined;
+  const parts = "children" in node ? node.children.map(getText) : [];
+  return parts.includes(undefined) ? undefined : parts.join("");
+}
+
+function collapse(text: string): string {
+  return text.replaceAll(/[ \t\r\n]+/g, " ");
+}
+
+function trimLines(text: string): string {
+  const lines = text.trimEnd().split(/\r\n?|\n/);
+  return lines.map((line) => line.trimEnd()).join("\n");
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the tokens of a JSON text on separate lines. Parsing it instead would round large numbers. */
+function listJsonTokens(text: string): string {
+  const tokens = text.match(/"(?:[^"\\]|\\.)*"|[\w.+-]+|\S/g) ?? [];
+  return tokens.map(normalizeNumber).join("\n");
+}
+
+/** Removes the zeros and signs that Prettier removes from a number, as in `2.50E+03`. */
+function normalizeNumber(token: string): string {
+  const [, whole, fraction = "", exponent = "0"] =
+    /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i.exec(token) ?? [];
+  if (whole === undefined) return token;
+  return `${whole}.${fraction.replace(/0+$/, "")}e${Number(exponent)}`;
+}
