@@ -49,6 +49,7 @@ const slowestFiles = [
  * the command line.
  */
 const nightlyFiles = [
+  "solver/race/replay/time-limits.test.ts",
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",
   "tests/deploy/author.test.ts",

@@ -88,6 +88,9 @@ To log in, send requests to $YICHUS_URL in --prepare, and append lines such as T
 $YICHUS_VALUES. A path, header or body can then contain {{TOKEN}}, and a command gets $TOKEN. A call that is a
 command can send several requests to $YICHUS_URL, and has the status of the last one.
 
+A failure ends with a schedule. --replay runs that one interleaving again, for debugging. It is an error if the
+calls or their statements have changed since, and a replay that passes says nothing about other interleavings.
+
 yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
 POSTGRES_BINDIR to choose an installation.
 
@@ -101,7 +104,7 @@ Examples:
 Exit codes: 0 no interleaving breaks a rule, or the result matches --expect, even if it is undecided;
 1 an interleaving breaks a rule,
 --strict finds a database error or unchecked overlapping writes, the result differs from --expect, or the race
-is undecided; 2 could not run, and no result was written.`,
+is undecided; 2 could not run, and no result was written, or the schedule of --replay does not fit.`,
   operands: {
     file: {
       description:
@@ -113,9 +116,8 @@ is undecided; 2 could not run, and no result was written.`,
   flags: {
     level: {
       valueName: "level",
-      description: "isolation level of the transactions",
+      description: "isolation level of the transactions (default: read-committed)",
       choices: Object.keys(levelsByFlagValue),
-      default: "read-committed",
     },
     ...resultFlags,
     report: {
@@ -150,6 +152,11 @@ is undecided; 2 could not run, and no result was written.`,
     fullTrace: {
       description: "print every step of a long failing interleaving, without folding any",
     },
+    replay: {
+      valueName: "schedule",
+      description:
+        "run only the interleaving that a failure printed, with the application's output and without time limits",
+    },
     logs: {
       valueName: "tables",
       description:
@@ -163,7 +170,7 @@ is undecided; 2 could not run, and no result was written.`,
     const { stdout } = process;
     return runRaceCommand(
       file,
-      { ...options, levels: levelsByFlagValue[level] ?? [] },
+      { ...options, levels: level === undefined ? undefined : levelsByFlagValue[level] },
       {
         read: readBytes,
         write,

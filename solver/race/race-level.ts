@@ -2,6 +2,7 @@ import { type ExplorationResult, hasViolation } from "./explore/graph.ts";
 import { toColumnKey, type VaryingValues } from "./explore/varying.ts";
 import type { LevelOptions, LevelProgress } from "./level/options.ts";
 import { explorePass } from "./level/pass.ts";
+import { replayLevel } from "./replay/replay-level.ts";
 import type { RaceDatabaseState } from "./run/database-state.ts";
 import { getPollingNotes } from "./run/fairness.ts";
 import type { RaceCall } from "./run/participant.ts";
@@ -35,6 +36,11 @@ export async function raceLevel(
     notes: new Set(),
   };
   maskLogTableSerialColumns(dbState, options.varying);
+  const { replay } = dbState.mode;
+  if (replay !== undefined) {
+    const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
+    return { ...replayed, isBroken: hasViolation(replayed.graph) };
+  }
   const firstPass = await explorePass(
     dbState,
     calls,

@@ -18,15 +18,22 @@ import {
   readInput,
 } from "./race-input.ts";
 import { raceFile } from "./race-transactions.ts";
+import { findFailingSchedule } from "./replay/failing-schedule.ts";
+import { readReplayFlag } from "./replay/replay-flag.ts";
+import { reportReplay } from "./replay/replay-report.ts";
+import type { Schedule } from "./replay/schedule.ts";
 import { compareRaces } from "./report/compare.ts";
 import { renderRaceText } from "./report/text.ts";
 import { hasStrictFailure, isPassingRace } from "./result/errors.ts";
+import type { RaceMode } from "./run/race-mode.ts";
 import { canSpawn, useServer } from "./server/use-server.ts";
 
 export type IsolationLevel = RaceLevel["level"];
 
 export type RaceCommandOptions = InputFlags & {
-  readonly levels: readonly IsolationLevel[];
+  /** The levels of `--level`, if it is given. */
+  readonly levels: readonly IsolationLevel[] | undefined;
+  readonly replay?: string | undefined;
   readonly runs: number;
   readonly steps?: number | undefined;
   readonly first?: boolean | undefined;
@@ -53,6 +60,8 @@ export type RaceCommandContext = InputContext & {
   readonly progress: (text: string) => void;
   /** The line width of the text report, in characters. */
   readonly width: number;
+  /** Provides the PostgreSQL server. Tests pass one that they share. */
+  readonly withServer?: typeof useServer;
 };
 
 const noSandboxWarning =
@@ -69,6 +78,7 @@ export async function runRaceCommand(
 ): Promise<number> {
   try {
     const input = readInput(path, options, context);
+    const schedule = readReplayFlag(options, input);
     const expectedRace =
       options.expect === undefined ? undefined : readExpectedRace(options.expect, context);
     if ("settings" in input && !isSandboxed()) {
@@ -76,6 +86,7 @@ export async function runRaceCommand(
         throw new RaceProblem("This process is not allowed to start an application.");
       if (!shouldSkipSandbox(options, context)) return await rerunInSandbox(input.directory);
     }
+    if (schedule !== undefined) return await runReplay(input, schedule, options, context);
     const reportOptions = {
       sources: createStatementSources(),
       isFullTrace: options.fullTrace,
@@ -89,14 +100,15 @@ export async function runRaceCommand(
     );
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
-    const { line, message } = error;
-    const location = line === undefined ? "" : `${path}:${line}: `;
-    // Add a final period only to a one-line message, because a multi-line message may end with a program's output.
-    context.error(
-      `${location}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`,
-    );
+    context.error(formatProblem(error, path));
     return 2;
   }
+}
+
+function formatProblem({ line, message }: RaceProblem, path: string | undefined): string {
+  const location = line === undefined ? "" : `${path}:${line}: `;
+  // Add a final period only to a one-line message, because a multi-line message may end with a program's output.
+  return `${location}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`;
 }
 
 /** Returns whether the sandbox is turned off, and prints a warning if `--no-sandbox` turned it off. */
@@ -108,15 +120,39 @@ function shouldSkipSandbox(
   return noSandbox || process.env[noSandboxVariable] === "1";
 }
 
+const sandboxDebuggerNote =
+  "yichus: a debugger cannot connect to a port inside the sandbox; pass --no-sandbox to attach one\n";
+
+/** Runs the interleaving of `--replay`, prints it, and returns the exit status. */
+async function runReplay(
+  input: RaceInput,
+  schedule: Schedule,
+  options: RaceCommandOptions,
+  context: RaceCommandContext,
+): Promise<number> {
+  const print = "settings" in input ? context.error : undefined;
+  if (isSandboxed()) print?.(sandboxDebuggerNote);
+  const race = await runRace(
+    input,
+    { ...options, levels: [schedule.level], mode: { replay: { schedule, print } } },
+    // A progress line would overwrite the application's output.
+    { ...context, progress: () => undefined },
+  );
+  const { isPassing, text } = reportReplay(race, context.width, options.strict);
+  context.out(text);
+  return isPassing ? 0 : 1;
+}
+
 function runRace(
   input: RaceInput,
-  options: RaceCommandOptions,
-  { progress, error, width }: RaceCommandContext,
+  options: RaceCommandOptions & { readonly mode?: RaceMode },
+  { progress, error, width, withServer = useServer }: RaceCommandContext,
 ): Promise<Race> {
   const logs = options.logs?.split(",").map((name) => name.trim()) ?? [];
   const commonOptions = {
     source: input.source,
-    levels: options.levels,
+    levels: options.levels ?? (["read committed"] as const),
+    mode: options.mode,
     runsMax: options.runs,
     stepsMax: options.steps,
     stopsAtFirst: options.first,
@@ -129,7 +165,7 @@ function runRace(
       warn &&
       ((partial: Race) =>
         warn(`${renderRaceText(partial, width, false, options.reportOptions)}\n`));
-    return useServer((socketDirectory) =>
+    return withServer((socketDirectory) =>
       raceFile(socketDirectory, input.file, {
         ...commonOptions,
         logs,
@@ -148,7 +184,7 @@ function runRace(
     logs: [...settings.logs, ...logs],
     restart: settings.restart || options.restart,
   };
-  return useServer(
+  return withServer(
     (socketDirectory) =>
       raceApplication(socketDirectory, mergedSettings, {
         ...commonOptions,
@@ -180,6 +216,9 @@ async function reportResult(
   context.out(
     options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions),
   );
+  const schedule = findFailingSchedule(race, { isStrict: strict });
+  if (schedule !== undefined && options.format === "text")
+    context.out(`\nTo run only this interleaving, add --replay ${schedule}\n`);
   if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);

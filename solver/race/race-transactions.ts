@@ -13,6 +13,7 @@ import { getUntestedNotes, type RuleReads } from "./report/untested-rules.ts";
 import { buildRaceResult } from "./result/build-result.ts";
 import { withTemporaryDatabase } from "./run/database.ts";
 import { openDatabaseState, type RaceDatabaseState } from "./run/database-state.ts";
+import type { RaceMode } from "./run/race-mode.ts";
 import type { DatabaseAddress } from "./run/session.ts";
 import { createSerialChecker, withDefaultRules } from "./serial.ts";
 
@@ -26,6 +27,7 @@ export type RaceFileOptions = {
   readonly isExhaustive?: boolean;
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
+  readonly mode?: RaceMode | undefined;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
   /** Called once with the result so far, when an interleaving first breaks a rule while the race is still running. */
@@ -61,6 +63,7 @@ async function raceInDatabase(
     logs,
     onViolation,
     sources,
+    mode,
   }: RaceFileOptions,
 ): Promise<Race> {
   await loadSetup(address, file.setup);
@@ -68,6 +71,7 @@ async function raceInDatabase(
     participantCount: file.transactions.length,
     logs,
     stepsMax,
+    mode,
   });
   const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   try {

@@ -11,6 +11,8 @@ export type UndecidedCode =
   | "first_violation"
   /** The result is an early report, and the exploration continues. */
   | "still_running"
+  /** Only the interleaving of a schedule was run. */
+  | "replayed"
   | "not_deterministic"
   | "timeout"
   | "session_failed"
@@ -58,6 +60,11 @@ export function decodeUndecidedCode(
 export function isRunLimitMessage(message: string | null | undefined): boolean {
   return /^(?:the bound of \d+ orders is reached|\d+ orders were run)$/.test(message ?? "");
 }
+
+export const replayedReason: UndecidedReason = {
+  code: "replayed",
+  message: "one interleaving was replayed",
+};
 
 /** The reason for a race that passes with fair scheduling, but breaks a rule when a call polls without yielding. */
 export const longPollingReason: UndecidedReason = {

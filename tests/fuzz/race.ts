@@ -5,6 +5,7 @@ import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
 import { fillPlaceholders } from "../../solver/race/file/placeholders.ts";
 import { isStatement, readScript } from "../../solver/race/file/statements.ts";
 import { RaceProblem } from "../../solver/race/problem.ts";
+import { formatSchedule, parseSchedule } from "../../solver/race/replay/schedule.ts";
 import { readRepositoryFile } from "./corpus.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject, type FuzzVerdict } from "./subject.ts";
@@ -90,6 +91,16 @@ function checkValues(text: string): FuzzVerdict {
   }
 }
 
+const schedules = ["rc-a1b4a3-5d1-7f3a21-91bc04", "ser.orc-a20aa55b35-000-abcdef-123456-fedcba"];
+
+function checkSchedule(text: string): FuzzVerdict {
+  const parsed = parseSchedule(text);
+  if (!parsed.ok) return "rejected";
+  const again = parseSchedule(formatSchedule(parsed.value));
+  assertThat(JSON.stringify(again) === JSON.stringify(parsed), "changes when it is printed");
+  return "accepted";
+}
+
 export const raceSubjects: readonly FuzzSubject[] = [
   {
     name: "race file",
@@ -104,4 +115,10 @@ export const raceSubjects: readonly FuzzSubject[] = [
     check: checkSettings,
   },
   { name: "race values", inputs: mutatedTexts([values]), testRunCount: 200, check: checkValues },
+  {
+    name: "race schedule",
+    inputs: mutatedTexts(schedules),
+    testRunCount: 200,
+    check: checkSchedule,
+  },
 ];

@@ -56,6 +56,7 @@ export const messages: StressTestMessages = {
     schedule: "実行順序",
     "race file": "競合テストのSQLファイル",
     "race settings": "競合テストの設定ファイル",
+    "race schedule": "競合テストの再実行スケジュール",
     "race values": "競合テストに渡す値",
     "events decoder": "イベントの読み取り",
     "Splitwise import": "Splitwise からの取り込み",

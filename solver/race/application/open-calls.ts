@@ -26,7 +26,11 @@ export async function openCalls(
   const openLauncher = async (owner: string, isServer: boolean) => {
     const port = await openPort(proxy, owner, isServer);
     onOpen(port);
-    return { processes, env: createChildEnv(port, proxy.address.database, values) };
+    const start: ProcessManager["start"] = (command, env) => processes.start(command, env, owner);
+    return {
+      processes: { ...processes, start },
+      env: createChildEnv(port, proxy.address.database, values),
+    };
   };
   // Beside requests, a command is usually a job that needs no server, and the server may not allow another copy.
   const onFirstRequest = settings.some((call) => "method" in call)

@@ -3,6 +3,8 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { forwardOutput } from "../replay/forward-output.ts";
+import type { ReplayRequest } from "../run/race-mode.ts";
 
 /** A shell command in a process group of its own. */
 export type RunningCommand = {
@@ -21,7 +23,10 @@ export type RunningCommand = {
 };
 
 export type ProcessManager = {
-  readonly start: (command: string, env: NodeJS.ProcessEnv) => RunningCommand;
+  /** `label` marks the command's output in a replay. */
+  readonly start: (command: string, env: NodeJS.ProcessEnv, label?: string) => RunningCommand;
+  /** False in a replay, where a process may wait for a debugger. */
+  readonly hasTimeLimits: boolean;
   readonly stopAll: () => Promise<void>;
 };
 
@@ -41,7 +46,7 @@ const outputCharactersMax = 2000;
 const stopMsMax = 1000;
 
 /** Creates a manager that starts commands in a directory. The commands are killed when this process exits. */
-export function createProcessManager(directory: string): ProcessManager {
+export function createProcessManager(directory: string, replay?: ReplayRequest): ProcessManager {
   const groups = new Set<number>();
   const watchdog = spawn("/bin/sh", ["-c", watchdogScript], {
     detached: true,
@@ -63,7 +68,8 @@ export function createProcessManager(directory: string): ProcessManager {
     updateWatchdog();
   };
   return {
-    start: (command, env) => {
+    hasTimeLimits: replay === undefined,
+    start: (command, env, label = "setup") => {
       const child = spawn("/bin/sh", ["-c", command], {
         cwd: directory,
         env,
@@ -74,6 +80,7 @@ export function createProcessManager(directory: string): ProcessManager {
       if (pid !== undefined) groups.add(pid);
       updateWatchdog();
       child.once("exit", updateWatchdog);
+      if (replay?.print) forwardOutput([child.stdout, child.stderr], label, replay.print);
       return {
         ...watchChild(child),
         isComputing: () => pid !== undefined && isComputing(pid),

@@ -61,7 +61,7 @@ export function raceApplication(
   options: ApplicationOptions,
 ): Promise<Race> {
   return withTemporaryDatabase(socketDirectory, async (address) => {
-    const processes = createProcessManager(options.directory);
+    const processes = createProcessManager(options.directory, options.mode?.replay);
     const proxy = createProxyState(address);
     const ports: Pick<ProxyPort, "close">[] = [];
     try {
@@ -79,6 +79,7 @@ export function raceApplication(
       const proxyOptions = {
         ...createProxyOptions(proxy, calls, settings),
         stepsMax: options.stepsMax,
+        mode: options.mode,
         watchMs: options.watchMs ?? watchMs.application,
       };
       return await raceThroughProxy(proxy, proxyOptions, (proxiedRace) =>

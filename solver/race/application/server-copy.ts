@@ -39,7 +39,7 @@ export function createServerCopy(command: string, { processes, env }: Launcher):
       const { port, release } = await reservePort();
       server = processes.start(command, { ...env, PORT: String(port) });
       void server.exited.then(release);
-      address = await waitUntilListening(server, port);
+      address = await waitUntilListening(server, port, processes.hasTimeLimits);
     },
     stop: async () => {
       address = undefined;
@@ -50,11 +50,15 @@ export function createServerCopy(command: string, { processes, env }: Launcher):
   };
 }
 
-async function waitUntilListening(server: RunningCommand, port: number): Promise<LoopbackAddress> {
+async function waitUntilListening(
+  server: RunningCommand,
+  port: number,
+  hasTimeLimits: boolean,
+): Promise<LoopbackAddress> {
   const startTime = performance.now();
   for (
     let [now, lastActiveTime] = [startTime, startTime];
-    now - startTime < computingMsMax && now - lastActiveTime < startupIdleMsMax;
+    !hasTimeLimits || (now - startTime < computingMsMax && now - lastActiveTime < startupIdleMsMax);
     now = performance.now()
   ) {
     if (server.hasExited()) {

@@ -60,7 +60,9 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
     calls: createBuyerCalls(),
     rule: soldOnceRule,
   });
-  expect(message.replace(/\.ts:\d+/g, ".ts:LINE")).toMatchInlineSnapshot(`
+  expect(
+    message.replace(/\.ts:\d+/g, ".ts:LINE").replace(/-[\da-f-]{17}"/, '-CHECKSUMS"'),
+  ).toMatchInlineSnapshot(`
     "22 of 24 interleavings of ana and ben fail at read committed
       22: rule failed: orders for one ticket: expected 2 to be less than or equal to 1
 
@@ -102,6 +104,8 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
     Final state:
       orders: id 1, buyer ben, at (varies); id 2, buyer ana, at (varies)
       products: id 1, stock -1
+
+    To run only this interleaving, add the option replay: "rc-a1b4a3-CHECKSUMS"
     "
   `);
 });

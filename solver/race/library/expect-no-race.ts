@@ -3,6 +3,8 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { withCallSites } from "../diagnosis/call-sites.ts";
 import { createStatementSources } from "../diagnosis/sources.ts";
 import { RaceProblem } from "../problem.ts";
+import { findFailingSchedule } from "../replay/failing-schedule.ts";
+import { replayCalls } from "../replay/replay-calls.ts";
 import { formatSqlState } from "../report/format.ts";
 import { getRaceNotes } from "../report/notes.ts";
 import {
@@ -16,6 +18,7 @@ import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
 import { getExpectedErrorsHint } from "./expected-errors.ts";
+import { createFailureError } from "./failure-error.ts";
 import { raceCalls } from "./race-calls.ts";
 import { openRaceDatabase } from "./race-database.ts";
 import type { RaceDatabase, RaceOptions, RaceSummary } from "./types.ts";
@@ -32,20 +35,19 @@ let server: Promise<RaceServer> | undefined;
 export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   server ??= startServer();
   const { directory } = await server;
+  if (options.replay !== undefined) return replayCalls(directory, options, reportWidth);
   const sources = createStatementSources();
   const reportOptions = {
     sources,
     isFullTrace: options.fullTrace,
     fullTraceName: "fullTrace: true",
   };
-  const { runs, race, notes, unexploredNotes, silentCallError, failingCallError } = await raceCalls(
-    directory,
-    {
+  const { runs, race, isReversed, notes, unexploredNotes, silentCallError, failingCallError } =
+    await raceCalls(directory, {
       ...options,
       calls: withCallSites(options.calls, sources),
       onViolation: (partial) => onViolation(partial, reportOptions),
-    },
-  );
+    });
   if (silentCallError !== undefined) throw new RaceProblem(silentCallError);
   const [level] = race.levels;
   if (level?.orders && isPassingRace(race) && failingCallError !== undefined)
@@ -58,12 +60,10 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
     renderFailureText(race, reportWidth, options.strict, reportOptions),
     ...notes,
   ].join("\n");
-  const error = new Error(
-    `${message}${renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)])}`,
+  const notesText = renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)]);
+  throw createFailureError(
+    `${message}${notesText}${renderReplayOption(race, options, isReversed)}`,
   );
-  // A stack trace would only distract from the message.
-  error.stack = `Error: ${error.message}`;
-  throw error;
 }
 
 /**
@@ -102,6 +102,13 @@ function formatOverlapPass(race: Race, pass: RaceLevel): string {
   if (pass.orders !== null) return `; ${overlapLabel}: ${formatPassingVerdict(race, pass)}`;
   const errors = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
   return `: ${formatUndecided(pass)}${errors.join("")}`;
+}
+
+function renderReplayOption(race: Race, { strict }: RaceOptions, isReversed = false): string {
+  const schedule = findFailingSchedule(race, { isStrict: strict, isReversed });
+  return schedule === undefined
+    ? ""
+    : `\nTo run only this interleaving, add the option replay: "${schedule}"\n`;
 }
 
 /** Prints a violation as soon as it is found, because the test runner may time out before the race ends. */

@@ -1,6 +1,7 @@
 import { withTracedPrototypes } from "../diagnosis/call-sites.ts";
 import { RaceProblem } from "../problem.ts";
 import { raceLevel } from "../race-level.ts";
+import { openReplaySessions } from "../replay/open-sessions.ts";
 import { hasPartialOverlap, isPassingRace } from "../result/errors.ts";
 import { withTemporaryDatabase } from "../run/database.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
@@ -46,6 +47,7 @@ export async function raceCalls(
       participantCount,
       logs: request.logs,
       stepsMax: request.steps,
+      mode: request.mode,
     });
     try {
       return await raceInDatabase(dbState, { ...request, labels }, driver, true);
@@ -80,6 +82,11 @@ async function raceInDatabase(
   const runPass = (isReversed: boolean) =>
     runRacePass(dbState, request, createPoolBackend(dbState, request, { ...options, isReversed }));
   const runBothPasses = async () => {
+    const { replay } = dbState.mode;
+    if (replay !== undefined) {
+      await openReplaySessions(dbState, replay.schedule, options.max);
+      return runPass(replay.schedule.isReversed);
+    }
     const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
       isPassingRace(race, request.strict);
     const forwardResult = await runPass(false);
@@ -91,7 +98,12 @@ async function raceInDatabase(
       const isPartial = reversedResult.race.levels.some(hasPartialOverlap);
       return { ...(isPartial ? reversedResult : forwardResult), runs };
     }
-    return { ...reversedResult, runs, notes: [reversedNote, ...reversedResult.notes] };
+    return {
+      ...reversedResult,
+      runs,
+      isReversed: true,
+      notes: [reversedNote, ...reversedResult.notes],
+    };
   };
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();

@@ -8,6 +8,7 @@ import { buildRaceResult } from "../result/build-result.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { RaceCall } from "../run/participant.ts";
+import type { RaceMode } from "../run/race-mode.ts";
 import type { RaceSchema } from "../run/schema.ts";
 import {
   createExceptionCheck,
@@ -34,6 +35,8 @@ export type RaceLabels = Pick<Race, "source" | "title"> & {
 export type CallsRaceResult = {
   readonly race: Race;
   readonly runs: number;
+  /** Whether the result is that of the pass in which the parallel queries of a call run in reverse order. */
+  readonly isReversed?: boolean;
   /** The reasons why calls are blocked indefinitely. */
   readonly notes: readonly string[];
   /** Notes on behavior of the calls that the race does not fully explore. */
@@ -49,6 +52,7 @@ export type CallsRaceResult = {
 export type RaceCallsOptions = RaceOptions & {
   /** Called with the partial result when an interleaving fails while the race is still running. */
   readonly onViolation?: (race: Race) => void;
+  readonly mode?: RaceMode;
 };
 
 export type RaceRequest = RaceCallsOptions & { readonly labels: RaceLabels | undefined };

@@ -51,6 +51,7 @@ export function raceProxiedCalls(
       proxiedCalls,
       logs,
       stepsMax: request.steps,
+      mode: request.mode,
       watchMs: watchMs.library,
       hasSeparateMemory: false,
       before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {

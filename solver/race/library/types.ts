@@ -63,6 +63,11 @@ export type RaceOptions = {
   readonly fullTrace?: boolean;
   /** Tables, such as audit logs, in which the order, the serial ids and the timestamps of inserted rows do not matter. */
   readonly logs?: readonly string[];
+  /**
+   * The schedule from the message of a failed race. Only that interleaving is run, without time limits, so that a
+   * debugger can be used. Throws if the calls no longer follow the schedule.
+   */
+  readonly replay?: string | undefined;
 };
 
 /** The result of a race that passed. */

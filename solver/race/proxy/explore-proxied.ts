@@ -42,6 +42,8 @@ export async function exploreProxied(
   try {
     allowPollers(proxy, raceState.idleStatements, dbState.schema);
     raceState.warmUpRuns ??= await warmUp(raceState, options);
+    if (dbState.mode.replay?.schedule.skipsConstantQueries && canHideConstantQueries(raceState))
+      hideConstantQueriesAndRestart(raceState);
     pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
     const sharesMemory = proxy.isShared;
     levelResult = await raceLevel(dbState, calls, {

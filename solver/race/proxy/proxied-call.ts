@@ -50,6 +50,7 @@ export type CallPacing = {
   readonly lateCallNames: Set<string>;
   /** The shapes (texts without literals) of the statements that were scheduled after a wait for silence. */
   readonly scheduledShapes: Set<string>;
+  readonly hasTimeLimits: boolean;
   /** Resolves when the previously started calls have reached their first statement. */
   started: Promise<void>;
 };
@@ -69,13 +70,13 @@ type CallProgress = {
 /** The interval at which a waiting call checks its time limits. It is also the longest wait for silence. */
 const tickMs = 1000;
 
-export function createCallPacing(): CallPacing {
+export function createCallPacing(hasTimeLimits: boolean): CallPacing {
   const observations = {
     parallelCallNames: new Set<string>(),
     lateCallNames: new Set<string>(),
     scheduledShapes: new Set<string>(),
   };
-  return { silenceWaitMode: "always", started: Promise.resolve(), ...observations };
+  return { silenceWaitMode: "always", started: Promise.resolve(), hasTimeLimits, ...observations };
 }
 
 /**
@@ -238,6 +239,7 @@ async function waitUntil(progress: CallProgress, isDone: () => boolean): Promise
     if (isDone() || now - lastTickTime < tickMs / 2) continue;
     lastTickTime = now;
     caller.controls.setBusy(true);
+    if (!progress.pacing.hasTimeLimits) continue;
     if (work.isComputing()) lastActiveTime = now;
     if (now - lastActiveTime > idleMsMax) throw createStalledError(progress, idleMsMax);
     if (now - startTime > computingMsMax) throw createStalledError(progress, computingMsMax);

@@ -38,7 +38,7 @@ export async function raceThroughProxy<Result>(
   options: ProxiedOptions,
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
-  const { proxiedCalls, watchMs, logs, stepsMax } = options;
+  const { proxiedCalls, watchMs, logs, stepsMax, mode } = options;
   const hasBackgroundTraffic = (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
@@ -46,6 +46,7 @@ export async function raceThroughProxy<Result>(
     participantCount: proxiedCalls.length,
     logs,
     stepsMax,
+    mode,
     applicationPids,
   });
   try {
@@ -93,7 +94,7 @@ async function createRaceState(
   options: ProxiedOptions,
   idleStatements: readonly string[],
 ): Promise<ProxyRaceState> {
-  const pacing = createCallPacing();
+  const pacing = createCallPacing(dbState.mode.replay === undefined);
   const reset = () => resetDatabase(proxy, dbState);
   const before = async () => {
     if (options.restartsApplication === true && proxy.callers.length > 0)

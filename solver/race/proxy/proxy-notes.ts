@@ -1,6 +1,9 @@
 import type { UndecidedCode } from "../undecided.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
+export const constantQueriesNote =
+  "Queries of tables that no call writes took no step, because the application sends some of them at varying times.";
+
 /** Returns the caveats that are reported with the result of a race through the proxy. */
 export function getProxyNotes(
   raceState: ProxyRaceState,
@@ -33,10 +36,7 @@ export function getProxyNotes(
       `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
     ),
     ...[...proxy.pollingShapes].sort().map((shape) => `${pollingNote} ${shape}`),
-    ...createNoteIf(
-      raceState.skipsConstantQueries,
-      "Queries of tables that no call writes took no step, because the application sends some of them at varying times.",
-    ),
+    ...createNoteIf(raceState.skipsConstantQueries, constantQueriesNote),
     ...createNoteIf(
       undecided === "not_deterministic",
       `The calls may depend on a clock, a random number or state outside the database. ${options.resetHint}`,

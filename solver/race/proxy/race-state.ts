@@ -12,7 +12,7 @@ export type BeforeHookContext = {
   readonly reset: () => Promise<void>;
 };
 
-export type ProxiedOptions = Pick<DatabaseStateOptions, "logs" | "stepsMax"> & {
+export type ProxiedOptions = Pick<DatabaseStateOptions, "logs" | "stepsMax" | "mode"> & {
   readonly proxiedCalls: readonly ProxiedWork[];
   /**
    * How long to watch the idle application before the race, in milliseconds. The wait for statements that follow a

@@ -32,6 +32,7 @@ export async function warmUp(
   };
   pacing.silenceWaitMode = "always";
   for (const collected of [pacing.parallelCallNames, pacing.lateCallNames]) collected.clear();
+  dbState.mode.replay?.print?.("yichus: warming up with serial orders\n");
   const cold = await run(0);
   // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
   await sleep(2 * options.watchMs);

@@ -123,9 +123,14 @@ function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
 }
 
 /** Renders an outcome, such as `22: rule failed: one ticket is sold once`. */
-function formatOutcome(
+function formatOutcome(race: Race, outcome: RaceOutcome): string {
+  return `${outcome.orders ?? "found"}: ${formatOutcomeSummary(race, outcome)}`;
+}
+
+/** Renders an outcome without its count. */
+export function formatOutcomeSummary(
   { transactions, rules }: Race,
-  { orders: interleavingCount, broken, ends, statuses }: RaceOutcome,
+  { broken, ends, statuses }: RaceOutcome,
 ): string {
   const namedRules = broken.filter((rule) => rules[rule]?.name !== errorRule);
   const rulesBroken = namedRules.map((rule) => `rule failed: ${getRuleName(rules[rule])}`);
@@ -143,9 +148,8 @@ function formatOutcome(
   const statusList = statuses
     ?.map((status, participantIndex) => `${transactions[participantIndex]}: ${status}`)
     .join(", ");
-  if (statusList !== undefined)
-    return `${interleavingCount ?? "found"}: ${summary || "every rule holds"} (${statusList})`;
-  return `${interleavingCount ?? "found"}: ${summary === "" ? "all commit, every rule holds" : summary}`;
+  if (statusList !== undefined) return `${summary || "every rule holds"} (${statusList})`;
+  return summary === "" ? "all commit, every rule holds" : summary;
 }
 
 /** Renders the diagnosis of a failure, its simplest interleaving with the responses, and the tables at its end. */

@@ -5,6 +5,7 @@ import { createConnections, type RaceConnections } from "./connections.ts";
 import type { Loop } from "./executed-step.ts";
 import { findHazards } from "./hazards.ts";
 import { blocksReaders, type ServerLock } from "./locks.ts";
+import type { RaceMode } from "./race-mode.ts";
 import { assertNoNewRows, readRows, readRowsIfPresent, type TableSnapshot } from "./read-tables.ts";
 import { type DatabaseRestorer, prepareRestore } from "./restore.ts";
 import { type RaceSchema, readSchema } from "./schema.ts";
@@ -37,6 +38,7 @@ export type RaceDatabaseState = Pick<
     /** Whether an application keeps its own connections, so that the database cannot be replaced. */
     readonly hasApplicationConnections: boolean;
     readonly flags: DatabaseFlags;
+    readonly mode: RaceMode;
     /** The loops that the interleavings so far have revealed. */
     readonly loops: Loop[];
     readonly stepsMax: number;
@@ -51,6 +53,7 @@ type DatabaseFlags = {
 
 export type DatabaseStateOptions = {
   readonly participantCount: number;
+  readonly mode?: RaceMode | undefined;
   /** The names of the log tables, whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
   /** The maximum number of steps in one interleaving. */
@@ -70,6 +73,7 @@ export async function openDatabaseState(
     logs = [],
     stepsMax = stepsMaxDefault,
     applicationPids,
+    mode = {},
   }: DatabaseStateOptions,
 ): Promise<RaceDatabaseState> {
   const client = await connect(address);
@@ -93,6 +97,7 @@ export async function openDatabaseState(
     schema,
     initial,
     flags,
+    mode,
     loops: [],
     stepsMax,
     hasApplicationConnections,

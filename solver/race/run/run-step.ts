@@ -248,7 +248,7 @@ export async function waitUntilQuiet(interleaving: InterleavingState): Promise<v
       .find(({ state }) => state === "sent");
     if (runningParticipant === undefined && sent === undefined) return;
     const limit = sent === undefined ? idleMsMax : statementMsMax;
-    if (await notifier.wait(limit)) continue;
+    if ((await notifier.wait(limit)) || interleaving.dbState.mode.replay !== undefined) continue;
     const seconds = limit / 1000;
     if (sent !== undefined) {
       throw new RaceProblem(
