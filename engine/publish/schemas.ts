@@ -7,6 +7,7 @@ import {
   manifestV1Schema,
   manifestV2Schema,
   manifestV3Schema,
+  manifestV4Schema,
 } from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
@@ -15,6 +16,7 @@ const manifestSchemas = {
   "receipts.manifest/1": manifestV1Schema,
   "receipts.manifest/2": manifestV2Schema,
   "receipts.manifest/3": manifestV3Schema,
+  "receipts.manifest/4": manifestV4Schema,
 };
 
 /** Returns the JSON Schemas of the documents in every published copy, by path. */

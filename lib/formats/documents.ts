@@ -3,7 +3,12 @@ import { buildersSchema } from "./engine/builders.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
-import { manifestV1Schema, manifestV2Schema, manifestV3Schema } from "./engine/manifest.ts";
+import {
+  manifestV1Schema,
+  manifestV2Schema,
+  manifestV3Schema,
+  manifestV4Schema,
+} from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { indexSchemasByName } from "./json/published-schema.ts";
@@ -59,6 +64,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   manifestV1Schema,
   manifestV2Schema,
   manifestV3Schema,
+  manifestV4Schema,
   paidSchema,
   parkedSchema,
   raceSchema,

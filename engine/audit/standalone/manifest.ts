@@ -15,7 +15,10 @@ export type ManifestRun = {
   materials: ListedFile[];
   /** The names of the inputs that the publisher withheld. */
   withheld: string[];
+  /** The published outputs. */
   products: ListedFile[];
+  /** The names of the outputs that the publisher withheld, if there are any. */
+  withheldOutputs?: string[];
   byproducts: ListedFile[];
   requires: string[];
   /** Whether outputs are normalized, or compared within a tolerance. */
@@ -59,13 +62,15 @@ export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] 
 function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const { id, exitCode, directory } = run;
   const { worker } = Object(run["browser"]);
-  const inputs = run["materials"];
-  if (!Array.isArray(inputs)) return undefined;
+  const [inputs, outputs] = [run["materials"], run["products"]];
+  if (!Array.isArray(inputs) || !Array.isArray(outputs)) return undefined;
   const withheld = schema === manifestSchemas[0] ? [] : inputs.filter(isWithheld);
-  const published = inputs.filter((input) => !withheld.includes(input));
-  const [materials, products, byproducts] = [published, run["products"], run["byproducts"]].map(
-    parseFileList,
-  );
+  const withheldOutputs = schema < manifestSchemas[3] ? [] : outputs.filter(isWithheld);
+  const [materials, products, byproducts] = [
+    inputs.filter((input) => !withheld.includes(input)),
+    outputs.filter((output) => !withheldOutputs.includes(output)),
+    run["byproducts"],
+  ].map(parseFileList);
   if (typeof id !== "string" || typeof exitCode !== "number") return undefined;
   if (materials === undefined || products === undefined || byproducts === undefined) {
     return undefined;
@@ -78,6 +83,7 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
     materials,
     withheld: withheld.map(({ name }) => name),
     products,
+    ...(withheldOutputs.length > 0 && { withheldOutputs: withheldOutputs.map(({ name }) => name) }),
     byproducts,
     requires: toStringList(run["requires"]),
     ...(toStringList(run["normalize"]).length > 0 || "tolerance" in run ? { isInexact: true } : {}),
@@ -85,8 +91,8 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   };
 }
 
-function isWithheld(input: unknown): input is { name: string } {
-  const { name, publish } = Object(input);
+function isWithheld(file: unknown): file is { name: string } {
+  const { name, publish } = Object(file);
   return typeof name === "string" && (publish === "name" || publish === "digest");
 }
 

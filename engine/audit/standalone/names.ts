@@ -6,5 +6,6 @@ export const manifestSchemas = [
   "receipts.manifest/1",
   "receipts.manifest/2",
   "receipts.manifest/3",
+  "receipts.manifest/4",
 ] as const;
 export const executionSchema = "receipts.execution/1";

@@ -54,14 +54,17 @@ export function listGaps(
   return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");
 }
 
-/** Lists the runs whose inputs the publisher withheld. */
+/** Lists the runs whose inputs or outputs the publisher withheld. */
 export function listWithheldGaps(runs: readonly ManifestRun[]): NotChecked[] {
-  return runs
-    .filter(({ withheld }) => withheld.length > 0)
-    .map(({ id, withheld }) => ({
-      gap: "withheld",
-      sentence: `Withheld inputs of ${id}: ${withheld.join(", ")}. The run cannot be repeated from this copy, and the published manifest can differ from the one in a checkout.`,
-    }));
+  return runs.flatMap(({ id, withheld, withheldOutputs = [] }) => {
+    const sentences = [
+      withheld.length > 0 &&
+        `Withheld inputs of ${id}: ${withheld.join(", ")}. The run cannot be repeated from this copy, and the published manifest can differ from the one in a checkout.`,
+      withheldOutputs.length > 0 &&
+        `Withheld outputs of ${id}: ${withheldOutputs.join(", ")}. They are not in this copy, and the published manifest can differ from the one in a checkout.`,
+    ];
+    return sentences.flatMap((sentence) => (sentence ? { gap: "withheld", sentence } : []));
+  });
 }
 
 /** Lists the runs whose outputs need not be identical to the published ones. */

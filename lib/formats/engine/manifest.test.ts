@@ -51,6 +51,16 @@ describe("the manifest", () => {
       'which run "demo/one" uses. Change the schema to receipts.manifest/3',
     ],
     [
+      "a version 4 field in a version 3 manifest",
+      manifestText({ ...run, trackedOutputs: "update" }).replace("manifest/1", "manifest/3"),
+      'has no "trackedOutputs" field, which run "demo/one" uses. Change the schema to receipts.manifest/4',
+    ],
+    [
+      "a withheld output in a version 1 manifest",
+      manifestText({ ...run, products: [{ name: "a", mediaType: "", publish: "name" }] }),
+      "Change the schema to receipts.manifest/4",
+    ],
+    [
       'a glob on a run without "observed": true',
       manifestText({ ...run, globs: ["*"] }),
       'run "demo/one": /runs/0: only an observed run has "globs". Add "observed": true',

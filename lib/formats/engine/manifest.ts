@@ -28,12 +28,14 @@ const inputV1Schema = z.strictObject({
   bytes: z.int().nonnegative().optional(),
 });
 
+const publishSchema = z.enum(["content", "digest", "name"]);
+
 const inputV2Schema = inputV1Schema.extend({
   /**
    * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
-   * `name` for a file that git ignores, and `content` for any other.
+   * `name` for a file that is kept out of the repository, such as one that git ignores, and `content` for any other.
    */
-  publish: z.enum(["content", "digest", "name"]).optional(),
+  publish: publishSchema.optional(),
 });
 
 const runIdSchema = z
@@ -60,13 +62,21 @@ const variableSchema = z.strictObject({
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
-const outputSchema = z.strictObject({
+const outputV1Schema = z.strictObject({
   name: pathSchema,
   digest: digestSchema.optional(),
   bytes: z.int().nonnegative().optional(),
   mediaType: z.string(),
   /** The `schema` field of the document, such as `yichus.admission/1`. */
   schema: z.string().optional(),
+});
+
+const outputSchema = outputV1Schema.extend({
+  /**
+   * How much of the file is published: its `content`, its name and `digest`, or only its `name`. Only an output whose
+   * content is published is copied to `accepted/`.
+   */
+  publish: publishSchema.optional(),
 });
 
 const byproductSchema = z.strictObject({
@@ -95,7 +105,7 @@ const runV2Schema = z.strictObject({
   command: z.tuple([z.string().min(1)], z.string()),
   exitCode: z.int().min(0).max(255),
   materials: z.array(inputV2Schema),
-  products: z.array(outputSchema),
+  products: z.array(outputV1Schema),
   byproducts: z.array(byproductSchema),
   /** Services that are started for the run, such as `postgres`. */
   requires: z.array(z.string().min(1)),
@@ -140,7 +150,7 @@ const observedFields = {
 /** The largest allowed timeout, because a JavaScript timer cannot wait longer than 24 days. */
 const timeoutSecondsMax = 2_000_000;
 
-export const runSchema = runV2Schema.extend({
+const runV3Schema = runV2Schema.extend({
   materials: z.array(inputSchema),
   /** The time limit in seconds. The default is 300. */
   timeout: z.int().min(1).max(timeoutSecondsMax).optional(),
@@ -151,6 +161,22 @@ export const runSchema = runV2Schema.extend({
   observed: z.literal(true).optional(),
   ...observedFields,
 });
+
+/** The fields of a run that version 4 adds. */
+const runV4Fields = {
+  /**
+   * What happens to an output that git tracks at its place in the project. With `update`, `accept` rewrites that file,
+   * and `rerun` fails if it differs. With `ignore`, it is left alone. The default is `ignore` with a warning.
+   */
+  trackedOutputs: z.enum(["update", "ignore"]).optional(),
+  /**
+   * Withholds each output that git ignores and that has no `publish` setting, if the run reads anything withheld.
+   * Without this field, such an output is published with a warning.
+   */
+  ignoredOutputs: z.literal("withhold").optional(),
+};
+
+export const runSchema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
 
 export const manifestV1Schema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
@@ -166,12 +192,23 @@ export const manifestV2Schema = z.strictObject({
 /** Version 3 adds observed runs and `timeout`. */
 export const manifestV3Schema = z.strictObject({
   schema: z.literal("receipts.manifest/3"),
+  runs: z.array(runV3Schema),
+});
+
+/** Version 4 adds `trackedOutputs` and `ignoredOutputs` to runs, and `publish` to outputs. */
+export const manifestV4Schema = z.strictObject({
+  schema: z.literal("receipts.manifest/4"),
   runs: z.array(runSchema),
 });
 
 /** A manifest of any version. */
-export const manifestSchema = manifestV3Schema.extend({
-  schema: z.enum(["receipts.manifest/1", "receipts.manifest/2", "receipts.manifest/3"]),
+export const manifestSchema = manifestV4Schema.extend({
+  schema: z.enum([
+    "receipts.manifest/1",
+    "receipts.manifest/2",
+    "receipts.manifest/3",
+    "receipts.manifest/4",
+  ]),
 });
 
 export type Run = z.infer<typeof runSchema>;
@@ -205,6 +242,11 @@ export function isInexact({ normalize = [], tolerance }: Run): boolean {
 /** Returns whether a run's standard error is discarded, because it is not a result. */
 export function discardsStderr({ observed, byproducts }: Run): boolean {
   return observed === true && !byproducts.some(({ name }) => name === "stderr");
+}
+
+/** Returns whether the `publish` setting of an input or output keeps its content private. */
+export function isWithheld({ publish }: Pick<RunOutput, "publish">): boolean {
+  return publish === "name" || publish === "digest";
 }
 
 export function encodeManifest(manifest: Manifest): string {
@@ -245,6 +287,10 @@ export function decodeManifest(text: string): Manifest {
  */
 function findNewestField(runs: readonly Run[]) {
   for (const run of runs) {
+    const field = findV4Field(run);
+    if (field !== undefined) return { id: run.id, field, schema: "receipts.manifest/4" } as const;
+  }
+  for (const run of runs) {
     const field = (["observed", "timeout"] as const).find((name) => run[name] !== undefined);
     if (field !== undefined) return { id: run.id, field, schema: "receipts.manifest/3" } as const;
   }
@@ -255,6 +301,11 @@ function findNewestField(runs: readonly Run[]) {
     publishingRun &&
     ({ id: publishingRun.id, field: "publish", schema: "receipts.manifest/2" } as const)
   );
+}
+
+function findV4Field(run: Run): string | undefined {
+  if (run.products.some(({ publish }) => publish !== undefined)) return "products[].publish";
+  return Object.keys(runV4Fields).find((name) => Reflect.get(run, name) !== undefined);
 }
 
 function findObservedField(run: Run): string | undefined {
