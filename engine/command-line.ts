@@ -86,12 +86,12 @@ ignore is an input, unless you pass --reads.`,
     },
     publish: {
       valueName: "file",
-      description: "an input to publish although git ignores it",
+      description: "an input or output to publish, although it would be withheld",
       many: "repeated",
     },
     withhold: {
       valueName: "file",
-      description: "an input to pin, but never publish",
+      description: "an input or output to pin, but never publish",
       many: "repeated",
     },
     needs: {
@@ -163,9 +163,10 @@ export const accept = command({
   description: "accept the current results, for you to review and commit",
   notes: `
 Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
-the markers in Markdown files. accepted.html shows each change, and accepted.md has
-the same for a pull request; both are in .receipts/, or in build/ if the project
-has no .receipts/. Results cannot be accepted in CI.
+the markers in Markdown files. An output that git tracks is updated in its place
+too. accepted.html shows each change, and accepted.md has the same for a pull
+request; both are in .receipts/, or in build/ if the project has no .receipts/.
+Results cannot be accepted in CI.
 
 Updates the inputs and outputs of observed runs, records the installed tool
 versions, and resolves merge conflicts in the manifest.
@@ -173,9 +174,29 @@ versions, and resolves merge conflicts in the manifest.
 Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
 command could not run.`,
   operands: { ids: { description: "only these runs", isVariadic: true, isOptional: true } },
-  flags: { preview: { description: "write the two reports, but accept nothing" } },
-  run: async ({ ids, preview }) =>
-    (await import("./commands/accept.ts")).acceptProject(ids ?? [], preview),
+  flags: {
+    preview: { description: "write the two reports, but accept nothing" },
+    publish: {
+      valueName: "file",
+      description: "an input or output to publish from now on, although it is withheld",
+      many: "repeated",
+    },
+    withhold: {
+      valueName: "file",
+      description: "an input or output to withhold from now on",
+      many: "repeated",
+    },
+    "tracked-outputs": {
+      valueName: "mode",
+      description: "whether to update and check the outputs that git tracks, from now on",
+      choices: ["update", "ignore"],
+    },
+  },
+  run: async ({ ids, preview, "tracked-outputs": trackedOutputs, ...choices }) =>
+    (await import("./commands/accept.ts")).acceptProject(ids ?? [], preview, {
+      ...choices,
+      trackedOutputs,
+    }),
 });
 
 const remove = command({

@@ -1,3 +1,4 @@
+import { formatOutputWarnings } from "./accept/warnings.ts";
 import { checkMarkedFiles } from "./markdown/marked-files.ts";
 import { openProject } from "./project.ts";
 import { describeThisBuilder } from "./publish/builders.ts";
@@ -77,6 +78,7 @@ export async function refresh({
   log(formatTally(comparisons));
   for (const note of formatToolNotes(comparisons)) log(note);
   for (const line of formatSandboxLines(rerun.executions)) log(line);
+  for (const line of formatOutputWarnings({ ...rerun, comparisons })) log(line);
   const runs = comparisons.map(({ run, findings: _, ...outcome }) => ({ id: run.id, ...outcome }));
   const judged = comparisons.map(({ run, ...outcome }) => ({ row: run, ...outcome }));
   return { ...rerun, runs, judged };

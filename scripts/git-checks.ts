@@ -1,17 +1,17 @@
 import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findWithheldInputs } from "receipts/privacy/withheld-inputs.ts";
+import { findWithheldInputs, listWithheldOutputs } from "receipts/privacy/withheld-inputs.ts";
 
 /** The maximum number of input files that an error message names. */
 const namedInputsMax = 3;
 
 /**
- * Returns an error message if an input of these runs is withheld from publication, by its `publish` setting or because
+ * Returns an error message if an input or output of these runs is withheld from publication, by its `publish` setting or because
  * git ignores it. Returns undefined otherwise. The site must publish every input, because its source pages, in-browser
  * reruns and downloadable archives contain them all.
  */
 export function findWithheldInputsProblem(runs: readonly Run[], root: string): string | undefined {
-  const withheld = [...findWithheldInputs(runs, root).keys()];
+  const withheld = [...findWithheldInputs(runs, root).keys(), ...listWithheldOutputs(runs, root)];
   if (withheld.length === 0) return undefined;
   if (spawnSync("git", ["--version"]).status !== 0) {
     return "git was not found on PATH. The build needs it to check that no ignored file is published. Install git.";
@@ -20,7 +20,7 @@ export function findWithheldInputsProblem(runs: readonly Run[], root: string): s
   const inputList =
     withheld.slice(0, namedInputsMax).join(", ") +
     (remainingCount > 0 ? ` and ${remainingCount} more` : "");
-  return `${inputList}: withheld, but this site shows every input. Remove the input's "publish" setting, or the rule that makes git ignore it. If that is a global rule, run: git init && git config core.excludesFile /dev/null`;
+  return `${inputList}: withheld, but this site shows every input and output. Remove the file's "publish" setting, or the rule that makes git ignore it; with the glob **, add the file to git. If that is a global rule, run: git init && git config core.excludesFile /dev/null`;
 }
 
 /**

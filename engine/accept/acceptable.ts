@@ -1,6 +1,27 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type FileChoices, withAcceptedChoices } from "../privacy/choices.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { withInstalledTools } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+
+/** The settings that `accept` records on request. */
+export type AcceptSettings = FileChoices & { readonly trackedOutputs?: Run["trackedOutputs"] };
+
+/** Returns the part to accept with the user's settings, and with its withheld outputs marked. Throws `CannotRunError`. */
+export function withSettings(accepted: RerunResult, settings: AcceptSettings): RerunResult {
+  const { trackedOutputs } = settings;
+  const { after, comparisons, executions } = accepted;
+  const selected = new Set(comparisons.map(({ run }) => run.id));
+  const runs = withAcceptedChoices(after.runs, settings, new Set(executions.keys())).map((run) =>
+    trackedOutputs !== undefined && selected.has(run.id) ? { ...run, trackedOutputs } : run,
+  );
+  const byId = new Map(runs.map((run) => [run.id, run]));
+  return {
+    ...accepted,
+    after: { ...after, runs },
+    comparisons: comparisons.map((each) => ({ ...each, run: byId.get(each.run.id) ?? each.run })),
+  };
+}
 
 /**
  * Splits a rerun into the part to accept and the runs that cannot be accepted: those that failed, and those

@@ -1,4 +1,4 @@
-import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { mapPointerLines } from "@receipts/formats/json/json-location.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
@@ -9,6 +9,7 @@ import { getAcceptedPath, readAccepted } from "../runs/comparison/accepted-files
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { type Execution, getOutputFiles } from "../runs/execution/execution.ts";
 import { getComparableBytes, getContentDigest } from "../runs/inputs/content.ts";
+import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { readFileAtCommit } from "../workflow/git.ts";
 import { diffLines, type LineChange } from "./line-changes.ts";
 
@@ -65,7 +66,7 @@ export function collectChanges(
       inputs: findInputChanges(runsById.get(run.id) ?? run, execution).map((change) =>
         withheld.has(change.path) ? createWithheldChange(change.path) : change,
       ),
-      outputs: findOutputChanges(run, execution),
+      outputs: findOutputChanges(run, execution, runsById.get(run.id)),
     });
   }
   return changes;
@@ -85,9 +86,15 @@ function findInputChanges(accepted: Run, { materials }: Execution): readonly Fil
   });
 }
 
-function findOutputChanges(run: Run, execution: Execution): readonly FileChange[] {
+function findOutputChanges(run: Run, execution: Execution, entry?: Run): readonly FileChange[] {
   const changes: FileChange[] = [];
   for (const [file, bytes] of getOutputFiles(execution)) {
+    if (run.products.some((output) => output.name === file && isWithheld(output))) {
+      const accepted = entry?.products.find(({ name }) => name === file)?.digest?.sha256;
+      if (accepted !== sha256(bytes))
+        changes.push(createWithheldChange(getOutputPath(run, { name: file })));
+      continue;
+    }
     const old = readAccepted(run, file);
     const isStream = !execution.products.has(file);
     // An empty stream is not stored.
@@ -99,7 +106,7 @@ function findOutputChanges(run: Run, execution: Execution): readonly FileChange[
   return changes;
 }
 
-/** Returns the change of a withheld input, which shows neither its content nor its digests. */
+/** Returns the change of a withheld file, which shows neither its content nor its digests. */
 export function createWithheldChange(path: string): FileChange {
   return { path, before: undefined, after: undefined, diff: { as: "withheld" } };
 }

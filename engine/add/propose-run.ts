@@ -8,10 +8,10 @@ import {
 import { indent } from "../runs/execution/discovery/results.ts";
 import { verifyObservation } from "../runs/execution/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
-import { createExecutor } from "../runs/execution/executor.ts";
+import { createExecutor, type Executor } from "../runs/execution/executor.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
 import { findWorkingTracer } from "../runs/execution/tracing/strace.ts";
-import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
+import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
 import { getOutputPath } from "../runs/inputs/project-view.ts";
@@ -23,6 +23,8 @@ export type ProposalContext = {
   readonly runs: readonly Run[];
   readonly provider: RunProvider;
   readonly isNarrowed: boolean;
+  /** The files of `--publish` and `--withhold`. Each is an input, unless the command writes it. */
+  readonly chosen: readonly string[];
 };
 
 export type Proposal = {
@@ -38,7 +40,7 @@ export type Proposal = {
  */
 export async function proposeRun(
   requested: Run,
-  { runs, provider, isNarrowed }: ProposalContext,
+  { runs, provider, isNarrowed, chosen }: ProposalContext,
 ): Promise<Proposal> {
   const programs = await loadPrograms([requested], provider);
   const graph = createRunGraph(runs);
@@ -49,7 +51,11 @@ export async function proposeRun(
     const observation = await observe(requested, observer);
     checkObserved(requested, observation);
     const isTraced = findWorkingTracer() !== undefined;
-    const declaredRun = declareObserved(requested, observation, observer);
+    const declaredRun = withChosenInputs(
+      declareObserved(requested, observation, observer),
+      chosen,
+      observer,
+    );
     const guessed = isTraced
       ? { globs: inferGlobs(declaredRun, observation, observer.view) }
       : {
@@ -81,6 +87,17 @@ export async function proposeRun(
   } finally {
     requirements.close();
   }
+}
+
+function withChosenInputs(run: Run, chosen: readonly string[], project: Executor): Run {
+  const names = chosen.filter(
+    (name) => !run.products.some((it) => getOutputPath(run, it) === name),
+  );
+  const missing = names.find((name) => project.view.getKind(name) !== "file");
+  if (missing === undefined) return withInputs(run, names, project);
+  throw new CannotRecordError(
+    `${missing} is not a file in the project. Pass --publish and --withhold the relative path of an input or output.`,
+  );
 }
 
 function checkObserved(requested: Run, observation: Observation): void {

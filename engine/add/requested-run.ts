@@ -3,13 +3,13 @@ import os from "node:os";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
-import type { InputChoices } from "../privacy/input-lists.ts";
+import type { FileChoices } from "../privacy/choices.ts";
 import { root } from "../project.ts";
 import { withLists } from "../runs/execution/discovery/declare.ts";
 import { getMediaType } from "../runs/execution/discovery/media-type.ts";
 import { getDependencyPath } from "../runs/inputs/dependencies.ts";
 import { isGlob, isWithin } from "../runs/inputs/globs.ts";
-import { createProjectViews, getKindOnDisk, isNeverInput } from "../runs/inputs/project-view.ts";
+import { createProjectViews, isNeverInput } from "../runs/inputs/project-view.ts";
 import {
   createInheritedVariable,
   createSecretVariable,
@@ -19,7 +19,7 @@ import { findProgram } from "../runs/programs/program.ts";
 import { anyVersion, getInstalledVersion } from "../runs/programs/tools.ts";
 
 /** The flags of `receipts add`. Paths are relative to the working directory. */
-export type AddOptions = InputChoices & {
+export type AddOptions = FileChoices & {
   readonly title: string | undefined;
   readonly exit: number;
   readonly reads: readonly string[];
@@ -71,6 +71,7 @@ export function createRequestedRun(
     pages: [],
     ...(timeout === undefined ? {} : { timeout }),
     observed: true,
+    trackedOutputs: "update",
     ...(environment.length === 0 ? {} : { environment }),
     ...(normalize.length === 0 ? {} : { normalize: [...normalize] }),
     ...(tolerance === undefined ? {} : { tolerance }),
@@ -88,21 +89,18 @@ export function createRequestedRun(
 }
 
 /** Returns the choices of `--publish` and `--withhold` as paths in the project. Throws `CannotRunError`. */
-export function resolveInputChoices({ publish, withhold }: InputChoices): InputChoices {
+export function resolveInputChoices({ publish, withhold }: FileChoices): FileChoices {
   const resolveFile = (argument: string) => {
     const name = toProjectPath(argument, "--publish and --withhold");
-    if (getKindOnDisk(name) === "file") return name;
-    throw new CannotRunError(
-      `add: ${name} is not a file in the project. Pass --publish and --withhold the relative path of an input.`,
-    );
+    if (!isNeverInput(name)) return name;
+    throw new CannotRunError(`add: ${name} cannot be an input. Read a copy of it.`);
   };
   return { publish: publish.map(resolveFile), withhold: withhold.map(resolveFile) };
 }
 
 function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
   const view = createProjectViews(runs)(run);
-  const { publish, withhold } = resolveInputChoices(options);
-  const files = new Set([...publish, ...withhold]);
+  const files = new Set<string>();
   const globs: string[] = [];
   const directories: string[] = [];
   for (const name of options.reads.map((argument) => toProjectPath(argument, "--reads"))) {

@@ -1,6 +1,6 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
-import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
-import { manifestPath, root } from "../project.ts";
+import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
+import { manifestPath } from "../project.ts";
 import type { Observation } from "../runs/execution/discovery/observe.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
@@ -45,11 +45,8 @@ export function formatRunSummary(
 
 function formatNotes(run: Run, { accesses, stderr }: Observation, runs: readonly Run[]): string[] {
   const notes: string[] = [];
-  const withheld = findWithheldInputs(runs, root);
   const guessable = `${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret.`;
-  for (const { name } of run.materials.filter((input) => withheld.has(input.name))) {
-    notes.push(`${name} is withheld: its content will not be published. ${guessable}`);
-  }
+  notes.push(...formatWithheldInputs(run, runs), ...formatNewlyWithheld([run], runs));
   for (const { name } of (run.environment ?? []).filter(isSecret)) {
     notes.push(
       `The value of ${name} is withheld, so it must be set wherever the run executes. ${guessable} To publish a value, pass --env ${name}=VALUE.`,

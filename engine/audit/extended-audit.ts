@@ -5,12 +5,12 @@ import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   decodeManifest,
   isInexact,
+  isWithheld,
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { runInDependencyOrder } from "../runs/inputs/run-graph.ts";
 import { sortLongestFirst } from "../runs/manifest/selection.ts";
 import { loadPrograms, type ProgramSet, type RunProvider } from "../runs/programs/provider.ts";

@@ -7,7 +7,7 @@ import { withRequirements } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
-import { listRunOutputs } from "../runs/manifest/manifest-file.ts";
+import { listPublicOutputs } from "../runs/manifest/manifest-file.ts";
 import type { Program } from "../runs/programs/program.ts";
 import type { Requirements } from "../runs/requirements.ts";
 import { isEquivalent } from "../runs/variation.ts";
@@ -79,7 +79,7 @@ async function findOutputProblems(
 ): Promise<readonly Problem[]> {
   const files = getOutputFiles(execution);
   const problems: Problem[] = [];
-  for (const { file, digest } of listRunOutputs(run)) {
+  for (const { file, digest } of listPublicOutputs(run)) {
     const [artifact, actual] = [getArtifactName(run, file), files.get(file)];
     const published = await readPublished(copy, artifact, digest);
     if (published === undefined) {

@@ -1,21 +1,27 @@
+import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { splitAcceptable } from "../accept/acceptable.ts";
+import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { collectChanges } from "../accept/changes.ts";
+import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { renderChangesPage } from "../accept/page.ts";
+import { planCopyUpdates, writeCopyUpdates } from "../accept/tracked-outputs.ts";
+import { formatOutputWarnings } from "../accept/warnings.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
 import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
 import { writeAcceptReports } from "../ownership/reports.ts";
-import { acceptedDirectory, manifestPath, reportsDirectory } from "../project.ts";
+import { formatNewlyWithheld } from "../privacy/notices.ts";
+import { acceptedDirectory, manifestPath, reportsDirectory, root } from "../project.ts";
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { formatExplanation, formatFindings, formatProgressLine } from "../runs/report/report.ts";
+import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
 const pagePath = `${reportsDirectory}/accepted.html`;
@@ -24,10 +30,18 @@ type Options = {
   readonly provider: RunProvider;
   /** Reports what would change, and accepts nothing. */
   readonly previewOnly: boolean;
+  /** Its paths are relative to the working directory. */
+  readonly settings?: AcceptSettings;
 };
 
+const noSettings: AcceptSettings = { publish: [], withhold: [] };
+
 /** Accepts the current results of a project's runs, and returns the exit code. */
-export async function acceptProject(ids: readonly string[], previewOnly: boolean): Promise<number> {
+export async function acceptProject(
+  ids: readonly string[],
+  previewOnly: boolean,
+  settings = noSettings,
+): Promise<number> {
   const isWorkflow = process.env["CI"] !== undefined || process.env["GITHUB_ACTIONS"] !== undefined;
   if (!previewOnly && !isWorkflow && (await resolveManifest())) {
     printLine(
@@ -40,13 +54,13 @@ export async function acceptProject(ids: readonly string[], previewOnly: boolean
       "results cannot be accepted in CI. Run this command locally and commit the changes.",
     );
   }
-  return accept(ids, { provider: await loadProjectProvider(), previewOnly });
+  return accept(ids, { provider: await loadProjectProvider(), previewOnly, settings });
 }
 
 /** Executes the named runs, or all, accepts their results and reports the changes. Returns the exit code. */
 export async function accept(
   ids: readonly string[],
-  { provider, previewOnly }: Options,
+  { provider, previewOnly, settings = noSettings }: Options,
 ): Promise<number> {
   const checkUnedited = createEditGuard(manifestPath);
   const rerun = await rerunAll({
@@ -60,7 +74,8 @@ export async function accept(
     printError(`accept: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs.`);
     return 2;
   }
-  const { rejected, accepted } = splitAcceptable(rerun);
+  const { rejected, accepted: measured } = splitAcceptable(rerun);
+  const accepted = withSettings(measured, withProjectPaths(settings));
   const { comparisons, executions, before, after } = accepted;
   const changes = collectChanges(comparisons, executions, before.runs);
   writeAcceptReports(renderChangesPage(changes), formatChangesMarkdown(changes));
@@ -73,14 +88,12 @@ export async function accept(
     if (verdict === "unknown") printLine(`new: ${run.id}`);
     else if (verdict !== "good") printLine(`\n${formatFindings(each)}`);
   }
-  const results = comparisons.flatMap(({ run }) => {
-    const execution = executions.get(run.id);
-    return execution === undefined ? [] : [[run, execution] as const];
-  });
+  const executed = measured.after.runs.filter(({ id }) => executions.has(id));
+  for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
+  for (const line of formatOutputWarnings({ comparisons, before: after })) printLine(line);
   checkUnedited();
-  writeAccepted(results, before.runs);
-  saveUserFile(manifestPath, encodeManifest(after));
-  for (const [run] of results) {
+  saveResults(accepted);
+  for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id))) {
     for (const change of findToolChanges(run)) printLine(`${run.id}: recorded ${change}`);
   }
   const { stale, errors, warnings } = await checkMarkedFiles(accepted, { write: true });
@@ -91,6 +104,25 @@ export async function accept(
   );
   for (const message of errors) printError(message);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
+}
+
+function withProjectPaths({ publish, withhold, ...rest }: AcceptSettings): AcceptSettings {
+  const resolve = (file: string) => path.relative(root, path.resolve(file));
+  return { ...rest, publish: publish.map(resolve), withhold: withhold.map(resolve) };
+}
+
+/** Writes `accepted/`, the tracked copies and the manifest. Throws `UnusableFileError` if a file is in the way. */
+function saveResults({ comparisons, executions, before, after }: RerunResult): void {
+  const results = comparisons.flatMap(({ run }) => {
+    const execution = executions.get(run.id);
+    return execution === undefined ? [] : [[run, execution] as const];
+  });
+  checkNotIgnored(results);
+  const updates = planCopyUpdates(results, before.runs);
+  writeAccepted(results, before.runs);
+  writeCopyUpdates(updates);
+  saveUserFile(manifestPath, encodeManifest(after));
+  for (const { file } of updates) printLine(`updated  ${file}`);
 }
 
 /** Explains why runs cannot be accepted, and returns the exit code. */

@@ -6,7 +6,7 @@ import { type AddOptions, createRequestedRun, resolveInputChoices } from "../add
 import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
-import { withInputChoices } from "../privacy/input-lists.ts";
+import { withNewRunChoices } from "../privacy/choices.ts";
 import { artifactsDirectory, manifestPath } from "../project.ts";
 import { CannotRecordError } from "../runs/execution/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
@@ -38,8 +38,15 @@ export async function add(
   const requested = createRequestedRun(id, [program, ...args], options, manifest.runs);
   const provider = await loadProjectProvider();
   const isNarrowed = options.reads.length > 0;
-  const proposal = await proposeOrReject(requested, { runs: manifest.runs, provider, isNarrowed });
-  const run = withInputChoices(proposal.run, resolveInputChoices(options), manifest.runs);
+  const choices = resolveInputChoices(options);
+  const chosen = [...choices.publish, ...choices.withhold];
+  const proposal = await proposeOrReject(requested, {
+    runs: manifest.runs,
+    provider,
+    isNarrowed,
+    chosen,
+  });
+  const run = withNewRunChoices(proposal.run, choices, manifest.runs);
   const runs = [...manifest.runs, run];
   const graph = createRunGraph(runs);
   checkUnedited();

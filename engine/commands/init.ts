@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
-import { appendFile, mkdir, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { writeIgnoreRules } from "../accept/ignored-files.ts";
 import { disableLineEndingConversion } from "../add/git-attributes.ts";
 import { manifestPath, workDirectory } from "../project.ts";
 
@@ -14,7 +15,7 @@ Next, add a run: an ID, then the command whose result you want to publish.
 
 Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails if the result changes.`;
 
-/** Creates a project in the working directory: an empty manifest, and a git-ignored work directory. */
+/** Creates a project in the working directory: an empty manifest, a work directory, and rules for git. */
 export async function init(): Promise<number> {
   const directory = process.cwd();
   const manifest = path.join(directory, manifestPath);
@@ -24,16 +25,7 @@ export async function init(): Promise<number> {
   });
   await mkdir(path.join(directory, workDirectory), { recursive: true });
   printLine(`created  ${manifestPath}`);
-  const ignored = path.join(directory, ".gitignore");
-  const before = existsSync(ignored) ? readFileSync(ignored, "utf8") : "";
-  const lines = [`${workDirectory}/`].filter(
-    (line) => !before.split(/\r?\n/).some((each) => each.trim().replace(/^\//, "") === line),
-  );
-  if (lines.length > 0) {
-    const start = before === "" || before.endsWith("\n") ? "" : "\n";
-    await appendFile(ignored, `${start}${lines.join("\n")}\n`);
-    printLine(`${before === "" ? "created " : "updated "} .gitignore`);
-  }
+  for (const line of writeIgnoreRules(directory)) printLine(line);
   for (const line of disableLineEndingConversion(directory)) printLine(line);
   printLine(nextSteps);
   return 0;

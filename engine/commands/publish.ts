@@ -2,7 +2,7 @@ import path from "node:path";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
-import { formatInputLists } from "../privacy/input-lists.ts";
+import { formatFileLists } from "../privacy/notices.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { formatUnavailableError } from "../runs/report/report.ts";
 
@@ -19,7 +19,7 @@ export async function publish(
     const skipped = allowUnavailable ? undefined : formatUnavailableError(rerun.runs);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(path.resolve(directory), rerun, { startedOn });
-    for (const line of formatInputLists(rerun.after.runs)) printLine(line);
+    for (const line of formatFileLists(rerun.after.runs)) printLine(line);
     printLine(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`);
     printLine(`To audit them: node ${path.join(directory, "audit.mjs")}`);
     return 0;

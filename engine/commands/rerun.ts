@@ -3,6 +3,7 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
+import { formatOutputWarnings } from "../accept/warnings.ts";
 import { mayReuse } from "../index.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
 import { manifestPath } from "../project.ts";
@@ -73,7 +74,7 @@ export async function rerunProject(only: string | undefined, flags: RerunFlags):
   const skipped = flags.mustExecute ? formatUnavailableError(report.runs) : undefined;
   if (skipped !== undefined) problems.push(skipped);
   const notes = [...formatToolNotes(comparisons), ...formatSandboxLines(rerun.executions)];
-  for (const line of [...notes, ...problems]) log(line);
+  for (const line of [...notes, ...formatOutputWarnings(rerun), ...problems]) log(line);
   if (json) process.stdout.write(encodeRerunReport(report));
   return canPublish(comparisons) && problems.length === 0 ? 0 : 1;
 }

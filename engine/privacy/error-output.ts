@@ -1,8 +1,8 @@
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { root } from "../project.ts";
-import { isSecret } from "../runs/inputs/variables.ts";
-import { findWithheldInputs } from "./withheld-inputs.ts";
+import { createRunGraph } from "../runs/inputs/run-graph.ts";
+import { findWithheldFiles, findWithheldSource } from "./withheld-files.ts";
 
 /**
  * Removes the standard error of failed runs that read a withheld input, because a parse error or a stack trace
@@ -12,10 +12,11 @@ export function withoutErrorOutput(
   report: RerunReport["runs"],
   { runs }: Manifest,
 ): RerunReport["runs"] {
-  const withheld = findWithheldInputs(runs, root);
-  const readers = runs.filter(
-    ({ materials, environment = [] }) =>
-      materials.some(({ name }) => withheld.has(name)) || environment.some(isSecret),
+  // A run may have gained a withheld input that the manifest does not list yet.
+  const current = runs.map(createRunGraph(runs).getCurrent);
+  const { inputs, outputs } = findWithheldFiles([...runs, ...current], root);
+  const readers = [...runs, ...current].filter(
+    (run) => findWithheldSource(run, inputs) !== undefined || outputs.has(run.id),
   );
   return report.map((runReport) => {
     if (!readers.some(({ id }) => id === runReport.id)) return runReport;

@@ -1,52 +1,48 @@
-import { getManifestVersion, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { findGitIgnored } from "./git-ignored.ts";
+import {
+  getManifestVersion,
+  type Manifest,
+  type Run,
+  type RunOutput,
+} from "@receipts/formats/engine/manifest.ts";
+import { findWithheldFiles } from "./withheld-files.ts";
 
 type Input = Run["materials"][number];
 
 /** The withheld inputs by name, each with the part of it that is public. */
 export type WithheldInputs = ReadonlyMap<string, "name" | "digest">;
 
-const strictestFirst = ["name", "digest", "content"] as const;
-
-/** Returns whether an input of a public manifest is withheld. */
-export function isWithheld({ publish }: Input): boolean {
-  return publish === "name" || publish === "digest";
+/** Returns the inputs whose content must not be published. */
+export function findWithheldInputs(runs: readonly Run[], root: string): WithheldInputs {
+  return new Map([...findWithheldFiles(runs, root).inputs].map(([name, { part }]) => [name, part]));
 }
 
-/**
- * Returns the inputs whose content must not be published. A file's strictest `publish` setting applies to every
- * run that reads it. A file without a setting is withheld if git ignores it.
- */
-export function findWithheldInputs(runs: readonly Run[], root: string): WithheldInputs {
-  const inputs = runs.flatMap(({ materials }) => materials);
-  const settings = new Map<string, NonNullable<Input["publish"]>>();
-  for (const setting of strictestFirst) {
-    for (const { name, publish } of inputs) {
-      if (publish === setting && !settings.has(name)) settings.set(name, setting);
-    }
-  }
-  // Outputs are public, also when git ignores their copies in the project.
-  const unset = inputs.flatMap(({ name, from }) => (settings.has(name) || from ? [] : [name]));
-  for (const name of findGitIgnored(unset, root)) settings.set(name, "name");
-  return new Map(
-    [...settings].flatMap(([name, setting]) => (setting === "content" ? [] : [[name, setting]])),
+/** Returns the outputs whose content must not be published, by the path that they would have: `artifacts/ID/NAME`. */
+export function listWithheldOutputs(runs: readonly Run[], root: string): readonly string[] {
+  return [...findWithheldFiles(runs, root).outputs].flatMap(([id, outputs]) =>
+    [...outputs.keys()].map((name) => `artifacts/${id}/${name}`),
   );
 }
 
 /**
- * Returns the manifest as it is published: each withheld input is marked, and loses its digest and size unless
- * its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
+ * Returns the manifest as it is published: each withheld input and output is marked, and loses its digest and size
+ * unless its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
  * A secret variable always loses its digest.
  */
 export function toPublicManifest({ runs: pinned }: Manifest, root: string): Manifest {
-  const withheld = findWithheldInputs(pinned, root);
+  const { inputs, outputs } = findWithheldFiles(pinned, root);
   const runs = pinned.map((run) => ({
     ...run,
     materials: run.materials.map((input): Input => {
-      const publish = withheld.get(input.name);
+      const publish = inputs.get(input.name)?.part;
       if (publish === undefined) return input;
       if (publish === "digest") return { ...input, publish };
       return { name: input.name, publish, ...(input.from && { from: input.from }) };
+    }),
+    products: run.products.map((output): RunOutput => {
+      const publish = outputs.get(run.id)?.get(output.name)?.part;
+      if (publish === undefined) return output;
+      if (publish === "digest") return { ...output, publish };
+      return { name: output.name, mediaType: output.mediaType, publish };
     }),
     ...(run.environment && {
       environment: run.environment.map(({ digest: _, ...variable }) => variable),

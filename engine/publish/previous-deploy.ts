@@ -7,7 +7,7 @@ import {
   type RunChange,
 } from "@receipts/formats/engine/deploy-diff.ts";
 import { type DeployHistory, decodeHistory } from "@receipts/formats/engine/history.ts";
-import { encodeManifest, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { encodeManifest, isWithheld, type RunOutput } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { z } from "zod";
 import { type PublishedCopy, placeOf } from "../audit/standalone/index.ts";
@@ -116,9 +116,11 @@ export async function compareWithPreviousDeploy(
   const detailedRuns = await Promise.all(
     runs.map(async (runDiff) => {
       const outputs = executions.get(runDiff.id) ?? unavailable.get(runDiff.id);
+      const withheld = after.runs.find(({ id }) => id === runDiff.id)?.products.filter(isWithheld);
       const changes = runDiff.changes.map(async (change) => {
         const bytes = change.part === "product" ? outputs?.products.get(change.name) : undefined;
         if (previous === undefined || bytes === undefined) return change;
+        if (withheld?.some(({ name }) => name === change.name)) return change;
         return withDifferences(previous.copy, { id: runDiff.id, change, bytes });
       });
       return { ...runDiff, changes: await Promise.all(changes) };

@@ -4,13 +4,18 @@ import { type BuildersReport, encodeBuilders } from "@receipts/formats/engine/bu
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { encodeExecution } from "@receipts/formats/engine/execution.ts";
 import { encodeHistory } from "@receipts/formats/engine/history.ts";
-import { discardsStderr, encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import {
+  discardsStderr,
+  encodeManifest,
+  isWithheld,
+  type Run,
+} from "@receipts/formats/engine/manifest.ts";
 import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
-import { findWithheldInputs, toPublicManifest } from "../privacy/withheld-inputs.ts";
+import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
-import { getOutputFiles } from "../runs/execution/execution.ts";
+import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
 import { getContentBytes } from "../runs/inputs/content.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { UnusableFileError } from "../unusable-file.ts";
@@ -141,22 +146,37 @@ async function collectReproducibleFiles({
   after,
 }: PublishedResults): Promise<ReadonlyMap<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  const withheld = findWithheldInputs(after.runs, root);
   files.set("deploy-manifest.json", Buffer.from(encodeManifest(after)));
   files.set("audit.mjs", await readAuditProgram());
   // A page loads it by this name: not every host knows that .mjs is JavaScript.
   files.set("audit.js", getFile(files, "audit.mjs"));
   for (const [name, text] of renderEngineSchemas(after)) files.set(name, Buffer.from(text));
-  for (const [id, outputs] of [...executions, ...unavailable]) {
-    const isDiscarded = after.runs.some((run) => run.id === id && discardsStderr(run));
-    for (const [name, bytes] of getOutputFiles(outputs)) {
-      if (name !== "stderr.txt" || !isDiscarded) files.set(`artifacts/${id}/${name}`, bytes);
-    }
-    for (const [name, content] of outputs.materials) {
-      if (!withheld.has(name)) addSource(files, name, getContentBytes(content));
-    }
+  for (const run of after.runs) {
+    const outputs = executions.get(run.id) ?? unavailable.get(run.id);
+    if (outputs !== undefined) addRunFiles(files, run, outputs);
   }
   return files;
+}
+
+/** Adds the files that a run of the public manifest lists, and does not mark as withheld. */
+function addRunFiles(
+  files: Map<string, Buffer>,
+  run: Run,
+  outputs: RunOutputs & Pick<Execution, "materials">,
+): void {
+  const streams = discardsStderr(run) ? ["stdout.txt"] : ["stdout.txt", "stderr.txt"];
+  const names = new Set([...listPublicNames(run.products), ...streams]);
+  for (const [name, bytes] of getOutputFiles(outputs)) {
+    if (names.has(name)) files.set(`artifacts/${run.id}/${name}`, bytes);
+  }
+  for (const name of listPublicNames(run.materials)) {
+    const content = outputs.materials.get(name);
+    if (content !== undefined) addSource(files, name, getContentBytes(content));
+  }
+}
+
+function listPublicNames(files: Run["materials"]): readonly string[] {
+  return files.filter((file) => !isWithheld(file)).map(({ name }) => name);
 }
 
 function addSource(files: Map<string, Buffer>, name: string, bytes: Buffer): void {

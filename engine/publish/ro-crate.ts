@@ -1,7 +1,11 @@
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
-import { getRunTitle, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { isWithheld } from "../privacy/withheld-inputs.ts";
-import { listRunOutputs } from "../runs/manifest/manifest-file.ts";
+import {
+  getRunTitle,
+  isWithheld,
+  type Manifest,
+  type Run,
+} from "@receipts/formats/engine/manifest.ts";
+import { listPublicOutputs } from "../runs/manifest/manifest-file.ts";
 
 type Entity = {
   readonly "@id": string;
@@ -79,6 +83,7 @@ export function formatRoCrate(
     ...actions,
     ...files,
     ...createWithheldEntities(runs),
+    ...runs.flatMap(createWithheldOutputEntities),
   ];
   const context = [
     "https://w3id.org/ro/crate/1.1/context",
@@ -105,7 +110,10 @@ function createAction(run: Run, runExecution: ExecutionReport["runs"][number]): 
     description: `In ${run.directory}: ${run.command.join(" ")}`,
     instrument: { "@id": programId(run.command[0]) },
     object: run.materials.map((input) => ({ "@id": inputId(input) })),
-    result: listOutputs(run).map(({ name }) => ({ "@id": fileId(name) })),
+    result: [
+      ...listOutputs(run).map(({ name }) => ({ "@id": fileId(name) })),
+      ...createWithheldOutputEntities(run).map(reference),
+    ],
     startTime: runExecution.startedOn,
     endTime: ended.toISOString(),
     actionStatus: { "@id": "http://schema.org/CompletedActionStatus" },
@@ -121,7 +129,7 @@ type Output = {
 };
 
 function listOutputs(run: Run): readonly Output[] {
-  return listRunOutputs(run).map((output) => ({
+  return listPublicOutputs(run).map((output) => ({
     mediaType: "text/plain",
     ...output,
     name: `artifacts/${run.id}/${output.file}`,
@@ -169,6 +177,16 @@ function createWithheldEntities(runs: readonly Run[]): readonly Entity[] {
     name: input.name,
     description: "This input is withheld.",
     ...(input.digest === undefined ? {} : { sha256: input.digest.sha256 }),
+  }));
+}
+
+function createWithheldOutputEntities({ id, products }: Run): readonly Entity[] {
+  return products.filter(isWithheld).map(({ name, digest }) => ({
+    "@id": `#withheld-output:${fileId(`${id}/${name}`)}`,
+    "@type": "CreativeWork",
+    name,
+    description: "This output is withheld.",
+    ...(digest === undefined ? {} : { sha256: digest.sha256 }),
   }));
 }
 

@@ -1,6 +1,12 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { openRunCache, type RunCache } from "./cache/run-cache.ts";
 import { compareRun, type RunResult } from "./comparison/compare-run.ts";
+import {
+  checkTrackedCopies,
+  createCopyFinder,
+  type TrackedCopies,
+} from "./comparison/tracked-copies.ts";
+import { createRedactor, type Redactor } from "./comparison/withheld-content.ts";
 import { type ExecutionContext, executeRun } from "./execution/execute-run.ts";
 import { resolveRun } from "./inputs/resolve-run.ts";
 import { type RunGraph, withProducers } from "./inputs/run-graph.ts";
@@ -13,10 +19,13 @@ export type Pipeline = {
   readonly graph: RunGraph;
   readonly programs: ProgramSet;
   readonly cache: RunCache;
+  readonly getTrackedCopies: () => TrackedCopies;
+  readonly redact: Redactor;
 };
 
 type PipelineOptions = ExecutionContext &
-  RecordContext & {
+  RecordContext &
+  Pipeline & {
     readonly manifestText: string;
     readonly reuse?: boolean;
     /** Called before a run is executed. */
@@ -34,8 +43,16 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
     pipeline.onStarted?.(entry.id);
     result = compareRun(resolved, await executeRun(resolved, pipeline), manifestText);
   }
+  result = finishComparison(result, pipeline);
   recordResult(entry, result, pipeline);
   return result;
+}
+
+/** Completes the comparison stage with what git knows: the tracked copies of outputs, and the withheld files. */
+function finishComparison(result: RunResult, { getTrackedCopies, redact }: Pipeline): RunResult {
+  const { products } = result.execution ?? result.accepted ?? {};
+  const checked = checkTrackedCopies(result.comparison, products, getTrackedCopies);
+  return { ...result, comparison: redact(checked) };
 }
 
 /** Loads the programs and the cache for some runs, by default for all. */
@@ -46,5 +63,12 @@ export async function openPipeline(
 ): Promise<Pipeline> {
   const runs = withProducers(ids, graph);
   const programs = await loadPrograms(runs, provider);
-  return { runs, graph, programs, cache: openRunCache(programs, graph) };
+  return {
+    runs,
+    graph,
+    programs,
+    cache: openRunCache(programs, graph),
+    getTrackedCopies: createCopyFinder(runs),
+    redact: createRedactor(graph),
+  };
 }

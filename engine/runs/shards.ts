@@ -9,11 +9,13 @@ import {
 import { z } from "zod";
 import { sha256, tryParseJson } from "../bytes.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
-import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
+import { findWithheldFiles } from "../privacy/withheld-files.ts";
 import { root } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import type { RunComparison } from "./comparison/compare.ts";
 import { compareWithEntry, type RunResult } from "./comparison/compare-run.ts";
+import { checkTrackedCopies, createCopyFinder } from "./comparison/tracked-copies.ts";
+import { createRedactor } from "./comparison/withheld-content.ts";
 import { type Execution, getOutputFiles, storedExecutionSchema } from "./execution/execution.ts";
 import { getContentDigest, type InputContent } from "./inputs/content.ts";
 import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
@@ -51,9 +53,15 @@ export async function saveShard(
 ): Promise<void> {
   const { executions, before, comparisons = [] } = rerun;
   const runs: ShardRun[] = [];
-  const withheld = findWithheldInputs(before.runs, root);
+  const { inputs: withheld, outputs } = findWithheldFiles(before.runs, root);
   const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
+    const [secret] = outputs.get(id)?.keys() ?? [];
+    if (secret !== undefined) {
+      throw new UnusableFileError(
+        `${id}: the output ${secret} is withheld, and a shard would take it to another machine. Execute the runs on one machine.`,
+      );
+    }
     // The outputs alone do not show that an observed run reads undeclared files, so such a run is left out.
     const { run: measured, verdict } = comparisons.find(({ run }) => run.id === id) ?? {};
     if (measured && getRunOptions(measured).isTraced && verdict !== "good") continue;
@@ -89,11 +97,14 @@ export async function joinShards(
   const file = await readManifest();
   const saved = await readShards(directory, sha256(Buffer.from(file.text)));
   const results: RunResult[] = [];
-  const { readOutput } = createRunGraph(file.manifest.runs);
+  const graph = createRunGraph(file.manifest.runs);
+  const { readOutput } = graph;
+  const redact = createRedactor(graph);
+  const getCopies = createCopyFinder(file.manifest.runs);
   for (const run of file.manifest.runs) {
     const execution = await readExecution(run, saved, readOutput);
-
-    const comparison = compareWithEntry(run, run, execution, file.text);
+    const compared = compareWithEntry(run, run, execution, file.text);
+    const comparison = redact(checkTrackedCopies(compared, execution.products, getCopies));
     onCompared(comparison);
     results.push({ comparison, execution });
   }

@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../project.ts";
 import { getAcceptedPath, readAcceptedFiles } from "./comparison/accepted-files.ts";
 import {
@@ -8,7 +8,9 @@ import {
   isUnaccepted,
 } from "./comparison/compare.ts";
 import { findEntryChanges } from "./comparison/entry-changes.ts";
+import { describeStaleCopy, findStaleCopies } from "./comparison/tracked-copies.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
+import { getOutputPath } from "./inputs/project-view.ts";
 import { type ResolvedRun, resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph, type RunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
 import type { ManifestFile } from "./manifest/manifest-file.ts";
@@ -55,6 +57,12 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   const changes = describeChangedFiles(resolved, pipeline.graph);
   if (changes.length > 0) return { state: "stale", reasons: [...changes, ...notes] };
   const cached = missing === undefined ? pipeline.cache.get(resolved) : undefined;
+  const { products } = cached?.execution ?? readAcceptedFiles(entry).outputs;
+  const copies = findStaleCopies(entry, products, pipeline.getTrackedCopies);
+  if (copies.length > 0) {
+    const reasons = copies.map((copy) => `output ${copy.name}: ${describeStaleCopy(copy)}`);
+    return { state: "stale", reasons: [...reasons, ...notes] };
+  }
   if (cached === undefined) {
     const reason = "not executed on this machine with its current command, program and inputs";
     return { state: "unverified", reasons: [reason, ...notes] };
@@ -87,7 +95,14 @@ function describeChangedFiles({ entry, run }: ResolvedRun, graph: RunGraph): rea
       // It is reported as missing.
     }
   }
-  const changes = findChangedInputs(entry, materials).map((each) =>
+  // Only an execution on this machine provides a withheld output.
+  const withheld = graph.runs.flatMap((it) =>
+    it.products.filter(isWithheld).map((output) => getOutputPath(it, output)),
+  );
+  const known = entry.materials.filter(
+    ({ name, from }) => materials.has(name) || !from || !withheld.includes(name),
+  );
+  const changes = findChangedInputs({ ...entry, materials: known }, materials).map((each) =>
     materials.has(each.name) ? formatFinding(each) : `input ${each.name} is missing or unreadable`,
   );
   for (const file of readAcceptedFiles(entry).wrong) {

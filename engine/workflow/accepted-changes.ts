@@ -6,9 +6,10 @@ import {
   type RunChange,
 } from "../accept/changes.ts";
 import { sha256 } from "../bytes.ts";
-import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
+import { findWithheldFiles, type WithheldFiles } from "../privacy/withheld-files.ts";
 import { manifestPath, readProjectFile, root } from "../project.ts";
 import { getAcceptedPath } from "../runs/comparison/accepted-files.ts";
+import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { listRunOutputs } from "../runs/manifest/manifest-file.ts";
 import { readFileAtCommit } from "./git.ts";
 
@@ -30,9 +31,7 @@ export function collectAcceptedChanges(commit: string, now: Manifest): readonly 
     (text === undefined ? [] : decodeManifest(text).runs).map((run) => [run.id, run]),
   );
   const after = new Map(now.runs.map((run) => [run.id, run]));
-  const withheld = new Set(
-    [[...before.values()], now.runs].flatMap((runs) => [...findWithheldInputs(runs, root).keys()]),
-  );
+  const withheld = [[...before.values()], now.runs].map((runs) => findWithheldFiles(runs, root));
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((id) => {
     const change = findRunChange([before.get(id), after.get(id)], commit, withheld);
     return change === undefined ? [] : [change];
@@ -42,14 +41,14 @@ export function collectAcceptedChanges(commit: string, now: Manifest): readonly 
 function findRunChange(
   versions: RunVersions,
   commit: string,
-  withheld: ReadonlySet<string>,
+  withheld: readonly WithheldFiles[],
 ): RunChange | undefined {
   const [before, after] = versions;
   const run = after ?? before;
   if (run === undefined) return undefined;
   const inputs = findChangedFiles(versions, (side) => side?.materials ?? []).map(
     ([name, digests]) =>
-      withheld.has(name)
+      withheld.some(({ inputs }) => inputs.has(name))
         ? createWithheldChange(name)
         : compareFile({ path: name, by: "lines", digests, commit }),
   );
@@ -59,7 +58,9 @@ function findRunChange(
       .filter(({ part, digest }) => part === "product" || digest?.sha256 !== emptyDigest)
       .map(({ file, digest }) => ({ name: file, digest }));
   const results = findChangedFiles(versions, outputs).map(([name, digests]) =>
-    compareFile({ path: getAcceptedPath(run, name), by: "places", digests, commit }),
+    withheld.some((files) => files.outputs.get(run.id)?.has(name))
+      ? createWithheldChange(getOutputPath(run, { name }))
+      : compareFile({ path: getAcceptedPath(run, name), by: "places", digests, commit }),
   );
   if (inputs.length === 0 && results.length === 0) return undefined;
   return { run, verdict: before === undefined ? "unknown" : "bad", inputs, outputs: results };

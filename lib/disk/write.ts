@@ -12,8 +12,8 @@ import { dirname, join } from "node:path";
 import { describeFsError } from "./fs-error.ts";
 import { resolveWriteTarget, type WriteTarget } from "./write-target.ts";
 
-/** A file to be written. Its text comes in chunks, since it may be too long for one string. */
-export type FileToWrite = { readonly path: string; readonly chunks: Iterable<string> };
+/** A file to be written. Its content comes in chunks, since it may be too long for one string. */
+export type FileToWrite = { readonly path: string; readonly chunks: Iterable<string | Uint8Array> };
 
 /** A file that cannot be written. `reason` is printed after "cannot be written: ". */
 export type WriteError = { readonly path: string; readonly reason: string };
@@ -109,7 +109,7 @@ function backUp(file: string, backupPath: string): void {
   }
 }
 
-function writeChunks(path: string, chunks: Iterable<string>, mode?: number): void {
+function writeChunks(path: string, chunks: FileToWrite["chunks"], mode?: number): void {
   const fd = openSync(path, "w", mode);
   try {
     for (const chunk of chunks) writeFileSync(fd, chunk);

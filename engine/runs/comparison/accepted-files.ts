@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../../bytes.ts";
 import { changeFiles } from "../../ownership/owned-directory.ts";
 import { createOwnershipTest, getAcceptedStore } from "../../ownership/run-files.ts";
@@ -16,14 +16,14 @@ export function readAccepted(run: Run, file: string): Buffer | undefined {
   return readProjectFile(getAcceptedPath(run, file));
 }
 
-/** Reads a run's accepted files, and lists those that are missing or differ from the manifest's digests. */
+/** Reads a run's accepted files, and lists those that are missing or differ from the manifest's digests. A withheld output has none. */
 export function readAcceptedFiles(run: Run): {
   readonly outputs: RunOutputs;
   readonly wrong: readonly string[];
 } {
   const wrong: string[] = [];
   const products = new Map<string, Buffer>();
-  for (const { name, digest } of run.products) {
+  for (const { name, digest } of run.products.filter((output) => !isWithheld(output))) {
     const bytes = readAccepted(run, name);
     if (bytes === undefined || digest?.sha256 !== sha256(bytes)) wrong.push(name);
     else products.set(name, bytes);
@@ -42,22 +42,32 @@ export function readAcceptedOutputs(run: Run): RunOutputs | undefined {
   return wrong.length === 0 ? outputs : undefined;
 }
 
+/** Returns the files that a result puts into `accepted/`. An empty stream and a withheld output get none. */
+export function listAcceptedFiles(run: Run, outputs: RunOutputs): ReadonlyMap<string, Buffer> {
+  const withheld = new Set(run.products.filter(isWithheld).map(({ name }) => name));
+  return new Map(
+    [...getOutputFiles(outputs)]
+      .filter(([file, bytes]) =>
+        outputs.products.has(file) ? !withheld.has(file) : bytes.length > 0,
+      )
+      .map(([file, bytes]) => [`${run.id}/${file}`, bytes]),
+  );
+}
+
 /**
- * Replaces the accepted files of some runs. An empty stream gets no file. `before` are all runs of the manifest as it
+ * Replaces the accepted files of some runs. `before` are all runs of the manifest as it
  * was. Throws `UnusableFileError`, and changes nothing, if a file of the user's is in the way.
  */
 export function writeAccepted(
   results: readonly (readonly [Run, RunOutputs])[],
   before: readonly Run[],
 ): void {
-  const write = new Map<string, Buffer>();
-  const absent: string[] = [];
-  for (const [{ id }, outputs] of results) {
-    for (const [file, bytes] of getOutputFiles(outputs)) {
-      if (bytes.length > 0 || outputs.products.has(file)) write.set(`${id}/${file}`, bytes);
-      else absent.push(`${id}/${file}`);
-    }
-  }
+  const write = new Map(results.flatMap((result) => [...listAcceptedFiles(...result)]));
+  const absent = results
+    .flatMap(([{ id }, outputs]) =>
+      [...getOutputFiles(outputs).keys()].map((file) => `${id}/${file}`),
+    )
+    .filter((name) => !write.has(name));
   const tests = results.map(([run]) => createOwnershipTest(run, before));
   const remove = (name: string) => tests.some((belongs) => belongs(name));
   changeFiles(getAcceptedStore(before), { write, remove, absent });

@@ -1,9 +1,8 @@
 import path from "node:path";
-import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { sha256 } from "../../bytes.ts";
-import { findGitIgnored } from "../../privacy/git-ignored.ts";
-import { artifactsDirectory, manifestPath, root } from "../../project.ts";
+import { artifactsDirectory, manifestPath } from "../../project.ts";
 import {
   type Execution,
   getOutputFiles,
@@ -26,6 +25,8 @@ export type RunComparison = {
   readonly exitCode?: number;
   /** Whether the execution came from the cache. */
   readonly isReused?: boolean;
+  /** The names of the withheld outputs of a run that has findings. The manifest may not mark them yet. */
+  readonly withheldOutputs?: readonly string[];
   readonly verdict: Verdict;
   readonly findings: readonly RerunFinding[];
 };
@@ -86,10 +87,7 @@ export function findChangedInputs(run: Run, materials: Execution["materials"]): 
     if (actual === accepted) return [];
     const change = describeLineEndingChange(getComparableBytes(content), accepted);
     const message = change ? `${change}. ${lineEndingFix}` : "differs from the accepted version";
-    // Findings reach logs and annotations, which may be public.
-    const digests = isPrivate(input)
-      ? {}
-      : { ...(accepted && { accepted }), ...(actual && { actual }) };
+    const digests = { ...(accepted && { accepted }), ...(actual && { actual }) };
     return { ...createFinding("material", input.name, message), ...digests };
   });
 }
@@ -191,11 +189,6 @@ function findFailures(run: Run, execution: Execution): readonly RerunFinding[] {
   return failures;
 }
 
-function isPrivate({ name, publish, from }: Run["materials"][number]): boolean {
-  if (publish === undefined && from !== undefined) return false;
-  return publish === undefined ? findGitIgnored([name], root).has(name) : publish === "name";
-}
-
 /** Returns a finding for each output that differs from its accepted file. */
 function findChangedOutputs(run: Run, execution: Execution): readonly RerunFinding[] {
   const files = getOutputFiles(execution);
@@ -226,6 +219,7 @@ function locate(findings: readonly RerunFinding[], run: Run, text: string): Reru
 
 /** Locates the differences between an output and its accepted file. */
 function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<RerunFinding> {
+  if (run.products.some((output) => output.name === file && isWithheld(output))) return {};
   const path = getAcceptedPath(run, file);
   const accepted = readAccepted(run, file);
   if (accepted === undefined) {

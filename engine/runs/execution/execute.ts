@@ -41,19 +41,31 @@ export async function execute(
   for (const content of materials.values()) checkUnchanged(content);
   const { exitCode, usage, sandbox, written } = result;
   const declared = new Map(run.products.map((each) => [getOutputPath(run, each), each.name]));
-  const products = new Map<string, Buffer>();
+  const rawProducts = new Map<string, Buffer>();
   const undeclared: string[] = [];
   for (const [file, bytes] of written) {
     const name = declared.get(file);
     if (name === undefined) undeclared.push(file);
-    else products.set(name, normalizeOutput(run, bytes));
+    else rawProducts.set(name, bytes);
   }
+  const products = new Map([...rawProducts].map(([name, it]) => [name, normalizeOutput(run, it)]));
   const stdout = normalizeOutput(run, result.stdout);
   // The error output of a failure explains it.
   const isDiscarded = discardsStderr(run) && exitCode === run.exitCode;
   const stderr = isDiscarded ? Buffer.of() : normalizeOutput(run, result.stderr);
   const traced = { accesses: result.accesses, readOnly: result.readOnly };
-  return { exitCode, stdout, stderr, products, undeclared, materials, usage, sandbox, traced };
+  return {
+    exitCode,
+    stdout,
+    stderr,
+    products,
+    rawProducts,
+    undeclared,
+    materials,
+    usage,
+    sandbox,
+    traced,
+  };
 }
 
 /** Runs a command in a fresh workspace, which contains either its inputs or a copy of the whole project. */

@@ -22,6 +22,8 @@ export type Execution = RunOutputs &
     readonly materials: ReadonlyMap<string, InputContent>;
     /** Undefined if the execution comes from a shard that does not record it. */
     readonly sandbox?: Sandbox | undefined;
+    /** The declared outputs before normalization. A cached execution does not have them. */
+    readonly rawProducts?: ReadonlyMap<string, Buffer>;
     readonly traced?: TracedAccesses;
     /** What a cached copy of a traced run's execution depends on, besides its inputs. */
     readonly footprint?: Footprint | undefined;

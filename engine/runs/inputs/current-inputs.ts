@@ -1,6 +1,6 @@
-import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findGitIgnored } from "../../privacy/git-ignored.ts";
-import { hasPublishSetting, isWithheld } from "../../privacy/withheld-inputs.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { findPrivateFiles } from "../../privacy/private-files.ts";
+import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
@@ -34,7 +34,7 @@ export function withCurrentInputs(run: Run, view: ProjectView, runs: readonly Ru
 }
 
 /**
- * Adds inputs to a run, and links every input to the run that writes it. A new input is withheld if git ignores it, or
+ * Adds inputs to a run, and links every input to the run that writes it. A new input is withheld if it is private, or
  * if it matches the same glob as a withheld one. Throws `UnusableFileError` if several runs write an input.
  */
 export function withInputs(
@@ -53,10 +53,10 @@ export function withInputs(
       from === undefined && publish === undefined && (!known.has(name) || wasOutput.includes(name)),
   );
   const undecided = unset.map(({ name }) => name).filter((name) => !hasPublishSetting(name, runs));
-  const ignored = findGitIgnored(undecided, root);
+  const hidden = findPrivateFiles(undecided, root);
   const materials = linked.map((input): Input => {
     if (!undecided.includes(input.name)) return input;
-    const publish = ignored.has(input.name) ? "name" : getGlobSetting(input.name, run);
+    const publish = hidden.has(input.name) ? "name" : getGlobSetting(input.name, run);
     return publish === undefined ? input : { ...input, publish };
   });
   if (added.length > 0) materials.sort((left, right) => (left.name < right.name ? -1 : 1));

@@ -29,6 +29,7 @@ export function createRunGraph(runs: readonly Run[]): RunGraph {
   ];
   checkAcyclic([...currents.keys()], getProducers);
   const results = new Map<string, ReadonlyMap<string, Buffer>>();
+  const unexecuted = new Set<string>();
   const stored = createStoredOutputReader(runs);
   return {
     runs,
@@ -37,11 +38,16 @@ export function createRunGraph(runs: readonly Run[]): RunGraph {
     getProducers,
     readOutput(id, name) {
       const bytes = results.has(id) ? results.get(id)?.get(name) : stored(id, name);
-      if (bytes === undefined) throw new Error(`needs ${name}, which ${id} failed to produce`);
-      return bytes;
+      if (bytes !== undefined) return bytes;
+      // A run that cannot execute here passes on its accepted outputs, and a withheld one is not among them.
+      const problem = unexecuted.has(id)
+        ? `is withheld, and ${id} cannot execute on this machine`
+        : `${id} failed to produce`;
+      throw new Error(`needs ${name}, which ${problem}`);
     },
-    setOutputs(run, products = new Map()) {
-      const files = [...products].map(
+    setOutputs(run, products) {
+      if (products !== undefined && products.size < run.products.length) unexecuted.add(run.id);
+      const files = [...(products ?? [])].map(
         ([name, bytes]) => [getOutputPath(run, { name }), bytes] as const,
       );
       results.set(run.id, new Map(files));

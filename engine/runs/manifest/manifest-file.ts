@@ -1,7 +1,12 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import {
+  decodeManifest,
+  isWithheld,
+  type Manifest,
+  type Run,
+} from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { findConflictLine } from "../../merge/conflict-markers.ts";
 import { inRoot, manifestPath } from "../../project.ts";
@@ -45,6 +50,11 @@ export function findManifestLine(text: string, run: Run, name: string): number {
     (line, index) => index > idLine && line.includes(`"name": ${JSON.stringify(name)}`),
   );
   return (nameLine === -1 ? idLine : nameLine) + 1;
+}
+
+/** Lists the outputs of a run that its entry does not mark as withheld. */
+export function listPublicOutputs(run: Run) {
+  return listRunOutputs({ ...run, products: run.products.filter((output) => !isWithheld(output)) });
 }
 
 /** Lists the outputs of a run, files first, each with the name of the `file` in which it is stored. */

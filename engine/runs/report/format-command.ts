@@ -11,7 +11,7 @@ export function formatCommand({ directory, command }: Run): string {
 }
 
 /** Quotes an argument for a POSIX shell. */
-function quoteArgument(argument: string): string {
+export function quoteArgument(argument: string): string {
   if (/^[\w@%+=:,./-]+$/.test(argument)) return argument;
   return `'${argument.replaceAll("'", "'\\''")}'`;
 }

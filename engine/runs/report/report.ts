@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type Run, verdicts } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, verdicts } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding, RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
@@ -60,9 +60,10 @@ export function formatToolNotes(comparisons: readonly RunComparison[]): readonly
 }
 
 /** Returns the line to print when a run ends; ids are padded to `width`. */
-export function formatProgressLine({ run, exitCode, verdict }: RunComparison, width = 0): string {
+export function formatProgressLine(comparison: RunComparison, width = 0): string {
+  const { run, exitCode, verdict } = comparison;
   const ended = exitCode === undefined ? "not run" : `exit ${exitCode}`;
-  return `${verdict.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${formatDigests(run).join("  ")}`;
+  return `${verdict.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${formatDigests(comparison).join("  ")}`;
 }
 
 /** Formats a run's findings for a terminal, with the command that accepts the change. */
@@ -138,17 +139,19 @@ export async function reportToWorkflow(comparisons: readonly RunComparison[]): P
   core.summary.addHeading("Runs", 2).addRaw(`${formatTally(comparisons)}\n`);
   core.summary.addTable([
     ["run", "verdict", "outputs"].map((data) => ({ data, header: true })),
-    ...comparisons.map(({ run, verdict }) => [
-      run.id,
-      verdict,
-      escapeHtml(formatDigests(run).join(", ")),
+    ...comparisons.map((each) => [
+      each.run.id,
+      each.verdict,
+      escapeHtml(formatDigests(each).join(", ")),
     ]),
   ]);
   await core.summary.write();
 }
 
-function formatDigests({ products }: Run): readonly string[] {
-  return products.map(
-    ({ name, digest }) => `${name} ${digest?.sha256.slice(0, shortDigestLength) ?? "–"}`,
-  );
+function formatDigests({ run, withheldOutputs = [] }: RunComparison): readonly string[] {
+  return run.products.map((output) => {
+    const { name, digest } = output;
+    if (isWithheld(output) || withheldOutputs.includes(name)) return `${name} (withheld)`;
+    return `${name} ${digest?.sha256.slice(0, shortDigestLength) ?? "–"}`;
+  });
 }

@@ -1,12 +1,18 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
+import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
 import {
   decodeSandboxes,
   type Sandbox,
   sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
-import { findWithheldInputs, type WithheldInputs } from "receipts/privacy/withheld-inputs.ts";
+import {
+  findWithheldInputs,
+  listWithheldOutputs,
+  type WithheldInputs,
+} from "receipts/privacy/withheld-inputs.ts";
+import { failBuild } from "../reading/fail-build.ts";
 import type { ReadBytes } from "../reading/results.ts";
 import { createRunsReader, findRunOrFail, type PublishedRun } from "../reading/runs.ts";
 
@@ -20,12 +26,20 @@ export const readInput: ReadBytes = (name) => {
  * Reads a file like `readInput`, but resolves the prefix `artifacts/` to the directory in which the project stores its
  * outputs.
  */
-export const readBytes: ReadBytes = (name) =>
+const readStored: ReadBytes = (name) =>
   readInput(name.replace(/^artifacts\//, `${settings.artifacts}/`));
+
+/** Reads an input or output for a page. Fails the build if it is a withheld output, which no page may show. */
+export const readBytes: ReadBytes = (name) => {
+  if (!getWithheldOutputs().includes(name)) return readStored(name);
+  const advice =
+    "To publish it, run `npx --no -- receipts accept --publish FILE` with its path in the project";
+  return failBuild(undefined, `${name} is withheld, so no page can show it. ${advice}`);
+};
 
 /** Returns every run (a command listed in the manifest) of the project, with the result of its latest rerun. */
 export const getPublishedRuns = createRunsReader((name) => {
-  const bytes = readBytes(name);
+  const bytes = readStored(name);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 });
 
@@ -50,4 +64,22 @@ export function getWithheldInputs(): WithheldInputs {
   const withheld = withheldCache.get(publishedRuns) ?? findWithheldInputs(runs, settings.root);
   withheldCache.set(publishedRuns, withheld);
   return withheld;
+}
+
+const withheldOutputsCache = new WeakMap<readonly PublishedRun[], readonly string[]>();
+
+function getWithheldOutputs(): readonly string[] {
+  const publishedRuns = getPublishedRuns();
+  const runs = publishedRuns.map(({ run }) => run);
+  const withheld =
+    withheldOutputsCache.get(publishedRuns) ?? listWithheldOutputs(runs, settings.root);
+  withheldOutputsCache.set(publishedRuns, withheld);
+  return withheld;
+}
+
+/** Splits the outputs of a run into those that pages may show and those that are withheld. */
+export function splitOutputs({ id, products }: Run) {
+  const isWithheld = ({ name }: RunOutput) =>
+    getWithheldOutputs().includes(`artifacts/${id}/${name}`);
+  return { shown: products.filter((it) => !isWithheld(it)), withheld: products.filter(isWithheld) };
 }

@@ -1,7 +1,11 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { findWithheldInputs, toPublicManifest } from "receipts/privacy/withheld-inputs.ts";
+import {
+  findWithheldInputs,
+  listWithheldOutputs,
+  toPublicManifest,
+} from "receipts/privacy/withheld-inputs.ts";
 import type { Plugin } from "vite";
 import { getInputPath } from "../reading/runs.ts";
 import type { Settings } from "./settings.ts";
@@ -44,10 +48,11 @@ function findDeclaredFile(root: string, artifacts: string, name: string): Declar
   if (!/^(artifacts|sources)\//.test(name) || !existsSync(manifest)) return undefined;
   const { runs } = decodeManifest(readFileSync(manifest, "utf8"));
   const file = new Map(runs.flatMap((run) => listRunFiles(run, runs, artifacts))).get(name);
-  const isSource = file !== undefined && name.startsWith("sources/");
-  return isSource && findWithheldInputs(runs, root).has(name.slice("sources/".length))
-    ? undefined
-    : file;
+  if (file === undefined) return undefined;
+  const isWithheld = name.startsWith("sources/")
+    ? findWithheldInputs(runs, root).has(name.slice("sources/".length))
+    : listWithheldOutputs(runs, root).includes(name);
+  return isWithheld ? undefined : file;
 }
 
 /** Returns a run's inputs (`materials`) and outputs (`products`), keyed by their paths in a built site. */

@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { findGitIgnored } from "../../../privacy/git-ignored.ts";
+import { findPrivateFiles } from "../../../privacy/private-files.ts";
 import { root } from "../../../project.ts";
 import { listParents } from "../../inputs/globs.ts";
 import { isNeverInput, type ProjectView } from "../../inputs/project-view.ts";
@@ -58,7 +58,7 @@ function mayHaveReadSecret({ materials }: Run, { copy, accesses }: Observation):
     (name) =>
       !inputs.has(name) && (accesses === undefined || accesses.project.get(name)?.uses.has("read")),
   );
-  return findGitIgnored(read, root).size > 0;
+  return findPrivateFiles(read, root).size > 0;
 }
 
 /** Returns whether the command failed, or looked for something that the project has and the sandbox lacked. */

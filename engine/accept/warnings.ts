@@ -1,0 +1,16 @@
+import { formatExposureWarnings } from "../privacy/notices.ts";
+import type { RerunResult } from "../runs/report/rerun-result.ts";
+import { formatTrackedOutputWarnings } from "./tracked-outputs.ts";
+
+/** Returns the warnings about outputs that need a decision, which the user records with `accept`. */
+export function formatOutputWarnings({
+  comparisons,
+  before,
+}: Pick<RerunResult, "comparisons" | "before">): readonly string[] {
+  const ids = new Set(comparisons.map(({ run }) => run.id));
+  const selected = before.runs.filter(({ id }) => ids.has(id));
+  return [
+    ...formatTrackedOutputWarnings(selected),
+    ...formatExposureWarnings(selected, before.runs),
+  ];
+}

@@ -1,0 +1,141 @@
+import { spawnSync } from "node:child_process";
+import { copyFileSync, existsSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
+
+// Finds the repository that answers for a file, and runs git there. Files are absolute paths without links.
+
+/** Runs git with input, and returns the NUL-separated fields that it prints. Returns undefined if git fails. */
+export type GitRunner = (args: readonly string[], input?: string) => readonly string[] | undefined;
+
+/** Asks git about files, which are given relative to the repository. Returns undefined if git fails. */
+type Question<Answer> = (
+  git: GitRunner,
+  names: readonly string[],
+) => ReadonlyMap<string, Answer> | undefined;
+
+/** Returns the path of each link on the way to a file, followed by its real path. The file need not exist. */
+export function listResolvedPaths(name: string, root: string): readonly string[] {
+  const links: string[] = [];
+  let file = root;
+  for (const part of name.split("/")) {
+    file = path.join(file, part);
+    if (!isLink(file)) continue;
+    links.push(file);
+    if (!existsSync(file)) return links;
+    file = resolveRealPath(file);
+  }
+  return [...links, file];
+}
+
+/** Returns the top of the working tree that contains a directory. */
+export function findRepository(directory: string): string | undefined {
+  if (existsSync(path.join(directory, ".git"))) return directory;
+  const parent = path.dirname(directory);
+  return parent === directory ? undefined : findRepository(parent);
+}
+
+/**
+ * Returns the top of a project's repository, or the project itself if it has none. A repository that ignores the whole
+ * project, such as a home directory, says nothing about its files.
+ */
+export function findProjectBoundary(root: string): string {
+  const top = findRepository(root);
+  if (top === undefined || top === root) return root;
+  const input = `./${path.relative(top, root)}\0`;
+  return createGitRunner(top)(["check-ignore", "-z", "--stdin"], input)?.length ? root : top;
+}
+
+export function isBelow(file: string, directory: string): boolean {
+  return file.startsWith(path.join(directory, path.sep));
+}
+
+/** Returns whether a real path is in a working tree, and not in git's own directory. */
+export function isInWorkingTree(file: string, top: string): boolean {
+  return isBelow(file, top) && !path.relative(top, file).split(path.sep).includes(".git");
+}
+
+/**
+ * Asks about the ignore rules or attributes of files, with one call for each repository. Where the project has no
+ * repository, or git refuses to open it, the rule files still apply. If git cannot answer, each file gets `fallback`.
+ */
+export function askAboutRules<Answer>(
+  files: readonly string[],
+  root: string,
+  { ask, fallback }: { readonly ask: Question<Answer>; readonly fallback: Answer },
+): ReadonlyMap<string, Answer> {
+  const boundary = findProjectBoundary(root);
+  const groups = groupFiles(files, (file) => {
+    const top = findRepository(path.dirname(file));
+    return isBelow(file, root) && (top ?? "").length < boundary.length ? root : top;
+  });
+  return new Map(
+    [...groups].flatMap(([top, members]) => {
+      const names = members.map((file) => path.relative(top, file));
+      const own = findRepository(top) === top ? ask(createGitRunner(top), names) : undefined;
+      const answers = own ?? withEmptyRepository(top, (git) => ask(git, names));
+      if (answers === undefined) return members.map((file) => [file, fallback] as const);
+      return [...answers].map(([name, answer]) => [path.join(top, name), answer] as const);
+    }),
+  );
+}
+
+/** Groups files by the directory that `getTop` returns, and drops those without one. */
+export function groupFiles(
+  files: readonly string[],
+  getTop: (file: string) => string | undefined,
+): ReadonlyMap<string, readonly string[]> {
+  const groups = new Map<string, string[]>();
+  for (const file of new Set(files)) {
+    const top = getTop(file);
+    if (top === undefined) continue;
+    const members = groups.get(top) ?? [];
+    members.push(file);
+    groups.set(top, members);
+  }
+  return groups;
+}
+
+/** Formats names for `--stdin -z`. The prefix keeps git from reading a leading colon as pathspec magic. */
+export function formatPathInput(names: readonly string[]): string {
+  return names.map((name) => `./${name}\0`).join("");
+}
+
+export function createGitRunner(cwd: string, options: readonly string[] = []): GitRunner {
+  // Git sets these for its hooks, where they would override the repository of `cwd`.
+  const { GIT_DIR: _dir, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...env } = process.env;
+  return (args, input = "") => {
+    const settings = { cwd, env, input, encoding: "utf8", maxBuffer: Infinity } as const;
+    const { status, stdout, stderr } = spawnSync("git", [...options, ...args], settings);
+    // Only check-ignore reports "no match" with code 1.
+    const hasNoMatch =
+      status === 1 && args[0] === "check-ignore" && !/^(?!warning:)./m.test(stderr);
+    if (status !== 0 && !hasNoMatch) return undefined;
+    return stdout === "" ? [] : stdout.replace(/\0$/, "").split("\0");
+  };
+}
+
+/** Applies the rule files of a working tree through an empty temporary repository. */
+function withEmptyRepository<Result>(top: string, work: (git: GitRunner) => Result): Result {
+  const empty = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
+  try {
+    createGitRunner(empty)(["init", "--quiet", "--bare", "--template="]);
+    mkdirSync(path.join(empty, "info"), { recursive: true });
+    for (const name of ["info/exclude", "info/attributes"]) {
+      const file = path.join(top, ".git", name);
+      if (existsSync(file)) copyFileSync(file, path.join(empty, name));
+    }
+    return work(createGitRunner(top, [`--git-dir=${empty}`, `--work-tree=${top}`]));
+  } finally {
+    rmSync(empty, { recursive: true, force: true });
+  }
+}
+
+function isLink(file: string): boolean {
+  try {
+    return lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  } catch {
+    return false;
+  }
+}

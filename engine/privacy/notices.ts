@@ -1,0 +1,107 @@
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { formatAcceptCommand } from "../accept/accept-command.ts";
+import { manifestPath, root } from "../project.ts";
+import { getOutputPath } from "../runs/inputs/project-view.ts";
+import { findPrivateFiles } from "./private-files.ts";
+import { findWithheldFiles, type Withholding } from "./withheld-files.ts";
+
+// The messages that tell the user which files are public and which are withheld.
+
+/** `add` names at most this many withheld inputs. */
+const shownMax = 20;
+
+/** Returns the lists that `publish` prints. */
+export function formatFileLists(runs: readonly Run[]): readonly string[] {
+  const { inputs, outputs } = findWithheldFiles(runs, root);
+  const names = new Set(runs.flatMap(({ materials }) => materials.map(({ name }) => name)));
+  const formatList = (heading: string, files: readonly string[]) =>
+    files.length === 0 ? [] : [heading, ...files.toSorted().map((name) => `  ${name}`)];
+  const describe = (name: string, { part, reason }: Withholding) =>
+    `${name} (only its ${part} is public): ${reason}`;
+  const withheldOutputs = runs.flatMap((run) =>
+    [...(outputs.get(run.id) ?? [])].map(([name, it]) =>
+      describe(getOutputPath(run, { name }), it),
+    ),
+  );
+  const advice = "To publish a withheld file: npx --no -- receipts accept --publish FILE";
+  return [
+    ...formatList(
+      "Public inputs, in sources/:",
+      [...names].filter((name) => !inputs.has(name)),
+    ),
+    ...formatList(
+      "Withheld inputs:",
+      [...inputs].map((entry) => describe(...entry)),
+    ),
+    ...formatList("Withheld outputs:", withheldOutputs),
+    ...(inputs.size + withheldOutputs.length > 0 ? [advice] : []),
+  ];
+}
+
+/** Returns the lines that name the withheld inputs of a new run. `runs` includes it. */
+export function formatWithheldInputs(run: Run, runs: readonly Run[]): readonly string[] {
+  const { inputs } = findWithheldFiles(runs, root);
+  const names = run.materials.map(({ name }) => name).filter((name) => inputs.has(name));
+  if (names.length === 0) return [];
+  // `add` has recorded these as settings, so their first cause says more.
+  const causes = findPrivateFiles(names, root);
+  const lines = names
+    .slice(0, shownMax)
+    .map((name) => `${name} is withheld: ${causes.get(name) ?? inputs.get(name)?.reason}.`);
+  return [
+    ...lines,
+    ...(names.length > shownMax ? [`${names.length - shownMax} more inputs are withheld.`] : []),
+    `A withheld input is not published. ${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret. To publish one: ${formatAcceptCommand(run.id, "--publish")} FILE`,
+  ];
+}
+
+/** Returns a line for each output that `runs` withhold by default, and that `unmarked`, a version of them, does not mark. */
+export function formatNewlyWithheld(
+  unmarked: readonly Run[],
+  runs: readonly Run[],
+): readonly string[] {
+  const { outputs } = findWithheldFiles(runs, root);
+  if (outputs.size === 0) return [];
+  const others = runs.filter(({ id }) => !unmarked.some((run) => run.id === id));
+  const causes = findWithheldFiles([...others, ...unmarked], root).outputs;
+  return unmarked.flatMap((run) =>
+    run.products.flatMap((output) => {
+      const isNew = !isWithheld(output) && outputs.get(run.id)?.has(output.name);
+      const reason = isNew ? causes.get(run.id)?.get(output.name)?.reason : undefined;
+      if (reason === undefined) return [];
+      const file = getOutputPath(run, output);
+      return `${file} is withheld: ${reason}. It is neither published nor copied to accepted/. To publish it: ${formatAcceptCommand(run.id, "--publish", file)}`;
+    }),
+  );
+}
+
+/** Returns a warning for each output of the `selected` runs that is public, although it may have withheld content. */
+export function formatExposureWarnings(
+  selected: readonly Run[],
+  runs: readonly Run[],
+): readonly string[] {
+  if (selected.every(({ products }) => products.length === 0)) return [];
+  const { exposed, outputs } = findWithheldFiles(runs, root);
+  const published = exposed
+    .filter(({ id }) => selected.some((run) => run.id === id))
+    .map(({ id, file, reason }) =>
+      [
+        `warning: ${id} publishes its output ${file}, although ${reason}.`,
+        `  To withhold it: ${formatAcceptCommand(id, "--withhold", file)}`,
+        `  To publish it without this warning: ${formatAcceptCommand(id, "--publish", file)}`,
+      ].join("\n"),
+    );
+  const copied = selected.flatMap((run) =>
+    run.products.flatMap(({ name, digest, publish }) => {
+      const reason = digest && !publish ? outputs.get(run.id)?.get(name)?.reason : undefined;
+      if (reason === undefined) return [];
+      const file = getOutputPath(run, { name });
+      return [
+        `warning: the output ${file} of ${run.id} is now withheld, because ${reason}.`,
+        `  To delete its copy in accepted/: ${formatAcceptCommand(run.id)}`,
+        `  To publish it: ${formatAcceptCommand(run.id, "--publish", file)}`,
+      ].join("\n");
+    }),
+  );
+  return [...published, ...copied];
+}

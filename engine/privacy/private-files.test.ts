@@ -1,0 +1,99 @@
+import fs from "node:fs";
+import { expect, test, vi } from "vitest";
+import { commit, git, newRepository } from "../git/repository.testing.ts";
+import { inRoot, root } from "../project.ts";
+import { write } from "../runs/execution/discovery/project.testing.ts";
+import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
+
+const behindLink = "it is behind a link that leaves the repository";
+const filtered = "git stores it through the filter crypt";
+const noGit = "git is missing or failed, so it may be private";
+
+function createFiles(): void {
+  newRepository({
+    ".gitattributes": "*.key filter=crypt\nopen.key -filter\n*.bin filter=lfs\n",
+    "sub/:a ü.key": "",
+    "open.key": "",
+    "plain.csv": "",
+  });
+  for (const name of ["../outside/a.csv", ".git/annex/object", "large.bin", "local.csv"])
+    write(name, "");
+  write(".git/info/attributes", "local.csv filter=crypt\n");
+  const links = {
+    directory: "../outside",
+    file: "../outside/a.csv",
+    chain: "file",
+    annexed: ".git/annex/object",
+    "to-key": "sub/:a ü.key",
+    inside: "plain.csv",
+    "out-and-back": inRoot("plain.csv"),
+    broken: "../nowhere",
+  };
+  for (const [name, target] of Object.entries(links)) fs.symlinkSync(target, inRoot(name));
+}
+
+const hidden = {
+  "sub/:a ü.key": filtered,
+  "to-key": filtered,
+  "local.csv": filtered,
+  "directory/a.csv": behindLink,
+  "directory/not-written-yet.csv": behindLink,
+  file: behindLink,
+  chain: behindLink,
+  annexed: behindLink,
+};
+const open = ["open.key", "large.bin", "plain.csv", "inside", "out-and-back", "broken/a.csv"];
+const names = [...Object.keys(hidden), ...open];
+
+test.for(["a repository", "a repository that git cannot open"])(
+  "in %s, filters other than LFS and links that leave it make a file private",
+  (kind) => {
+    createFiles();
+    if (kind.endsWith("open")) write(".git/HEAD", "damaged");
+    expect(Object.fromEntries(findPrivateFiles(names, root))).toEqual(hidden);
+  },
+);
+
+test("without a repository, attributes still apply and no file is tracked", () => {
+  createFiles();
+  fs.rmSync(inRoot(".git"), { recursive: true });
+  expect([...findPrivateFiles(["to-key", "file", "plain.csv"], root).keys()]).toEqual([
+    "to-key",
+    "file",
+  ]);
+  expect(findUntrackedFiles(["plain.csv"], root).size).toBe(1);
+});
+
+test.for(["is missing", "always fails"])(
+  "every file is private and untracked if git %s",
+  (problem) => {
+    createFiles();
+    if (problem === "always fails")
+      fs.writeFileSync(inRoot("git"), "#!/bin/sh\nexit 1\n", { mode: 0o755 });
+    vi.stubEnv("PATH", root);
+    expect([...findPrivateFiles(names, root).keys()]).toEqual(names);
+    expect([...findUntrackedFiles(["plain.csv"], root)]).toEqual([["plain.csv", noGit]]);
+  },
+);
+
+test("a link may leave the project if it stays in the repository", () => {
+  newRepository({ "shared/a.csv": "", "site/index.md": "" });
+  fs.symlinkSync("../shared", inRoot("site/data"));
+  expect(findPrivateFiles(["data/a.csv"], inRoot("site")).size).toBe(0);
+});
+
+test.for([2, 150])(
+  "among %i files, a staged one is tracked, and a tracked link to an untracked one is not",
+  (count) => {
+    const many = Array.from({ length: count }, (_, at) => `data/[${at}].csv`);
+    newRepository(Object.fromEntries(many.map((name) => [name, ""])));
+    fs.symlinkSync("draft", inRoot("link"));
+    commit();
+    for (const name of ["draft", "staged"]) write(name, "");
+    git("add", "staged");
+    expect([...findUntrackedFiles([...many, "draft", "staged", "link"], root).keys()]).toEqual([
+      "draft",
+      "link",
+    ]);
+  },
+);

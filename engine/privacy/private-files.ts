@@ -1,0 +1,55 @@
+import { findProjectBoundary, isInWorkingTree, listResolvedPaths } from "../git/repositories.ts";
+import { findFilters, findIgnoreRules } from "../git/rules.ts";
+import { findTrackedFiles } from "../git/tracked-files.ts";
+import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
+
+/** Project files by name, each with a reason such as `git ignores it`. */
+type Reasons = ReadonlyMap<string, string>;
+
+const noGitReason = "git is missing or failed, so it may be private";
+
+/**
+ * Returns the project files whose content a reader of the repository does not get: git ignores them, stores them
+ * through a filter such as git-crypt, or has only a link to them. If git cannot answer, that is every file.
+ */
+export function findPrivateFiles(names: readonly string[], project: string): Reasons {
+  if (names.length === 0) return new Map();
+  const root = resolveRealPath(project);
+  const paths = new Map(names.map((name) => [name, listResolvedPaths(name, root)]));
+  const files = [...paths.values()].flat();
+  const [rules, filters] = [findIgnoreRules(files, root), findFilters(files, root)];
+  const boundary = findProjectBoundary(root);
+  const getReason = (file: string, isTarget: boolean) => {
+    const [rule, filter] = [rules.get(file), filters.get(file)];
+    if (isTarget && !isInWorkingTree(file, boundary))
+      return "it is behind a link that leaves the repository";
+    if (typeof rule === "symbol" || typeof filter === "symbol") return noGitReason;
+    if (rule !== undefined) return "git ignores it";
+    return filter === undefined || filter === "lfs"
+      ? undefined
+      : `git stores it through the filter ${filter}`;
+  };
+  return new Map(
+    [...paths].flatMap(([name, resolved]) => {
+      const [reason] = resolved.flatMap(
+        (file, at) => getReason(file, at === resolved.length - 1) ?? [],
+      );
+      return reason === undefined ? [] : [[name, reason]];
+    }),
+  );
+}
+
+/** Returns the project files that are not known to be tracked by git. For a link, its target decides. */
+export function findUntrackedFiles(names: readonly string[], project: string): Reasons {
+  const root = resolveRealPath(project);
+  const targets = new Map(names.map((name) => [name, listResolvedPaths(name, root).at(-1) ?? ""]));
+  const states = findTrackedFiles([...targets.values()]);
+  return new Map(
+    [...targets].flatMap(([name, file]) => {
+      const state = states.get(file);
+      if (state === undefined)
+        return [[name, "git does not track it, and only the glob ** matches it"]];
+      return state === "unknown" ? [[name, noGitReason]] : [];
+    }),
+  );
+}

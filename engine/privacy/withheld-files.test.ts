@@ -1,0 +1,238 @@
+import fs from "node:fs";
+import { describe, expect, test, vi } from "vitest";
+import { formatChangesMarkdown } from "../accept/markdown.ts";
+import { runExtendedAudit } from "../audit/extended-audit.ts";
+import { audit, placeOf } from "../audit/standalone/index.ts";
+import { sha256 } from "../bytes.ts";
+import { publish } from "../commands/publish.ts";
+import { rerunProject } from "../commands/rerun.ts";
+import { status } from "../commands/status.ts";
+import {
+  acceptWith,
+  commit,
+  downgradeRuns,
+  editRuns,
+  machines,
+  newRepository,
+  readAllBelow,
+} from "../git/repository.testing.ts";
+import { inRoot, manifestPath } from "../project.ts";
+import {
+  added,
+  printed,
+  read,
+  rerunReport,
+  runNamed,
+  write,
+} from "../runs/execution/discovery/project.testing.ts";
+import { readManifest } from "../runs/manifest/manifest-file.ts";
+import { emptyProvider } from "../runs/programs/provider.ts";
+import { rerunAll } from "../runs/rerun-all.ts";
+import { saveShard } from "../runs/shards.ts";
+import { collectAcceptedChanges } from "../workflow/accepted-changes.ts";
+
+const secret = '{"name": "PRIVATE-ROW"}\n';
+const site = () => inRoot("../site");
+
+/** Checks that a text has neither a private row nor the start of a digest of these contents. */
+function expectNoLeak(text: string, contents = [secret]): void {
+  const digests = contents.map((content) => sha256(Buffer.from(content)).slice(0, 12));
+  for (const leak of ["PRIVATE-", ...digests]) expect(text).not.toContain(leak);
+}
+
+/** Publishes and audits the project. Returns what `publish` prints. */
+async function publishSite(): Promise<string> {
+  const { result, output } = await printed(() => publish(site(), { allowUnavailable: false }));
+  expect(result, output).toBe(0);
+  expect((await audit(await placeOf(site()))).problems).toEqual([]);
+  return output;
+}
+
+describe.for(machines)("%s", ([, variables]) => {
+  test("inputs behind a link or a filter are withheld, also in a version 3 manifest, until they are named", async () => {
+    newRepository(
+      { ".gitattributes": "staff.json filter=crypt\n", "staff.json": secret },
+      variables,
+    );
+    write("../restricted/pay.json", secret);
+    fs.symlinkSync(inRoot("../restricted"), inRoot("data"));
+    commit();
+    const { materials } = await added("staff/count", "cat staff.json data/pay.json | wc -l");
+    expect(materials.filter((input) => input.publish === "name").map(({ name }) => name)).toEqual([
+      "data/pay.json",
+      "staff.json",
+    ]);
+    await downgradeRuns();
+    await acceptWith();
+    const output = await publishSite();
+    expect(output).toContain("data/pay.json (only its name is public): it is behind a link");
+    expect(output).toContain(
+      "staff.json (only its name is public): git stores it through the filter crypt",
+    );
+    expect(output).toContain("receipts accept --publish FILE");
+    expectNoLeak(readAllBelow(site()) + read(".receipts/accepted.md"));
+
+    await acceptWith({ publish: ["staff.json"] });
+    await publishSite();
+    expect(read("../site/sources/staff.json")).toBe(secret);
+    expect(fs.existsSync(`${site()}/sources/data`)).toBe(false);
+  });
+
+  test("an ignored output of a run with a withheld input leaves by no route, nor does one made from it", async () => {
+    newRepository({ ".gitignore": "data/\n", "data/raw.json": secret }, variables);
+    await added("study/clean", "cp data/raw.json data/clean.json", { reads: ["data/raw.json"] });
+    const total = "cp data/clean.json data/final.json; wc -l < data/clean.json > count.txt";
+    await added("study/total", total, { reads: ["data/clean.json"] });
+    expect(await acceptWith()).toContain("receipts accept study/total --publish data/final.json");
+    expect(await publishSite()).toContain("Withheld outputs:\n  data/clean.json");
+    expect(read("../site/artifacts/study/total/count.txt")).toBe("1\n");
+    expectNoLeak(
+      [site(), inRoot("accepted")].map(readAllBelow).join() + read(".receipts/accepted.md"),
+    );
+    const { notChecked } = await audit(await placeOf(site()));
+    expect(JSON.stringify(notChecked)).toContain(
+      "Withheld outputs of study/clean: data/clean.json.",
+    );
+    commit();
+
+    const changed = secret.replace("ROW", "NEW");
+    write("data/raw.json", changed);
+    const rerun = await printed(() =>
+      rerunProject(undefined, { all: true, twice: false, json: true }),
+    );
+    expect(rerun).toEqual({
+      result: 1,
+      output: expect.stringContaining("output data/final.json changed"),
+    });
+    await acceptWith();
+    const comment = formatChangesMarkdown(
+      collectAcceptedChanges("HEAD", (await readManifest()).manifest),
+    );
+    expect(comment).toContain("**Output** `data/final.json`: changed (withheld)");
+    expectNoLeak(rerun.output + comment + read(".receipts/accepted.md"), [secret, changed]);
+  });
+});
+
+test("a file that only ** matches is withheld until git tracks it, unless the user named it", async () => {
+  newRepository({ "answer.txt": "42\n" }, { RECEIPTS_TRACE: "0" });
+  write("named.txt", "");
+  await added("a/answer", ["cat", "answer.txt"], { publish: ["named.txt"] });
+  write(".env", secret);
+  write("notes.txt", "later\n");
+  await acceptWith();
+  expect(await publishSite()).toContain(".env (only its name is public): git does not track it");
+  expectNoLeak(readAllBelow(site()));
+  expect(fs.readdirSync(`${site()}/sources`).sort()).toEqual([
+    ".gitignore",
+    "answer.txt",
+    "named.txt",
+  ]);
+  fs.rmSync(inRoot(".env"));
+  commit();
+  await acceptWith();
+  await publishSite();
+  expect(read("../site/sources/notes.txt")).toBe("later\n");
+});
+
+describe("an ignored output", () => {
+  const files = { ".gitignore": "/data/\n", "data/raw.json": secret, "open.txt": "open\n" };
+  const copy = ["cp", "data/raw.json", "data/clean.json"];
+  const reads = ["data/raw.json"];
+  const acceptedCopy = "accepted/a/clean/data/clean.json";
+
+  test.for([
+    [
+      "the run reads nothing withheld",
+      ["cp", "open.txt", "data/clean.json"],
+      { reads: ["open.txt"] },
+    ],
+    ["add names it with --publish", copy, { reads, publish: ["data/clean.json"] }],
+    ["add names the input with --publish", copy, { reads, publish: reads }],
+  ] as const)("is accepted if %s", async ([, command, options]) => {
+    newRepository(files);
+    await added("a/clean", command, options);
+    expect(await acceptWith()).not.toContain("withheld");
+    expect(fs.existsSync(inRoot(acceptedCopy))).toBe(true);
+  });
+
+  test("is withheld if the run reads a secret variable", async () => {
+    newRepository(files, { TOKEN: "PRIVATE-TOKEN" });
+    await added("a/clean", 'echo "$TOKEN" > data/clean.json', { "secret-env": ["TOKEN"] });
+    await acceptWith();
+    expect(runNamed("a/clean").products[0]?.publish).toBe("name");
+  });
+
+  test("of a version 3 manifest stays public with a warning, until accept withholds it", async () => {
+    newRepository(files);
+    await added("a/clean", copy, { reads });
+    await downgradeRuns();
+    const advice = "receipts accept a/clean --withhold data/clean.json";
+    expect(await acceptWith()).toContain(advice);
+    expect(await publishSite()).toContain(advice);
+    expect([read("../site/artifacts/a/clean/data/clean.json"), read(manifestPath)]).toEqual([
+      secret,
+      expect.stringContaining("manifest/3"),
+    ]);
+    await expect(acceptWith({ withhold: ["clean.json"] })).rejects.toThrow(
+      "no run reads or writes clean.json",
+    );
+    expect(await acceptWith({ withhold: ["data/clean.json"] })).not.toContain("warning");
+    await publishSite();
+    expectNoLeak(readAllBelow(site()) + readAllBelow(inRoot("accepted")));
+  });
+
+  test("is not quoted when it differs between two executions, and is not saved in a shard", async () => {
+    newRepository(files);
+    await added("a/clean", copy, { reads });
+    await acceptWith();
+    const rerun = await rerunAll({ provider: emptyProvider });
+    await expect(saveShard(inRoot("../shard"), rerun)).rejects.toThrow(
+      "data/clean.json is withheld",
+    );
+    for (const varying of ["$TZ", "$(od -An -N8 -tx8 /dev/urandom)"]) {
+      const script = `echo $(cat data/raw.json) "${varying}" > data/clean.json; ls`;
+      await editRuns((run) => ({
+        ...run,
+        command: ["sh", "-c", varying === "$TZ" ? script.slice(0, -4) : script],
+      }));
+      const { output } = await printed(() =>
+        rerunProject(undefined, { all: true, twice: true, json: true }),
+      );
+      expect(output).toContain("content omitted: an output is withheld");
+      expectNoLeak(output);
+    }
+  });
+
+  test("that a later run reads is not missed by status in a clone, but by a machine that cannot make it", async () => {
+    newRepository(files, { TOKEN: "1" });
+    await added("a/clean", copy, { reads, "secret-env": ["TOKEN"] });
+    await added("a/count", ["wc", "-l", "data/clean.json"], { reads: ["data/clean.json"] });
+    await acceptWith();
+    fs.rmSync(inRoot(".receipts/artifacts"), { recursive: true });
+    expect((await printed(() => status({ json: false }))).result).toBe(0);
+    vi.stubEnv("TOKEN", undefined);
+    vi.stubEnv("RECEIPTS_DEPLOY", undefined);
+    expect(await rerunReport()).toContain(
+      "which is withheld, and a/clean cannot execute on this machine",
+    );
+  });
+});
+
+test("audit --rerun repeats a run whose inputs are public, and lists its withheld output", async () => {
+  newRepository({ "a.txt": "1\n" });
+  await added("a/copy", "cp a.txt b.txt; cp a.txt c.txt", { withhold: ["b.txt"] });
+  await acceptWith();
+  await publishSite();
+  const options = {
+    provider: emptyProvider,
+    checks: [],
+    rerun: true,
+    digests: {},
+    signatures: undefined,
+    log: () => undefined,
+  };
+  const report = await runExtendedAudit(await placeOf(site()), options);
+  expect(report).toMatchObject({ problems: [], reran: 1 });
+  expect(JSON.stringify(report.notChecked)).toContain("Withheld outputs of a/copy: b.txt.");
+  expect(read("../site/ro-crate-metadata.json")).not.toContain("artifacts/a/copy/b.txt");
+});

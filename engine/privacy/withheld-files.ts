@@ -1,0 +1,153 @@
+import path from "node:path";
+import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { everyFile, matchesGlob } from "../runs/inputs/globs.ts";
+import { isSecret } from "../runs/inputs/variables.ts";
+import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
+
+// Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.
+
+/** The part of a withheld file that is public, and why the rest is not. */
+export type Withholding = { readonly part: "name" | "digest"; readonly reason: string };
+
+type WithholdingByName = ReadonlyMap<string, Withholding>;
+
+export type WithheldFiles = {
+  /** By their path in the project. */
+  readonly inputs: WithholdingByName;
+  /** By run ID, and by their name in the run. */
+  readonly outputs: ReadonlyMap<string, WithholdingByName>;
+  /** The outputs that are public only because their run lacks `ignoredOutputs`. */
+  readonly exposed: readonly {
+    readonly id: string;
+    readonly file: string;
+    readonly reason: string;
+  }[];
+};
+
+type Settings = ReadonlyMap<string, NonNullable<RunOutput["publish"]>>;
+
+const strictestFirst = ["name", "digest", "content"] as const;
+
+const settingReason = 'its "publish" setting says so';
+
+/**
+ * Returns the files whose content must not be published. A file's strictest `publish` setting applies to every run that
+ * reads it. A withheld output is a withheld input of the runs that read it.
+ */
+export function findWithheldFiles(runs: readonly Run[], root: string): WithheldFiles {
+  const settings = collectSettings(runs);
+  const inputs = findWithheldSources(runs, settings, root);
+  const outputs = new Map<string, Map<string, Withholding>>();
+  const getDefaultReason = createOutputRule(runs, { inputs, settings }, root);
+  const all = runs.flatMap((run) =>
+    run.products.map((output) => ({
+      run,
+      output,
+      file: path.posix.join(run.directory, output.name),
+    })),
+  );
+  const withhold = ({ run, output, file }: (typeof all)[number], reason: string) => {
+    const withholding = { part: getPublicPart(output.publish, settings.get(file)), reason };
+    outputs.set(run.id, (outputs.get(run.id) ?? new Map()).set(output.name, withholding));
+    if (isRead(file, run.id, runs) && inputs.get(file)?.part !== "name")
+      inputs.set(file, withholding);
+  };
+  for (const each of all.filter(({ output }) => isWithheld(output))) withhold(each, settingReason);
+  // Each pass may withhold further inputs, whose readers the next pass looks at again.
+  for (let count = -1; count !== inputs.size; ) {
+    count = inputs.size;
+    for (const each of all.filter(({ run }) => run.ignoredOutputs)) {
+      const reason = getDefaultReason(each.run, each.output, each.file);
+      if (reason !== undefined) withhold(each, reason);
+    }
+  }
+  const exposed = all.flatMap(({ run, output, file }) => {
+    const reason = run.ignoredOutputs ? undefined : getDefaultReason(run, output, file);
+    return reason === undefined ? [] : [{ id: run.id, file, reason }];
+  });
+  return { inputs, outputs, exposed };
+}
+
+/** Returns a withheld input or secret variable that a run reads, if there is one. */
+export function findWithheldSource(run: Run, inputs: WithholdingByName): string | undefined {
+  const secret = run.environment?.find(isSecret);
+  return run.materials.find(({ name }) => inputs.has(name))?.name ?? (secret && `$${secret.name}`);
+}
+
+/** The digest is public only if a setting asks for that, and none is stricter. */
+function getPublicPart(...settings: readonly RunOutput["publish"][]): Withholding["part"] {
+  return settings.includes("digest") && !settings.includes("name") ? "digest" : "name";
+}
+
+function isRead(file: string, producer: string, runs: readonly Run[]): boolean {
+  return runs.some((run) =>
+    run.materials.some(({ name, from }) => from === producer && name === file),
+  );
+}
+
+function collectSettings(runs: readonly Run[]): Settings {
+  const inputs = runs.flatMap(({ materials }) => materials);
+  return new Map(
+    strictestFirst
+      .toReversed()
+      .flatMap((setting) =>
+        inputs
+          .filter(({ publish }) => publish === setting)
+          .map(({ name }) => [name, setting] as const),
+      ),
+  );
+}
+
+/** Returns the inputs that are withheld by their setting, or by their place in the project. */
+function findWithheldSources(
+  runs: readonly Run[],
+  settings: Settings,
+  root: string,
+): Map<string, Withholding> {
+  const [guessed, named] = [new Set<string>(), new Set<string>()];
+  for (const { materials, globs = [] } of runs) {
+    const own = globs.filter((glob) => glob !== everyFile);
+    // An input that another run writes follows that output.
+    for (const { name } of materials.filter(({ name, from }) => !from && !settings.has(name))) {
+      const isGuessed = globs.includes(everyFile) && !own.some((glob) => matchesGlob(glob, name));
+      (isGuessed ? guessed : named).add(name);
+    }
+  }
+  const reasons = [
+    ...findUntrackedFiles(
+      [...guessed].filter((name) => !named.has(name)),
+      root,
+    ),
+    ...findPrivateFiles([...new Set([...guessed, ...named])], root),
+  ];
+  const inputs = new Map<string, Withholding>();
+  for (const [name, part] of settings) {
+    if (part !== "content") inputs.set(name, { part, reason: settingReason });
+  }
+  for (const [name, reason] of reasons) inputs.set(name, { part: "name", reason });
+  return inputs;
+}
+
+/** Returns a function that gives the reason to withhold an output without a setting. It asks git at most once. */
+function createOutputRule(
+  runs: readonly Run[],
+  { inputs, settings }: { readonly inputs: WithholdingByName; readonly settings: Settings },
+  root: string,
+) {
+  let reasons: ReadonlyMap<string, string> | undefined;
+  return (run: Run, { publish }: RunOutput, file: string): string | undefined => {
+    if (publish !== undefined || settings.get(file) === "content") return undefined;
+    if (settings.has(file)) return "a run that reads it withholds it";
+    const source = findWithheldSource(run, inputs);
+    if (source === undefined) return undefined;
+    reasons ??= findPrivateFiles(
+      runs.flatMap(({ directory, products }) =>
+        products.map(({ name }) => path.posix.join(directory, name)),
+      ),
+      root,
+    );
+    return reasons.has(file)
+      ? `${reasons.get(file)}, and the run reads the withheld ${source}`
+      : undefined;
+  };
+}

@@ -1,0 +1,55 @@
+import { isDeepStrictEqual } from "node:util";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
+import { findWithheldFiles, type WithheldFiles } from "../../privacy/withheld-files.ts";
+import { root } from "../../project.ts";
+import type { RunGraph } from "../inputs/run-graph.ts";
+import type { RunComparison } from "./compare.ts";
+
+const omission = " (content omitted: an output is withheld)";
+
+/** Removes the digests and content of withheld files from findings, which reach logs, annotations and pull requests. */
+export type Redactor = (comparison: RunComparison) => RunComparison;
+
+/** Creates a redactor for the runs of a graph. It asks git once, and again for a run that turns out to have other files. */
+export function createRedactor(graph: RunGraph): Redactor {
+  const runs = graph.runs.map(graph.getCurrent);
+  const listFiles = ({ materials, products }: Run) =>
+    [materials, products].map((files) => files.map(({ name }) => name));
+  let known: WithheldFiles | undefined;
+  return (comparison) => {
+    const { run, findings } = comparison;
+    if (findings.length === 0) return comparison;
+    if (!isDeepStrictEqual(listFiles(run), listFiles(graph.getCurrent(run)))) {
+      return withoutWithheldContent(comparison, findWithheldFiles([...runs, run], root));
+    }
+    known ??= findWithheldFiles(runs, root);
+    return withoutWithheldContent(comparison, known);
+  };
+}
+
+function withoutWithheldContent(
+  comparison: RunComparison,
+  { inputs, outputs }: WithheldFiles,
+): RunComparison {
+  const { run, findings } = comparison;
+  const own = outputs.get(run.id);
+  const redact = (finding: RerunFinding): RerunFinding => {
+    const { accepted: _accepted, actual: _actual, ...rest } = finding;
+    const { part, name, message } = finding;
+    if (part === "material") return inputs.get(name)?.part === "name" ? rest : finding;
+    // A finding about the whole run can quote any of its outputs.
+    if (!own?.has(name) && !(own && part === "process" && name === run.id)) return finding;
+    return {
+      ...rest,
+      message: message.replace(/:?\n[\s\S]*/, omission),
+      differences: [],
+      differing: 0,
+    };
+  };
+  return {
+    ...comparison,
+    findings: findings.map(redact),
+    ...(own && { withheldOutputs: [...own.keys()] }),
+  };
+}
