@@ -14,6 +14,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
       "commands",
       "inputs",
       "reproducible-output",
+      "tracked-outputs",
       "markdown",
       "teams",
       "pull-requests",
