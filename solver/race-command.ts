@@ -88,6 +88,8 @@ To log in, send requests to $YICHUS_URL in --prepare, and append lines such as T
 $YICHUS_VALUES. A path, header or body can then contain {{TOKEN}}, and a command gets $TOKEN. A call that is a
 command can send several requests to $YICHUS_URL, and has the status of the last one.
 
+--suggest applies each fix on the way to the server. It edits no file, and does not change the exit code.
+
 A failure ends with a schedule. --replay runs that one interleaving again, for debugging. It is an error if the
 calls or their statements have changed since, and a replay that passes says nothing about other interleavings.
 
@@ -151,6 +153,10 @@ is undecided; 2 could not run, and no result was written, or the schedule of --r
     },
     fullTrace: {
       description: "print every step of a long failing interleaving, without folding any",
+    },
+    suggest: {
+      description:
+        "after a failure, race the calls again with stronger isolation levels and FOR UPDATE, and print which fixes hold",
     },
     replay: {
       valueName: "schedule",

@@ -48,6 +48,7 @@ const packageConfigs = {
       "docs/race/rails.md",
       "docs/race/node.md",
       "docs/race/verdicts.md",
+      "docs/race/suggest.md",
       "docs/race/replay.md",
       "docs/race/report.md",
       "docs/race/search.md",

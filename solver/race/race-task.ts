@@ -27,6 +27,8 @@ import { renderRaceText } from "./report/text.ts";
 import { hasStrictFailure, isPassingRace } from "./result/errors.ts";
 import type { RaceMode } from "./run/race-mode.ts";
 import { canSpawn, useServer } from "./server/use-server.ts";
+import { type SuggestOptions, suggestFixes } from "./suggest/suggest-fixes.ts";
+import { assertSuggestFlags } from "./suggest/suggest-flags.ts";
 
 export type IsolationLevel = RaceLevel["level"];
 
@@ -34,6 +36,7 @@ export type RaceCommandOptions = InputFlags & {
   /** The levels of `--level`, if it is given. */
   readonly levels: readonly IsolationLevel[] | undefined;
   readonly replay?: string | undefined;
+  readonly suggest?: boolean | undefined;
   readonly runs: number;
   readonly steps?: number | undefined;
   readonly first?: boolean | undefined;
@@ -79,6 +82,7 @@ export async function runRaceCommand(
   try {
     const input = readInput(path, options, context);
     const schedule = readReplayFlag(options, input);
+    assertSuggestFlags(options);
     const expectedRace =
       options.expect === undefined ? undefined : readExpectedRace(options.expect, context);
     if ("settings" in input && !isSandboxed()) {
@@ -92,12 +96,14 @@ export async function runRaceCommand(
       isFullTrace: options.fullTrace,
       calls: "settings" in input ? input.settings.calls : [],
     };
-    return await reportResult(
-      await runRace(input, { ...options, reportOptions }, context),
-      expectedRace,
-      { ...options, reportOptions },
-      context,
-    );
+    const race = await runRace(input, { ...options, reportOptions }, context);
+    const status = await reportResult(race, expectedRace, { ...options, reportOptions }, context);
+    if (options.suggest)
+      await suggestFixes(race, {
+        ...createSuggestOptions(input, options, context),
+        sources: reportOptions.sources,
+      });
+    return status;
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
     context.error(formatProblem(error, path));
@@ -141,6 +147,19 @@ async function runReplay(
   const { isPassing, text } = reportReplay(race, context.width, options.strict);
   context.out(text);
   return isPassing ? 0 : 1;
+}
+
+function createSuggestOptions(
+  input: RaceInput,
+  options: RaceCommandOptions,
+  context: RaceCommandContext,
+): Omit<SuggestOptions, "sources"> {
+  const rerun: SuggestOptions["rerun"] = async (level, interceptor) => {
+    const candidateOptions = { ...options, levels: [level], first: true, mode: { interceptor } };
+    const progress = (text: string) => context.progress(`trying a fix: ${text}`);
+    return { race: await runRace(input, candidateOptions, { ...context, progress }) };
+  };
+  return { rerun, isStrict: options.strict === true, print: context.out, width: context.width };
 }
 
 function runRace(
@@ -196,6 +215,18 @@ function runRace(
   );
 }
 
+function printSchedule(
+  schedule: string,
+  { format }: RaceCommandOptions,
+  { out, error }: RaceCommandContext,
+): void {
+  if (format === "text") out(`\nTo run only this interleaving, add --replay ${schedule}\n`);
+  else
+    error(
+      `To run only the simplest failing interleaving, replace --format with --replay ${schedule}\n`,
+    );
+}
+
 /** Writes and prints the result, and returns the exit status. */
 async function reportResult(
   race: Race,
@@ -217,8 +248,7 @@ async function reportResult(
     options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions),
   );
   const schedule = findFailingSchedule(race, { isStrict: strict });
-  if (schedule !== undefined && options.format === "text")
-    context.out(`\nTo run only this interleaving, add --replay ${schedule}\n`);
+  if (schedule !== undefined) printSchedule(schedule, options, context);
   if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);

@@ -16,6 +16,7 @@ import {
 import { formatUndecided, overlapLabel } from "../report/undecided-text.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
+import { suggestForCalls } from "../suggest/suggest-for-calls.ts";
 import { currentCall } from "./current-call.ts";
 import { getExpectedErrorsHint } from "./expected-errors.ts";
 import { createFailureError } from "./failure-error.ts";
@@ -61,8 +62,11 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
     ...notes,
   ].join("\n");
   const notesText = renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)]);
+  const fixes = options.suggest
+    ? await suggestForCalls(directory, race, options, { width: reportWidth, sources })
+    : "";
   throw createFailureError(
-    `${message}${notesText}${renderReplayOption(race, options, isReversed)}`,
+    `${message}${notesText}${renderReplayOption(race, options, isReversed)}${fixes}`,
   );
 }
 

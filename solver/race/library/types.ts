@@ -20,7 +20,7 @@ export type RaceOptions = {
   readonly database?: RaceDatabase;
   /**
    * The SQL that creates the tables and the rows that every interleaving starts from, or a function that runs the
-   * application's own migrations on a pool. It runs once.
+   * application's own migrations on a pool. It runs once, and again for each fix that `suggest` tries.
    */
   readonly schema: string | ((pool: Pool) => unknown);
   /** The application's functions that run concurrently. Each receives a `pg` pool. */
@@ -68,6 +68,11 @@ export type RaceOptions = {
    * debugger can be used. Throws if the calls no longer follow the schedule.
    */
   readonly replay?: string | undefined;
+  /**
+   * After a failure, races the calls again at each stronger isolation level and with `for update` on the stale read,
+   * and adds the verdicts to the message. The test still fails. Default: false.
+   */
+  readonly suggest?: boolean;
 };
 
 /** The result of a race that passed. */

@@ -21,6 +21,8 @@ export type UnitAction = {
   readonly step: "execute" | "bind" | "fetch" | "prepare" | "nothing";
   readonly text: string;
   readonly values: readonly (string | null)[];
+  /** The oids of the parameter types, as far as the client has declared or learned them. */
+  readonly parameterTypes: readonly number[];
   /** Whether the unit may leave a portal open: it only binds the portal, or executes it with a row limit. */
   readonly leavesPortal: boolean;
   /** The unit's messages as a complete request. */
@@ -89,7 +91,8 @@ export function parseAction({ messages, end }: MessageUnit, prepared: PreparedOb
   const read = (serverMessages: readonly Buffer[]) =>
     parseReply(serverMessages, statement, formats);
   const leavesPortal = mayLeavePortal(step, messages);
-  return { step, text: statement.text, values, leavesPortal, request, read };
+  const { text, parameters: parameterTypes } = statement;
+  return { step, text, values, parameterTypes, leavesPortal, request, read };
 }
 
 function mayLeavePortal(step: UnitAction["step"], messages: readonly Buffer[]): boolean {

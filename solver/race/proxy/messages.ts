@@ -5,7 +5,7 @@ import { BufferReader } from "pg-protocol/dist/buffer-reader.js";
 // proxy has to forward unchanged.
 
 /** The size of a message header in bytes: a type letter and a 32-bit length. */
-const headerSize = 5;
+export const headerSize = 5;
 
 /** Returns the letter that identifies a message. */
 export function getMessageType(message: Buffer): string {

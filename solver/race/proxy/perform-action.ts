@@ -5,6 +5,7 @@ import { noTransaction, type ProxyChannel } from "./channel.ts";
 import type { MessageUnit, UnitAction } from "./message-units.ts";
 import { encodeErrorResponse, getMessageType, isError } from "./messages.ts";
 import { WireError } from "./replies.ts";
+import { exchangeRewritten } from "./rewrite-request.ts";
 import {
   applyLevel,
   holdsAdvisoryLock,
@@ -156,9 +157,20 @@ async function runVisible(channel: ProxyChannel, action: UnitAction): Promise<Se
     serverMessages = await upstream.exchange(action.request);
     return action.read(serverMessages);
   };
+  const sendAs = async (otherText: string) => {
+    serverMessages = await exchangeRewritten(upstream, action, otherText);
+    return action.read(serverMessages);
+  };
   const { begin, openingSql } = transaction;
   const query = { text, values: [...action.values] };
-  const scheduled = router.schedule(channel, { session, query, send, begin, openingSql });
+  const scheduled = router.schedule(channel, {
+    session,
+    query,
+    send,
+    begin,
+    openingSql,
+    ...(action.step === "execute" && { sendAs }),
+  });
   if (scheduled === undefined) {
     serverMessages = await passThrough(channel, action);
     recordTransactionState(channel, text, "unscheduled");

@@ -24,8 +24,17 @@ async function readClientLevel({ upstream }: ProxyChannel): Promise<string | und
 
 /** Records an isolation level that a client asked for. PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
 function recordLevel({ router }: ProxyChannel, level: string): void {
-  router.clientLevels.add(
-    level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed"),
+  router.clientLevels.add(normalizeLevel(level));
+}
+
+function normalizeLevel(level: string): string {
+  return level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed");
+}
+
+/** Returns every isolation level that a text names. */
+export function findLevelNames(text: string): readonly string[] {
+  return [...text.matchAll(new RegExp(levelNamePattern, "gi"))].map(([, level = ""]) =>
+    normalizeLevel(level),
   );
 }
 

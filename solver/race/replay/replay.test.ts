@@ -25,6 +25,12 @@ test("a failing race file prints a schedule whose replay fails with the same ste
   expect(out).toContain("counter: n 1");
 });
 
+test("with --format json, the schedule goes to standard error", async () => {
+  const { out, error } = await runCommand(lostUpdate, { format: "json" });
+  expect(JSON.parse(out).schema).toBe("yichus.race/1");
+  expect(findSchedule(error)).toBe(schedule);
+});
+
 test("a replay that passes says that it checked one interleaving", async () => {
   const relaxed = lostUpdate.replace("n = 2", "n > 0");
   const { status, out } = await runCommand(relaxed, { replay: schedule });

@@ -87,7 +87,7 @@ function computeChecksum(value: readonly unknown[], length: number): string {
  * Removes what may differ between two processes that run the same code: comments, strings, long numbers and savepoint
  * names, which hold times, session keys and source lines. A result has `(varies)` in place of some of them.
  */
-function toStableText(text: string): string {
+export function toStableText(text: string): string {
   return replaceLiterals(text, () => "")
     .replaceAll("(varies)", "")
     .replace(/\s+/g, "");

@@ -2,6 +2,8 @@ import { diffRows } from "../explore/row-diff.ts";
 import type { ExploredLevel } from "../race-level.ts";
 import type { SchemaTable } from "../run/schema.ts";
 
+export const untestedLabel = "POSSIBLY UNTESTED";
+
 /** A rule with the oids of the relations that it read in any interleaving. The rule of `expectNoRace` has no name. */
 export type RuleReads = { readonly name: string | undefined; readonly relations: Set<number> };
 
@@ -20,7 +22,7 @@ export function getUntestedNotes(
     )
       return [];
     const names = readTables.map((table) => table.name).join(", ");
-    return `POSSIBLY UNTESTED: no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`;
+    return `${untestedLabel}: no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`;
   });
 }
 

@@ -105,6 +105,7 @@ export async function executeStatement(
   const { sessionInfo, running, getSendOptions } = context;
   // BEGIN was already sent when the call issued it. Repeating it makes now() the time of this step.
   if (openingSql !== undefined) await sendCommand(session, `rollback; ${openingSql}`);
+  await dbState.mode.interceptor?.beforeSend(request);
   if (sessionInfo.mayTimeOut) running.hasLockTimeout = await hasLockTimeout(request, running);
   const isWrapped =
     running.kind === "query" && session.state() === "none" && getSendOptions().wrapsAutocommit;

@@ -50,6 +50,8 @@ export type ScheduledStatement = {
   readonly query: pg.QueryConfig;
   /** Sends it to the server, in the form in which the code sent it. */
   readonly send: () => Promise<StatementReply>;
+  /** Sends another text in its place, with the same parameters. */
+  readonly sendAs?: (text: string) => Promise<StatementReply>;
   /** The text of the BEGIN statement that directly preceded this statement, if any. It is reported with the statement. */
   readonly begin: string | undefined;
   /**

@@ -30,7 +30,7 @@ type PendingBegin = Pick<ScheduledStatement, "begin" | "openingSql">;
 
 /** Starts a participant's call. Its statements are queued until the scheduler sends them. */
 export function startParticipant(
-  dbState: Pick<RaceDatabaseState, "sessions" | "openSession">,
+  dbState: Pick<RaceDatabaseState, "sessions" | "openSession" | "mode">,
   notifier: Notifier,
   { index, call, slots, fail }: ParticipantOptions,
 ): StartedParticipant {
@@ -41,7 +41,12 @@ export function startParticipant(
   const refuse = createRefuser();
   const submit = (statement: ScheduledStatement) => {
     if (isOver) statement.settle({ ok: false, error: createAbandonedError() });
-    else enqueueStatement(participant, notifier, statement);
+    else
+      enqueueStatement(
+        participant,
+        notifier,
+        dbState.mode.interceptor?.rewrite(statement) ?? statement,
+      );
   };
   const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
     if (isOver) return refuse();
@@ -49,10 +54,7 @@ export function startParticipant(
     if (isSessionIdle && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
     const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
     pendingBegins.delete(session);
-    return submitAndWait(
-      { session, query, send: () => session.send(query), ...pendingBegin },
-      submit,
-    );
+    return submitAndWait({ ...toSendable(session, query), ...pendingBegin }, submit);
   };
   const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
     Object.assign(participant, state);
@@ -148,6 +150,14 @@ function enqueueStatement(
   participant.sessions.add(statement.session);
   participant.isRunning = false;
   notifier.notify();
+}
+
+function toSendable(
+  session: RaceSession,
+  query: pg.QueryConfig,
+): Omit<ScheduledStatement, keyof PendingBegin | "settle"> {
+  const sendAs = (text: string) => session.send({ ...query, text });
+  return { session, query, send: () => session.send(query), sendAs };
 }
 
 /** Submits a statement, and resolves with the driver's result. */

@@ -1,0 +1,65 @@
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { formatErrorCount } from "../report/format.ts";
+import { getRaceNotes } from "../report/notes.ts";
+import {
+  formatUndecided,
+  hasViolationDespiteEarlyStop,
+  overlapLabel,
+} from "../report/undecided-text.ts";
+import { untestedLabel } from "../report/untested-rules.ts";
+import { countErrors } from "../result/errors.ts";
+
+export type FixVerdict = {
+  readonly kind: "holds" | "still fails" | "not decided" | "not applicable";
+  /** The verdict as it is printed. It starts with `kind`. */
+  readonly text: string;
+  /** The notes that qualify a fix that holds. */
+  readonly notes: readonly string[];
+};
+
+export function createNegativeVerdict(
+  kind: Exclude<FixVerdict["kind"], "holds">,
+  reason?: string,
+): FixVerdict {
+  return { kind, text: reason === undefined ? kind : `${kind}: ${reason}`, notes: [] };
+}
+
+/**
+ * Judges the race of a candidate fix. It holds only if every pass is complete, which is more than an ordinary race
+ * needs in order to pass.
+ */
+export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
+  const passes = race.levels.flatMap(getPasses);
+  if (passes.some((pass) => hasViolationDespiteEarlyStop(race, pass)))
+    return createNegativeVerdict("still fails");
+  const [firstPass] = passes;
+  if (firstPass === undefined) throw new Error("no level was raced");
+  const labelPass = (pass: RaceLevel, text: string) =>
+    pass === firstPass ? text : `${text} (${overlapLabel})`;
+  const incompletePass = passes.find(({ orders, undecided }) => orders === null || undecided);
+  if (incompletePass !== undefined)
+    return createNegativeVerdict(
+      "not decided",
+      labelPass(incompletePass, formatUndecided(incompletePass)),
+    );
+  const notes = getRaceNotes(race);
+  const vacuousReason =
+    explainFailingCall(race, firstPass) ?? notes.find((note) => note.startsWith(untestedLabel));
+  if (vacuousReason !== undefined) return createNegativeVerdict("not decided", vacuousReason);
+  const errorPass = passes.find((pass) => countErrors(pass).length > 0);
+  if (errorPass === undefined)
+    return { kind: "holds", text: `holds in all ${firstPass.orders} interleavings`, notes };
+  const errors = labelPass(
+    errorPass,
+    `${countErrors(errorPass).map(formatErrorCount).join(" and ")}, out of ${errorPass.orders} interleavings`,
+  );
+  return isStrict
+    ? createNegativeVerdict("still fails", `the rule holds, but in strict mode ${errors}`)
+    : { kind: "holds", text: `holds, but ${errors}`, notes };
+}
+
+function explainFailingCall({ transactions }: Race, { outcomes }: RaceLevel): string | undefined {
+  const name = transactions.find((_, index) => outcomes.every(({ ends }) => ends[index] !== "ok"));
+  return name === undefined ? undefined : `${name} fails in every interleaving`;
+}
