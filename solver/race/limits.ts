@@ -37,6 +37,12 @@ export const blockedMsMin = 1000;
 export const sampleMax = 8;
 
 /**
+ * Calls that are code may share state outside the database, which only running them reveals. Their race skips
+ * interleavings by rows only if this many runs do not cover it by tables.
+ */
+export const tableRunsMax = 50;
+
+/**
  * Once a race has run this many interleavings, a violation is printed immediately. A shorter race finishes soon enough
  * that an early report is not needed.
  */

@@ -1,4 +1,5 @@
 import { type ExplorationResult, hasViolation } from "./explore/graph.ts";
+import { createRowKnowledge } from "./explore/row-dependence.ts";
 import { toColumnKey, type VaryingValues } from "./explore/varying.ts";
 import type { LevelOptions, LevelProgress } from "./level/options.ts";
 import { explorePass } from "./level/pass.ts";
@@ -30,6 +31,8 @@ export async function raceLevel(
     hasAutocommit: false,
     hasSplitAutocommit: false,
     isReduced: options.isExhaustive !== true && options.sharesMemory !== true,
+    rows: { ...createRowKnowledge([]), isUsable: options.ignoresRows !== true },
+    hasBrokenRun: false,
     hasReportedViolation: false,
     isBrokenByPolling: false,
     definitions: new Set(),

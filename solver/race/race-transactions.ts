@@ -106,6 +106,7 @@ async function raceInDatabase(
         checkRules,
         varying,
         isExhaustive,
+        isSqlOnly: true,
         runsMax,
         stopsAtFirst,
         onOutcome: checker.onOutcome,

@@ -367,7 +367,7 @@ test.for([
 });
 
 test("if only the pass with overlapping writes reaches the run limit, the race passes unless it is strict, and every report says so", async () => {
-  const result = await runRace({ setup, ana: incrementSql(1), ben: incrementSql(2) }, 3);
+  const result = await runRace({ setup, ana: incrementSql(1), ben: incrementSql(1) }, 3);
   expect([isPassingRace(result), isPassingRace(result, true)]).toEqual([true, false]);
   const headline = "good in all 2 interleavings; overlapping writes were not fully checked\n";
   expect(renderRaceText(result, 110)).toContain(`committed   ${headline}`);
@@ -382,7 +382,11 @@ test.for([
   ["the second pass finds a violation before the run limit", 4, "writes: BROKEN, not counted"],
 ] as const)("a race fails if %s", async ([, runsMax, verdict]) => {
   const ana = "insert into u select 1 where not exists (table u);";
-  const file = { setup: "create table u (n int);", ana, rule: "select count(*) = 1 from u" };
+  const file = {
+    setup: "create table u (n int, id serial);",
+    ana,
+    rule: "select count(*) = 1 from u",
+  };
   const result = await runRace(file, runsMax);
   const text = renderRaceText(result, 110);
   expect(text).toContain(verdict);

@@ -13,6 +13,7 @@ import type {
   StepComparer,
   StepGraph,
 } from "./graph.ts";
+import { forgetReliance, learnFindings, learnUnstableColumns } from "./row-dependence.ts";
 import { sampleInterleavings } from "./sample.ts";
 import { searchByPreemptions } from "./search.ts";
 import {
@@ -37,6 +38,9 @@ export type ReductionOptions = {
 
 /** Thrown when an interleaving contradicts what the reduction predicted. Its message is written for the user. */
 export class MispredictionError extends Error {}
+
+/** Thrown instead when row footprints were in use, so that conflicts by tables may still predict correctly. */
+export class RowMispredictionError extends Error {}
 
 /** Restarts the exploration with a stricter dependence between steps. */
 class RestartError extends Error {
@@ -68,6 +72,7 @@ export async function exploreClasses(
   options: ReductionOptions,
   strictness: DependenceStrictness,
 ): Promise<ExplorationResult> {
+  if (strictness.rows !== undefined) forgetReliance(strictness.rows);
   const exploration: Exploration = {
     ...options,
     run,
@@ -78,6 +83,9 @@ export async function exploreClasses(
     hasViolation: false,
   };
   const runPrefix = async (interleaving: readonly number[], observesAllSteps = false) => {
+    const { rows, tableRuns = Number.POSITIVE_INFINITY } = strictness;
+    if (exploration.runs >= tableRuns && rows?.hasHelped)
+      throw new RestartError({ ...strictness, tableRuns: undefined });
     if (exploration.runs >= options.runsMax) {
       throw new UndecidedError({
         code: "run_limit",
@@ -111,12 +119,19 @@ export async function exploreClasses(
     preemptions = undefined;
   } catch (error) {
     if (error instanceof RestartError) return exploreClasses(run, options, error.strictness);
-    if (!(error instanceof UndecidedError)) throw error;
+    if (!(error instanceof UndecidedError)) throw blameRows(error, strictness);
     undecided = error.reason;
   }
   const { states, runs } = exploration;
   const graph = states === undefined ? { steps: [], end: undefined } : toStepGraph(states.root);
   return { graph, undecided, runs, preemptions };
+}
+
+function blameRows(error: unknown, { rows, tableRuns }: DependenceStrictness): unknown {
+  const usesRows = tableRuns === undefined && rows?.hasHelped === true;
+  return usesRows && error instanceof MispredictionError
+    ? new RowMispredictionError(error.message)
+    : error;
 }
 
 /**
@@ -152,8 +167,11 @@ async function runAndRecord(
     const edge =
       states.predict(state, step.participantIndex) ?? states.add(state, step, executed.steps);
     state = edge.state;
-    if (edge.event.step !== step)
-      await verifyPrediction(exploration, edge, executed.steps.slice(0, index + 1));
+    if (edge.event.step === step) continue;
+    const isUnstable =
+      strictness.rows && learnUnstableColumns(strictness.rows, edge.event.step, step);
+    if (isUnstable && strictness.tableRuns === undefined) throw new RestartError(strictness);
+    await verifyPrediction(exploration, edge, executed.steps.slice(0, index + 1));
   }
   // The rule may have failed only because part of a value differs between runs. If that value occurs in no other
   // interleaving, only a rerun can reveal this.
@@ -197,12 +215,12 @@ function getEventsOnPath(
 }
 
 /**
- * Throws `RestartError` if the code turns out to read transaction ids or transaction start times, which `strictness`
- * did not assume.
+ * Throws `RestartError` if the code turns out to read transaction ids or transaction start times, or to depend on the
+ * order of rows, which `strictness` did not assume.
  */
 function restartIfStricter(
   strictness: DependenceStrictness,
-  { steps, doesRuleReadIds }: CheckedInterleaving,
+  { steps, doesRuleReadIds, rowFindings }: CheckedInterleaving,
 ): void {
   const areIdsRead =
     strictness.areIdsRead ||
@@ -211,8 +229,15 @@ function restartIfStricter(
   const areStartsRead =
     strictness.areStartsRead ||
     steps.some(({ observation }) => observation?.hazards.has("start time"));
-  if (areIdsRead !== strictness.areIdsRead || areStartsRead !== strictness.areStartsRead) {
-    throw new RestartError({ areIdsRead, areStartsRead });
+  const { rows } = strictness;
+  // The system column xmax shows the locks on a row.
+  const isContradicted = rows && learnFindings(rows, areIdsRead ? undefined : rowFindings);
+  if (
+    areIdsRead !== strictness.areIdsRead ||
+    areStartsRead !== strictness.areStartsRead ||
+    (strictness.tableRuns === undefined && isContradicted)
+  ) {
+    throw new RestartError({ ...strictness, areIdsRead, areStartsRead });
   }
 }
 

@@ -1,5 +1,6 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import type { RowFindings } from "../rows/refine-steps.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import type { UndecidedReason } from "../undecided.ts";
 
@@ -50,6 +51,8 @@ export type CheckedInterleaving = {
   readonly end: RaceEnd;
   /** Whether a rule has read transaction ids. */
   readonly doesRuleReadIds: boolean;
+  /** Set if the steps have row footprints. */
+  readonly rowFindings?: RowFindings | undefined;
 };
 
 /**

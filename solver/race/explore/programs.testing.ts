@@ -10,6 +10,8 @@ export type RaceProgram = {
   readonly level: RaceLevel["level"];
   readonly participants: readonly (readonly string[])[];
   readonly schema?: string;
+  /** A query whose first row is true unless the rule is broken. */
+  readonly rule?: string;
 };
 
 export const programSchema = `
@@ -162,33 +164,39 @@ export function createProgramArbitrary(
       { arbitrary: fc.constantFrom(...(snippetsByFeature[other] ?? [])), weight: 1 },
       { arbitrary: fc.constantFrom(...basicSnippets), weight: 3 },
     );
-    const participant = fc
-      .tuple(
-        fc.array(snippet, { minLength: 1, maxLength: 3 }),
-        fc.constantFrom(
-          "",
-          "begin",
-          "begin",
-          "begin",
-          ...levels.slice(1).map((level) => `begin isolation level ${level}`),
-        ),
-        fc.constantFrom("commit", "commit", "commit", "rollback"),
-      )
-      .map(([snippets, begin, end]) => {
-        const statements = snippets.flat();
-        const isAutocommit =
-          begin === "" && !statements.some((text) => needsTransactionPattern.test(text));
-        return isAutocommit ? statements : [begin || "begin", ...statements, end];
-      });
-    const participants = fc
-      .array(participant, { minLength: 2, maxLength: 3 })
-      .filter(
-        (candidates) =>
-          countInterleavings(candidates) <= interleavingsMax &&
-          countInterleavings(candidates) * 8 > interleavingsMax,
-      );
+    const participants = createParticipantsArbitrary(snippet, interleavingsMax, [
+      ...["", "begin", "begin", "begin"],
+      ...levels.slice(1).map((level) => `begin isolation level ${level}`),
+    ]);
     return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), participants }));
   });
+}
+
+/** Returns two or three participants that open their transactions with one of `begins`, where "" means autocommit. */
+export function createParticipantsArbitrary(
+  snippet: fc.Arbitrary<readonly string[]>,
+  interleavingsMax: number,
+  begins: readonly string[],
+): fc.Arbitrary<RaceProgram["participants"]> {
+  const participant = fc
+    .tuple(
+      fc.array(snippet, { minLength: 1, maxLength: 3 }),
+      fc.constantFrom(...begins),
+      fc.constantFrom("commit", "commit", "commit", "rollback"),
+    )
+    .map(([snippets, begin, end]) => {
+      const statements = snippets.flat();
+      const isAutocommit =
+        begin === "" && !statements.some((text) => needsTransactionPattern.test(text));
+      return isAutocommit ? statements : [begin || "begin", ...statements, end];
+    });
+  return fc
+    .array(participant, { minLength: 2, maxLength: 3 })
+    .filter(
+      (candidates) =>
+        countInterleavings(candidates) <= interleavingsMax &&
+        countInterleavings(candidates) * 8 > interleavingsMax,
+    );
 }
 
 /** Returns the number of interleavings if nothing waits and every autocommit statement takes two steps. */

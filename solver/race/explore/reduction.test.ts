@@ -1,22 +1,8 @@
-import { createHash } from "node:crypto";
-import type { Race } from "@receipts/formats/solver/race.ts";
-import { getOutgoingSteps, getPasses } from "@receipts/formats/solver/race-graph.ts";
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { raceLevel } from "../race-level.ts";
-import { buildRaceResult } from "../result/build-result.ts";
-import { withTemporaryDatabase } from "../run/database.ts";
-import { openDatabaseState } from "../run/database-state.ts";
-import type { RaceCall } from "../run/participant.ts";
-import { connect, isServerError, textTypeParsers } from "../run/session.ts";
+import { afterAll, beforeAll, test } from "vitest";
 import { type RaceServer, startServer } from "../server/start-server.ts";
-import {
-  createProgramArbitrary,
-  programRule,
-  programSchema,
-  type RaceProgram,
-  snippetsByFeature,
-} from "./programs.testing.ts";
+import { compareSearches } from "./compare-searches.testing.ts";
+import { createProgramArbitrary, type RaceProgram, snippetsByFeature } from "./programs.testing.ts";
 
 // The nightly workflow sets RACE_PROGRAMS and TEST_SEED to try more and larger programs.
 const numRuns = Number(process.env["RACE_PROGRAMS"] ?? 1);
@@ -93,100 +79,5 @@ test("partial-order reduction and exhaustive search agree when a call polls whil
   }));
 
 async function expectSameTree(program: RaceProgram): Promise<void> {
-  const [reduced, exhaustive] = await runReducedAndExhaustive(program);
-  // This note would mean that a misprediction was detected and the reduction was disabled.
-  expect(String(reduced.levels[0]?.notes)).not.toContain("No interleaving was skipped");
-  const [reducedReason, reason] = [reduced, exhaustive].map(({ levels }) => levels[0]?.undecided);
-  // A call may poll for a lock whose holder waits for that call. Both searches then stop, at different points.
-  const livelockPattern = /^a loop does not end/;
-  if (livelockPattern.test(reason ?? "")) return expect(reducedReason).toMatch(livelockPattern);
-  expect(reason).toBeNull();
-  expect(summarizeRace(reduced)).toEqual(summarizeRace(exhaustive));
-}
-
-function runReducedAndExhaustive({
-  level,
-  participants,
-  schema = programSchema,
-}: RaceProgram): Promise<readonly [Race, Race]> {
-  return withTemporaryDatabase(server.directory, async (address) => {
-    const client = await connect(address);
-    await client.query(schema);
-    await client.end();
-    const dbState = await openDatabaseState(address, { participantCount: participants.length });
-    const calls = participants.map(createCall);
-    const checkRules = async () => {
-      const { rows } = await dbState.observer.query({ text: programRule, rowMode: "array" });
-      return rows[0]?.[0] === true ? [] : [0];
-    };
-    const runRace = async (isExhaustive: boolean) => {
-      const varying = { columns: new Set<string>(), positions: new Set<string>() };
-      const levelResult = await raceLevel(dbState, calls, {
-        level,
-        checkRules,
-        varying,
-        isExhaustive,
-        runsMax: 2000,
-      });
-      const source = { path: "", sha256: "" };
-      const head = { source, title: "", transactions: calls.map(({ name }) => name), rules: [] };
-      return buildRaceResult(dbState, head, [{ level, ...levelResult }], varying);
-    };
-    try {
-      // The reduced search goes first, because the exhaustive one takes thousands of runs to reveal a polling loop.
-      return [await runRace(false), await runRace(true)];
-    } finally {
-      await dbState.close();
-    }
-  });
-}
-
-/** Returns a participant that continues after an error, so that failed transactions are explored too. */
-function createCall(statements: readonly string[], participantIndex: number): RaceCall {
-  return {
-    name: `side ${participantIndex}`,
-    run: async (open) => {
-      const connection = await open();
-      let lastValue = "0";
-      for (const statement of statements) {
-        const text = statement.replace(/^poll /, "").replace(":n", lastValue);
-        let rows: readonly object[] | undefined;
-        do {
-          const result = await connection
-            .query({ text, types: textTypeParsers })
-            .catch((error: unknown) => {
-              if (!isServerError(error)) throw error;
-            });
-          rows = Reflect.get(result ?? {}, "rows");
-        } while (statement.startsWith("poll ") && rows?.length === 0);
-        lastValue =
-          Object.values(rows?.[0] ?? {}).find((value) => /^\d+$/.test(value)) ?? lastValue;
-      }
-    },
-  };
-}
-
-/**
- * Returns the counts of each exploration pass, and a digest of every statement, response and committed row in its
- * tree.
- */
-function summarizeRace(race: Race) {
-  const digests = new Map<number, string>();
-  const getDigest = (node: number): string => {
-    const cachedDigest = digests.get(node);
-    if (cachedDigest !== undefined) return cachedDigest;
-    const steps = getOutgoingSteps(race, node).map(({ committed, nextNode, ...step }) => ({
-      ...step,
-      // Times and ids are masked only where an interleaving was repeated, so only the number of these rows is
-      // compared.
-      committed: committed.map(({ name, rows }) => (/early|exact/.test(name) ? rows.length : rows)),
-      next: getDigest(nextNode),
-    }));
-    const text = JSON.stringify(steps.length > 0 ? steps : race.nodes[node]);
-    digests.set(node, createHash("sha256").update(text).digest("hex"));
-    return getDigest(node);
-  };
-  return race.levels
-    .flatMap(getPasses)
-    .map(({ start, ...pass }) => ({ ...pass, tree: getDigest(start) }));
+  await compareSearches(server, program);
 }

@@ -186,9 +186,11 @@ export function locateColumn(
 /** Records the columns that vary. Returns false when the numbers of rows differ. */
 function compareRows(
   { oid, numbers }: SchemaTable,
-  [one = [], other = []]: readonly Rows[],
+  [before, current]: readonly Rows[],
   varying: VaryingValues,
 ): boolean {
+  // Equivalent interleavings may store the same rows in another order.
+  const { removed: one, added: other } = diffRows(before, current);
   if (one.length !== other.length) return false;
   for (const [index, row] of one.entries()) {
     for (const [column, value] of row.entries()) {

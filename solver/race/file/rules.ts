@@ -1,5 +1,6 @@
 import type { RuleChecker } from "../level/options.ts";
 import { RaceProblem } from "../problem.ts";
+import type { ObserverQuery } from "../run/database-state.ts";
 import { observeRelations } from "../run/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../run/session.ts";
 import { normalizeSql } from "../run/sql-text.ts";
@@ -102,8 +103,9 @@ async function queryRule(
   { text, line }: FileStatement,
   resolve: PlaceholderResolver,
 ): Promise<unknown[][]> {
+  const query: ObserverQuery = { text: fillPlaceholders(text, resolve), ignoresRowOrder: true };
   const { rows, fields } = await observer
-    .query<unknown[]>({ text: fillPlaceholders(text, resolve), rowMode: "array" })
+    .query<unknown[]>({ ...query, rowMode: "array" })
     .catch((error: unknown) => {
       throw isServerError(error)
         ? new RaceProblem(addCastHints(error, text, resolve), line)

@@ -1,5 +1,6 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { ExplorationResult } from "../explore/graph.ts";
+import type { RowKnowledge } from "../explore/row-dependence.ts";
 import type { VaryingValues } from "../explore/varying.ts";
 import type { CallOutcome } from "../run/participant.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
@@ -19,6 +20,12 @@ export type LevelOptions = {
   readonly isExhaustive?: boolean;
   /** Whether the calls are known to depend on each other outside the database, so that no interleaving may be skipped. */
   readonly sharesMemory?: boolean;
+  /** Whether the calls are only lists of statements, which cannot depend on each other outside the database. */
+  readonly isSqlOnly?: boolean;
+  /** Whether to judge conflicts by tables only. Tests compare the numbers of runs. */
+  readonly ignoresRows?: boolean;
+  /** Called when row footprints have led to a wrong prediction, just before conflicts are judged by tables instead. */
+  readonly onRowMisprediction?: (message: string) => void;
   readonly runsMax: number;
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
@@ -49,6 +56,9 @@ export type LevelProgress = {
   hasAutocommit: boolean;
   hasSplitAutocommit: boolean;
   isReduced: boolean;
+  readonly rows: RowKnowledge;
+  /** Whether a run of the current pass has broken a rule. */
+  hasBrokenRun: boolean;
   hasReportedViolation: boolean;
   /** Whether a rule was broken in an interleaving that revealed a polling loop. The graph has no such interleaving. */
   isBrokenByPolling: boolean;

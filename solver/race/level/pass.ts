@@ -1,13 +1,22 @@
-import { exploreClasses, MispredictionError } from "../explore/equivalence-classes.ts";
+import {
+  exploreClasses,
+  MispredictionError,
+  RowMispredictionError,
+} from "../explore/equivalence-classes.ts";
 import { exploreExhaustively } from "../explore/exhaustive.ts";
-import type { ExplorationResult, StepComparer, StepGraph } from "../explore/graph.ts";
+import {
+  type ExplorationResult,
+  hasViolation,
+  type StepComparer,
+  type StepGraph,
+} from "../explore/graph.ts";
 import {
   compareSteps,
   hasPartiallyVaryingValues,
   hasUnmaskedValues,
   type VaryingValues,
 } from "../explore/varying.ts";
-import { earlyReportRuns } from "../limits.ts";
+import { earlyReportRuns, tableRunsMax } from "../limits.ts";
 import { UndecidedError } from "../problem.ts";
 import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { RaceCall } from "../run/participant.ts";
@@ -23,6 +32,7 @@ export async function explorePass(
   progress: LevelProgress,
 ): Promise<ExplorationResult> {
   for (;;) {
+    progress.hasBrokenRun = false;
     try {
       return await attemptPass(dbState, calls, options, progress);
     } catch (error) {
@@ -33,7 +43,7 @@ export async function explorePass(
 
 /**
  * Explores the interleavings with partial-order reduction. If the reduction turns out not to apply, starts again
- * without it.
+ * with conflicts by tables instead of rows, or without it.
  */
 async function attemptPass(
   dbState: RaceDatabaseState,
@@ -46,6 +56,7 @@ async function attemptPass(
   const comparer = createComparer(dbState, calls, options.varying);
   if (options.isExhaustive === true) return exploreExhaustively(run, runsMax, comparer.learn);
   const onBroken = (graph: () => StepGraph) => {
+    progress.hasBrokenRun = true;
     if (stopsAtFirst === true)
       throw new UndecidedError({
         code: "first_violation",
@@ -60,25 +71,40 @@ async function attemptPass(
     });
   };
   const names = calls.map(({ name }) => name);
-  const strictness = { areIdsRead: !progress.isReduced, areStartsRead: !progress.isReduced };
+  const { isReduced, rows } = progress;
+  const tableRuns = options.isSqlOnly ? undefined : Math.min(tableRunsMax, runsMax);
+  const strictness = { areIdsRead: !isReduced, areStartsRead: !isReduced, rows, tableRuns };
   try {
-    return await exploreClasses(
+    const result = await exploreClasses(
       run,
       { runsMax, comparer, names, onViolation: onBroken },
       strictness,
     );
+    if (rows.hasHelped && progress.hasBrokenRun && !hasViolation(result.graph))
+      throw new RowMispredictionError("an earlier run broke a rule");
+    return result;
   } catch (error) {
-    if (!(error instanceof MispredictionError || error instanceof NotReducibleError)) throw error;
-    if (!progress.isReduced) throw error;
-    if (error instanceof MispredictionError) {
-      options.onMisprediction?.();
-      progress.notes.add(
-        `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
-      );
-    }
-    progress.isReduced = false;
+    weakenReduction(error, options, progress);
     return attemptPass(dbState, calls, options, progress);
   }
+}
+
+/** Turns off the part of the reduction that has caused an error. Rethrows any other error. */
+function weakenReduction(error: unknown, options: PassOptions, progress: LevelProgress): void {
+  if (error instanceof RowMispredictionError) {
+    options.onRowMisprediction?.(error.message);
+    progress.rows.isUsable = false;
+    return;
+  }
+  if (!(error instanceof MispredictionError || error instanceof NotReducibleError)) throw error;
+  if (!progress.isReduced) throw error;
+  if (error instanceof MispredictionError) {
+    options.onMisprediction?.();
+    progress.notes.add(
+      `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
+    );
+  }
+  progress.isReduced = false;
 }
 
 function createComparer(

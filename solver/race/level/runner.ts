@@ -1,6 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { InterleavingRunner } from "../explore/graph.ts";
+import { checkWithRows } from "../rows/observe-rows.ts";
 import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import { definesOnlyTemporaryFunctions } from "../run/hazards.ts";
@@ -67,14 +68,14 @@ export function createRunner(
     if (recordsFootprints && (executed.wasPoolFull || hasUnknownCode(dbState, executed, progress)))
       throw new NotReducibleError();
     const { enabled, steps } = executed;
-    progress.hasAutocommit ||= steps.some(({ observation }) => observation?.mayHaveAutocommitted);
-    progress.hasSplitAutocommit ||= steps.some(
-      ({ statement }) => statement.text === implicitCommitText,
-    );
-    for (const step of steps)
-      for (const note of getStepNotes(step, calls)) progress.notes.add(note);
+    recordProgress(progress, steps, calls);
     if (executed.stuckMessages.length > 0) onStuck?.(executed.stuckMessages);
-    const brokenRules = await getBrokenRules(executed);
+    const usesRows = recordsFootprints && progress.rows.isUsable && level !== "serializable";
+    const check = () => getBrokenRules(executed);
+    const checked = usesRows
+      ? await checkWithRows(dbState, steps, knownSteps, check)
+      : { steps, brokenRules: await check() };
+    const { brokenRules, ...observed } = checked;
     // A serial order, which the default rule runs, may reveal a loop too.
     if (dbState.loops.length > loopCount) throw new NewLoopError();
     const statuses =
@@ -85,8 +86,20 @@ export function createRunner(
       ...(statuses && { statuses }),
     };
     options.onOutcome?.(end);
-    return { enabled, steps, end, doesRuleReadIds: dbState.flags.areIdsObserved };
+    return { enabled, ...observed, end, doesRuleReadIds: dbState.flags.areIdsObserved };
   };
+}
+
+function recordProgress(
+  progress: LevelProgress,
+  steps: readonly ExecutedStep[],
+  calls: readonly RaceCall[],
+): void {
+  progress.hasAutocommit ||= steps.some(({ observation }) => observation?.mayHaveAutocommitted);
+  progress.hasSplitAutocommit ||= steps.some(
+    ({ statement }) => statement.text === implicitCommitText,
+  );
+  for (const step of steps) for (const note of getStepNotes(step, calls)) progress.notes.add(note);
 }
 
 /** Returns whether the calls have changed code in the database, other than by defining temporary functions. */

@@ -93,7 +93,9 @@ function runReadOnlyHook(
   { schema, flags }: RaceDatabaseState,
   hook: () => unknown,
 ): Promise<unknown> {
-  return runOutsideCalls(proxy, hook, (text) => {
+  return runOutsideCalls(proxy, hook, (text, values) => {
+    const rowCount = Number.POSITIVE_INFINITY;
+    flags.observedQueries?.push({ text, values, ignoresRowOrder: false, rowCount });
     flags.areIdsObserved ||= findHazards(text, schema.code.functions).has("ids");
     if (!isReadOnlyQuery(text, schema) && getStatementKind(text) !== "end")
       failProxy(proxy, new UnattributedStatementError("the application", text));

@@ -90,7 +90,7 @@ export function throwPendingError(proxy: ProxyState): void {
 export async function runOutsideCalls<Result>(
   proxy: ProxyState,
   work: () => Result,
-  onStatement: (text: string) => void = () => undefined,
+  onStatement: NonNullable<ProxyState["onStatementOutsideCalls"]> = () => undefined,
 ): Promise<Awaited<Result>> {
   const previous = proxy.onStatementOutsideCalls;
   proxy.onStatementOutsideCalls = onStatement;

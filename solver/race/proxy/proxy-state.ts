@@ -50,7 +50,7 @@ export type ProxyState = {
    * Receives the statements that belong to no call although a call could notice them. They then run immediately. While
    * this is `undefined`, such a statement ends the interleaving with an `UnattributedStatementError`.
    */
-  onStatementOutsideCalls: ((text: string) => void) | undefined;
+  onStatementOutsideCalls: ((text: string, values: readonly unknown[]) => void) | undefined;
   /**
    * The shapes (texts without literals) of the queries that the application sends in the background. They are not
    * scheduled.
@@ -209,7 +209,8 @@ function schedule(
   const isPolled = proxy.pollingShapes.size > 0 && proxy.pollingShapes.has(toStatementShape(text));
   if (isPolled && !channel.transaction.hasTakenSteps) return undefined;
   if (isDraining(proxy)) return abandonedResult;
-  if (proxy.onStatementOutsideCalls !== undefined) return void proxy.onStatementOutsideCalls(text);
+  if (proxy.onStatementOutsideCalls !== undefined)
+    return void proxy.onStatementOutsideCalls(text, values);
   const caller = findActiveCall(proxy, channel.owner);
   if (caller?.isRunning !== true) {
     failProxy(proxy, new UnattributedStatementError(channel.owner ?? "the application", text));

@@ -1,6 +1,7 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
 import { stepsMaxDefault } from "../limits.ts";
+import { createRowAnalyzer, type RowAnalyzer } from "../rows/analyzer.ts";
 import { createConnections, type RaceConnections } from "./connections.ts";
 import type { Loop } from "./executed-step.ts";
 import { findHazards } from "./hazards.ts";
@@ -39,6 +40,7 @@ export type RaceDatabaseState = Pick<
     readonly hasApplicationConnections: boolean;
     readonly flags: DatabaseFlags;
     readonly mode: RaceMode;
+    readonly analyzeRows: RowAnalyzer;
     /** The loops that the interleavings so far have revealed. */
     readonly loops: Loop[];
     readonly stepsMax: number;
@@ -49,6 +51,19 @@ type DatabaseFlags = {
   hasUnflushedWrites: boolean;
   /** Whether a query of the observer, such as a rule, may have read transaction ids. */
   areIdsObserved: boolean;
+  /** While the rules are being checked, collects the queries of the observer. */
+  observedQueries?: ObservedQuery[] | undefined;
+};
+
+/** A query for the observer. With `ignoresRowOrder`, its sender treats the result as a set of rows. */
+export type ObserverQuery = pg.QueryConfig & { readonly ignoresRowOrder?: boolean };
+
+export type ObservedQuery = {
+  readonly text: string;
+  readonly values: readonly unknown[];
+  readonly ignoresRowOrder: boolean;
+  /** The number of rows in its result; `undefined` if it has failed. */
+  rowCount: number | undefined;
 };
 
 export type DatabaseStateOptions = {
@@ -93,11 +108,12 @@ export async function openDatabaseState(
   return {
     ...connections,
     ...restorer,
-    observer: trackIdReads(observer, schema, flags),
+    observer: trackQueries(observer, schema, flags),
     schema,
     initial,
     flags,
     mode,
+    analyzeRows: createRowAnalyzer(observer),
     loops: [],
     stepsMax,
     hasApplicationConnections,
@@ -142,16 +158,22 @@ function getExclusivelyLockedTables(
   return new Set(exclusive.flatMap(({ relation }) => relations.get(relation ?? 0)?.owner ?? []));
 }
 
-/** Returns an observer that records whether one of its queries reads transaction ids. */
-function trackIdReads(
+/** Returns an observer that records its queries, and whether one of them reads transaction ids. */
+function trackQueries(
   observer: ObserverClient,
   { code }: RaceSchema,
   flags: DatabaseFlags,
 ): ObserverClient {
-  const query = (...args: readonly [string | pg.QueryConfig, ...unknown[]]) => {
-    const text = typeof args[0] === "string" ? args[0] : args[0].text;
+  const query = async (request: string | ObserverQuery, parameters?: unknown[]) => {
+    const config: ObserverQuery = typeof request === "string" ? { text: request } : request;
+    const { text, ignoresRowOrder = false } = config;
+    const values = [...(parameters ?? config.values ?? [])];
+    const observed: ObservedQuery = { text, values, ignoresRowOrder, rowCount: undefined };
+    flags.observedQueries?.push(observed);
     flags.areIdsObserved ||= findHazards(text, code.functions).has("ids");
-    return Reflect.apply(observer.query, observer, args);
+    const result = await observer.query(request, parameters);
+    observed.rowCount = result.rowCount ?? undefined;
+    return result;
   };
   return { query: query as ObserverClient["query"] };
 }

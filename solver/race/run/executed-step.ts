@@ -25,6 +25,8 @@ export type ExecutedStep = {
   readonly enabled: readonly boolean[];
   /** What the step touched and committed, or `undefined` for a step that an earlier run has already observed. */
   readonly observation: StepObservation | undefined;
+  /** The constants to which the statement restricts each column, if its rows were analyzed. */
+  readonly columnSignatures?: ReadonlyMap<string, string> | undefined;
 };
 
 /** The observed effects of a step, apart from its responses. */
@@ -35,6 +37,8 @@ export type StepObservation = {
   readonly hazards: Hazards;
   /** Whether a session was resumed after a wait. */
   readonly resumesSession: boolean;
+  /** Whether the participant that took the step holds a lock on a relation afterwards. */
+  readonly holdsLocks: boolean;
   /** Whether a query in autocommit mode ran, and may have written. */
   readonly mayHaveAutocommitted: boolean;
   /** Whether a table is locked against readers after the step, so that its rows cannot be read. */

@@ -84,7 +84,11 @@ export function createFairScheduler(
 }
 
 export function toSentStatement({ begin, query }: StatementRequest): SentStatement {
-  return { begin, text: query.text, parameters: query.values ?? [] };
+  // The call may reuse its arrays for the next statement.
+  const parameters = (query.values ?? []).map((value) =>
+    Array.isArray(value) ? [...value] : value,
+  );
+  return { begin, text: query.text, parameters };
 }
 
 /** Returns the notes that name the polling loops of a race. */

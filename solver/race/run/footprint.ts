@@ -1,3 +1,4 @@
+import { noRowAccess, type RowFootprint } from "../rows/row-access.ts";
 import type { Hazard, Hazards } from "./hazards.ts";
 import type { ServerLock, SessionProbe } from "./locks.ts";
 import type { RaceSchema } from "./schema.ts";
@@ -41,6 +42,8 @@ export type AccessSet = {
    * not in the other sets.
    */
   readonly appends: ReadonlySet<number>;
+  /** The rows that it accessed in some of these relations. In the others, it may have accessed any row. */
+  readonly rows?: RowFootprint | undefined;
 };
 
 /** The observations of one session in a step. */
@@ -148,7 +151,10 @@ function getDeferredKeyChecks(
 ): readonly AccessSet[] {
   const reads = new Set([...lockedRelations.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
   if (reads.size === 0) return [];
-  return [{ ...baseAccess, kind: "statement", takesSnapshot: true, reads, keyShareLocks: reads }];
+  const rows = new Map([...reads].map((oid) => [oid, { ...noRowAccess, checksKeys: true }]));
+  return [
+    { ...baseAccess, kind: "statement", takesSnapshot: true, reads, keyShareLocks: reads, rows },
+  ];
 }
 
 /** Returns whether a footprint is unknown, because locks were released unobserved or code other than the statement ran. */

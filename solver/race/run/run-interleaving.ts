@@ -146,6 +146,7 @@ async function runSteps(
     const request = participant === undefined ? undefined : getNextRequest(participant);
     if (participant === undefined || request === undefined)
       throw new Error(`${participantIndex} can't go after ${steps.length} turns`);
+    const statement = toSentStatement(request);
     const knownStep = stepsToSkip[steps.length];
     const observation = await (knownStep === undefined
       ? watcher.runObserved(participant, request)
@@ -153,7 +154,7 @@ async function runSteps(
     const step = scheduler.completeStep(
       {
         participantIndex,
-        statement: toSentStatement(request),
+        statement,
         responses: interleaving.currentStep.responses.toSorted(
           ([one], [other]) =>
             getSortRank(one, participantIndex) - getSortRank(other, participantIndex),

@@ -101,7 +101,6 @@ export function createStepWatcher(
           progressBefore[candidate.index] !== toProgressKey(candidate) &&
           !actors.some(([, actor]) => actor.participantIndex === candidate.index),
       );
-      const { text } = request.query;
       const previousTables = tables;
       const mayCommit = actors.some(
         ([, { state, running }]) => state !== "open" || running.kind === "other",
@@ -114,9 +113,10 @@ export function createStepWatcher(
         ],
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumesSession: actors.length > 1,
+        holdsLocks: holdsRelationLocks(participant, after),
         mayHaveAutocommitted: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
         hasUnreadableTable: after.some(blocksReaders),
-        isCompound: getStatementKind(text) === "other" && isCompound(text, isAutocommit),
+        isCompound: isCompoundStep(request, isAutocommit),
         committed: mayCommit ? { before: previousTables, after: tables } : undefined,
       };
     },
@@ -152,6 +152,15 @@ function inferLocks(
   const sessionLocks = hasNoLocks ? [] : getSessionInfo(interleaving, session).probe?.locks;
   if (sessionLocks === undefined || actors.size > 1) return undefined;
   return [...before.filter((lock) => !isOwn(lock)), ...sessionLocks];
+}
+
+function isCompoundStep({ query: { text } }: StatementRequest, isAutocommit: boolean): boolean {
+  return getStatementKind(text) === "other" && isCompound(text, isAutocommit);
+}
+
+function holdsRelationLocks({ sessions }: Participant, locks: readonly ServerLock[]): boolean {
+  const processes = [...sessions].map(({ process }) => process);
+  return locks.some(({ kind, process }) => kind === "relation" && processes.includes(process));
 }
 
 function getOutcome(response: QueryResponse | undefined): "succeeded" | "failed" | "waits" {
