@@ -41,6 +41,7 @@ export function analyzeFailure(race: Race, failure: RaceFailure): FailureAnalysi
   const steps = walkInterleaving(race, pass.start, outcome.clearest);
   const exchanges = traceExchanges(race, steps);
   const writes = listWrites(race, steps, exchanges);
+  const window = findWindow(race, failure, steps);
   return {
     pass,
     outcome,
@@ -48,8 +49,8 @@ export function analyzeFailure(race: Race, failure: RaceFailure): FailureAnalysi
     steps,
     exchanges,
     writes,
-    dependencies: listDependencies(race, pass, exchanges, writes),
-    window: findWindow(race, failure, steps),
+    dependencies: listDependencies({ race, pass, exchanges, writes, window }),
+    window,
     serial: listSerialExecutions(race, pass),
   };
 }

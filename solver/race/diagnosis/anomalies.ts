@@ -3,7 +3,7 @@ import { mayMatch } from "./conditions.ts";
 import type { Dependency } from "./dependencies.ts";
 import { getErrorCode, getWrittenRowCount, isQuery, type TracedExchange } from "./exchanges.ts";
 import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
-import { getChangedColumns, isEqual, type RowChange } from "./row-changes.ts";
+import { getChangedColumns, type RowChange } from "./row-changes.ts";
 import { mayShareRow, type Write } from "./writes.ts";
 
 const uniqueViolation = "23505";
@@ -81,9 +81,9 @@ function getOverwrittenColumns(lost: Write, overwrite: Write): readonly number[]
   if (table !== lost.table || reference === undefined || !isLater) return [];
   const candidates = rowsBefore.filter((row) => mayMatch(reference.conditions, row));
   const updatesEveryCandidate = candidates.length === getWrittenRowCount(exchange);
-  const isOverwritten = ({ after }: RowChange) =>
-    changes.some(({ before }) => isEqual(before, after)) ||
-    (updatesEveryCandidate && candidates.some((row) => isEqual(row, after)));
+  const updatedRows = [...changes.map(({ before }) => before), ...(updatesEveryCandidate ? candidates : [])];
+  const updatedKeys = new Set(updatedRows.map((row) => JSON.stringify(row)));
+  const isOverwritten = ({ after }: RowChange) => updatedKeys.has(JSON.stringify(after));
   return lost.changes
     .filter(isOverwritten)
     .flatMap(getChangedColumns)
@@ -95,7 +95,8 @@ function getOverwrittenColumns(lost: Write, overwrite: Write): readonly number[]
  * constraint in the attempt.
  */
 function findCheckThenInsert(analysis: FailureAnalysis, stale: Dependency): Finding | undefined {
-  const { read, write, exchangesAfterOther } = stale;
+  const { read, exchangesAfterOther } = stale;
+  const write = stale.writes.find(({ reference }) => reference?.action === "insert") ?? stale.write;
   const { table } = write;
   const check = read.access.references.find((use) => use.table === table);
   if (check === undefined || !hasFoundNothing(read) || write.reference?.action !== "insert")
@@ -180,7 +181,7 @@ function findReadSkew(analysis: FailureAnalysis, stale: Dependency): Finding | u
       entry.write.commitStep === stale.write.commitStep &&
       entry.writes.every(isOtherRow),
   );
-  // If the call also writes, the failure may come from that write instead.
+  // If both calls write a row, the failure may come from those writes instead.
   const hasWrites = analysis.writes.some(
     (own) =>
       own.exchange.call === stale.read.call &&

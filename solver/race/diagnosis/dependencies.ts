@@ -1,7 +1,8 @@
 import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
 import { type Exchange, listExchanges, type TracedExchange } from "./exchanges.ts";
-import { findSerialExecution } from "./executions.ts";
+import { type Execution, findSerialExecution } from "./executions.ts";
 import { getChangedColumns, isEqual } from "./row-changes.ts";
+import type { StepWindow } from "./window.ts";
 import { mayAffect, type Write } from "./writes.ts";
 
 /** A statement whose response differs from that in a serial order, and the other call's writes that explain it. */
@@ -17,7 +18,7 @@ export type Dependency = {
   readonly serialResponse: RaceResponse;
   /** Whether the opposite serial order gives the observed response, so that no third call is needed to explain it. */
   readonly isExact: boolean;
-  /** The reading call's exchanges in the serial order in which it follows the other call, by identity. */
+  /** The reading call's exchanges when the other call runs before the read, by identity. */
   readonly exchangesAfterOther: ExchangeMap;
 };
 
@@ -30,18 +31,20 @@ type SerialPair = {
   readonly after: ExchangeMap;
 };
 
+type DependencyInput = {
+  readonly race: Race;
+  readonly pass: RaceLevel;
+  readonly exchanges: readonly TracedExchange[];
+  readonly writes: readonly Write[];
+  readonly window: StepWindow | undefined;
+};
+
 /** Compares the responses of the failing interleaving with those of the serial orders, in the order of the steps. */
-export function listDependencies(
-  race: Race,
-  pass: RaceLevel,
-  exchanges: readonly TracedExchange[],
-  writes: readonly Write[],
-): readonly Dependency[] {
+export function listDependencies({ race, pass, exchanges, writes, window }: DependencyInput): readonly Dependency[] {
   const calls = [...race.transactions.keys()];
-  const run = (order: readonly number[]): ExchangeMap => {
-    const steps = findSerialExecution(race, pass, [...new Set([...order, ...calls])])?.steps ?? [];
-    return new Map(listExchanges(steps).map((exchange) => [exchange.identity, exchange]));
-  };
+  const run = (order: readonly number[]) =>
+    indexExchanges(findSerialExecution(race, pass, [...new Set([...order, ...calls])]));
+  const earlierExchanges = indexExchanges(window?.earlierExecution);
   const lastSteps = calls.map((call) => exchanges.findLastIndex((entry) => entry.call === call));
   const dependencies = calls.flatMap((call) => {
     const own = exchanges.filter((exchange) => exchange.call === call);
@@ -52,7 +55,12 @@ export function listDependencies(
       if (other === call) return [];
       const earlier = finished.filter((candidate) => candidate !== other);
       const [before, after] = [run([...earlier, call, other]), run([...earlier, other, call])];
-      return own.flatMap((read) => findDependency(race, read, { other, before, after }, writes));
+      return own.flatMap((read) => {
+        // A call that runs after the other one may end early, and never send the statement that opens the window.
+        const isOpener = read.step === window?.first && window.others.join() === String(other);
+        const later = isOpener && !after.has(read.identity) ? earlierExchanges : after;
+        return findDependency(race, read, { other, before, after: later }, writes);
+      });
     });
   });
   return dependencies.sort((one, other) => one.read.step - other.read.step);
@@ -64,6 +72,10 @@ export function isSameResponse(one: RaceResponse, other: RaceResponse): boolean 
   return (
     one.done === other.done && (one.done.startsWith("INSERT") || isEqual(one.rows, other.rows))
   );
+}
+
+function indexExchanges(execution: Execution | undefined): ExchangeMap {
+  return new Map(listExchanges(execution?.steps ?? []).map((entry) => [entry.identity, entry]));
 }
 
 function findDependency(
@@ -99,20 +111,26 @@ function findDependency(
   return [...stale, ...fresh];
 }
 
-/** Drops the writes that change no column that a statement names, unless no others remain. */
+/**
+ * Drops the writes that change no column that a statement names, unless no others remain. Sorts the rest by the number
+ * of such columns that they name too, because the updates of one row in a transaction share their changes.
+ */
 function selectLikeliest(
   { tables }: Race,
   { access: { words } }: TracedExchange,
   writes: readonly Write[],
 ): readonly Write[] {
-  const visible = writes.filter(({ table, changes }) =>
-    changes.some(
-      (change) =>
-        change.before === undefined ||
-        change.after === undefined ||
-        words.has("*") ||
-        getChangedColumns(change).some((column) => words.has(tables[table]?.columns[column] ?? "")),
-    ),
-  );
-  return visible.length > 0 ? visible : writes;
+  const scored = writes.map((write) => {
+    const { table, changes, exchange } = write;
+    const columns = [...new Set(changes.flatMap(getChangedColumns))]
+      .map((column) => tables[table]?.columns[column] ?? "")
+      .filter((name) => words.has("*") || words.has(name));
+    const addsOrRemovesRow = changes.some(({ before, after }) => !before || !after);
+    const score = columns.filter((name) => exchange.access.words.has(name)).length;
+    return { write, score, isVisible: addsOrRemovesRow || columns.length > 0 };
+  });
+  const visible = scored.filter(({ isVisible }) => isVisible);
+  return (visible.length > 0 ? visible : scored)
+    .sort((one, other) => other.score - one.score)
+    .map(({ write }) => write);
 }

@@ -76,7 +76,7 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
   [
     "a check before a capped increment, which writes the value that is already there",
     undefined,
-    "ana 1, ben 4, ana 6",
+    "ana 1, ben 5, ana 6",
     {
       ana: `${read} insert into u (k) select 7 where /*n*/0 = 0; update t set n = least(n + 1, 1) where id = 1;`,
       rule: "select count(*) = 1 from u",
@@ -85,7 +85,7 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
   [
     "a harmless lost update beside a duplicate insert",
     "check-then-insert",
-    "ana 2, ben 7, ana 9",
+    "ana 2, ben 5, ana 7",
     { ana: `${read} ${check} insert into u (k) select 7 where /*c*/0 = 0; ${overwrite}`, rule: "select count(*) = 1 from u" },
   ],
   [
@@ -176,6 +176,7 @@ test("with --first, a long trace has the lines of the conflict, and folds the st
   expect(text).toContain("Lost update on t (id = 3)\n");
   expect(text.match(/race\.sql:\d+/g)).toEqual(["race.sql:6", "race.sql:28", "race.sql:15"]);
   expect(text).toContain("Result: t.n = 1. Every serial order gives 2.");
+  expect(text).toContain("The race fails when ben runs just after ana's step 1.");
   expect(text).not.toContain("set m");
   const fullText = renderRaceText(race, 100, false, { isFullTrace: true });
   expect(fullText.match(/set m/g)).toHaveLength(8);

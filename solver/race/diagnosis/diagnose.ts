@@ -1,10 +1,11 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { hasError } from "../result/errors.ts";
+import { getStatementKind } from "../run/sql-text.ts";
 import { analyzeFailure, type FailureAnalysis, findFirstFailure } from "./analysis.ts";
 import { findAnomaly, listOppositeReads } from "./anomalies.ts";
 import type { Dependency } from "./dependencies.ts";
-import { isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";
+import { getErrorCode, isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";
 import { toSegments } from "./executions.ts";
 import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
 import { findLockWaits } from "./lock-waits.ts";
@@ -54,7 +55,7 @@ export function diagnose(analysis: FailureAnalysis): Diagnosis {
       call: getName(window.call),
       others: window.others.map(getName),
       afterStep: window.first + 1,
-      beforeStep: window.last + 1,
+      beforeStep: window.isEndKnown ? window.last + 1 : undefined,
     },
     failingSerialOrder: failingSerial?.order.map(getName),
   };
@@ -74,7 +75,7 @@ function findConflict(analysis: FailureAnalysis): Finding {
   if (anomaly !== undefined) return anomaly;
   const dependency = opener ?? selectDependency(analysis);
   if (dependency !== undefined) return describeDependency(analysis, dependency);
-  return findWriteConflict(analysis) ?? describeWindow(analysis);
+  return findWriteConflict(analysis) ?? { tables: [], parts: listWindowEdges(analysis).map(toPlainPart) };
 }
 
 /** Selects the dependency that is closest to the cause, if no stale read opens the window. */
@@ -101,6 +102,11 @@ function describeDependency(analysis: FailureAnalysis, dependency: Dependency): 
       own.exchange.call === read.call && own.exchange.step > read.step && mayShareRow(own, write),
   );
   const partners = ownWrite === undefined ? [opposite ?? contrary ?? []].flat() : [];
+  const error = analysis.exchanges.findLast(
+    (exchange) => getErrorCode(exchange) === analysis.outcome.ends[exchange.call],
+  );
+  const isAlone = ownWrite === undefined && partners.length === 0;
+  const edges = listWindowEdges(analysis).filter(({ statement }) => !isTransactionControl(statement.text));
   const staleReads = [dependency, opposite ?? contrary].flatMap((entry) =>
     entry?.kind === "stale read" && isQuery(entry.read) ? entry.read : [],
   );
@@ -113,7 +119,8 @@ function describeDependency(analysis: FailureAnalysis, dependency: Dependency): 
         toWritePart(entry.write),
       ]),
       ...(ownWrite === undefined ? [] : [toWritePart(ownWrite)]),
-      ...describeWindow(analysis).parts.filter(([edge]) => edge.step === analysis.window?.first),
+      ...(error === undefined ? [] : [toPlainPart(error)]),
+      ...edges.filter((edge) => edge.step < read.step || isAlone).map(toPlainPart),
     ],
     staleReads,
   };
@@ -135,8 +142,17 @@ function findWriteConflict({ writes, window }: FailureAnalysis): Finding | undef
   return { tables: shown.map(({ table }) => table), parts: shown.map(toWritePart) };
 }
 
-/** Lists the statements at both ends of the window. */
-function describeWindow({ exchanges, window }: FailureAnalysis): Finding {
-  const edges = exchanges.filter(({ step }) => step === window?.first || step === window?.last);
-  return { tables: [], parts: edges.map((edge): FindingPart => [edge, { kind: "statement" }]) };
+/** Lists the statements at the known ends of the window. */
+function listWindowEdges({ exchanges, window }: FailureAnalysis): readonly TracedExchange[] {
+  return exchanges.filter(
+    ({ step }) => step === window?.first || (step === window?.last && window.isEndKnown),
+  );
+}
+
+function isTransactionControl(text: string): boolean {
+  return ["end", "release", "session-only"].includes(getStatementKind(text));
+}
+
+function toPlainPart(exchange: TracedExchange): FindingPart {
+  return [exchange, { kind: "statement" }];
 }

@@ -57,7 +57,7 @@ export function followSchedule(
   let node = pass.start;
   const run = ({ call, length = Number.POSITIVE_INFINITY }: Segment) => {
     for (let count = 0; count < length; count += 1) {
-      const step = getOutgoingSteps(race, node).find((next) => next.participantIndex === call);
+      const step = getCachedSteps(race, node).find((next) => next.participantIndex === call);
       if (step === undefined && !waiting.has(call) && pass.orders === null) presumedEnded.add(call);
       if (step === undefined) return true;
       if (presumedEnded.has(call)) return false;
@@ -86,6 +86,16 @@ export function toSegments(steps: readonly ResolvedStep[]): readonly Required<Se
     else segments.push({ call: participantIndex, length: 1 });
   }
   return segments;
+}
+
+const stepCaches = new WeakMap<Race, Map<number, readonly ResolvedStep[]>>();
+
+/** Returns the steps that are possible at a node. The search for a window passes most nodes many times. */
+function getCachedSteps(race: Race, node: number): readonly ResolvedStep[] {
+  const cache = stepCaches.get(race) ?? new Map<number, readonly ResolvedStep[]>();
+  const steps = cache.get(node) ?? getOutgoingSteps(race, node);
+  stepCaches.set(race, cache.set(node, steps));
+  return steps;
 }
 
 function listPermutations(calls: readonly number[]): readonly (readonly number[])[] {

@@ -34,10 +34,12 @@ export function getChangedColumns({ before, after }: RowChange): readonly number
   return [...after.keys()].filter((column) => !isEqual(before[column], after[column]));
 }
 
-/** Returns whether one change starts from the row version that the other starts from or produces. */
-export function isSameRow(one: RowChange, other: RowChange): boolean {
-  const continues = ({ before }: RowChange, earlier: RowChange) =>
-    before !== undefined && getVersions(earlier).some((row) => isEqual(row, before));
+/** Returns whether a change in one list starts from a row version that a change in the other starts from or produces. */
+export function haveCommonRow(one: readonly RowChange[], other: readonly RowChange[]): boolean {
+  const continues = (later: readonly RowChange[], earlier: readonly RowChange[]) => {
+    const versions = new Set(earlier.flatMap(getVersions).map((row) => JSON.stringify(row)));
+    return later.some(({ before }) => versions.has(JSON.stringify(before)));
+  };
   return continues(one, other) || continues(other, one);
 }
 

@@ -3,7 +3,7 @@ import type { FailureAnalysis } from "./analysis.ts";
 import { mayIntersect } from "./conditions.ts";
 import { isSameResponse } from "./dependencies.ts";
 import { getErrorCode, listExchanges, type TracedExchange } from "./exchanges.ts";
-import { mayAffect, mayShareRow } from "./writes.ts";
+import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
 /**
  * Returns the indexes of the steps that a folded trace keeps: those that may access a row that another call accesses
@@ -19,20 +19,19 @@ export function findSharedSteps(analysis: FailureAnalysis): ReadonlySet<number> 
     ]),
   ]);
   const isConstant = createConstancyCheck(analysis);
+  const writers = new Set(writes.map(({ exchange }) => exchange));
+  // A write that changed nothing, or that was rolled back, has still searched for rows.
+  const readsRowOf = (exchange: TracedExchange, write: Write) =>
+    !isConstant(exchange) &&
+    exchange.access.references.some(
+      (use) => (use.action === "read" || (use.action !== "insert" && !writers.has(exchange))) && mayAffect(write, use),
+    );
   for (const write of writes) {
     const isForeign = ({ call }: TracedExchange) => call !== write.exchange.call;
-    const writers = writes.filter((other) => mayShareRow(write, other));
-    const readers = exchanges.filter(
-      (exchange) =>
-        !isConstant(exchange) &&
-        exchange.access.references.some(
-          (use) =>
-            (use.action === "read" || !writes.some((own) => own.exchange === exchange)) &&
-            use.action !== "insert" &&
-            mayAffect(write, use),
-        ),
-    );
-    const partners = [...writers.map(({ exchange }) => exchange), ...readers].filter(isForeign);
+    const partners = [
+      ...writes.filter((other) => isForeign(other.exchange) && mayShareRow(write, other)).map(({ exchange }) => exchange),
+      ...exchanges.filter((exchange) => isForeign(exchange) && readsRowOf(exchange, write)),
+    ];
     for (const exchange of partners) shared.add(exchange).add(write.exchange);
   }
   for (const wait of exchanges.filter(({ step, responseStep }) => responseStep > step))

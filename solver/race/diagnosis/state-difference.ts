@@ -5,7 +5,7 @@ import type { FailureAnalysis } from "./analysis.ts";
 import type { Row } from "./conditions.ts";
 import type { Execution } from "./executions.ts";
 import type { Finding } from "./finding.ts";
-import { getChangedColumns, isEqual, listRowChanges } from "./row-changes.ts";
+import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
 import type { StateDifference } from "./types.ts";
 
 /** A property of a table's final rows. */
@@ -50,7 +50,13 @@ function listMeasures(
   finalRows: readonly Row[],
   lostColumns: readonly number[],
 ): readonly Omit<Measure, "table">[] {
-  const cells = listRowChanges(initialRows, finalRows)
+  const cache = new Map<readonly Row[], readonly RowChange[]>();
+  const getChanges = (rows: readonly Row[]) => {
+    const changes = cache.get(rows) ?? listRowChanges(initialRows, rows);
+    cache.set(rows, changes);
+    return changes;
+  };
+  const cells = getChanges(finalRows)
     .slice(0, changesMax)
     .flatMap((change) => {
       const { before, after } = change;
@@ -61,7 +67,7 @@ function listMeasures(
     .filter(({ after, column }) => after[column] === null || typeof after[column] === "string");
   const values = cells.map(({ before, column }) => ({
     read: (rows: readonly Row[]) => {
-      const change = listRowChanges(initialRows, rows).find((next) => isEqual(next.before, before));
+      const change = getChanges(rows).find((next) => isEqual(next.before, before));
       const row = change === undefined ? before : change.after;
       return row === undefined ? "no such row" : formatValue(row[column] ?? null);
     },

@@ -32,7 +32,7 @@ export type ConflictRole =
       /** A stale read misses a write of the other call, and a fresh read sees one. */
       readonly kind: "stale read" | "fresh read";
       readonly other: string;
-      /** The response in the serial order in which a stale read follows the other call, or a fresh read precedes it. */
+      /** The response if a stale read runs after the other call, or if a fresh read runs before it. */
       readonly serialResponse: RaceResponse;
     }
   | { readonly kind: "write"; readonly commitStep: number | undefined }
@@ -62,7 +62,8 @@ export type PreemptionWindow = {
   readonly call: string;
   readonly others: readonly string[];
   readonly afterStep: number;
-  readonly beforeStep: number;
+  /** Undefined if the search stopped before it found the end of the window. */
+  readonly beforeStep: number | undefined;
 };
 
 /** A property of the final state that no serial order has, such as `stock = 1`, with its serial values. */

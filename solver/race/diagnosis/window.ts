@@ -1,7 +1,7 @@
 import type { Race, RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { hasError } from "../result/errors.ts";
-import { followSchedule, toSegments } from "./executions.ts";
+import { type Execution, followSchedule, toSegments } from "./executions.ts";
 import type { RaceFailure } from "./types.ts";
 
 /** A preemption window, with indexes for the calls and the steps. */
@@ -14,6 +14,9 @@ export type StepWindow = {
   readonly last: number;
   /** Whether the search has shown that a preemption before `first` does not cause the failure. */
   readonly isStartKnown: boolean;
+  readonly isEndKnown: boolean;
+  /** The interleaving in which the other calls run just before `first`, if the result contains it. */
+  readonly earlierExecution: Execution | undefined;
 };
 
 /**
@@ -54,8 +57,16 @@ export function findWindow(
   let [low, high] = [preempted.length, preempted.length];
   while (low > 1 && failsAt(low - 1)) low -= 1;
   while (high + 1 < ownSteps.length && failsAt(high + 1)) high += 1;
-  const isStartKnown = low === 1 || runWithPreemption(low - 1) !== undefined;
-  return { call, others, first: ownSteps[low - 1] ?? 0, last: ownSteps[high] ?? 0, isStartKnown };
+  const earlierExecution = runWithPreemption(low - 1);
+  return {
+    call,
+    others,
+    first: ownSteps[low - 1] ?? 0,
+    last: ownSteps[high] ?? 0,
+    isStartKnown: low === 1 || earlierExecution !== undefined,
+    isEndKnown: high + 1 === ownSteps.length || runWithPreemption(high + 1) !== undefined,
+    earlierExecution,
+  };
 }
 
 /** Returns whether an interleaving fails in the same way as `failure`, although possibly in another call. */

@@ -2,7 +2,7 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { mayIntersect, mayMatch, type Row } from "./conditions.ts";
 import { getErrorCode, getWrittenRowCount, type TracedExchange } from "./exchanges.ts";
-import { getVersions, isSameRow, listRowChanges, type RowChange } from "./row-changes.ts";
+import { getVersions, haveCommonRow, listRowChanges, type RowChange } from "./row-changes.ts";
 import type { TableReference } from "./statement-access.ts";
 
 /** The effect of a committed statement on one table. */
@@ -72,8 +72,7 @@ export function mayAffect(write: Write, { table, conditions }: TableReference): 
 /** Returns whether two writes may be to the same row. */
 export function mayShareRow(one: Write, other: Write): boolean {
   if (one.table !== other.table) return false;
-  if (one.changes.some((change) => other.changes.some((next) => isSameRow(change, next))))
-    return true;
+  if (haveCommonRow(one.changes, other.changes)) return true;
   const mayHideRowOf = ({ exchange, reference, changes }: Write, changer: Write) =>
     reference !== undefined &&
     reference.action !== "insert" &&

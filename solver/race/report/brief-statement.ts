@@ -11,7 +11,9 @@ const abbreviations: readonly (readonly [RegExp, string])[] = [
   [/"(\w+)"/g, "$1"],
   [/\b(select (?:distinct )?)[^()']{40,}? (from) /i, "$1… $2 "],
   [/\b[a-z_]\w*\.(?=[a-z_])/gi, ""],
-  [/ (returning) .{20,}$/i, " $1 …"],
+  [/ returning [\w ,*]+$/i, " …"],
+  [/ (?:order by [\w ,]+?|limit \d+)(?= for |$)/i, " …"],
+  [/::\w+/g, ""],
   [/^(insert into \S+) \([^()]{30,}\)/i, "$1 (…)"],
 ];
 

@@ -39,9 +39,11 @@ export function renderDiagnosis(
   if (window !== undefined) {
     const { call, others, afterStep, beforeStep } = window;
     const subject = `${others.join(" and ")} ${others.length > 1 ? "run" : "runs"}`;
-    lines.push(
-      `The race fails when ${subject} between ${call}'s steps ${afterStep} and ${beforeStep}.`,
-    );
+    const position =
+      beforeStep === undefined
+        ? `just after ${call}'s step ${afterStep}`
+        : `between ${call}'s steps ${afterStep} and ${beforeStep}`;
+    lines.push(`The race fails when ${subject} ${position}.`);
   }
   if (failingSerialOrder !== undefined) {
     const order = `A serial order (${failingSerialOrder.join(", then ")})`;
