@@ -49,6 +49,7 @@ const packageConfigs = {
       "docs/race/node.md",
       "docs/race/verdicts.md",
       "docs/race/suggest.md",
+      "docs/race/diagnosis.md",
       "docs/race/replay.md",
       "docs/race/report.md",
       "docs/race/search.md",

@@ -1,11 +1,14 @@
 import { validateHeaderValue } from "node:http";
 import { parseSettingsFile } from "../../solver/race/application/settings.ts";
 import { parseValues } from "../../solver/race/application/values.ts";
+import { readCommentLocation } from "../../solver/race/diagnosis/comment-location.ts";
+import { readStatementAccess } from "../../solver/race/diagnosis/statement-access.ts";
 import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
 import { fillPlaceholders } from "../../solver/race/file/placeholders.ts";
 import { isStatement, readScript } from "../../solver/race/file/statements.ts";
 import { RaceProblem } from "../../solver/race/problem.ts";
 import { formatSchedule, parseSchedule } from "../../solver/race/replay/schedule.ts";
+import { formatBriefStatement } from "../../solver/race/report/brief-statement.ts";
 import { readRepositoryFile } from "./corpus.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject, type FuzzVerdict } from "./subject.ts";
@@ -101,6 +104,23 @@ function checkSchedule(text: string): FuzzVerdict {
   return "accepted";
 }
 
+const statements = [
+  `select "a"."n" from public.t "a" left join (t b join t c on true) on b.id = a.id where (a.id in (1, $1) and n = 'it''s'::text)`,
+  "with gone as (delete from t where id = 1) update only t set n = 1.5 /*file='a%2Fb.ts%3A4',line:/app/c.rb:1*/",
+];
+
+function checkStatement(text: string): FuzzVerdict {
+  const statement = { text, parameters: ["7"] };
+  const { references } = readStatementAccess(statement, [{ name: "t", columns: ["id", "n"] }]);
+  for (const { column } of references.flatMap(({ conditions }) => conditions))
+    assertThat(column === 0 || column === 1, `not a column: ${column}`);
+  const brief = formatBriefStatement(statement, 60);
+  assertThat([...brief].length <= 60 && !/[\n\r]/.test(brief), `not a short line: ${brief}`);
+  const location = readCommentLocation(text) ?? "a:1";
+  assertThat(/^[^/\n][^\n]*:\d+$/.test(location), `not a relative location: ${location}`);
+  return references.length > 0 ? "accepted" : "rejected";
+}
+
 export const raceSubjects: readonly FuzzSubject[] = [
   {
     name: "race file",
@@ -113,6 +133,12 @@ export const raceSubjects: readonly FuzzSubject[] = [
     inputs: mutatedTexts([settings]),
     testRunCount: 200,
     check: checkSettings,
+  },
+  {
+    name: "race statement",
+    inputs: mutatedTexts(statements),
+    testRunCount: 200,
+    check: checkStatement,
   },
   { name: "race values", inputs: mutatedTexts([values]), testRunCount: 200, check: checkValues },
   {

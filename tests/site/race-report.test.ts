@@ -69,11 +69,12 @@ test.for([
   async ([name, level, message]) => {
     await open(sampleResults[name]);
     expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
+    await press("clearest");
     expect((await readPart("says"))?.trim()).toBe(message);
   },
 );
 
-test("yichus race --report writes a page that plays the failure, and still exits with code 1", async () => {
+test("yichus race --report writes a page that opens at the first conflict and plays the failure, and still exits with code 1", async () => {
   const race = inRoot("content", "demos", "race", "last-ticket.sql");
   const args = [inRoot("solver", "yichus.mjs"), "race", race, "--report", "report.html"];
   rmSync(file, { force: true });
@@ -81,6 +82,12 @@ test("yichus race --report writes a page that plays the failure, and still exits
   expect(result).toMatchObject({ status: 1, stderr: "" });
   await page.goto(file.href);
   expect(await readPart("fact")).toBe("BROKEN in 22 of 24 interleavings");
+  expect(await page.getByRole("region", { name: "Diagnosis" }).textContent()).toMatch(
+    /^Lost update on products \(id = 1\)\n.*\n.*\(last-ticket\.sql:9\)\n/,
+  );
+  expect(await page.content()).not.toContain(inRoot("content"));
+  expect(await readPart("step")).toMatch(/^Step 1: ana.*select stock/);
+  await press("clearest");
   expect(await readPart("says")).toBe(`This interleaving fails. Violated: ${ruleName}.`);
   for (const action of ["again", "next", "next"]) await press(action);
   expect(await page.locator(".box:not(.ghost)").allTextContents()).toEqual([
@@ -90,8 +97,9 @@ test("yichus race --report writes a page that plays the failure, and still exits
   expect(await readPart("says")).toMatch(/^Too late/);
 });
 
-test("with --strict, a database error is the failure that the page opens on", async () => {
+test("with --strict, a database error is the failure that the page shows", async () => {
   await open(sampleResults.deadlock, { isStrict: true });
+  await press("clearest");
   expect(await readPart("says")).toMatch(/^This interleaving fails\..* ben ended with 40P01/);
   await press("undo");
   expect(await readPart("says")).toMatch(/^Too late/);
@@ -99,6 +107,7 @@ test("with --strict, a database error is the failure that the page opens on", as
 
 test("the report can step through the failure, try another interleaving, and switch the isolation level", async () => {
   await open(sampleResults.brokenAtSecondLevel);
+  await press("clearest");
   const failure = await readStepOrder();
   expect(failure).toBe("ana ben ben ana ");
   await page.getByRole("button", { name: "Start over" }).click();
@@ -142,6 +151,7 @@ test("a long race of ORM statements fits a desktop and a phone, and passes axe",
     overlapOutcome: { broken: [0], ends: ["ok", "ok"] },
   });
   await open(race);
+  await press("clearest");
   expect(await readPart("fact")).toBe("BROKEN in 495918532948102 of 495918532948104 interleavings");
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 900 });
@@ -183,6 +193,7 @@ test("hostile text in titles, names, SQL and values stays text", async () => {
   await open(
     buildDecidedRace({ names: [injectedText, "ben"], steps: 2, overlapOutcome, injectedText }),
   );
+  await press("clearest");
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator("script").count()).toBe(2);
   const selectors = [
@@ -215,5 +226,7 @@ test("without JavaScript, the page has the verdict, rules, notes and failing tra
   expect(summary).toContain("BROKEN, not counted: stopped at the first violation");
   expect(summary).toContain("select sold <= 1 from shop_ticket");
   expect(summary).toContain("A poller was not raced.");
-  expect(await tab.locator("pre").textContent()).toMatch(/The simplest interleaving.*UPDATE 1/s);
+  expect(await tab.locator("pre").last().textContent()).toMatch(
+    /The simplest interleaving.*UPDATE 1/s,
+  );
 });

@@ -57,6 +57,7 @@ export const messages: StressTestMessages = {
     "race file": "競合テストのSQLファイル",
     "race settings": "競合テストの設定ファイル",
     "race schedule": "競合テストの再実行スケジュール",
+    "race statement": "競合テストの診断が読むSQL文",
     "race values": "競合テストに渡す値",
     "events decoder": "イベントの読み取り",
     "Splitwise import": "Splitwise からの取り込み",

@@ -81,7 +81,10 @@ function getOverwrittenColumns(lost: Write, overwrite: Write): readonly number[]
   if (table !== lost.table || reference === undefined || !isLater) return [];
   const candidates = rowsBefore.filter((row) => mayMatch(reference.conditions, row));
   const updatesEveryCandidate = candidates.length === getWrittenRowCount(exchange);
-  const updatedRows = [...changes.map(({ before }) => before), ...(updatesEveryCandidate ? candidates : [])];
+  const updatedRows = [
+    ...changes.map(({ before }) => before),
+    ...(updatesEveryCandidate ? candidates : []),
+  ];
   const updatedKeys = new Set(updatedRows.map((row) => JSON.stringify(row)));
   const isOverwritten = ({ after }: RowChange) => updatedKeys.has(JSON.stringify(after));
   return lost.changes

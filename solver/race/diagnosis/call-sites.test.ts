@@ -24,7 +24,10 @@ const locate = (marker: string) =>
 
 async function expectLocations(options: Pick<RaceOptions, "calls" | "database">): Promise<void> {
   const rule: RaceOptions["rule"] = async (db) => (await db.query("table t")).rows[0].n === 2;
-  const message = await expectNoRace({ schema, rule, first: true, ...options }).then(String, String);
+  const message = await expectNoRace({ schema, rule, first: true, ...options }).then(
+    String,
+    String,
+  );
   expect(message).toContain("Lost update on t\n");
   expect(message.match(/(?<=\()\S+:\d+(?=\))/g)).toEqual(["read", "write", "write"].map(locate));
 }
@@ -62,7 +65,10 @@ test.for([
 test.for([
   ["/*file='src%2Fbuy.ts%3A41%3A7',route='%2Fbuy'*/", "src/buy.ts:41"],
   ["/*file='src%2Fbuy.py',line='41'*/", "src/buy.py:41"],
-  ["/*action='buy',source_location='app%2Fmodels%2Fa.rb%3A12%3Ain%20%60buy%27'*/", "app/models/a.rb:12"],
+  [
+    "/*action='buy',source_location='app%2Fmodels%2Fa.rb%3A12%3Ain%20%60buy%27'*/",
+    "app/models/a.rb:12",
+  ],
   ["/*application:Shop,source_location:app/models/a.rb:12:in `buy'*/", "app/models/a.rb:12"],
   ["/*line:/app/models/a.rb:12:in `buy'*/", "app/models/a.rb:12"],
   [`/* file='${encodeURIComponent(`${root}/src/buy.ts:41`)}' */`, "src/buy.ts:41"],

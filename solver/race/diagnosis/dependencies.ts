@@ -40,7 +40,13 @@ type DependencyInput = {
 };
 
 /** Compares the responses of the failing interleaving with those of the serial orders, in the order of the steps. */
-export function listDependencies({ race, pass, exchanges, writes, window }: DependencyInput): readonly Dependency[] {
+export function listDependencies({
+  race,
+  pass,
+  exchanges,
+  writes,
+  window,
+}: DependencyInput): readonly Dependency[] {
   const calls = [...race.transactions.keys()];
   const run = (order: readonly number[]) =>
     indexExchanges(findSerialExecution(race, pass, [...new Set([...order, ...calls])]));

@@ -50,7 +50,12 @@ const bothCount = "select n = 2 from t where id = 1";
 const check = "select count(*) as c from u where k = 7;";
 
 test.for<readonly [string, Anomaly | undefined, string, Case]>([
-  ["a read and a write in autocommit mode", "lost update", "ana 1, ben 3, ana 4", { ana: `${read} ${overwrite}`, rule: bothCount }],
+  [
+    "a read and a write in autocommit mode",
+    "lost update",
+    "ana 1, ben 3, ana 4",
+    { ana: `${read} ${overwrite}`, rule: bothCount },
+  ],
   [
     "a write that restores a column to the value that was read",
     "lost update",
@@ -71,7 +76,10 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     "a check before an atomic increment",
     undefined,
     "ana 1, ben 3, ana 4",
-    { ana: `${read} update t set n = n + 1 where id = 1 and /*n*/0 = 0;`, rule: "select n = 1 from t where id = 1" },
+    {
+      ana: `${read} update t set n = n + 1 where id = 1 and /*n*/0 = 0;`,
+      rule: "select n = 1 from t where id = 1",
+    },
   ],
   [
     "a check before a capped increment, which writes the value that is already there",
@@ -86,7 +94,10 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     "a harmless lost update beside a duplicate insert",
     "check-then-insert",
     "ana 2, ben 5, ana 7",
-    { ana: `${read} ${check} insert into u (k) select 7 where /*c*/0 = 0; ${overwrite}`, rule: "select count(*) = 1 from u" },
+    {
+      ana: `${read} ${check} insert into u (k) select 7 where /*c*/0 = 0; ${overwrite}`,
+      rule: "select count(*) = 1 from u",
+    },
   ],
   [
     "a limit on the number of rows",
@@ -102,25 +113,39 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     "a repeated read of one row",
     undefined,
     "ana 1, ben 2, ana 3",
-    { ana: `${read} select n as again from t where id = 1;`, ben: "update t set n = 1 where id = 1;", rule: "select /*ana.n*/0 = /*ana.again*/0" },
+    {
+      ana: `${read} select n as again from t where id = 1;`,
+      ben: "update t set n = 1 where id = 1;",
+      rule: "select /*ana.n*/0 = /*ana.again*/0",
+    },
   ],
   [
     "a read between two autocommit writes",
     undefined,
     "ana 1, ben 2, ana 3",
-    { ana: "update t set n = 1 where id = 1; update t set n = -1 where id = 2;", ben: "select sum(n) as s from t;", rule: "select /*ben.s*/0 = 0" },
+    {
+      ana: "update t set n = 1 where id = 1; update t set n = -1 where id = 2;",
+      ben: "select sum(n) as s from t;",
+      rule: "select /*ben.s*/0 = 0",
+    },
   ],
   [
     "two pairs of blind writes",
     undefined,
     "ana 1, ben 2, ben 3, ana 4",
-    { ana: "update t set n = @ where id = 1; update t set n = @ where id = 2;", rule: "select min(n) = max(n) from t" },
+    {
+      ana: "update t set n = @ where id = 1; update t set n = @ where id = 2;",
+      rule: "select min(n) = max(n) from t",
+    },
   ],
   [
     "an upsert of a value that was read",
     undefined,
     "ana 1, ben 3, ana 4",
-    { ana: `${read} insert into t values (1, /*n*/0 + 1) on conflict (id) do update set n = excluded.n;`, rule: bothCount },
+    {
+      ana: `${read} insert into t values (1, /*n*/0 + 1) on conflict (id) do update set n = excluded.n;`,
+      rule: bothCount,
+    },
   ],
   [
     "a read through a view and a write through a function",
@@ -136,7 +161,10 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     "a write that overlaps only the other call's uncommitted autocommit statement",
     undefined,
     "ana 1, ben 2",
-    { ana: "insert into u (k) select 7 where not exists (select from u where k = 7);", rule: "select count(*) = 1 from u" },
+    {
+      ana: "insert into u (k) select 7 where not exists (select from u where k = 7);",
+      rule: "select count(*) = 1 from u",
+    },
   ],
   [
     "advisory locks in opposite orders",
@@ -155,7 +183,10 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
 });
 
 test("if a serial order fails too, the diagnosis says so and names no anomaly", async () => {
-  const { race } = await runRace({ ana: `${read} ${overwrite}`, rule: "select n = 3 from t where id = 1" });
+  const { race } = await runRace({
+    ana: `${read} ${overwrite}`,
+    rule: "select n = 3 from t where id = 1",
+  });
   expect(diagnoseRace(race)).toMatchObject({ anomaly: undefined, statements: [] });
   expect(renderRaceText(race, 100)).toContain(
     "\n\nA serial order (ana, then ben) fails too, so this is not a race.",

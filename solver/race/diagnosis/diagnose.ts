@@ -75,7 +75,9 @@ function findConflict(analysis: FailureAnalysis): Finding {
   if (anomaly !== undefined) return anomaly;
   const dependency = opener ?? selectDependency(analysis);
   if (dependency !== undefined) return describeDependency(analysis, dependency);
-  return findWriteConflict(analysis) ?? { tables: [], parts: listWindowEdges(analysis).map(toPlainPart) };
+  return (
+    findWriteConflict(analysis) ?? { tables: [], parts: listWindowEdges(analysis).map(toPlainPart) }
+  );
 }
 
 /** Selects the dependency that is closest to the cause, if no stale read opens the window. */
@@ -106,7 +108,9 @@ function describeDependency(analysis: FailureAnalysis, dependency: Dependency): 
     (exchange) => getErrorCode(exchange) === analysis.outcome.ends[exchange.call],
   );
   const isAlone = ownWrite === undefined && partners.length === 0;
-  const edges = listWindowEdges(analysis).filter(({ statement }) => !isTransactionControl(statement.text));
+  const edges = listWindowEdges(analysis).filter(
+    ({ statement }) => !isTransactionControl(statement.text),
+  );
   const staleReads = [dependency, opposite ?? contrary].flatMap((entry) =>
     entry?.kind === "stale read" && isQuery(entry.read) ? entry.read : [],
   );

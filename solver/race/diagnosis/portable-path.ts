@@ -5,8 +5,9 @@ import { basename, isAbsolute, relative } from "node:path";
  * or is reduced to its file name if it is outside that directory.
  */
 export function toPortablePath(path: string): string {
-  const relativePath = isAbsolute(path) ? relative(process.cwd(), path) : undefined;
-  if (relativePath === undefined) return path.replaceAll("\\", "/");
+  const slashed = path.replaceAll("\\", "/");
+  if (!isAbsolute(slashed)) return slashed;
+  const relativePath = relative(process.cwd(), slashed);
   const isOutside = /^\.\.(?:[\\/]|$)/.test(relativePath) || isAbsolute(relativePath);
-  return isOutside ? basename(path) : relativePath.replaceAll("\\", "/") || ".";
+  return isOutside ? basename(slashed) || "." : relativePath.replaceAll("\\", "/") || ".";
 }

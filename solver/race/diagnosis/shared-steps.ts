@@ -24,12 +24,16 @@ export function findSharedSteps(analysis: FailureAnalysis): ReadonlySet<number> 
   const readsRowOf = (exchange: TracedExchange, write: Write) =>
     !isConstant(exchange) &&
     exchange.access.references.some(
-      (use) => (use.action === "read" || (use.action !== "insert" && !writers.has(exchange))) && mayAffect(write, use),
+      (use) =>
+        (use.action === "read" || (use.action !== "insert" && !writers.has(exchange))) &&
+        mayAffect(write, use),
     );
   for (const write of writes) {
     const isForeign = ({ call }: TracedExchange) => call !== write.exchange.call;
     const partners = [
-      ...writes.filter((other) => isForeign(other.exchange) && mayShareRow(write, other)).map(({ exchange }) => exchange),
+      ...writes
+        .filter((other) => isForeign(other.exchange) && mayShareRow(write, other))
+        .map(({ exchange }) => exchange),
       ...exchanges.filter((exchange) => isForeign(exchange) && readsRowOf(exchange, write)),
     ];
     for (const exchange of partners) shared.add(exchange).add(write.exchange);

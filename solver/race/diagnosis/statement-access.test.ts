@@ -23,7 +23,10 @@ function describeAccess(text: string): string {
 test.for([
   ["select n from t where id = $1 and n in (1, '2') for update", "read t id=7 n=1,2"],
   ["select * from public.t where (1 = id) and (n = 'it''s'::text)", "read t id=1 n=it's"],
-  ['select 1 from t a join shop."Line" as l on l."tId" = a.id where l.id = 3', "read t; read shop.Line id=3"],
+  [
+    'select 1 from t a join shop."Line" as l on l."tId" = a.id where l.id = 3',
+    "read t; read shop.Line id=3",
+  ],
   ['select 1 from t, "Line" where t.id = 3', "read t id=3; read shop.Line"],
   ["select exists (select from t where id = 1)", "read t id=1"],
   ["select 1 from t where id = 1 union select 1 from t", "read t id=1; read t"],
@@ -49,9 +52,12 @@ test.for([
   ["2026-01-01T00:00:00Z", "2026-01-01 00:00:00+00", true],
   ["-1", "1", false],
   ["9007199254740993", "9007199254740992", false],
-] as const)("the written value %s may equal the stored value %s: %s", ([written, stored, mayEqual]) => {
-  expect(mayMatch([{ column: 0, values: [written] }], [stored])).toBe(mayEqual);
-});
+] as const)(
+  "the written value %s may equal the stored value %s: %s",
+  ([written, stored, mayEqual]) => {
+    expect(mayMatch([{ column: 0, values: [written] }], [stored])).toBe(mayEqual);
+  },
+);
 
 test("a long ORM statement is shortened to its table and conditions, and its strings stay unchanged", () => {
   const text = `SELECT "shop_user"."id", "shop_user"."first_name", "shop_user"."last_name", "shop_user"."created_at"

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parseCall } from "../application/parse-call.ts";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
 import { renderRacePage } from "./race-page.ts";
@@ -42,4 +43,15 @@ test("the HTML report is byte-identical regardless of the key order in the race 
 test("the HTML report of a race without a title is titled with the names of its calls", () => {
   const page = renderRacePage({ ...sampleResults.broken, title: "" });
   expect(page).toContain("<title>Failed: the race between ana and ben</title>");
+});
+
+test("the HTML report shows an application's requests as text, without headers or absolute paths", () => {
+  const calls = [
+    parseCall("ana", 'POST /buy {"note": "<b>{{TOKEN}}"}', [["authorization", "secret"]]),
+    parseCall("ben", `$ /usr/bin/env ${process.cwd()}/bin/buy /shop/orders > /dev/null`, []),
+  ];
+  const page = renderRacePage(sampleResults.broken, false, { calls });
+  expect(page).toContain('<code>ana: POST /buy {"note": "&lt;b&gt;{{TOKEN}}"}</code>');
+  expect(page).toContain("<code>ben: $ env bin/buy /shop/orders &gt; /dev/null</code>");
+  expect(page).not.toContain("secret");
 });
