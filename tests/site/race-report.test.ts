@@ -86,7 +86,7 @@ test("yichus race --report writes a page that opens at the first conflict and pl
     /^Lost update on products \(id = 1\)\n.*\n.*\(last-ticket\.sql:9\)\n/,
   );
   expect(await page.content()).not.toContain(inRoot("content"));
-  expect(await readPart("step")).toMatch(/^Step 1: ana.*select stock/);
+  expect(await readPart("step")).toMatch(/^Step 1: ana.*select stock/s);
   await press("clearest");
   expect(await readPart("says")).toBe(`This interleaving fails. Violated: ${ruleName}.`);
   for (const action of ["again", "next", "next"]) await press(action);
