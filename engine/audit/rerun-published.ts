@@ -1,8 +1,11 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { sha256, tryParseJson } from "../bytes.ts";
+import { findChangedOutputs, findFailures } from "../runs/comparison/compare.ts";
+import { withAcceptedIfClose } from "../runs/comparison/compare-run.ts";
 import { execute } from "../runs/execution/execute.ts";
-import { type Execution, getOutputFiles } from "../runs/execution/execution.ts";
+import { type Execution, withDigests } from "../runs/execution/execution.ts";
 import { withRequirements } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
@@ -10,7 +13,6 @@ import { isSecret } from "../runs/inputs/variables.ts";
 import { listPublicOutputs } from "../runs/manifest/manifest-file.ts";
 import type { Program } from "../runs/programs/program.ts";
 import type { Requirements } from "../runs/requirements.ts";
-import { isEquivalent } from "../runs/variation.ts";
 import { createProblem, getArtifactName, readPublished, writeInto } from "./published-copy.ts";
 import type { Problem, PublishedCopy } from "./standalone/index.ts";
 
@@ -57,66 +59,78 @@ export async function rerunPublished(
   const execution = await withRequirements(requirements, run, (environment) =>
     execute(run, program, { ...settings, environment }),
   );
-  const problems = [
-    ...findExitProblems(run, execution),
-    ...(await findOutputProblems(copy, run, execution)),
-  ];
-  return { isExecuted: true, problems };
+  return { isExecuted: true, problems: await compareWithPublished(copy, run, execution) };
 }
 
-function findExitProblems(run: Run, { exitCode, undeclared }: Execution): readonly Problem[] {
-  const exited = `exited with code ${exitCode} when rerun; the manifest expects ${run.exitCode}.`;
-  return [
-    ...(exitCode === run.exitCode ? [] : [exited]),
-    ...undeclared.map((name) => `wrote ${name} when rerun, which the manifest does not declare.`),
-  ].map((message) => createProblem("other result", run.id, `${run.id} ${message}`));
-}
-
-async function findOutputProblems(
+/**
+ * Applies the checks of the comparison stage, with the published outputs as the accepted ones. Their digests replace
+ * those of the manifest, so that a rerun also exposes a published file that was altered.
+ */
+async function compareWithPublished(
   copy: PublishedCopy,
   run: Run,
   execution: Execution,
 ): Promise<readonly Problem[]> {
-  const files = getOutputFiles(execution);
-  const problems: Problem[] = [];
+  const published = new Map<string, Buffer>();
+  const unreadable: Problem[] = [];
   for (const { file, digest } of listPublicOutputs(run)) {
-    const [artifact, actual] = [getArtifactName(run, file), files.get(file)];
-    const published = await readPublished(copy, artifact, digest);
-    if (published === undefined) {
-      const message = `${run.id} was rerun, but ${artifact} cannot be read for comparison.`;
-      problems.push(createProblem("could not check", artifact, message));
-      continue;
-    }
-    if (actual && isEquivalent(run, Buffer.from(published), actual)) continue;
-    const message = describeDifference(run.id, artifact, { published, actual, digest });
-    if (message !== undefined) problems.push(createProblem("other result", artifact, message));
+    const artifact = getArtifactName(run, file);
+    const bytes = await readPublished(copy, artifact, digest);
+    const message = `${run.id} was rerun, but ${artifact} cannot be read for comparison.`;
+    if (bytes === undefined) unreadable.push(createProblem("could not check", artifact, message));
+    else published.set(file, Buffer.from(bytes));
   }
-  return problems;
+  const [stdout = Buffer.of(), stderr = Buffer.of()] = ["stdout.txt", "stderr.txt"].map((file) =>
+    published.get(file),
+  );
+  const expected = withDigests(run, { ...execution, products: published, stdout, stderr });
+  const changed = findChangedOutputs(expected, withAcceptedIfClose(run, execution, published));
+  return [
+    ...findFailures(run, execution).map((finding) => describeFailure(run, finding, execution)),
+    ...unreadable,
+    ...changed.flatMap(({ file, bytes }) => {
+      const before = published.get(file);
+      return before === undefined ? [] : describeDifference(run, file, [before, bytes]);
+    }),
+  ];
 }
 
-type OutputVersions = {
-  readonly published: Uint8Array;
-  readonly actual: Buffer | undefined;
-  readonly digest: { readonly sha256: string } | undefined;
-};
+function describeFailure(
+  run: Run,
+  { part, name, message }: RerunFinding,
+  execution: Execution,
+): Problem {
+  const createRunProblem = (text: string) =>
+    createProblem("other result", run.id, `${run.id} ${text}.`);
+  if (part === "exit") {
+    return createRunProblem(
+      `exited with code ${execution.exitCode} when rerun; the manifest expects ${run.exitCode}`,
+    );
+  }
+  if (part !== "product") return createRunProblem(`${message} when rerun`);
+  if (execution.undeclared.includes(name)) {
+    return createRunProblem(`wrote ${name} when rerun, which the manifest does not declare`);
+  }
+  const artifact = getArtifactName(run, name);
+  return createProblem("other result", artifact, `${run.id} did not write ${artifact} when rerun.`);
+}
 
-/** Describes how a rerun's result differs from the published one; undefined if they are equal. */
 function describeDifference(
-  id: string,
-  artifact: string,
-  compared: OutputVersions,
-): string | undefined {
-  const { published, actual, digest } = compared;
-  if (actual === undefined) return `${id} did not write ${artifact} when rerun.`;
-  if (actual.equals(published)) return undefined;
+  run: Run,
+  file: string,
+  [published, actual]: readonly [Buffer, Buffer],
+): Problem {
+  const artifact = getArtifactName(run, file);
   const offset = published.findIndex((byte, at) => byte !== actual[at]);
   const at = offset === -1 ? published.length : offset;
-  const agrees = digest?.sha256 === sha256(actual) ? " The rerun output matches the manifest." : "";
-  return `${id} rerun output differs from ${artifact} at byte ${at}${formatPointers(published, actual)}.${agrees}`;
+  const pinned = listPublicOutputs(run).find((output) => output.file === file)?.digest?.sha256;
+  const agrees = pinned === sha256(actual) ? " The rerun output matches the manifest." : "";
+  const message = `${run.id} rerun output differs from ${artifact} at byte ${at}${formatPointers(published, actual)}.${agrees}`;
+  return createProblem("other result", artifact, message);
 }
 
-function formatPointers(published: Uint8Array, actual: Buffer): string {
-  const [before, after] = [Buffer.from(published), actual].map(String).map(tryParseJson);
+function formatPointers(published: Buffer, actual: Buffer): string {
+  const [before, after] = [published, actual].map(String).map(tryParseJson);
   if (before === undefined || after === undefined) return "";
   const all = findJsonDifferences(before, after);
   const shown = all

@@ -6,7 +6,7 @@ import { showsContent } from "./shown-content.ts";
 
 const shownMax = 60;
 
-type MarkerOutputs = ReadonlyMap<string, Uint8Array> | "unknown run" | "not accepted";
+type MarkerOutputs = ReadonlyMap<string, Uint8Array | "withheld"> | "unknown run" | "not accepted";
 
 type FillResult = {
   /** The text with current figures. It is unchanged if there is an error. */
@@ -65,6 +65,13 @@ function readContent(marker: Marker, outputs: Exclude<MarkerOutputs, "not accept
     return { ok: false, reason: "deploy-manifest.json has no such run" };
   const bytes = outputs.get(marker.file);
   if (bytes === undefined) return { ok: false, reason: `the run has no output ${marker.file}` };
+  if (bytes === "withheld") {
+    const advice = "To publish it, pass its path in the project to `receipts accept --publish`";
+    return {
+      ok: false,
+      reason: `the output ${marker.file} is withheld, so no page can show it. ${advice}`,
+    };
+  }
   try {
     return selectContent(marker, bytes);
   } catch (error) {

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
-import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
+import { discardsStderr, isWithheld } from "@receipts/formats/engine/manifest.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
@@ -77,7 +77,11 @@ function getOutputs(id: string, { executions, unavailable, after }: Results) {
   if (run === undefined) return "unknown run";
   const outputs = executions.get(id) ?? unavailable.get(id) ?? readAcceptedOutputs(run);
   if (outputs === undefined) return "not accepted";
-  return new Map(
-    [...getOutputFiles(outputs)].filter(([name]) => name !== "stderr.txt" || !discardsStderr(run)),
-  );
+  // `accept` marks an output as withheld before it writes a figure.
+  return new Map<string, Buffer | "withheld">([
+    ...[...getOutputFiles(outputs)].filter(
+      ([name]) => name !== "stderr.txt" || !discardsStderr(run),
+    ),
+    ...run.products.filter(isWithheld).map(({ name }) => [name, "withheld"] as const),
+  ]);
 }

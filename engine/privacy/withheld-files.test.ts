@@ -181,6 +181,19 @@ describe("an ignored output", () => {
     expectNoLeak(readAllBelow(site()) + readAllBelow(inRoot("accepted")));
   });
 
+  test("is not shown by a Markdown marker", async () => {
+    newRepository(files);
+    await added("a/clean", copy, { reads });
+    write(
+      "README.md",
+      "It is <!-- receipts a/clean data/clean.json /name --><!-- /receipts -->.\n",
+    );
+    await expect(acceptWith()).rejects.toThrow(
+      "README.md:1: a/clean: the output data/clean.json is withheld",
+    );
+    expectNoLeak(read("README.md"));
+  });
+
   test("is not quoted when it differs between two executions, and is not saved in a shard", async () => {
     newRepository(files);
     await added("a/clean", copy, { reads });

@@ -4,7 +4,12 @@ import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { manifestPath } from "../../project.ts";
 import type { ExecutedRun, UnexecutedRun } from "../execution/execute-run.ts";
-import { type Execution, type RunOutputs, withDigests } from "../execution/execution.ts";
+import {
+  type Execution,
+  getOutputFiles,
+  type RunOutputs,
+  withDigests,
+} from "../execution/execution.ts";
 import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
 import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import { findManifestLine } from "../manifest/manifest-file.ts";
@@ -115,12 +120,25 @@ function applyTolerance(entry: Run, run: Run, execution: Execution): Execution {
   ];
   const accepted = changes.length === 0 ? readAcceptedOutputs(entry) : undefined;
   if (accepted === undefined) return execution;
-  const choose = (now: Buffer, before: Buffer | undefined) =>
-    before !== undefined && isEquivalent(entry, before, now) ? before : now;
-  const products = new Map(execution.products);
-  for (const [name, now] of products) products.set(name, choose(now, accepted.products.get(name)));
-  const stdout = choose(execution.stdout, accepted.stdout);
-  return { ...execution, products, stdout, stderr: choose(execution.stderr, accepted.stderr) };
+  return withAcceptedIfClose(entry, execution, getOutputFiles(accepted));
+}
+
+/** Replaces each output that is within the run's tolerance of an accepted file, given by name, with that file. */
+export function withAcceptedIfClose(
+  run: Run,
+  execution: Execution,
+  accepted: ReadonlyMap<string, Buffer>,
+): Execution {
+  const choose = (file: string, now: Buffer) => {
+    const before = accepted.get(file);
+    return before !== undefined && isEquivalent(run, before, now) ? before : now;
+  };
+  return {
+    ...execution,
+    products: new Map([...execution.products].map(([name, now]) => [name, choose(name, now)])),
+    stdout: choose("stdout.txt", execution.stdout),
+    stderr: choose("stderr.txt", execution.stderr),
+  };
 }
 
 /** Names changed tool versions for a run that differs or failed, and missing libraries for one that failed. */

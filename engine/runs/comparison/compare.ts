@@ -50,7 +50,11 @@ export function compareExecution(
     return { ...ran, verdict: "unknown", findings: [createFinding("process", run.id, message)] };
   }
   const inputs = findChangedInputs(run, execution.materials);
-  const findings = locate([...inputs, ...findChangedOutputs(run, execution)], run, manifestText);
+  const outputs = findChangedOutputs(run, execution).map(({ finding, file, bytes }) => ({
+    ...finding,
+    ...locateDifferences(run, file, bytes),
+  }));
+  const findings = locate([...inputs, ...outputs], run, manifestText);
   return { ...ran, verdict: findings.length === 0 ? "good" : "bad", findings };
 }
 
@@ -165,7 +169,8 @@ export function createFinding(
   return { part, name, message, differences: [], differing: 0 };
 }
 
-function findFailures(run: Run, execution: Execution): readonly RerunFinding[] {
+/** Returns a finding for each way in which a command did not finish as declared. */
+export function findFailures(run: Run, execution: Execution): readonly RerunFinding[] {
   const failures: RerunFinding[] = [];
   const { exitCode } = execution;
   if (exitCode !== run.exitCode) {
@@ -189,9 +194,16 @@ function findFailures(run: Run, execution: Execution): readonly RerunFinding[] {
   return failures;
 }
 
-/** Returns a finding for each output that differs from its accepted file. */
-function findChangedOutputs(run: Run, execution: Execution): readonly RerunFinding[] {
-  const files = getOutputFiles(execution);
+/** An output that differs from its digest. `file` is the name under which it is stored. */
+type ChangedOutput = {
+  readonly finding: RerunFinding;
+  readonly file: string;
+  readonly bytes: Buffer;
+};
+
+/** Returns each output that differs from its digest in the run. Reads no file. */
+export function findChangedOutputs(run: Run, outputs: RunOutputs): readonly ChangedOutput[] {
+  const files = getOutputFiles(outputs);
   return listRunOutputs(run).flatMap(({ part, name, file, digest }) => {
     const bytes = files.get(file);
     if (bytes === undefined) return [];
@@ -202,7 +214,7 @@ function findChangedOutputs(run: Run, execution: Execution): readonly RerunFindi
       name,
       describeLineEndingChange(bytes, accepted) ?? "changed",
     );
-    return { ...finding, accepted, actual, ...locateDifferences(run, file, bytes) };
+    return { finding: { ...finding, accepted, actual }, file, bytes };
   });
 }
 
