@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { countMax, formatFlags, resultFlags } from "./command-line.ts";
+import { ignorableOrders } from "./race/assumptions.ts";
 import { runsMaxDefault, stepsMaxDefault } from "./race/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
@@ -103,9 +104,9 @@ Examples:
   yichus race --setup 'python manage.py migrate' --serve 'gunicorn shop.wsgi -b 127.0.0.1:$PORT' \\
     --call 'ana: POST /buy' --call 'ben: POST /buy' --rule 'select count(*) <= 1 from orders'
 
-Exit codes: 0 no interleaving breaks a rule, or the result matches --expect, even if it is undecided;
-1 an interleaving breaks a rule,
---strict finds a database error or unchecked overlapping writes, the result differs from --expect, or the race
+Exit codes: 0 no interleaving breaks a rule, or none within --preemptions, or the result matches --expect,
+even if it is undecided; 1 an interleaving breaks a rule,
+--strict finds a database error or unchecked interleavings, the result differs from --expect, or the race
 is undecided; 2 could not run, and no result was written, or the schedule of --replay does not fit.`,
   operands: {
     file: {
@@ -134,7 +135,7 @@ is undecided; 2 could not run, and no result was written, or the schedule of --r
     },
     strict: {
       description:
-        "also fail when a transaction ends in a database error, such as a deadlock, or when overlapping writes were not fully checked",
+        "also fail when a transaction ends in a database error, such as a deadlock, or when overlapping writes were not fully checked or --preemptions left interleavings out",
     },
     runs: {
       valueName: "n",
@@ -147,6 +148,19 @@ is undecided; 2 could not run, and no result was written, or the schedule of --r
       description: "run at most this many steps in one interleaving",
       range: [1, countMax],
       default: stepsMaxDefault,
+    },
+    preemptions: {
+      valueName: "n",
+      description:
+        "check only the interleavings with at most this many preemptions; the verdict says BOUNDED",
+      range: [0, countMax],
+    },
+    ignoreOrder: {
+      valueName: "order",
+      description:
+        "assume that nothing depends on the order of unsorted rows or of generated ids, to run fewer interleavings",
+      choices: ignorableOrders,
+      many: "repeated",
     },
     first: {
       description: "stop at the first interleaving that breaks a rule, without counting the others",

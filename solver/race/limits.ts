@@ -42,6 +42,9 @@ export const sampleMax = 8;
  */
 export const tableRunsMax = 50;
 
+/** With `--ignore-order ids`, the size of the range of each sequence that a call draws its ids from. */
+export const idRangeMax = 10_000;
+
 /**
  * Once a race has run this many interleavings, a violation is printed immediately. A shorter race finishes soon enough
  * that an early report is not needed.

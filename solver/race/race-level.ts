@@ -1,3 +1,4 @@
+import { getOrderNotes, type IgnoredOrder } from "./assumptions.ts";
 import { type ExplorationResult, hasViolation } from "./explore/graph.ts";
 import { createRowKnowledge } from "./explore/row-dependence.ts";
 import { toColumnKey, type VaryingValues } from "./explore/varying.ts";
@@ -7,7 +8,7 @@ import { replayLevel } from "./replay/replay-level.ts";
 import type { RaceDatabaseState } from "./run/database-state.ts";
 import { getPollingNotes } from "./run/fairness.ts";
 import type { RaceCall } from "./run/participant.ts";
-import { isRunLimitMessage, longPollingReason } from "./undecided.ts";
+import { isFinished, isRunLimitMessage, longPollingReason } from "./undecided.ts";
 
 /** The interleavings of one isolation level. */
 export type ExploredLevel = ExplorationResult & {
@@ -26,12 +27,16 @@ export async function raceLevel(
   calls: readonly RaceCall[],
   options: LevelOptions,
 ): Promise<ExploredLevel & { readonly isBroken: boolean }> {
+  const { replay, ignoredOrders = [] } = dbState.mode;
   const progress: LevelProgress = {
     runs: 0,
     hasAutocommit: false,
     hasSplitAutocommit: false,
     isReduced: options.isExhaustive !== true && options.sharesMemory !== true,
-    rows: { ...createRowKnowledge([]), isUsable: options.ignoresRows !== true },
+    rows: {
+      ...createRowKnowledge(ignoredOrders.includes("rows")),
+      isUsable: options.ignoresRows !== true,
+    },
     hasBrokenRun: false,
     hasReportedViolation: false,
     isBrokenByPolling: false,
@@ -39,7 +44,6 @@ export async function raceLevel(
     notes: new Set(),
   };
   maskLogTableSerialColumns(dbState, options.varying);
-  const { replay } = dbState.mode;
   if (replay !== undefined) {
     const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
     return { ...replayed, isBroken: hasViolation(replayed.graph) };
@@ -51,7 +55,7 @@ export async function raceLevel(
     progress,
   );
   const needsSecondPass =
-    progress.hasAutocommit && !hasViolation(firstPass.graph) && firstPass.undecided === undefined;
+    progress.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
   const secondPass = needsSecondPass
     ? await explorePass(dbState, calls, { ...options, splitsAutocommit: true }, progress)
     : undefined;
@@ -65,10 +69,22 @@ export async function raceLevel(
   const isBroken = hasViolation((overlapPass ?? firstPass).graph);
   if (!isBroken && isRunLimitMessage(overlapPass?.undecided?.message))
     notes.add(partialOverlapNote);
+  const suggested = isBroken ? [] : getHelpfulOrders([firstPass, overlapPass], progress);
+  for (const note of getOrderNotes(ignoredOrders, suggested)) notes.add(note);
   const hasHiddenViolation = progress.isBrokenByPolling && !isBroken;
-  const undecided = firstPass.undecided ?? (hasHiddenViolation ? longPollingReason : undefined);
+  const undecided =
+    hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
   const pass = { ...firstPass, undecided };
   return { ...pass, runs, overlap: overlapPass, notes: [...notes].sort(), isBroken };
+}
+
+/** Returns the orders that cause conflicts in a race that has reached its run limit. */
+function getHelpfulOrders(
+  passes: readonly (ExplorationResult | undefined)[],
+  { rows }: LevelProgress,
+): readonly IgnoredOrder[] {
+  const isAtLimit = passes.some((pass) => pass?.undecided?.code === "run_limit");
+  return isAtLimit && rows.isUsable ? [...rows.obstacles] : [];
 }
 
 const partialOverlapNote =
@@ -79,11 +95,11 @@ export function isPassingExploration({ overlap, ...firstPass }: ExploredLevel): 
   if (isUndecidedOrBroken(firstPass)) return false;
   if (overlap === undefined) return true;
   const { graph, undecided } = overlap;
-  return !hasViolation(graph) && (undecided === undefined || isRunLimitMessage(undecided.message));
+  return !hasViolation(graph) && (isFinished(undecided) || isRunLimitMessage(undecided?.message));
 }
 
 function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
-  return pass !== undefined && (pass.undecided !== undefined || hasViolation(pass.graph));
+  return pass !== undefined && (!isFinished(pass.undecided) || hasViolation(pass.graph));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { raceApplication } from "./application/race-application.ts";
 import {
   isSandboxed,
@@ -7,6 +7,7 @@ import {
   rerunInSandbox,
   sandboxTmpDirectory,
 } from "./application/sandbox.ts";
+import type { IgnoredOrder } from "./assumptions.ts";
 import { createStatementSources } from "./diagnosis/sources.ts";
 import type { PageOptions } from "./page/race-page.ts";
 import { RaceProblem } from "./problem.ts";
@@ -24,6 +25,7 @@ import { reportReplay } from "./replay/replay-report.ts";
 import type { Schedule } from "./replay/schedule.ts";
 import { compareRaces } from "./report/compare.ts";
 import { renderRaceText } from "./report/text.ts";
+import { isBoundedPass } from "./result/bounded.ts";
 import { hasStrictFailure, isPassingRace } from "./result/errors.ts";
 import type { RaceMode } from "./run/race-mode.ts";
 import { canSpawn, useServer } from "./server/use-server.ts";
@@ -39,6 +41,8 @@ export type RaceCommandOptions = InputFlags & {
   readonly suggest?: boolean | undefined;
   readonly runs: number;
   readonly steps?: number | undefined;
+  readonly preemptions?: number | undefined;
+  readonly ignoreOrder?: readonly IgnoredOrder[] | undefined;
   readonly first?: boolean | undefined;
   /** The comma-separated names of log tables, in which the order of inserted rows does not matter. */
   readonly logs?: string | undefined;
@@ -171,7 +175,11 @@ function runRace(
   const commonOptions = {
     source: input.source,
     levels: options.levels ?? (["read committed"] as const),
-    mode: options.mode,
+    mode: {
+      preemptionsMax: options.preemptions,
+      ignoredOrders: options.ignoreOrder,
+      ...options.mode,
+    },
     runsMax: options.runs,
     stepsMax: options.steps,
     stopsAtFirst: options.first,
@@ -253,7 +261,9 @@ async function reportResult(
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);
   const isUndecided = race.levels.some(
-    (level) => level.orders === null && !level.outcomes.some(isBroken),
+    (level) =>
+      (level.orders === null && !level.outcomes.some(isBroken)) ||
+      getPasses(level).some(isBoundedPass),
   );
   if (differences.length === 0 && isUndecided)
     context.error(

@@ -1,3 +1,5 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
+
 /** Why an exploration stopped before it covered every interleaving. */
 export type UndecidedCode =
   /** The search with partial-order reduction reached its maximum number of runs. */
@@ -8,6 +10,8 @@ export type UndecidedCode =
   | "step_limit"
   /** Only polling calls can continue, and their responses do not change. */
   | "livelock"
+  /** The search has covered every interleaving with at most the requested number of preemptions, and others exist. */
+  | "bounded"
   | "first_violation"
   /** The result is an early report, and the exploration continues. */
   | "still_running"
@@ -65,6 +69,20 @@ export const replayedReason: UndecidedReason = {
   code: "replayed",
   message: "one interleaving was replayed",
 };
+
+/** Returns the reason for a search that has completed a bounded check. */
+export function createBoundedReason(preemptions: number): UndecidedReason {
+  return { code: "bounded", message: `bounded to ${formatCount(preemptions, "preemption")}` };
+}
+
+export function isBoundedMessage(message: string | null | undefined): boolean {
+  return /^bounded to \d\S* preemptions?$/.test(message ?? "");
+}
+
+/** Returns whether an exploration has covered all that it was asked to: every interleaving, or those within a bound. */
+export function isFinished(reason: UndecidedReason | undefined): boolean {
+  return reason === undefined || reason.code === "bounded";
+}
 
 /** The reason for a race that passes with fair scheduling, but breaks a rule when a call polls without yielding. */
 export const longPollingReason: UndecidedReason = {

@@ -4,7 +4,11 @@ import { sampleMax } from "../limits.ts";
 import { UndecidedError } from "../problem.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import type { AccessSet } from "../run/footprint.ts";
-import { createNondeterminismReason, type UndecidedReason } from "../undecided.ts";
+import {
+  createBoundedReason,
+  createNondeterminismReason,
+  type UndecidedReason,
+} from "../undecided.ts";
 import { type DependenceStrictness, isDependent } from "./dependence.ts";
 import type {
   CheckedInterleaving,
@@ -26,6 +30,7 @@ import {
 
 export type ReductionOptions = {
   readonly runsMax: number;
+  readonly preemptionsMax?: number | undefined;
   readonly comparer: StepComparer;
   /** The names of the participants. */
   readonly names: readonly string[];
@@ -103,20 +108,15 @@ export async function exploreClasses(
     const onBound = (bound: number) => {
       preemptions = bound;
     };
-    await searchByPreemptions({
-      root,
-      predict,
-      runPrefix: async (interleaving) => void (await runPrefix(interleaving)),
-      onBound,
-    });
-    const wasExecuted = (interleaving: readonly number[]) =>
-      exploration.executedKeys.has(interleaving.join());
-    for (const interleaving of exploration.hasViolation
-      ? []
-      : sampleInterleavings(root, sampleMax, wasExecuted)) {
-      await runAndRecord(exploration, interleaving, true);
-    }
-    preemptions = undefined;
+    const { preemptionsMax = Number.POSITIVE_INFINITY } = options;
+    const search = { root, predict, onBound };
+    const isComplete = await searchByPreemptions(
+      { ...search, runPrefix: async (interleaving) => void (await runPrefix(interleaving)) },
+      preemptionsMax,
+    );
+    if (!exploration.hasViolation) await runSample(exploration, root, preemptionsMax);
+    if (isComplete) preemptions = undefined;
+    else undecided = createBoundedReason(preemptionsMax);
   } catch (error) {
     if (error instanceof RestartError) return exploreClasses(run, options, error.strictness);
     if (!(error instanceof UndecidedError)) throw blameRows(error, strictness);
@@ -125,6 +125,18 @@ export async function exploreClasses(
   const { states, runs } = exploration;
   const graph = states === undefined ? { steps: [], end: undefined } : toStepGraph(states.root);
   return { graph, undecided, runs, preemptions };
+}
+
+/** Runs some of the skipped interleavings, to check the predictions. */
+async function runSample(
+  exploration: Exploration,
+  root: ExplorationState,
+  preemptionsMax: number,
+): Promise<void> {
+  const wasExecuted = (interleaving: readonly number[]) =>
+    exploration.executedKeys.has(interleaving.join());
+  for (const interleaving of sampleInterleavings(root, sampleMax, wasExecuted, preemptionsMax))
+    await runAndRecord(exploration, interleaving, true);
 }
 
 function blameRows(error: unknown, { rows, tableRuns }: DependenceStrictness): unknown {

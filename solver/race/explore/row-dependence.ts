@@ -1,17 +1,15 @@
+import type { IgnoredOrder } from "../assumptions.ts";
 import type { RowFindings } from "../rows/refine-steps.ts";
 import type { KeySet, RowAccess, RowSet } from "../rows/row-access.ts";
 import type { ExecutedStep } from "../run/executed-step.ts";
 import type { AccessSet } from "../run/footprint.ts";
-
-/** An order that the user may declare irrelevant: that of unsorted rows, or that of generated ids. */
-export type IgnoredOrder = "rows" | "ids";
 
 /**
  * What the runs so far have shown about the limits of row footprints, and which of those limits the current exploration
  * has relied on not to apply.
  */
 export type RowKnowledge = {
-  readonly ignoredOrders: readonly IgnoredOrder[];
+  readonly ignoresRowOrder: boolean;
   /** The tables whose writes must not be swapped, because that changes the physical order of their rows. */
   readonly orderedTables: Set<number>;
   /** The columns that a step has compared with different constants in different runs. */
@@ -26,9 +24,9 @@ export type RowKnowledge = {
   readonly obstacles: Set<IgnoredOrder>;
 };
 
-export function createRowKnowledge(ignoredOrders: readonly IgnoredOrder[]): RowKnowledge {
+export function createRowKnowledge(ignoresRowOrder: boolean): RowKnowledge {
   return {
-    ignoredOrders,
+    ignoresRowOrder,
     orderedTables: new Set(),
     unstableColumns: new Set(),
     relied: { tables: new Set(), columns: new Set() },
@@ -55,7 +53,7 @@ export function learnFindings(knowledge: RowKnowledge, findings: RowFindings | u
     Object.assign(knowledge, { isUsable: false, hasHelped: false });
     return hasHelped;
   }
-  const ordered = knowledge.ignoredOrders.includes("rows") ? [] : findings.orderedTables;
+  const ordered = knowledge.ignoresRowOrder ? [] : findings.orderedTables;
   const oids = [...ordered, ...findings.serializableTables];
   for (const oid of oids) knowledge.orderedTables.add(oid);
   return oids.some((oid) => knowledge.relied.tables.has(oid));
@@ -89,7 +87,7 @@ export function conflictsOnRows(
   // Uncommitted writes are invisible to a query that locks nothing.
   if (!isEnd && (onlyReads(mine) || onlyReads(theirs))) return false;
   if (mine === undefined || theirs === undefined) return true;
-  if (mine.drawsId && theirs.drawsId && !isEnd && !knowledge.ignoredOrders.includes("ids")) {
+  if (mine.drawsId && theirs.drawsId && !isEnd) {
     knowledge.obstacles.add("ids");
     return true;
   }

@@ -20,6 +20,7 @@ export const rowSchema = `
   create unique index on seat (taken) where taken;
   insert into seat values (1, false), (2, false), (3, false);
   create view stock as select id as item, n as amount, owner as n from item;
+  create view "Übersicht" as table item;
   create function item_total() returns int language plpgsql stable as
     $$ begin return (select sum(n) from item); end $$`;
 

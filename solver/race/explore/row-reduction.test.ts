@@ -57,6 +57,12 @@ test.for<[string, string, string, string?]>([
     updateSecond,
     "select id = 1 from item where n in (1, 2) limit 1",
   ],
+  [
+    "the rule reads them through a name with a non-ASCII capital",
+    updateFirst,
+    updateSecond,
+    'select id = 1 from "Übersicht" where n in (1, 2) limit 1',
+  ],
   ["a call reads unsorted rows", `${updateFirst}; select id from item`, updateSecond],
   [
     "an update moves a row into a predicate",

@@ -19,13 +19,14 @@ const extremePolicies: readonly SchedulingPolicy[] = [
 const drawsPerSample = 8;
 
 /**
- * Picks up to `count` interleavings that have not been run yet from a complete state graph. The choice is
- * deterministic.
+ * Picks up to `count` interleavings that have not been run yet from a state graph that contains all those with at
+ * most `preemptionsMax` preemptions. The choice is deterministic.
  */
 export function sampleInterleavings(
   root: ExplorationState,
   count: number,
   wasRun: (interleaving: readonly number[]) => boolean,
+  preemptionsMax: number,
 ): readonly (readonly number[])[] {
   let seed = 1;
   const random: SchedulingPolicy = (enabled) => {
@@ -35,17 +36,27 @@ export function sampleInterleavings(
   };
   const interleavings = new Map<string, readonly number[]>();
   for (let index = 0; index < count * drawsPerSample && interleavings.size < count; index += 1) {
-    const interleaving = buildInterleaving(root, extremePolicies[index] ?? random);
+    const interleaving = buildInterleaving(root, extremePolicies[index] ?? random, preemptionsMax);
     if (!wasRun(interleaving)) interleavings.set(interleaving.join(), interleaving);
   }
   return [...interleavings.values()];
 }
 
-function buildInterleaving(root: ExplorationState, policy: SchedulingPolicy): readonly number[] {
+function buildInterleaving(
+  root: ExplorationState,
+  policy: SchedulingPolicy,
+  preemptionsMax: number,
+): readonly number[] {
   const interleaving: number[] = [];
+  let preemptions = 0;
   for (let state: ExplorationState | undefined = root; state !== undefined; ) {
-    const participantIndex = policy(getEnabledParticipants(state), interleaving.at(-1) ?? -1);
+    const enabled = getEnabledParticipants(state);
+    const last: number = interleaving.at(-1) ?? -1;
+    const canContinue: boolean = enabled.includes(last);
+    const participantIndex: number | undefined =
+      canContinue && preemptions >= preemptionsMax ? last : policy(enabled, last);
     if (participantIndex === undefined) break;
+    if (canContinue && participantIndex !== last) preemptions += 1;
     interleaving.push(participantIndex);
     state = state.next[participantIndex]?.state;
   }

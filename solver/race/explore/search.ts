@@ -25,18 +25,23 @@ export type SearchContext = {
 
 /**
  * Visits every state, those that need the fewest preemptions first. A preemption is a switch away from a participant
- * that could have continued; most races need only one or two.
+ * that could have continued; most races need only one or two. Returns false if it has left out interleavings with
+ * more than `preemptionsMax`.
  */
-export async function searchByPreemptions(context: SearchContext): Promise<void> {
+export async function searchByPreemptions(
+  context: SearchContext,
+  preemptionsMax: number,
+): Promise<boolean> {
   const start: Path = { state: context.root, participantIndex: -1, previous: undefined };
   const visitedStates: VisitedStates = new Map();
   let moves = getEnabledParticipants(start.state).map(
     (participantIndex): Move => [start, participantIndex],
   );
-  for (let preemptions = 0; moves.length > 0; preemptions += 1) {
+  for (let preemptions = 0; moves.length > 0 && preemptions <= preemptionsMax; preemptions += 1) {
     moves = await visitAll(context, moves.toReversed(), visitedStates);
     context.onBound(preemptions);
   }
+  return moves.length === 0;
 }
 
 /**

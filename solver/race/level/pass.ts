@@ -77,7 +77,13 @@ async function attemptPass(
   try {
     const result = await exploreClasses(
       run,
-      { runsMax, comparer, names, onViolation: onBroken },
+      {
+        runsMax,
+        preemptionsMax: dbState.mode.preemptionsMax,
+        comparer,
+        names,
+        onViolation: onBroken,
+      },
       strictness,
     );
     if (rows.hasHelped && progress.hasBrokenRun && !hasViolation(result.graph))

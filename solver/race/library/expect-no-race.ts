@@ -14,6 +14,7 @@ import {
   renderNotes,
 } from "../report/text.ts";
 import { formatUndecided, overlapLabel } from "../report/undecided-text.ts";
+import { countBoundedInterleavings, isBoundedPass } from "../result/bounded.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { suggestForCalls } from "../suggest/suggest-for-calls.ts";
@@ -51,11 +52,12 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
     });
   if (silentCallError !== undefined) throw new RaceProblem(silentCallError);
   const [level] = race.levels;
-  if (level?.orders && isPassingRace(race) && failingCallError !== undefined)
+  if (isPassingRace(race) && failingCallError !== undefined)
     throw new RaceProblem(failingCallError);
   const allNotes = [...getRaceNotes(race), ...unexploredNotes];
-  if (level?.orders && isPassingRace(race, options.strict)) {
-    return { orders: level.orders, runs, ...reportPassingRace(race, level, allNotes) };
+  if (level !== undefined && isPassingRace(race, options.strict)) {
+    const orders = level.orders ?? String(countBoundedInterleavings(race, level));
+    return { orders, runs, ...reportPassingRace(race, level, allNotes) };
   }
   const message = [
     renderFailureText(race, reportWidth, options.strict, reportOptions),
@@ -88,8 +90,10 @@ function reportPassingRace(
   const [, overlapPass] = getPasses(level);
   // A second pass that stopped at the run limit has no counts.
   const countedPass = overlapPass?.orders ? overlapPass : level;
-  const errors = countErrors(countErrors(level).length > 0 ? level : countedPass);
-  if (errors.length > 0 || notes.length > 0) {
+  const errorPass = countErrors(level).length > 0 ? level : countedPass;
+  const errors = errorPass.orders === null ? [] : countErrors(errorPass);
+  const preemptions = getPasses(level).find(isBoundedPass)?.preemptions;
+  if (preemptions !== undefined || errors.length > 0 || notes.length > 0) {
     const overlapText = overlapPass === undefined ? "" : formatOverlapPass(race, overlapPass);
     const verdict = `${race.transactions.join(" and ")}: ${formatPassingVerdict(race, level)}${overlapText}`;
     // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
@@ -97,13 +101,15 @@ function reportPassingRace(
   }
   return {
     ...(overlapPass?.orders ? { overlapping: overlapPass.orders } : {}),
+    ...(preemptions === undefined ? {} : { preemptions }),
     ...(errors.length === 0 ? {} : { errors }),
     ...(notes.length === 0 ? {} : { notes }),
   };
 }
 
 function formatOverlapPass(race: Race, pass: RaceLevel): string {
-  if (pass.orders !== null) return `; ${overlapLabel}: ${formatPassingVerdict(race, pass)}`;
+  if (pass.orders !== null || isBoundedPass(pass))
+    return `; ${overlapLabel}: ${formatPassingVerdict(race, pass)}`;
   const errors = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
   return `: ${formatUndecided(pass)}${errors.join("")}`;
 }

@@ -1,7 +1,9 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { withTracedPrototypes } from "../diagnosis/call-sites.ts";
 import { RaceProblem } from "../problem.ts";
 import { raceLevel } from "../race-level.ts";
 import { openReplaySessions } from "../replay/open-sessions.ts";
+import { isBoundedPass } from "../result/bounded.ts";
 import { hasPartialOverlap, isPassingRace } from "../result/errors.ts";
 import { withTemporaryDatabase } from "../run/database.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
@@ -24,15 +26,17 @@ import {
   createListenError,
 } from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
+import { readSearchOptions } from "./search-options.ts";
 import { getUnexploredNotes } from "./unexplored-notes.ts";
 import { createWaitDetector } from "./wait-detector.ts";
 
 /** Runs the calls in every interleaving of their statements, on the server whose socket is in `directory`. */
 export async function raceCalls(
   directory: string,
-  request: RaceCallsOptions,
+  options: RaceCallsOptions,
   labels?: RaceLabels,
 ): Promise<CallsRaceResult> {
+  const request = { ...options, mode: { ...readSearchOptions(options), ...options.mode } };
   const participantCount = Object.keys(request.calls).length;
   if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
   const driver = loadApplicationDriver();
@@ -95,7 +99,9 @@ async function raceInDatabase(
     const reversedResult = await runPass(true);
     const runs = forwardResult.runs + reversedResult.runs;
     if (isPassing(reversedResult)) {
-      const isPartial = reversedResult.race.levels.some(hasPartialOverlap);
+      const isPartial = reversedResult.race.levels.some(
+        (level) => hasPartialOverlap(level) || getPasses(level).some(isBoundedPass),
+      );
       return { ...(isPartial ? reversedResult : forwardResult), runs };
     }
     return {

@@ -57,6 +57,16 @@ export type RaceOptions = {
   readonly runs?: number;
   /** The maximum number of steps in one interleaving. Default: 2000. */
   readonly steps?: number;
+  /**
+   * Checks only the interleavings with at most this many preemptions. If that leaves some out, the test prints a warning,
+   * and fails if it is `strict`.
+   */
+  readonly preemptions?: number;
+  /**
+   * Assumes that the calls and the rule do not depend on the order of unsorted `rows`, or of generated `ids`, so that
+   * fewer interleavings have to be run.
+   */
+  readonly ignoreOrder?: readonly ("rows" | "ids")[];
   /** Stops at the first interleaving that fails, without counting the others. Default: false. */
   readonly first?: boolean;
   /** Prints every step of a long failing interleaving, without folding any. Default: false. */
@@ -77,8 +87,10 @@ export type RaceOptions = {
 
 /** The result of a race that passed. */
 export type RaceSummary = {
-  /** The total number of interleavings, as a decimal string. */
+  /** The total number of interleavings, or with `preemptions` of those within the bound, as a decimal string. */
   readonly orders: string;
+  /** Set if only the interleavings with at most this many preemptions were checked. */
+  readonly preemptions?: number;
   /** The number of interleavings that were actually run. The others were skipped as equivalent. */
   readonly runs: number;
   /**

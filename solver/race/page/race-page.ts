@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import type { CallSettings } from "../application/parse-call.ts";
@@ -7,6 +8,7 @@ import { diagnoseRace } from "../diagnosis/diagnose.ts";
 import { renderDiagnosis } from "../report/diagnosis-text.ts";
 import { getRaceNotes } from "../report/notes.ts";
 import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../report/text.ts";
+import { isBoundedPass } from "../result/bounded.ts";
 import { hasPartialOverlap, isPassingRace } from "../result/errors.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
@@ -33,8 +35,9 @@ export function renderRacePage(result: Race, isStrict = false, options: PageOpti
     race.title || `the race between ${race.transactions.join(" and ")}`,
   );
   const badgeClass = getOverallBadgeClass(report);
-  const isPartialPass = race.levels.some(hasPartialOverlap) && isPassingRace(race, isStrict);
-  const headline = isPartialPass ? `Passed, but ${partialOverlapLabel}` : headlines[badgeClass];
+  const headline =
+    (isPassingRace(race, isStrict) ? getQualifiedHeadline(race) : undefined) ??
+    headlines[badgeClass];
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -61,6 +64,12 @@ ${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
 </body>
 </html>
 `;
+}
+
+/** Returns the headline of a race that passes without having checked every interleaving. */
+function getQualifiedHeadline({ levels }: Race): string | undefined {
+  if (levels.flatMap(getPasses).some(isBoundedPass)) return "Bounded check, no violation found";
+  return levels.some(hasPartialOverlap) ? `Passed, but ${partialOverlapLabel}` : undefined;
 }
 
 function getOverallBadgeClass({ passes }: RaceReport): keyof typeof headlines {

@@ -9,6 +9,7 @@ import {
   hasViolationDespiteEarlyStop,
   overlapLabel,
 } from "../report/undecided-text.ts";
+import { isBoundedPass } from "../result/bounded.ts";
 import { hasError } from "../result/errors.ts";
 import { serialRule } from "../serial.ts";
 
@@ -64,6 +65,11 @@ function getVerdict(
   isStrict: boolean,
 ): Pick<ReportedPass, "badgeClass" | "verdictText"> {
   const { orders: interleavingCount, broken: brokenCount } = pass;
+  if (isBoundedPass(pass))
+    return {
+      badgeClass: isStrict ? "bad" : "unknown",
+      verdictText: formatPassingVerdict(race, pass, isStrict),
+    };
   if (interleavingCount === null) {
     return hasViolationDespiteEarlyStop(race, pass)
       ? { badgeClass: "bad", verdictText: `BROKEN, not counted: ${formatUndecided(pass)}` }

@@ -3,6 +3,7 @@ import { toStatementShape } from "../explore/varying.ts";
 import type { LevelOptions, RuleChecker } from "../level/options.ts";
 import { UndecidedError } from "../problem.ts";
 import { type ExploredLevel, raceLevel } from "../race-level.ts";
+import { isFinished } from "../undecided.ts";
 import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
 import { allowPollers, watchIdle } from "./pollers.ts";
 import type { CallPacing } from "./proxied-call.ts";
@@ -55,12 +56,13 @@ export async function exploreProxied(
     throwPendingError(proxy);
     const passes = [levelResult, levelResult.overlap];
     if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onUnexpectedRun();
-    if (levelResult.undecided === undefined) await assertIdleAndUnchanged(raceState);
+    if (isFinished(levelResult.undecided)) await assertIdleAndUnchanged(raceState);
     if (proxy.isShared && !sharesMemory) throw new StartOverError();
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
     if (error instanceof UnattributedStatementError) await adaptToUnattributed(raceState, error);
-    levelResult = { ...levelResult, undecided: levelResult.undecided ?? error.reason };
+    if (isFinished(levelResult.undecided))
+      levelResult = { ...levelResult, undecided: error.reason };
   }
   const undecided = levelResult.undecided ?? levelResult.overlap?.undecided;
   return {

@@ -1,5 +1,6 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { isBoundedMessage } from "../undecided.ts";
 import { hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
 
 /**
@@ -20,7 +21,10 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
         : findNewFailures(earlier, earlierLevel, current, level);
     }
     const failedPass = getPasses(level).find(
-      (pass) => hasViolationDespiteEarlyStop(current, pass) || level.orders === null,
+      (pass) =>
+        hasViolationDespiteEarlyStop(current, pass) ||
+        level.orders === null ||
+        isBoundedMessage(pass.undecided),
     );
     if (failedPass === undefined) return [];
     return `${level.level}: expected none broken, found ${formatPass(current, failedPass)}. The earlier result lacks this level; to add it, save a new result with --result`;
@@ -43,8 +47,11 @@ function compareLevels(
   const [[, earlierOverlapPass], [, overlapPass]] = [getPasses(earlierLevel), getPasses(level)];
   // A result has no second pass if it has no autocommit writes, or if an older version wrote it. A missing pass is
   // taken to have no violation.
+  const isNewlyBounded =
+    isBoundedMessage(overlapPass?.undecided) && earlierOverlapPass === undefined;
   const isMissing = earlierOverlapPass === undefined || overlapPass === undefined;
-  if (isMissing && !(earlierOverlapPass ?? overlapPass)?.outcomes.some(isBroken)) return [];
+  if (isMissing && !isNewlyBounded && !(earlierOverlapPass ?? overlapPass)?.outcomes.some(isBroken))
+    return [];
   const expected = earlierOverlapPass ? formatPass(earlier, earlierOverlapPass) : "none broken";
   const actual = overlapPass ? formatPass(current, overlapPass) : "none broken";
   return expected === actual

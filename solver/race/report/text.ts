@@ -1,9 +1,12 @@
 import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { formatAssumptions } from "../assumptions.ts";
 import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
 import type { RaceFailure } from "../diagnosis/types.ts";
+import { countBoundedInterleavings, isBoundedPass } from "../result/bounded.ts";
 import { countErrors, hasError, hasPartialOverlap } from "../result/errors.ts";
 import { errorRule, serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
@@ -77,16 +80,19 @@ export function renderFailureText(
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
-/** Formats the verdict for a pass that was explored completely, and in which no interleaving breaks a rule. */
+/** Formats the verdict for a pass that was explored completely or up to its bound, and in which no interleaving breaks a rule. */
 export function formatPassingVerdict(race: Race, pass: RaceLevel, isStrict = false): string {
   const prefix = isStrict && failsStrictly(pass) ? "FAILED (--strict): " : "";
   const suffix = hasPartialOverlap(pass) ? `; ${partialOverlapLabel}` : "";
-  return `${prefix}${formatPassingCounts(race, pass)}${suffix}`;
+  const counts = isBoundedPass(pass)
+    ? formatBoundedCounts(race, pass)
+    : formatPassingCounts(race, pass);
+  return `${prefix}${counts}${formatAssumptions(pass.notes)}${suffix}`;
 }
 
 /** Returns whether strict mode fails a pass in which no interleaving breaks a rule. */
 export function failsStrictly(pass: RaceLevel): boolean {
-  return pass.outcomes.some(hasError) || hasPartialOverlap(pass);
+  return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
 }
 
 function formatPassingCounts({ rules }: Race, level: RaceLevel): string {
@@ -99,6 +105,12 @@ function formatPassingCounts({ rules }: Race, level: RaceLevel): string {
   ].join("; ");
 }
 
+function formatBoundedCounts(race: Race, pass: RaceLevel): string {
+  const codes = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
+  const bound = formatCount(pass.preemptions ?? 0, "preemption");
+  return `BOUNDED: no violation in the ${countBoundedInterleavings(race, pass)} interleavings with at most ${bound}; the others were not checked${codes.join("")}`;
+}
+
 export function renderNotes(notes: readonly string[]): string {
   return notes.length === 0 ? "" : `\n${notes.map((note) => `Note: ${note}\n`).join("")}`;
 }
@@ -109,6 +121,8 @@ function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
     ? level.padEnd("repeatable read".length + 2)
     : `  ${overlapLabel}: `;
   const outcomeLines = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
+  if (isBoundedPass(pass))
+    return `${heading}${formatPassingVerdict(race, pass, isStrict)}\n${outcomeLines}`;
   if (interleavingCount === null) {
     const verdict = hasViolationDespiteEarlyStop(race, pass)
       ? "BROKEN, not counted"

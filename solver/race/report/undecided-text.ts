@@ -1,7 +1,7 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { decodeUndecidedCode } from "../undecided.ts";
+import { decodeUndecidedCode, isBoundedMessage } from "../undecided.ts";
 
 /** The label of an isolation level's second pass, in which an autocommit write and its commit are separate steps. */
 export const overlapLabel = "with overlapping autocommit writes";
@@ -24,6 +24,7 @@ export function hasViolationDespiteEarlyStop(
  */
 export function formatUndecided({ undecided, preemptions, outcomes }: RaceLevel): string {
   if (preemptions === undefined || outcomes.some(isBroken)) return `${undecided}`;
+  if (isBoundedMessage(undecided)) return `${undecided}; no violation within that bound`;
   const bound = formatCount(preemptions, "preemption");
   return `${undecided}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;
 }

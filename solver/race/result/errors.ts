@@ -1,7 +1,8 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { isSqlState } from "../sql-state.ts";
 import { isRunLimitMessage } from "../undecided.ts";
+import { isBoundedPass } from "./bounded.ts";
 import { isPassingLevel } from "./outcomes.ts";
 
 /**
@@ -32,10 +33,12 @@ export function hasPartialOverlap({ overlap }: RaceLevel): boolean {
   return isRunLimitMessage(overlap?.undecided) && !overlap?.outcomes.some(isBroken);
 }
 
-/** Returns whether a result has a database error or a partial second pass, which fail it only in strict mode. */
+/** Returns whether a result has a database error, a partial second pass or a bound, which fail it only in strict mode. */
 export function hasStrictFailure({ nodes, levels }: Race): boolean {
   return (
-    nodes.some((node) => !Array.isArray(node) && hasError(node)) || levels.some(hasPartialOverlap)
+    nodes.some((node) => !Array.isArray(node) && hasError(node)) ||
+    levels.some(hasPartialOverlap) ||
+    levels.flatMap(getPasses).some(isBoundedPass)
   );
 }
 

@@ -1,5 +1,6 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { isBoundedMessage } from "../undecided.ts";
 
 /** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
@@ -29,10 +30,11 @@ export function summarizeOutcomes(
   return { orders: total.total, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
 }
 
-/** Returns whether an isolation level was explored completely and no interleaving fails. */
+/** Returns whether an isolation level was explored completely, or up to its bound on preemptions, and no interleaving fails. */
 export function isPassingLevel(level: RaceLevel): boolean {
   return getPasses(level).every(
-    ({ undecided, outcomes }) => undecided === null && !outcomes.some(isBroken),
+    ({ undecided, outcomes }) =>
+      (undecided === null || isBoundedMessage(undecided)) && !outcomes.some(isBroken),
   );
 }
 

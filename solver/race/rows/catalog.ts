@@ -127,7 +127,9 @@ export async function readRowCatalog(observer: ObserverClient): Promise<RowCatal
   const { rows: relations } = await observer.query<RelationRow>(relationsSql);
   const { rows: functions } = await observer.query<FunctionRow>(functionsSql);
   const [flags] = (await observer.query<FlagsRow>(flagsSql)).rows;
-  const toNames = (rows: readonly { name: string }[]) => new Set(rows.map(({ name }) => name));
+  // The server's lower() changes only the ASCII letters of a name.
+  const toNames = (rows: readonly { name: string }[]) =>
+    new Set(rows.map(({ name }) => name.toLowerCase()));
   const views = relations.filter(({ view }) => view !== null);
   // A view may be built on another one, so one that hides something makes all of them opaque.
   const areViewsOpaque = views.some(({ view }) => physicalOrderPattern.test(view ?? ""));

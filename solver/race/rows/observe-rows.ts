@@ -18,12 +18,7 @@ export async function checkWithRows(
     text: statement.text,
     values: statement.parameters,
   }));
-  const refined = refineSteps(
-    steps,
-    knownSteps,
-    await dbState.analyzeRows(queries),
-    dbState.schema,
-  );
+  const refined = refineSteps(steps, knownSteps, await dbState.analyzeRows(queries), dbState);
   const brokenRules = await observeRules(dbState, refined.findings.orderedTables, checkRules);
   return { steps: refined.steps, brokenRules, rowFindings: refined.findings };
 }

@@ -1,3 +1,4 @@
+import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { ExecutedStep, StepObservation } from "../run/executed-step.ts";
 import type { AccessSet } from "../run/footprint.ts";
 import type { RaceSchema } from "../run/schema.ts";
@@ -43,7 +44,7 @@ export function refineSteps(
   steps: readonly ExecutedStep[],
   knownSteps: readonly ExecutedStep[],
   analyses: readonly (StatementAnalysis | undefined)[],
-  schema: RaceSchema,
+  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
 ): { readonly steps: readonly ExecutedStep[]; readonly findings: RowFindings } {
   const findings: RowFindings = {
     orderedTables: new Set(),
@@ -61,7 +62,7 @@ export function refineSteps(
     const planned = analyses[index];
     const analysis = explainsLocks(planned, observation, schema) ? planned : undefined;
     recordFindings(refinement, { ...step, observation }, analysis);
-    const rows = analysis && getStatementRows(step, observation, analysis, schema);
+    const rows = analysis && getStatementRows(step, observation, analysis, { schema, idRanges });
     const accessSets = observation.accessSets.map((access, position) =>
       refineAccess(refinement, access, position === 0 ? rows : undefined),
     );
@@ -151,7 +152,7 @@ function getStatementRows(
   step: ExecutedStep,
   { accessSets: [access], resumesSession }: StepObservation,
   { footprint }: StatementAnalysis,
-  { relations }: RaceSchema,
+  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
 ): RowFootprint | undefined {
   const response = getOwnResponse(step);
   if (access?.kind !== "statement" || access.mayBeSerializable || access.affectsLockQueue)
@@ -163,7 +164,8 @@ function getStatementRows(
   if (/^(?:UPDATE|DELETE) 0$/.test(response.done) && !/\bfor\b/i.test(step.statement.text))
     for (const [oid, { reads }] of footprint) rows.set(oid, { ...noRowAccess, reads });
   for (const oid of [...access.reads, ...access.appends])
-    if (relations.get(oid)?.kind === "S") addRowAccess(rows, oid, { drawsId: true });
+    if (schema.relations.get(oid)?.kind === "S")
+      addRowAccess(rows, oid, { drawsId: !idRanges.sequences.has(oid) });
   return rows;
 }
 

@@ -5,6 +5,7 @@ import { createRowAnalyzer, type RowAnalyzer } from "../rows/analyzer.ts";
 import { createConnections, type RaceConnections } from "./connections.ts";
 import type { Loop } from "./executed-step.ts";
 import { findHazards } from "./hazards.ts";
+import { createIdRanges, type IdRanges, noIdRanges } from "./id-ranges.ts";
 import { blocksReaders, type ServerLock } from "./locks.ts";
 import type { RaceMode } from "./race-mode.ts";
 import { assertNoNewRows, readRows, readRowsIfPresent, type TableSnapshot } from "./read-tables.ts";
@@ -41,6 +42,7 @@ export type RaceDatabaseState = Pick<
     readonly flags: DatabaseFlags;
     readonly mode: RaceMode;
     readonly analyzeRows: RowAnalyzer;
+    readonly idRanges: IdRanges;
     /** The loops that the interleavings so far have revealed. */
     readonly loops: Loop[];
     readonly stepsMax: number;
@@ -114,6 +116,9 @@ export async function openDatabaseState(
     flags,
     mode,
     analyzeRows: createRowAnalyzer(observer),
+    idRanges: mode.ignoredOrders?.includes("ids")
+      ? await createIdRanges(observer, participantCount)
+      : noIdRanges,
     loops: [],
     stepsMax,
     hasApplicationConnections,

@@ -1,3 +1,4 @@
+import type { IgnoredOrder } from "../assumptions.ts";
 import type { Schedule } from "../replay/schedule.ts";
 import type { ScheduledStatement } from "./participant.ts";
 
@@ -6,6 +7,9 @@ export type RaceMode = {
   /** Runs only one interleaving, without time limits. */
   readonly replay?: ReplayRequest | undefined;
   readonly interceptor?: StatementInterceptor | undefined;
+  /** Explores only the interleavings with at most this many preemptions. */
+  readonly preemptionsMax?: number | undefined;
+  readonly ignoredOrders?: readonly IgnoredOrder[] | undefined;
 };
 
 export type ReplayRequest = {

@@ -83,6 +83,7 @@ async function attemptInterleaving(
   const { level, connectionsMax, splitsAutocommit = false, before } = options;
   await before?.();
   await dbState.reset(level);
+  dbState.idRanges.reset();
   const notifier = createNotifier();
   const slots = createPoolSlots(connectionsMax);
   const participants: Participant[] = [];
@@ -106,6 +107,7 @@ async function attemptInterleaving(
     await waitUntilQuiet(interleaving);
     const enabled = participants.map((participant) => getNextRequest(participant) !== undefined);
     const steps = await runSteps(interleaving, enabled, options);
+    await dbState.idRanges.finish();
     rethrowRaceProblems(participants);
     const ended = participants.map((participant) =>
       participant.requests.length > 0 ? undefined : participant.ended,

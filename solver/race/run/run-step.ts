@@ -84,6 +84,7 @@ export async function runStep(
     state: "open",
   };
   interleaving.currentStep = { responses: [], actors: new Map([[request.session, actor]]) };
+  await interleaving.dbState.idRanges.switchTo(participant.index);
   send(interleaving, participant, request, running);
   for (;;) {
     await waitUntilQuiet(interleaving);
@@ -108,6 +109,7 @@ export async function runStep(
       response: undefined,
       state: "open",
     });
+    await interleaving.dbState.idRanges.switchTo(next.index);
     next.request.state = "sent";
     resumeProcess(next.request.session.process);
   }
