@@ -2,6 +2,7 @@ import type { BenchmarkDefinition } from "../harness/definition.ts";
 import { explorationBenchmark } from "./exploration.ts";
 import { raceFileBenchmark } from "./race-files.ts";
 import { raceProxyBenchmark } from "./race-proxy.ts";
+import { raceRowsBenchmark } from "./race-rows.ts";
 import { isolationTesterBenchmark, raceSizeBenchmark } from "./race-size.ts";
 
 /** The benchmarks for exploring interleavings, both in a model and between transactions on a server. */
@@ -9,6 +10,7 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   explorationBenchmark,
   raceFileBenchmark,
   raceSizeBenchmark,
+  raceRowsBenchmark,
   raceProxyBenchmark,
   isolationTesterBenchmark,
 ];
