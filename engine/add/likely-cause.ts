@@ -9,7 +9,9 @@ import {
 } from "../runs/execution/discovery/verify.ts";
 import type { Executor } from "../runs/execution/executor.ts";
 import { getFixedVariables } from "../runs/execution/fixed-settings.ts";
+import { findGitDirectory } from "../runs/execution/git-directory.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
+import { looksForGit } from "../runs/execution/tracing/accesses.ts";
 import { variationAdvice } from "../runs/variation.ts";
 
 const shownNamesMax = 5;
@@ -27,6 +29,7 @@ export async function findLikelyCause(
   { run, execution }: VerifiedRun,
   { isolate }: Executor,
 ): Promise<string> {
+  const untraced = { ...defaultSettings, withoutTracer: true };
   const again = await isolate(run);
   if (compareWithObservation(toObservedResults(run, execution), run, again).length > 0) {
     return `the clock or random numbers: the result changes with every execution. ${variationAdvice}`;
@@ -34,7 +37,7 @@ export async function findLikelyCause(
   const variables = await findRequiredVariables(async (names) => {
     const added = names.map((name) => ({ name, value: process.env[name] ?? "" }));
     const trial = { ...run, environment: [...added, ...(run.environment ?? [])] };
-    return compareWithObservation(observation, trial, await isolate(trial)).length === 0;
+    return compareWithObservation(observation, trial, await isolate(trial, untraced)).length === 0;
   });
   if (variables.length > 0) {
     const flags = variables.map((name) => `--env ${name}`).join(" ");
@@ -42,7 +45,7 @@ export async function findLikelyCause(
   }
   const causes = listTracedCauses(observation);
   if (causes.length > 0) return causes.join("\nOr ");
-  return "an environment variable (pass --env NAME), an undeclared file (pass --reads FILE), the network, or the clock.";
+  return "an environment variable (pass --env NAME), an undeclared file (pass --reads FILE), the network, git's history, or the clock.";
 }
 
 /** Returns the files beside or above the project that the command looked for, and that its scratch copy lacked. */
@@ -91,9 +94,7 @@ function listTracedCauses({ accesses }: Observation): readonly string[] {
         first === "read" && statSync(file, { throwIfNoEntry: false })?.isFile(),
     )
     .map(([file]) => file.replace(`${os.homedir()}${path.sep}`, "~/"));
-  const usedGit = [...project].some(
-    ([name, { first }]) => first === "read" && name.startsWith(".git/"),
-  );
+  const usedGit = looksForGit(accesses) && findGitDirectory() !== undefined;
   return [
     usedNetwork && "the network, which a run cannot use. Download the data into the project first.",
     usedGit && "git's history, which a run cannot read. Write what it needs into a file.",

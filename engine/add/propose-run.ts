@@ -10,7 +10,6 @@ import { verifyObservation } from "../runs/execution/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
-import { findWorkingTracer } from "../runs/execution/tracing/strace.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
@@ -18,6 +17,7 @@ import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { findFilesOutsideProject, findLikelyCause } from "./likely-cause.ts";
+import { createProjectGuard } from "./project-guard.ts";
 
 export type ProposalContext = {
   readonly runs: readonly Run[];
@@ -25,6 +25,8 @@ export type ProposalContext = {
   readonly isNarrowed: boolean;
   /** The files of `--publish` and `--withhold`. Each is an input, unless the command writes it. */
   readonly chosen: readonly string[];
+  /** Receives the lines that the user must see even if the command is refused. */
+  readonly warn: (line: string) => void;
 };
 
 export type Proposal = {
@@ -40,17 +42,18 @@ export type Proposal = {
  */
 export async function proposeRun(
   requested: Run,
-  { runs, provider, isNarrowed, chosen }: ProposalContext,
+  { runs, provider, isNarrowed, chosen, warn }: ProposalContext,
 ): Promise<Proposal> {
   const programs = await loadPrograms([requested], provider);
   const graph = createRunGraph(runs);
   const requirements = provider.requirements();
+  const project = createProjectGuard(requested, warn);
   try {
-    const context = { programs, graph, requirements, asUser: true };
+    const context = { programs, graph, requirements, asUser: true, guard: project?.guard };
     const observer = createExecutor(requested, context);
     const observation = await observe(requested, observer);
     checkObserved(requested, observation);
-    const isTraced = findWorkingTracer() !== undefined;
+    const isTraced = observation.accesses !== undefined;
     const declaredRun = withChosenInputs(
       declareObserved(requested, observation, observer),
       chosen,
@@ -65,7 +68,7 @@ export async function proposeRun(
           ),
         };
     // The run's outputs are known now, and no glob may match them.
-    const executor = createExecutor(declaredRun, context);
+    const executor = { ...observer, view: graph.getView(declaredRun) };
     const planned = withCurrentInputs(withLists(declaredRun, guessed), executor.view, runs);
     const result = await verifyObservation(planned, observation, executor);
     const { run, execution, differences } = result;
@@ -77,14 +80,14 @@ export async function proposeRun(
       ];
       throw new CannotRecordError(lines.join("\n"));
     }
-    const { traced } = execution;
-    const outcomes = traced === undefined ? [] : [traced];
-    const footprint = {
-      machine: createFootprint(outcomes, run.dependencies ?? []).machine,
-      project: createFootprint([...outcomes, observation], []).project,
-    };
+    // What the command read from the user's machine did not change the result, but the project's state may.
+    const [isolated, observed] = [[execution.traced], [execution.traced, observation]].map(
+      createFootprint,
+    );
+    const footprint = isolated && observed && { ...isolated, project: observed.project };
     return { run, observation, execution: { ...execution, footprint } };
   } finally {
+    project?.close();
     requirements.close();
   }
 }

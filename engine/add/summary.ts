@@ -1,16 +1,16 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
 import { manifestPath } from "../project.ts";
-import type { Observation } from "../runs/execution/discovery/observe.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
+import type { Proposal } from "./propose-run.ts";
 
 const shownNamesMax = 20;
 
 /** Returns the lines that describe a new run. `runs` includes it. */
 export function formatRunSummary(
   run: Run,
-  observation: Observation,
+  proposal: Proposal,
   runs: readonly Run[],
 ): readonly string[] {
   const { materials, products, tools = [], environment = [], dependencies = [] } = run;
@@ -39,11 +39,13 @@ export function formatRunSummary(
       [...tools.map(({ name, version }) => `${name} ${version}`), ...dependencies],
       "nothing",
     ),
-    ...formatNotes(run, observation, runs),
+    ...formatNotes(run, proposal, runs),
+    ...formatProcessNotes(proposal),
   ];
 }
 
-function formatNotes(run: Run, { accesses, stderr }: Observation, runs: readonly Run[]): string[] {
+function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]): string[] {
+  const { accesses, stderr } = observation;
   const notes: string[] = [];
   const guessable = `${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret.`;
   notes.push(...formatWithheldInputs(run, runs), ...formatNewlyWithheld([run], runs));
@@ -54,7 +56,7 @@ function formatNotes(run: Run, { accesses, stderr }: Observation, runs: readonly
   }
   if (accesses === undefined && run.globs?.includes(everyFile)) {
     notes.push(
-      "strace is not available, so every file that git does not ignore is an input, and will be published. To narrow them, remove the run and add it with --reads.",
+      "The command was not traced, so every file that git does not ignore is an input, and will be published. To narrow them, remove the run and add it with --reads.",
     );
   }
   const probed = run.materials.filter(
@@ -71,4 +73,13 @@ function formatNotes(run: Run, { accesses, stderr }: Observation, runs: readonly
     notes.push("The command prints to standard error, which is not recorded without --stderr.");
   }
   return notes;
+}
+
+function formatProcessNotes({ observation, execution }: Proposal): readonly string[] {
+  return [
+    execution.failsWhenTraced &&
+      "The command fails under strace, so it was executed without it, as with RECEIPTS_TRACE=0. Every rerun executes it again.",
+    observation.hadLeftovers &&
+      "The command left background processes, which were stopped. If they produce results, make the command wait for them.",
+  ].filter((note) => typeof note === "string");
 }

@@ -1,5 +1,5 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import { printLine } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
 import { type AddOptions, createRequestedRun, resolveInputChoices } from "../add/requested-run.ts";
@@ -40,19 +40,15 @@ export async function add(
   const isNarrowed = options.reads.length > 0;
   const choices = resolveInputChoices(options);
   const chosen = [...choices.publish, ...choices.withhold];
-  const proposal = await proposeOrReject(requested, {
-    runs: manifest.runs,
-    provider,
-    isNarrowed,
-    chosen,
-  });
+  const context = { runs: manifest.runs, provider, isNarrowed, chosen, warn: printError };
+  const proposal = await proposeOrReject(requested, context);
   const run = withNewRunChoices(proposal.run, choices, manifest.runs);
   const runs = [...manifest.runs, run];
   const graph = createRunGraph(runs);
   checkUnedited();
   checkArtifacts([run], runs);
   saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));
-  for (const line of formatRunSummary(run, proposal.observation, runs)) printLine(line);
+  for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   const readers = manifest.runs.filter((other) => graph.getProducers(other.id).includes(id));
   for (const reader of readers)
     printLine(`${reader.id} now reads an output of this run. Accept it again.`);

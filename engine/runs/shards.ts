@@ -17,6 +17,7 @@ import { compareWithEntry, type RunResult } from "./comparison/compare-run.ts";
 import { checkTrackedCopies, createCopyFinder } from "./comparison/tracked-copies.ts";
 import { createRedactor } from "./comparison/withheld-content.ts";
 import { type Execution, getOutputFiles, storedExecutionSchema } from "./execution/execution.ts";
+import { withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { getContentDigest, type InputContent } from "./inputs/content.ts";
 import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
 import { createRunGraph } from "./inputs/run-graph.ts";
@@ -101,9 +102,10 @@ export async function joinShards(
   const { readOutput } = graph;
   const redact = createRedactor(graph);
   const getCopies = createCopyFinder(file.manifest.runs);
-  for (const run of file.manifest.runs) {
+  for (const entry of file.manifest.runs) {
+    const run = withAssumedInputs(entry, graph.getCurrent(entry));
     const execution = await readExecution(run, saved, readOutput);
-    const compared = compareWithEntry(run, run, execution, file.text);
+    const compared = compareWithEntry(entry, run, execution, file.text);
     const comparison = redact(checkTrackedCopies(compared, execution.products, getCopies));
     onCompared(comparison);
     results.push({ comparison, execution });
@@ -177,6 +179,9 @@ async function readExecution(
   if (savedRun === undefined) throw createShardError(`${run.id} is in no shard`);
   const { exitCode, undeclared, materials: digests, usage } = savedRun.run;
   const materials = readInputs(run, root, readOutput);
+  const missing = Object.keys(digests).find((name) => !materials.has(name));
+  if (missing !== undefined)
+    throw createShardError(`${run.id} ran with ${missing}, which is missing`);
   for (const [name, bytes] of materials) {
     if (
       [getContentDigest(bytes), getWithheldVersion(run, name, bytes)].includes(digests[name] ?? "")

@@ -1,19 +1,18 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../project.ts";
 import { getAcceptedPath, readAcceptedFiles } from "./comparison/accepted-files.ts";
-import {
-  compareExecution,
-  describeAcceptedMismatch,
-  findChangedInputs,
-  isUnaccepted,
-} from "./comparison/compare.ts";
+import { describeAcceptedMismatch, findChangedInputs, isUnaccepted } from "./comparison/compare.ts";
+import { compareWithEntry } from "./comparison/compare-run.ts";
 import { findEntryChanges } from "./comparison/entry-changes.ts";
 import { describeStaleCopy, findStaleCopies } from "./comparison/tracked-copies.ts";
+import { findInstalledTracer } from "./execution/tracing/strace.ts";
+import { hasAssumedInputs, withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
 import { getOutputPath } from "./inputs/project-view.ts";
 import { type ResolvedRun, resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph, type RunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
 import type { ManifestFile } from "./manifest/manifest-file.ts";
+import { getRunOptions } from "./manifest/run-options.ts";
 import { openPipeline, type Pipeline } from "./pipeline.ts";
 import type { ProgramSet, RunProvider } from "./programs/provider.ts";
 import { findToolChanges } from "./programs/tools.ts";
@@ -54,8 +53,14 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   const { entry } = resolved;
   const missing = findMissingTool(entry, pipeline.programs);
   const notes = missing ? [missing] : findToolChanges(entry).map((it) => `this machine has ${it}`);
-  const changes = describeChangedFiles(resolved, pipeline.graph);
-  if (changes.length > 0) return { state: "stale", reasons: [...changes, ...notes] };
+  if (isUnaccepted(entry)) return { state: "stale", reasons: ["no accepted result yet", ...notes] };
+  const inputs = describeChangedInputs(resolved, pipeline.graph);
+  // Only an execution can show whether an assumed input matters.
+  const isDecisive = !hasAssumedInputs(entry) || missing !== undefined;
+  const others = describeOtherChanges(resolved);
+  if (others.length > 0 || (isDecisive && inputs.length > 0)) {
+    return { state: "stale", reasons: [...new Set([...inputs, ...others]), ...notes] };
+  }
   const cached = missing === undefined ? pipeline.cache.get(resolved) : undefined;
   const { products } = cached?.execution ?? readAcceptedFiles(entry).outputs;
   const copies = findStaleCopies(entry, products, pipeline.getTrackedCopies);
@@ -64,10 +69,13 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
     return { state: "stale", reasons: [...reasons, ...notes] };
   }
   if (cached === undefined) {
-    const reason = "not executed on this machine with its current command, program and inputs";
-    return { state: "unverified", reasons: [reason, ...notes] };
+    const reason =
+      getRunOptions(entry).isTraced && findInstalledTracer() === undefined
+        ? "without strace, only an execution can show that it is current"
+        : "not executed on this machine with its current command, program and inputs";
+    return { state: "unverified", reasons: [reason, ...inputs, ...notes] };
   }
-  const { verdict, findings } = compareExecution(entry, cached.execution, text);
+  const { verdict, findings } = compareWithEntry(entry, cached.run, cached.execution, text);
   const reasons = [...findings.map((each) => `last execution: ${formatFinding(each)}`), ...notes];
   return { state: verdict === "good" ? "current" : "stale", reasons };
 }
@@ -82,9 +90,8 @@ function findMissingTool(run: Run, programs: ProgramSet): string | undefined {
   }
 }
 
-/** Describes the inputs and accepted files that do not match the manifest. */
-function describeChangedFiles({ entry, run }: ResolvedRun, graph: RunGraph): readonly string[] {
-  if (isUnaccepted(entry)) return ["no accepted result yet"];
+/** Describes the inputs that do not match the manifest. */
+function describeChangedInputs({ entry, run }: ResolvedRun, graph: RunGraph): readonly string[] {
   const declared = findEntryChanges(entry, run);
   if (declared.length > 0) return declared.map(formatFinding);
   const materials = new Map<string, InputContent>();
@@ -102,9 +109,14 @@ function describeChangedFiles({ entry, run }: ResolvedRun, graph: RunGraph): rea
   const known = entry.materials.filter(
     ({ name, from }) => materials.has(name) || !from || !withheld.includes(name),
   );
-  const changes = findChangedInputs({ ...entry, materials: known }, materials).map((each) =>
+  return findChangedInputs({ ...entry, materials: known }, materials).map((each) =>
     materials.has(each.name) ? formatFinding(each) : `input ${each.name} is missing or unreadable`,
   );
+}
+
+/** Describes the changes that fail a run even if its inputs are assumed: variables and accepted files. */
+function describeOtherChanges({ entry, run }: ResolvedRun): readonly string[] {
+  const changes = findEntryChanges(withAssumedInputs(entry, run), run).map(formatFinding);
   for (const file of readAcceptedFiles(entry).wrong) {
     changes.push(`${getAcceptedPath(entry, file)} ${describeAcceptedMismatch(entry, file)}`);
   }

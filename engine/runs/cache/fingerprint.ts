@@ -34,7 +34,6 @@ function listTreeStamps(directory: string): readonly string[] {
   if (!existsSync(`${directory}/.`)) return [getFileStamp(directory)];
   return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
     const file = path.join(directory, entry.name);
-    if (entry.name === "__pycache__" || entry.name === ".cache") return [];
     return entry.isDirectory() ? listTreeStamps(file) : [entry.name + getFileStamp(file)];
   });
 }

@@ -48,6 +48,9 @@ const cacheSchema = z.strictObject({
   digests: z.record(z.string(), z.tuple([z.string(), z.string()])).default({}),
 });
 
+/** Increase it when footprints start to cover more, so that older ones are no longer trusted. */
+const footprintVersion = 2;
+
 type CacheEntry = z.infer<typeof entrySchema>;
 
 /** The executions on this machine, stored in `artifacts/reuse.json`. */
@@ -65,7 +68,9 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
   const paths = new Map(Object.entries(stored?.paths ?? {}));
   const unloaded = Object.entries(stored?.digests ?? {});
   const getMachineFingerprint = createMachineFingerprinter();
-  const tracer = findInstalledTracer() ?? "";
+  const tracer = `${footprintVersion}${findInstalledTracer() ?? ""}`;
+  // An execution whose dependencies are unknown is valid only in the pass that it was made for.
+  const fresh = new Set<string>();
   const getState = (run: Run, machine: string, project: readonly string[]) =>
     tracer +
     getMachineFingerprint(paths.get(machine) ?? []) +
@@ -77,8 +82,8 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       const entry = entries.get(run.id);
       if (entry === undefined) return undefined;
       const { machine = "", project = [], state } = entry.footprint ?? {};
-      if (getRunOptions(run).isTraced && state !== getState(run, machine, project))
-        return undefined;
+      const needsFootprint = getRunOptions(run).isTraced && !fresh.has(run.id);
+      if (needsFootprint && state !== getState(run, machine, project)) return undefined;
       try {
         const materials = readInputs();
         if (entry.key !== computeKey(run, materials, programs)) return undefined;
@@ -98,6 +103,7 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       const files = Object.fromEntries(digests);
       const entry: CacheEntry = { key, exitCode, sandbox, undeclared, files, usage };
       entries.set(run.id, entry);
+      fresh.add(run.id);
       if (footprint === undefined) return;
       const project = [...footprint.project];
       const machine = sha256(Buffer.from(footprint.machine.join("\0")));

@@ -10,6 +10,7 @@ import {
   type RunOutputs,
   withDigests,
 } from "../execution/execution.ts";
+import { hasAssumedInputs, withAssumedInputs } from "../inputs/assumed-inputs.ts";
 import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
 import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import { findManifestLine } from "../manifest/manifest-file.ts";
@@ -92,6 +93,18 @@ function compareSkipped(resolved: ResolvedRun, reason: string, manifestText: str
 
 /** Compares an execution of `run` with its manifest entry, which may list other files, and with the accepted files. */
 export function compareWithEntry(entry: Run, run: Run, execution: Execution, text: string) {
+  if (hasAssumedInputs(entry) && !isUnaccepted(entry)) {
+    const measured = withDigests(run, execution);
+    const materials = measured.materials.filter(({ name }) => execution.materials.has(name));
+    const current = { ...run, materials };
+    const comparison = compareFiles(withAssumedInputs(entry, current), current, execution, text);
+    if (comparison.verdict === "good")
+      return { ...comparison, run: withAssumedInputs(comparison.run, measured) };
+  }
+  return compareFiles(entry, run, execution, text);
+}
+
+function compareFiles(entry: Run, run: Run, execution: Execution, text: string): RunComparison {
   const changes = findEntryChanges(entry, run);
   if (changes.length === 0) return checkAcceptedFiles(compareExecution(entry, execution, text));
   if (isUnaccepted(entry)) return compareExecution(run, execution, text);
@@ -114,9 +127,10 @@ export function compareWithEntry(entry: Run, run: Run, execution: Execution, tex
  */
 function applyTolerance(entry: Run, run: Run, execution: Execution): Execution {
   if (entry.tolerance === undefined) return execution;
+  const current = withAssumedInputs(entry, withDigests(run, execution));
   const changes = [
-    ...findEntryChanges(entry, run),
-    ...findChangedInputs(entry, execution.materials),
+    ...findEntryChanges(current, run),
+    ...findChangedInputs(current, execution.materials),
   ];
   const accepted = changes.length === 0 ? readAcceptedOutputs(entry) : undefined;
   if (accepted === undefined) return execution;

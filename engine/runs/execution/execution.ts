@@ -25,7 +25,9 @@ export type Execution = RunOutputs &
     /** The declared outputs before normalization. A cached execution does not have them. */
     readonly rawProducts?: ReadonlyMap<string, Buffer>;
     readonly traced?: TracedAccesses;
-    /** What a cached copy of a traced run's execution depends on, besides its inputs. */
+    /** Whether the command failed under the tracer, and this execution is the one without it. */
+    readonly failsWhenTraced?: boolean;
+    /** What a cached copy of a traced run's execution depends on, besides its inputs; undefined if unknown. */
     readonly footprint?: Footprint | undefined;
   };
 

@@ -11,6 +11,7 @@ import { execute, executeInWorkspace, type WorkspaceResult } from "./execute.ts"
 import type { Execution } from "./execution.ts";
 import { findBubblewrapProblem, hasBubblewrap } from "./sandbox/bubblewrap.ts";
 import { defaultSettings, type ExecutionSettings } from "./settings.ts";
+import type { Accesses } from "./tracing/accesses.ts";
 import type { WorkspaceLayout } from "./workspace.ts";
 
 /** Executes the versions of one run, each time with freshly provided requirements. */
@@ -23,8 +24,14 @@ export type Executor = Pick<RunGraph, "runs" | "readOutput"> & {
     layout: WorkspaceLayout,
     run: Run,
     variables: Environment,
-  ) => Promise<WorkspaceResult>;
+  ) => Promise<WorkspaceResult & Pick<Execution, "failsWhenTraced">>;
 };
+
+/** Wraps an execution, which it may repeat. */
+export type ExecutionGuard = <Result>(
+  execute: () => Promise<Result>,
+  getAccesses: (result: Result) => Accesses | undefined,
+) => Promise<Result>;
 
 export type ExecutorContext = {
   readonly graph: RunGraph;
@@ -32,6 +39,7 @@ export type ExecutorContext = {
   readonly requirements: Requirements;
   /** Whether an execution in a copy gets the user's variables, home directory and network. */
   readonly asUser?: boolean;
+  readonly guard?: ExecutionGuard | undefined;
 };
 
 /** Throws `UnavailableError` if this machine lacks the program or a tool of the run. */
@@ -39,19 +47,51 @@ export function createExecutor(planned: Run, context: ExecutorContext): Executor
   const { graph, programs, requirements, asUser = false } = context;
   const { runs, readOutput } = graph;
   const program = programs.get(planned);
+  const attempt = createTracerFallback(context.guard ?? ((work) => work()));
   return {
     runs,
     readOutput,
     view: graph.getView(planned),
     isolate: (run, settings = defaultSettings) =>
-      withOwnRequirements(requirements, run, (provided) =>
-        execute(run, program, { ...settings, ...provided, readOutput }),
+      attempt(
+        run,
+        (tracing) =>
+          withOwnRequirements(requirements, run, (provided) =>
+            execute(run, program, { ...settings, ...provided, ...tracing, readOutput }),
+          ),
+        ({ traced }) => traced?.accesses,
       ),
     executeInCopy: (layout, run, variables) =>
-      withOwnRequirements(requirements, run, (provided) => {
-        const settings = { ...defaultSettings, ...provided, variables, asUser };
-        return executeInWorkspace(layout, run, program, settings);
-      }),
+      attempt(
+        run,
+        (tracing) =>
+          withOwnRequirements(requirements, run, (provided) => {
+            const settings = { ...defaultSettings, ...provided, ...tracing, variables, asUser };
+            return executeInWorkspace(layout, run, program, settings);
+          }),
+        ({ accesses }) => accesses,
+      ),
+  };
+}
+
+/**
+ * Some programs fail under ptrace, such as Deno and LeakSanitizer. Returns a function that repeats a failed execution
+ * without the tracer. Once that has helped, it no longer uses the tracer.
+ */
+function createTracerFallback(guard: ExecutionGuard) {
+  let failsWhenTraced = false;
+  return async <Result extends { readonly exitCode: number }>(
+    { exitCode }: Run,
+    work: (tracing: Pick<ExecutionSettings, "withoutTracer">) => Promise<Result>,
+    getAccesses: (result: Result) => Accesses | undefined,
+  ): Promise<Result & Pick<Execution, "failsWhenTraced">> => {
+    const traced = failsWhenTraced ? undefined : await guard(() => work({}), getAccesses);
+    if (traced && (traced.exitCode === exitCode || getAccesses(traced) === undefined))
+      return traced;
+    const untraced = await guard(() => work({ withoutTracer: true }), getAccesses);
+    if (traced && untraced.exitCode !== exitCode) return traced;
+    failsWhenTraced = true;
+    return { ...untraced, failsWhenTraced };
   };
 }
 

@@ -14,6 +14,7 @@ import {
   wrapInBubblewrap,
 } from "./sandbox/bubblewrap.ts";
 import { getNodeArguments, listReadablePaths } from "./sandbox/node-permissions.ts";
+import { watchLeftovers } from "./tracing/leftovers.ts";
 import { findWorkingTracer, getTracerCommand } from "./tracing/strace.ts";
 import { scratchNames, type Workspace } from "./workspace.ts";
 
@@ -21,7 +22,8 @@ import { scratchNames, type Workspace } from "./workspace.ts";
 export function createLaunch(workspace: Workspace): Command & { readonly sandbox: Sandbox } {
   const { run, program, options, settings, visible } = workspace;
   const isRestricted = options.restrictsNode && program.kind === "node";
-  const tracer = options.isTraced ? findWorkingTracer() : undefined;
+  const tracer = options.isTraced && !settings.withoutTracer ? findWorkingTracer() : undefined;
+  const findLeftovers = watchLeftovers(path.join(workspace.scratch, scratchNames.trace));
   const argv = [
     ...(tracer ? getTracerCommand(tracer, path.join(visible.scratch, scratchNames.trace)) : []),
     ...getProgramCommand(workspace),
@@ -31,10 +33,17 @@ export function createLaunch(workspace: Workspace): Command & { readonly sandbox
   const profile = chooseProfile(workspace, isRestricted);
   // An untrusted run that may start servers never executes without its sandbox.
   if (!(options.allowsServers && !settings.isTrusted) && !hasBubblewrap(profile)) {
-    return { argv, environment, sandbox: isRestricted ? "node" : "none" };
+    const sandbox = isRestricted ? "node" : "none";
+    return { argv, environment, sandbox, ...(tracer && { findLeftovers }) };
   }
   const sandboxed = wrapInBubblewrap(profile, argv, getSandboxAccess(workspace));
-  return { argv: sandboxed, environment, sandbox: isRestricted ? "bubblewrap+node" : "bubblewrap" };
+  // The sandbox has process IDs of its own, and its processes end with it.
+  const findStatus = () => {
+    const leftovers = findLeftovers();
+    return leftovers && { ...leftovers, pids: [] };
+  };
+  const sandbox = isRestricted ? "bubblewrap+node" : "bubblewrap";
+  return { argv: sandboxed, environment, sandbox, ...(tracer && { findLeftovers: findStatus }) };
 }
 
 function getProgramCommand(workspace: Workspace): readonly string[] {

@@ -1,13 +1,16 @@
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import os from "node:os";
 import { Readable } from "node:stream";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Leftovers } from "./tracing/leftovers.ts";
 
 /** A command line and its environment. */
 export type Command = {
   readonly argv: readonly string[];
   readonly environment: NodeJS.ProcessEnv;
+  /** For a command under a tracer, which outlives it if its background processes do. */
+  readonly findLeftovers?: () => Leftovers | undefined;
 };
 
 /** The cost of a process. It differs between executions, so it must reach no artifact. */
@@ -25,6 +28,8 @@ export type ProcessResult = {
   readonly stdout: Buffer;
   readonly stderr: Buffer;
   readonly usage: ResourceUsage;
+  /** Whether processes were still running after the command had exited, and were stopped. */
+  readonly hadLeftovers?: boolean;
 };
 
 /** A run exceeded its time limit. */
@@ -32,9 +37,14 @@ export class TimeoutError extends Error {}
 
 const defaultSeconds = 300;
 
-/** Runs a command to its end. Throws `TimeoutError` if it exceeds the run's time limit. */
+/** The time that a command's background processes get after it has exited, for example to flush a `tee`. */
+const lingerMsMax = 2000;
+
+const pollMs = 250;
+
+/** Runs a command until it exits, and stops what it leaves behind. Throws `TimeoutError` after the run's time limit. */
 export async function runProcess(
-  { argv: [file = "", ...args], environment }: Command,
+  { argv: [file = "", ...args], environment, findLeftovers }: Command,
   directory: string,
   { timeout = defaultSeconds }: Pick<Run, "timeout">,
 ): Promise<ProcessResult> {
@@ -44,30 +54,63 @@ export async function runProcess(
     cwd: directory,
     env: environment,
     stdio: ["ignore", "pipe", "pipe", "pipe"],
-    // Its own process group, so that the time limit also stops its children.
+    // Its own process group, so that its children can be stopped with it.
     detached: true,
   });
   killOnExit(child, "KILL", { withGroup: true });
   const [stdout = [], stderr = [], peak = []] = child.stdio.slice(1).map(collectChunks);
-  let timer: NodeJS.Timeout | undefined;
-  const exitCode = await new Promise<number>((resolve, reject) => {
-    timer = setTimeout(() => {
-      killGroup(child.pid);
-      for (const pipe of child.stdio) pipe?.destroy();
+  try {
+    const ending = await waitForEnd(child, findLeftovers, timeout);
+    const usage = {
+      startedOn,
+      durationMs: Math.round(performance.now() - started),
+      peakMemoryBytes: Number(Buffer.concat(peak)) * 1024 || undefined,
+    };
+    return { ...ending, stdout: Buffer.concat(stdout), stderr: Buffer.concat(stderr), usage };
+  } finally {
+    if (child.pid !== undefined) kill(-child.pid);
+    for (const pid of child.exitCode === null ? (findLeftovers?.()?.pids ?? []) : []) kill(pid);
+    for (const pipe of child.stdio) pipe?.destroy();
+  }
+}
+
+type Ending = Pick<ProcessResult, "exitCode" | "hadLeftovers">;
+
+/** Waits until the command has exited, and its pipes are closed or `lingerMsMax` has passed. */
+function waitForEnd(
+  child: ChildProcess,
+  findLeftovers: Command["findLeftovers"],
+  timeout: number,
+): Promise<Ending> {
+  const timers: NodeJS.Timeout[] = [];
+  const getStatus = () => child.exitCode ?? child.signalCode ?? findLeftovers?.()?.status;
+  return new Promise<Ending>((resolve, reject) => {
+    const limit = setTimeout(() => {
       const fix = 'Raise it with `--timeout SECONDS` ("timeout" in the manifest)';
       reject(new TimeoutError(`exceeded its time limit of ${timeout} s. ${fix}`));
     }, timeout * 1000);
+    // Polls are counted instead of time, so that the pipes are read in between even if this process is busy.
+    let polls = 0;
+    const poll = setInterval(() => {
+      const status = getStatus();
+      if (status === undefined) return;
+      clearTimeout(limit);
+      polls += 1;
+      if (polls * pollMs > lingerMsMax)
+        resolve({ exitCode: toExitCode(status), hadLeftovers: true });
+    }, pollMs);
+    timers.push(limit, poll);
     child.on("error", reject);
-    child.on("close", (code, signal) =>
-      resolve(code ?? 128 + os.constants.signals[signal ?? "SIGKILL"]),
-    );
-  }).finally(() => clearTimeout(timer));
-  const usage = {
-    startedOn,
-    durationMs: Math.round(performance.now() - started),
-    peakMemoryBytes: Number(Buffer.concat(peak)) * 1024 || undefined,
-  };
-  return { exitCode, stdout: Buffer.concat(stdout), stderr: Buffer.concat(stderr), usage };
+    child.on("close", (code, signal) => resolve({ exitCode: toExitCode(code ?? signal ?? "") }));
+  }).finally(() => {
+    for (const timer of timers) clearTimeout(timer);
+  });
+}
+
+function toExitCode(status: Leftovers["status"]): number {
+  if (typeof status === "number") return status;
+  const { signals } = os.constants;
+  return 128 + (Reflect.get(signals, status) ?? signals.SIGKILL);
 }
 
 /** Returns a list that receives all that a process writes to one of its pipes. */
@@ -77,10 +120,11 @@ function collectChunks(pipe: unknown): Buffer[] {
   return chunks;
 }
 
-function killGroup(pid: number | undefined): void {
+/** Kills a process, or with a negative ID its group. */
+function kill(pid: number): void {
   try {
-    if (pid !== undefined) process.kill(-pid, "SIGKILL");
+    process.kill(pid, "SIGKILL");
   } catch {
-    // The group has ended, and a process outside it keeps the pipes open.
+    // It has ended already.
   }
 }

@@ -16,6 +16,8 @@ export type ExecutionSettings = {
   readonly isTrusted?: boolean;
   /** Whether the command gets the user's variables, files outside the project, and network. */
   readonly asUser?: boolean;
+  /** Executes an observed run untraced, even where strace works. */
+  readonly withoutTracer?: boolean;
   /** The directory of a published copy's inputs, in place of the project. */
   readonly inputDirectory?: string;
   /** Provides the inputs that other runs write. By default they are read like the others. */

@@ -10,6 +10,7 @@ import { isWithin, listParents } from "../inputs/globs.ts";
 import { getRunOptions, type RunOptions } from "../manifest/run-options.ts";
 import { listProgramFiles, type Program, splitSearchPath } from "../programs/program.ts";
 import { fixedSeconds, getMatplotlibSettings } from "./fixed-settings.ts";
+import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
 import { resolveRealPath } from "./sandbox/mounts.ts";
@@ -23,6 +24,8 @@ export type WorkspaceLayout = {
   readonly directories: readonly string[];
   /** Directories to show read-only, in the project or below `~/`. Missing ones are skipped. */
   readonly readOnly: readonly string[];
+  /** The repository to show in a private git directory. */
+  readonly repository?: GitDirectory | undefined;
 };
 
 type WorkspaceRequest = {
@@ -35,6 +38,7 @@ type WorkspaceRequest = {
 
 export type Workspace = WorkspaceRequest & {
   readonly options: RunOptions;
+  readonly hasRepository: boolean;
   /** The directory in `scratch` that stands for the project. */
   readonly copy: string;
   /** Paths as the command sees them. */
@@ -71,6 +75,7 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
   const workspace: Workspace = {
     ...request,
     options,
+    hasRepository: layout.repository !== undefined,
     copy: path.join(scratch, name),
     visible: { scratch: base, copy, directory: path.join(copy, run.directory), home },
     readOnly: keepOutermost([...libraries.filter((each) => !isInHome(each)), ...inProject]),
@@ -81,6 +86,7 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
   };
   stageFiles(workspace, layout);
   fs.mkdirSync(path.join(workspace.copy, run.directory), { recursive: true });
+  if (layout.repository) stageRepository(workspace, layout.repository);
   prepareHome(workspace);
   return workspace;
 }
@@ -142,6 +148,14 @@ function stageFiles(workspace: Workspace, { files, directories }: WorkspaceLayou
     if (options.hasFixedSettings) fs.utimesSync(target, fixedSeconds, fixedSeconds);
     copies.set(name, { content, identity: getFileIdentity(target) });
   }
+}
+
+function stageRepository({ copy, mounts }: Workspace, repository: GitDirectory): void {
+  const name = repository.isAbove ? "../.git" : ".git";
+  const isMounted = hasBubblewrap() && fs.existsSync(repository.objects);
+  copyGitDirectory(repository, path.join(copy, name));
+  // The sandbox hides the directory from which the copy would borrow its objects.
+  if (isMounted) mounts.set(`${name}/objects`, resolveRealPath(repository.objects));
 }
 
 function writeContent(content: StagedFile, target: string): void {

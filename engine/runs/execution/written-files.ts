@@ -48,6 +48,7 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   };
   const mayHaveChanged = (name: string, entry: fs.Dirent) =>
     !mounts.has(name) &&
+    !(workspace.hasRepository && name === ".git") &&
     !(options.isTraced && entry.name === "__pycache__") &&
     (entry.isDirectory() || (entry.isFile() && !isUntouched(name)));
   const visit = (directory: string): void => {

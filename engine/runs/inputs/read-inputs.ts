@@ -1,6 +1,8 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { acceptedDirectory, artifactsDirectory, inRoot } from "../../project.ts";
+import { hasAssumedInputs } from "./assumed-inputs.ts";
 import { type InputContent, readContent } from "./content.ts";
 import { getKindOnDisk, getOutputPath } from "./project-view.ts";
 
@@ -12,10 +14,15 @@ export type OutputReader = (id: string, name: string) => InputContent;
  * run instead. Throws if an input does not exist.
  */
 export function readInputs(
-  { materials }: Run,
+  run: Run,
   directory: string,
   readOutput?: OutputReader,
 ): ReadonlyMap<string, InputContent> {
+  // A withheld input stays in the manifest while it is missing. The command may not need an assumed one.
+  const materials = run.materials.filter(
+    ({ name, from }) =>
+      !hasAssumedInputs(run) || from !== undefined || existsSync(path.join(directory, name)),
+  );
   return new Map(
     materials.map(({ name, from }) => [
       name,

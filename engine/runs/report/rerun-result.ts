@@ -3,6 +3,7 @@ import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import type { RunComparison } from "../comparison/compare.ts";
 import type { RunResult } from "../comparison/compare-run.ts";
 import type { Execution } from "../execution/execution.ts";
+import { withAssumedInputs } from "../inputs/assumed-inputs.ts";
 import type { ManifestFile } from "../manifest/manifest-file.ts";
 
 /** The result of the report stage, for all selected runs. */
@@ -16,7 +17,7 @@ export type RerunResult = {
   readonly before: Manifest;
   /** The manifest with the digests of the executed runs. */
   readonly after: Manifest;
-  /** Whether the manifest file is exactly the canonical text of `after`. */
+  /** Whether the manifest file is exactly the canonical text of `after`, apart from assumed inputs. */
   readonly sameText: boolean;
 };
 
@@ -33,6 +34,7 @@ export function createRerunResult(results: readonly RunResult[], file: ManifestF
   const measured = byId(({ comparison }) => comparison.run);
   const before = file.manifest;
   const after = { ...before, runs: before.runs.map((run) => measured.get(run.id) ?? run) };
+  const pinned = before.runs.map((run) => withAssumedInputs(measured.get(run.id) ?? run, run));
   return {
     comparisons,
     executions: byId(({ execution }) => execution),
@@ -40,7 +42,7 @@ export function createRerunResult(results: readonly RunResult[], file: ManifestF
     report: { schema: "receipts.rerun/1", runs: comparisons.map(toRunReport) },
     before,
     after,
-    sameText: file.text === encodeManifest(after),
+    sameText: file.text === encodeManifest({ ...before, runs: pinned }),
   };
 }
 

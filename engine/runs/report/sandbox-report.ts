@@ -6,6 +6,7 @@ import {
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { readInside } from "../../ownership/files.ts";
 import { getArtifactsStore } from "../../ownership/run-files.ts";
+import type { Execution } from "../execution/execution.ts";
 import { getLastBubblewrapProblem } from "../execution/sandbox/bubblewrap.ts";
 
 const names: Readonly<Record<Sandbox, string>> = {
@@ -15,7 +16,7 @@ const names: Readonly<Record<Sandbox, string>> = {
   none: "none",
 };
 
-type Executions = ReadonlyMap<string, { readonly sandbox?: Sandbox | undefined }>;
+type Executions = ReadonlyMap<string, Pick<Execution, "sandbox" | "failsWhenTraced">>;
 
 /** Formats the number of runs in each sandbox, and the reason why this machine did not use bubblewrap. */
 export function formatSandboxLines(executions: Executions): readonly string[] {
@@ -25,11 +26,15 @@ export function formatSandboxLines(executions: Executions): readonly string[] {
     return count === 0 ? [] : [`${name} (${formatCount(count, "run")})`];
   });
   if (parts.length === 0) return [];
-  const line = `Sandbox: ${parts.join(", ")}.`;
-  if (!used.includes("none") && !used.includes("node")) return [line];
+  const untraced = [...executions].filter(([, { failsWhenTraced }]) => failsWhenTraced);
+  const lines = [
+    `Sandbox: ${parts.join(", ")}.`,
+    ...untraced.map(([id]) => `${id} failed under strace, so it was executed without it.`),
+  ];
+  if (!used.includes("none") && !used.includes("node")) return lines;
   const problem = getLastBubblewrapProblem();
   const cause = problem === undefined ? "" : ` (${problem})`;
-  return [line, `Without bubblewrap${cause}, a run can read undeclared files unnoticed.`];
+  return [...lines, `Without bubblewrap${cause}, a run can read undeclared files unnoticed.`];
 }
 
 /** Returns the sandboxes that the artifacts directory, or a shard's directory, records. */

@@ -5,6 +5,8 @@ import { listParents } from "../../inputs/globs.ts";
 import { isNeverInput, type ProjectView } from "../../inputs/project-view.ts";
 import { type Execution, isAsDeclared } from "../execution.ts";
 import type { Executor } from "../executor.ts";
+import { findGitDirectory } from "../git-directory.ts";
+import { looksForGit } from "../tracing/accesses.ts";
 import { createFootprint } from "../tracing/footprint.ts";
 import { declareObserved } from "./declare.ts";
 import { type Observation, observe } from "./observe.ts";
@@ -37,10 +39,10 @@ export async function confirmInputs(run: Run, execution: Execution, executor: Ex
 }
 
 function withFootprint(verified: VerifiedRun, observation?: Observation): VerifiedRun {
-  const { run, execution } = verified;
-  const traces = [execution.traced ?? [], observation?.accesses ? observation : []].flat();
-  const footprint = createFootprint(traces, run.dependencies ?? []);
-  return { ...verified, execution: { ...execution, footprint } };
+  const { execution } = verified;
+  const footprint = createFootprint([execution.traced, ...(observation ? [observation] : [])]);
+  const fallback = observation?.failsWhenTraced && { failsWhenTraced: true };
+  return { ...verified, execution: { ...execution, ...fallback, footprint } };
 }
 
 /** Returns the execution with the error that the user's own command gives, if that can be shown. */
@@ -65,6 +67,7 @@ function mayHaveReadSecret({ materials }: Run, { copy, accesses }: Observation):
 function needsObservation(run: Run, execution: Execution, view: ProjectView): boolean {
   const { traced } = execution;
   if (traced?.accesses === undefined || !isAsDeclared(run, execution)) return true;
+  if (looksForGit(traced.accesses) && findGitDirectory() !== undefined) return true;
   const { materials, directories = [], directory } = run;
   const names = [
     ...materials.map(({ name }) => name),
@@ -77,7 +80,9 @@ function needsObservation(run: Run, execution: Execution, view: ProjectView): bo
     if (traced.readOnly.some((each) => `${name}/`.startsWith(`${each}/`))) return false;
     if (uses.has("list") && view.listEntries(name).some((entry) => !present.has(entry)))
       return true;
-    const isGit = name.split("/").includes(".git");
-    return first === "absent" && (isGit || !isNeverInput(name)) && view.getKind(name) !== undefined;
+    if (isNeverInput(name)) return false;
+    if (first === "absent") return view.getKind(name) !== undefined;
+    // Without bubblewrap, an absolute path leads to the project's own file.
+    return first !== "write" && !present.has(name) && view.getKind(name) === "file";
   });
 }

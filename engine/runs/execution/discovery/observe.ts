@@ -3,6 +3,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithin } from "../../inputs/globs.ts";
 import type { Environment } from "../../requirements.ts";
 import type { WorkspaceResult } from "../execute.ts";
+import type { Execution } from "../execution.ts";
 import type { Executor } from "../executor.ts";
 import { isCache, type ProjectCopy, planProjectCopy } from "./project-copy.ts";
 import { findResultDifferences } from "./results.ts";
@@ -11,7 +12,8 @@ import { findResultDifferences } from "./results.ts";
 export class CannotRecordError extends Error {}
 
 /** An execution in a copy of the whole project. */
-export type Observation = WorkspaceResult & { readonly copy: ProjectCopy };
+export type Observation = WorkspaceResult &
+  Pick<Execution, "failsWhenTraced"> & { readonly copy: ProjectCopy };
 
 /** Each round can uncover further old outputs, as when one step of a build enables the next. */
 const roundsMax = 5;
@@ -116,7 +118,7 @@ function findBlockedDirectories(observation: Observation): readonly string[] {
   const { copy, accesses, exitCode } = observation;
   const names = [...(accesses?.project.keys() ?? [])];
   return copy.readOnly.filter((directory) => {
-    if (copy.libraries.includes(directory) || directory === ".git") return false;
+    if (copy.libraries.includes(directory)) return false;
     const used = names.filter((name) => isWithin(name, directory));
     // cargo opens a lock file for reading and writing, and gives up if it cannot.
     const failedInCache = exitCode !== 0 && isCache(directory) && (used.length > 0 || !accesses);

@@ -277,9 +277,10 @@ describe("without a tracer", () => {
       ["out.txt"],
     ]);
     await acceptAll();
-    expect(await rerunReport()).toBe("good demo/a (cached)");
+    expect(await rerunReport()).toBe("good demo/a");
     write("d.txt", "");
-    expect(await rerunReport()).toContain("input d.txt is new");
+    await acceptAll();
+    expect(listNames(runNamed("demo/a").materials)).toContain("d.txt");
   });
 
   test("--reads narrows the inputs, and a list that changes the result is refused", async () => {

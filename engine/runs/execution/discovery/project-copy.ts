@@ -6,6 +6,7 @@ import { homeLibraries, isDependencyDirectory } from "../../inputs/dependencies.
 import { isCovered } from "../../inputs/globs.ts";
 import type { ProjectView } from "../../inputs/project-view.ts";
 import type { OutputReader } from "../../inputs/read-inputs.ts";
+import { findGitDirectory } from "../git-directory.ts";
 import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
 import { resolveRealPath } from "../sandbox/mounts.ts";
 import type { WorkspaceLayout } from "../workspace.ts";
@@ -18,7 +19,7 @@ export type ProjectCopy = WorkspaceLayout & {
 };
 
 /**
- * Plans a scratch copy of the project as a run sees it, without the paths in `omitted`. Libraries, git's directory,
+ * Plans a scratch copy of the project as a run sees it, without the paths in `omitted`. Libraries,
  * caches and linked directories can be huge, so they are shown read-only instead of being copied. Without bubblewrap,
  * caches are left out.
  */
@@ -30,7 +31,7 @@ export function planProjectCopy(
   const files = new Map<string, Buffer | { file: string; length: number }>();
   const directories = [...(run.directories ?? [])];
   const libraries = new Set([...homeLibraries, ...(run.dependencies ?? [])]);
-  const mounted = hasBubblewrap() ? [".git", manifestPath] : [];
+  const mounted = hasBubblewrap() ? [manifestPath] : [];
   const unnamed: string[] = [];
   const addFile = (name: string) => {
     const producer = run.materials.find((input) => input.name === name)?.from;
@@ -62,7 +63,8 @@ export function planProjectCopy(
   };
   visit(".", [resolveRealPath(inRoot())]);
   const readOnly = [...libraries, ...mounted];
-  return { files, directories, readOnly, libraries: [...libraries], unnamed };
+  const repository = findGitDirectory();
+  return { files, directories, readOnly, repository, libraries: [...libraries], unnamed };
 }
 
 /** A cache or a linked directory stays in place, unless the run writes into it. */

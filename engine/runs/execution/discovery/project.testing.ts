@@ -77,9 +77,18 @@ export async function added(
   command: string | readonly string[],
   options: Partial<AddOptions> = {},
 ): Promise<Run> {
-  const words = typeof command === "string" ? ["sh", "-c", command] : command;
-  await printed(() => add(id, words, { ...defaults, ...options }));
+  await addOutput(id, command, options);
   return runNamed(id);
+}
+
+/** Adds a command, or a shell script, and returns what `add` prints. */
+export async function addOutput(
+  id: string,
+  command: string | readonly string[],
+  options: Partial<AddOptions> = {},
+): Promise<string> {
+  const words = typeof command === "string" ? ["sh", "-c", command] : command;
+  return (await printed(() => add(id, words, { ...defaults, ...options }))).output;
 }
 
 /** Accepts every run. Throws with the command's output if that fails. */

@@ -146,10 +146,16 @@ export function wrapInBubblewrap(
  */
 function getFixedPathArguments({ scratch, copy, mounts, asUser, hasNetwork }: FixedPaths) {
   const top = resolveRealPath(root);
+  const fixedCopy = path.join(fixedScratch, path.basename(copy));
   return [
     ...["--bind", scratch, fixedScratch, "--bind", copy, top],
-    ...[path.join(fixedScratch, path.basename(copy)), top].flatMap((base) =>
-      [...mounts].flatMap(([name, source]) => ["--ro-bind", source, path.join(base, name)]),
+    ...[...mounts].flatMap(([name, source]) =>
+      // What lies beside the copy is not beside the project.
+      (name.startsWith("../") ? [fixedCopy] : [fixedCopy, top]).flatMap((base) => [
+        "--ro-bind",
+        source,
+        path.join(base, name),
+      ]),
     ),
     ...["--remount-ro", "/", ...(hasNetwork ? ["--share-net"] : [])],
     ...["--hostname", asUser ? os.hostname() : "receipts"],

@@ -30,6 +30,11 @@ export async function readAccesses(workspace: Workspace): Promise<Accesses | und
   return trace && classifyAccesses(trace, workspace);
 }
 
+/** Returns whether a command looked for the project's repository, as git does in every directory up to the top. */
+export function looksForGit({ project }: Accesses): boolean {
+  return [...project.keys()].some((name) => isWithin(name, ".git"));
+}
+
 function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): Accesses {
   const { scratch, copy: projectCopy, home } = workspace.visible;
   const projectRoot = resolveRealPath(root);

@@ -1,8 +1,9 @@
 import { inRoot } from "../../../project.ts";
-import { getDependencyPath } from "../../inputs/dependencies.ts";
 import { isWithin } from "../../inputs/globs.ts";
 import { isNeverInput } from "../../inputs/project-view.ts";
-import type { Accesses } from "./accesses.ts";
+import { findGitDirectory } from "../git-directory.ts";
+import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
+import { type Accesses, looksForGit } from "./accesses.ts";
 import type { Access } from "./parse-trace.ts";
 
 // The files that an execution depended on besides its inputs. They are local to one machine, and decide only whether
@@ -16,30 +17,41 @@ export type TracedAccesses = {
 
 /** Each path has a one-letter prefix: `c` if its content mattered, `e` if only its existence did, `t` for a tree. */
 export type Footprint = {
-  /** Libraries, programs and system files, by absolute path. */
+  /** Libraries, programs, system files and git's state, by absolute path. */
   readonly machine: readonly string[];
   /** Directories of the project that were listed, and paths in it that were not found. */
   readonly project: readonly string[];
 };
 
-/** Returns the footprint of some executions of one run. Without a trace, it is all of the run's libraries. */
+/**
+ * Returns the footprint of some executions of one run. Returns undefined if one of them may have depended on something
+ * that no footprint can show: it has no trace, or it could reach the network and tried to.
+ */
 export function createFootprint(
-  traces: readonly TracedAccesses[],
-  dependencies: readonly string[],
-): Footprint {
-  const footprints = traces.map(({ accesses, readOnly }) => {
-    if (accesses !== undefined) return getTracedFootprint(accesses, readOnly);
-    const trees = [...readOnly, ...dependencies].filter((name) => !isNeverInput(name));
-    return { machine: trees.map((name) => `t${getDependencyPath(name)}`), project: [] };
-  });
+  traces: readonly (TracedAccesses | undefined)[],
+): Footprint | undefined {
+  const footprints: Footprint[] = [];
+  for (const { accesses, readOnly = [] } of traces.map(
+    (each): Partial<TracedAccesses> => each ?? {},
+  )) {
+    if (accesses === undefined || (accesses.usedNetwork && !hasBubblewrap())) return undefined;
+    footprints.push(getTracedFootprint(accesses, readOnly));
+  }
   const merge = (part: keyof Footprint) =>
     [...new Set(footprints.flatMap((each) => each[part]))].sort();
   return { machine: merge("machine"), project: merge("project") };
 }
 
+/** Returns the paths that change with the repository's tags, branches and index, or with its creation. */
+function listGitPaths(): readonly string[] {
+  const state = [...(findGitDirectory()?.state.values() ?? [])];
+  return [`e${inRoot(".git")}`, ...state.map((file) => `t${file}`)];
+}
+
 function getTracedFootprint(accesses: Accesses, readOnly: readonly string[]): Footprint {
   const prefix = ({ uses }: Access) => (uses.has("read") || uses.has("list") ? "c" : "e");
   const machine = [...accesses.machine].map(([file, access]) => prefix(access) + file);
+  if (looksForGit(accesses)) machine.push(...listGitPaths());
   const project: string[] = [];
   for (const [name, access] of accesses.project) {
     if (isNeverInput(name)) continue;

@@ -3,8 +3,11 @@ import path from "node:path";
 // Reads the output of `strace -f -y`. A line is a process ID, a call with its arguments, and a result:
 //   7 openat(AT_FDCWD</project>, "a.csv", O_RDONLY) = 3</project/a.csv>
 
-/** `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. */
-type Use = "absent" | "blocked" | "list" | "probe" | "read" | "write";
+/**
+ * `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. `update` accompanies a
+ * `read` that can also change the file.
+ */
+type Use = "absent" | "blocked" | "list" | "probe" | "read" | "update" | "write";
 
 /** How a command used one path. */
 export type Access = {
@@ -149,12 +152,13 @@ function classifyCall(
   [first, second]: readonly (string | undefined)[],
   flags: string,
 ): readonly (readonly [string | undefined, Use])[] {
-  if (name.startsWith("open")) return [[first, classifyOpen(flags)]];
+  if (name.startsWith("open")) return classifyOpen(flags).map((use) => [first, use]);
   if (name.startsWith("execve")) return [[first, "read"]];
   if (name.startsWith("symlink")) return [[second, "write"]];
   if (/^(?:rename|link)/.test(name)) {
     return [
       [first, "read"],
+      [name.startsWith("rename") ? first : undefined, "update"],
       [second, "write"],
     ];
   }
@@ -163,11 +167,11 @@ function classifyCall(
 }
 
 /** Appending to a file, or opening it for both directions, depends on its content. */
-function classifyOpen(flags: string): Use {
-  if (/O_(?:DIRECTORY|PATH|TMPFILE)/.test(flags)) return "probe";
-  if (/O_(?:TRUNC|EXCL)/.test(flags)) return "write";
-  if (flags.includes("O_APPEND")) return "read";
-  return flags.includes("O_WRONLY") ? "write" : "read";
+function classifyOpen(flags: string): readonly Use[] {
+  if (/O_(?:DIRECTORY|PATH|TMPFILE)/.test(flags)) return ["probe"];
+  if (/O_(?:TRUNC|EXCL)/.test(flags)) return ["write"];
+  if (/O_(?:APPEND|RDWR)/.test(flags)) return ["read", "update"];
+  return flags.includes("O_WRONLY") ? ["write"] : ["read"];
 }
 
 function classifyFailure(use: Use, result: string): Use {

@@ -6,7 +6,17 @@ import { createTraceParser, type Trace } from "./parse-trace.ts";
 
 // A question mark skips a call that the architecture lacks.
 const calls = "%file,getdents64,?getdents,fchdir,connect,clone,?clone3,?fork,?vfork";
-const options = ["-f", "-y", "-qq", "-s0", "--seccomp-bpf", "-esignal=none", `-etrace=${calls}`];
+// The log must show the end of each process, which it omits for the signals that it does not show.
+const signals = "!SIGCHLD,SIGURG";
+const options = [
+  "-f",
+  "-y",
+  "-q",
+  "-s0",
+  "--seccomp-bpf",
+  `-esignal=${signals}`,
+  `-etrace=${calls}`,
+];
 
 const probeSecondsMax = 20;
 const works = new Map<string, boolean>();

@@ -1,0 +1,59 @@
+import fs from "node:fs";
+import path from "node:path";
+import { root } from "../../project.ts";
+import { resolveRealPath } from "./sandbox/mounts.ts";
+
+// A copy of the project gets a git directory of its own, so that a command sees the real tags and history but cannot
+// change them.
+
+/** The repository that contains the project. */
+export type GitDirectory = {
+  /** Whether the project is a subdirectory of its working tree. */
+  readonly isAbove: boolean;
+  readonly objects: string;
+  /** The files and directories that define its state, by their name in a git directory. Some do not exist. */
+  readonly state: ReadonlyMap<string, string>;
+};
+
+/** The entries that all working trees of a repository share. See gitrepository-layout(5). */
+const sharedNames = ["config", "info", "packed-refs", "refs", "reftable", "shallow"];
+
+/** Finds the repository without starting git. In a linked working tree or a submodule, `.git` is a file. */
+export function findGitDirectory(): GitDirectory | undefined {
+  const project = resolveRealPath(root);
+  let top = project;
+  while (!fs.existsSync(path.join(top, ".git"))) {
+    if (top === path.dirname(top)) return undefined;
+    top = path.dirname(top);
+  }
+  const own = readPointer(path.join(top, ".git"), "gitdir: ") ?? path.join(top, ".git");
+  const common = readPointer(path.join(own, "commondir"), "") ?? own;
+  if (!fs.existsSync(path.join(own, "HEAD"))) return undefined;
+  const splitIndex = fs.readdirSync(own).filter((name) => name.startsWith("sharedindex."));
+  const state = new Map([
+    ...sharedNames.map((name) => [name, path.join(common, name)] as const),
+    ...["HEAD", "index", ...splitIndex].map((name) => [name, path.join(own, name)] as const),
+  ]);
+  return { isAbove: top !== project, objects: path.join(common, "objects"), state };
+}
+
+/** Creates a git directory with a copy of a repository's state. It borrows the objects, which can be huge. */
+export function copyGitDirectory({ objects, state }: GitDirectory, target: string): void {
+  fs.mkdirSync(path.join(target, "objects", "info"), { recursive: true });
+  fs.writeFileSync(path.join(target, "objects", "info", "alternates"), `${objects}\n`);
+  for (const [name, source] of state) {
+    if (fs.existsSync(source))
+      fs.cpSync(source, path.join(target, name), { recursive: true, dereference: true });
+  }
+  // The setting would lead git back to the user's working tree.
+  const config = path.join(target, "config");
+  if (fs.existsSync(config))
+    fs.writeFileSync(config, fs.readFileSync(config, "utf8").replace(/^\s*worktree\s*=.*$/im, ""));
+}
+
+/** Returns the path that a file names, relative to its own directory; undefined if there is no such file. */
+function readPointer(file: string, prefix: string): string | undefined {
+  if (!fs.statSync(file, { throwIfNoEntry: false })?.isFile()) return undefined;
+  const target = fs.readFileSync(file, "utf8").slice(prefix.length).trim();
+  return path.resolve(path.dirname(file), target);
+}
