@@ -118,7 +118,7 @@ ignore is an input, unless you pass --reads.`,
     },
   },
   run: async ({ id, command: argument, ...options }) =>
-    (await import("./commands/add.ts")).add(id, argument, options),
+    (await import("./commands/add.ts")).addFromShell(id, argument, options),
 });
 
 export const rerunEntry = {

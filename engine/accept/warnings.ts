@@ -1,8 +1,9 @@
 import { formatExposureWarnings } from "../privacy/notices.ts";
+import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { formatTrackedOutputWarnings } from "./tracked-outputs.ts";
 
-/** Returns the warnings about outputs that need a decision, which the user records with `accept`. */
+/** Returns the warnings about outputs that need a decision from the user. */
 export function formatOutputWarnings({
   comparisons,
   before,
@@ -12,5 +13,6 @@ export function formatOutputWarnings({
   return [
     ...formatTrackedOutputWarnings(selected),
     ...formatExposureWarnings(selected, before.runs),
+    ...formatCacheWarnings(selected),
   ];
 }

@@ -23,6 +23,9 @@ const trialsMax = 12;
 const searchedUpwards =
   /(?:^|\/)(?:\.cargo|\.editorconfig|\.git|\.npmrc|\.nvmrc|\.python-version|\.tool-versions|Cargo\.toml|HEAD|go\.(?:mod|work)|[jt]sconfig\.json|node_modules|package\.json|pyproject\.toml|pyvenv\.cfg|rust-toolchain(?:\.toml)?)(?:\/|$)/;
 
+export const timesCause =
+  "the modification times of files, which git does not keep. Select files by name, and leave times out of archives, as `gzip -n` and `tar --mtime=@0` do.";
+
 /** Returns the likely reason for a different result in isolation, and the fix. May execute the command again. */
 export async function findLikelyCause(
   observation: Observation,
@@ -34,6 +37,8 @@ export async function findLikelyCause(
   if (compareWithObservation(toObservedResults(run, execution), run, again).length > 0) {
     return `the clock or random numbers: the result changes with every execution. ${variationAdvice}`;
   }
+  const withTimes = await isolate(run, { ...defaultSettings, times: "real" });
+  if (compareWithObservation(observation, run, withTimes).length === 0) return timesCause;
   const variables = await findRequiredVariables(async (names) => {
     const added = names.map((name) => ({ name, value: process.env[name] ?? "" }));
     const trial = { ...run, environment: [...added, ...(run.environment ?? [])] };

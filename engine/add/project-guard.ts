@@ -74,7 +74,7 @@ function findChanges({ snapshot, warn }: Context): readonly string[] {
 
 function wasWritten(name: string, { project }: Accesses): boolean {
   const uses = project.get(name)?.uses;
-  return uses !== undefined && (uses.has("write") || uses.has("update"));
+  return uses !== undefined && (uses.has("write") || uses.has("update") || uses.has("change"));
 }
 
 /** Leaves the changes that are not the command's `own` in place. Restores its own, and then throws. */

@@ -2,13 +2,15 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { declareObserved, inferGlobs, withLists } from "../runs/execution/discovery/declare.ts";
 import {
   CannotRecordError,
+  createModifiedInputError,
   type Observation,
   observe,
 } from "../runs/execution/discovery/observe.ts";
 import { indent } from "../runs/execution/discovery/results.ts";
-import { verifyObservation } from "../runs/execution/discovery/verify.ts";
+import { compareWithObservation, verifyObservation } from "../runs/execution/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
+import { defaultSettings } from "../runs/execution/settings.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
@@ -16,7 +18,7 @@ import { everyFile } from "../runs/inputs/globs.ts";
 import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
-import { findFilesOutsideProject, findLikelyCause } from "./likely-cause.ts";
+import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
 
 export type ProposalContext = {
@@ -80,6 +82,7 @@ export async function proposeRun(
       ];
       throw new CannotRecordError(lines.join("\n"));
     }
+    await checkFileTimes(run, observation, executor);
     // What the command read from the user's machine did not change the result, but the project's state may.
     const [isolated, observed] = [[execution.traced], [execution.traced, observation]].map(
       createFootprint,
@@ -103,6 +106,20 @@ function withChosenInputs(run: Run, chosen: readonly string[], project: Executor
   );
 }
 
+/**
+ * Equal times can select the same file as the real ones by chance. Throws if the command may compare times, because it
+ * looks at an input without reading it, and the reverse order changes its result.
+ */
+async function checkFileTimes(run: Run, observation: Observation, { isolate }: Executor) {
+  const wasRead = (name: string) => observation.accesses?.project.get(name)?.uses.has("read");
+  if (run.materials.length < 2 || run.materials.every(({ name }) => wasRead(name))) return;
+  const reversed = await isolate(run, { ...defaultSettings, times: "reversed" });
+  const differences = compareWithObservation(observation, run, reversed);
+  if (differences.length === 0) return;
+  const problem = "the result changes (+) when the oldest input becomes the newest:";
+  throw new CannotRecordError([problem, ...indent(differences), `Likely cause: ${timesCause}`].join("\n"));
+}
+
 function checkObserved(requested: Run, observation: Observation): void {
   const above = findFilesOutsideProject(observation);
   if (above.length > 0) {
@@ -116,6 +133,10 @@ function checkObserved(requested: Run, observation: Observation): void {
       `exited with code ${observation.exitCode}, expected ${requested.exitCode}${output === "" ? "." : `:\n${output}`}\nFix the command, or pass --exit ${observation.exitCode} to expect this code.`,
     );
   }
+  const { copy, written, stdout } = observation;
+  // Its only result would be discarded.
+  if (copy.writable.length > 0 && written.size + stdout.length === 0)
+    throw createModifiedInputError(copy.writable);
   const missing = requested.products.find(
     (each) => !observation.written.has(getOutputPath(requested, each)),
   );

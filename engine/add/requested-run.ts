@@ -7,8 +7,11 @@ import type { FileChoices } from "../privacy/choices.ts";
 import { root } from "../project.ts";
 import { withLists } from "../runs/execution/discovery/declare.ts";
 import { getMediaType } from "../runs/execution/discovery/media-type.ts";
+import { listPrivateTargets } from "../runs/inputs/current-inputs.ts";
+import { findOwningDatabase } from "../runs/inputs/databases.ts";
 import { getDependencyPath } from "../runs/inputs/dependencies.ts";
 import { isGlob, isWithin } from "../runs/inputs/globs.ts";
+import { resolveLinks, withLinks } from "../runs/inputs/links.ts";
 import { createProjectViews, isNeverInput } from "../runs/inputs/project-view.ts";
 import {
   createInheritedVariable,
@@ -116,8 +119,23 @@ function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
   const own = [...files].find(isNeverInput);
   if (own !== undefined)
     throw new CannotRunError(`add: ${own} cannot be an input. Read a copy of it.`);
-  const materials = [...files].sort().map((name) => ({ name }));
-  return withLists({ ...run, materials }, { globs, directories });
+  const resolve = (names: Iterable<string>) => [...names].map((name) => resolveLinks(name, run));
+  const [inputs, listed] = [resolve(files), resolve(directories)];
+  const materials = [...new Set(inputs.map(({ name }) => name))].sort().map((name) => ({ name }));
+  const linked = withLinks(run, [...inputs, ...listed].flatMap(({ links }) => links));
+  return withLists({ ...linked, materials }, { globs, directories: listed.map(({ name }) => name) });
+}
+
+/** Returns the choices for the files that a run lists: the real ones behind its links, and a database's log too. */
+export function toRunChoices(choices: FileChoices, run: Run): FileChoices {
+  const resolve = (name: string) => resolveLinks(name, run).name;
+  const [publish, withhold] = [choices.publish.map(resolve), choices.withhold.map(resolve)];
+  const targets = listPrivateTargets(run);
+  const isImplied = ({ name, from }: Run["materials"][number]) =>
+    withhold.includes(findOwningDatabase(name) ?? "") ||
+    (from === undefined && targets.some((target) => isWithin(name, target)));
+  const implied = run.materials.filter(isImplied).map(({ name }) => name);
+  return { publish, withhold: [...withhold, ...implied.filter((name) => !publish.includes(name))] };
 }
 
 /** Resolves a typed path to its name in the project. */

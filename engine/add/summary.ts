@@ -1,6 +1,7 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
 import { manifestPath } from "../project.ts";
+import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
 import type { Proposal } from "./propose-run.ts";
@@ -27,6 +28,7 @@ export function formatRunSummary(
       materials.map(({ name, from }) => (from ? `${name} (from ${from})` : name)),
       "nothing",
     ),
+    ...line("links", run.links?.map(({ name, target }) => `${name} -> ${target}`)),
     ...line("globs", run.globs),
     ...line(
       "env",
@@ -40,6 +42,7 @@ export function formatRunSummary(
       "nothing",
     ),
     ...formatNotes(run, proposal, runs),
+    ...formatCacheWarnings([run]),
     ...formatProcessNotes(proposal),
   ];
 }
@@ -75,8 +78,10 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
   return notes;
 }
 
-function formatProcessNotes({ observation, execution }: Proposal): readonly string[] {
+function formatProcessNotes({ run, observation, execution }: Proposal): readonly string[] {
   return [
+    run.modifiedInputs &&
+      `The command modifies its input ${run.modifiedInputs.join(", ")}. It gets a private copy, and its changes are not results. If the file is only an output, remove the run and add it with --writes FILE.`,
     execution.failsWhenTraced &&
       "The command fails under strace, so it was executed without it, as with RECEIPTS_TRACE=0. Every rerun executes it again.",
     observation.hadLeftovers &&

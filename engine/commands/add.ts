@@ -2,7 +2,8 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
-import { type AddOptions, createRequestedRun, resolveInputChoices } from "../add/requested-run.ts";
+import { type AddOptions, createRequestedRun, resolveInputChoices, toRunChoices } from "../add/requested-run.ts";
+import { pipeAdvice, type StandardInput, watchStandardInput } from "../add/standard-input.ts";
 import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
@@ -16,11 +17,23 @@ import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
+/** Runs `add` for the command line, where it refuses data on standard input. */
+export async function addFromShell(id: string, command: readonly string[], options: AddOptions): Promise<number> {
+  const input = watchStandardInput();
+  try {
+    await input.check();
+    return await add(id, command, options, input);
+  } finally {
+    input.close();
+  }
+}
+
 /** Observes and verifies a command, then adds it to the manifest. Throws `CannotRunError` before any change. */
 export async function add(
   id: string,
   command: readonly string[],
   options: AddOptions,
+  input?: StandardInput,
 ): Promise<number> {
   const { manifest } = await readProjectManifest();
   const checkUnedited = createEditGuard(manifestPath);
@@ -41,14 +54,17 @@ export async function add(
   const choices = resolveInputChoices(options);
   const chosen = [...choices.publish, ...choices.withhold];
   const context = { runs: manifest.runs, provider, isNarrowed, chosen, warn: printError };
-  const proposal = await proposeOrReject(requested, context);
-  const run = withNewRunChoices(proposal.run, choices, manifest.runs);
+  // Data may arrive late, and then also explains a failure.
+  const proposal = await proposeOrReject(requested, context).finally(input?.check);
+  const run = withNewRunChoices(proposal.run, toRunChoices(choices, proposal.run), manifest.runs);
   const runs = [...manifest.runs, run];
   const graph = createRunGraph(runs);
   checkUnedited();
   checkArtifacts([run], runs);
   saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
+  if (input?.isPending())
+    printLine(`Standard input is a pipe that has sent nothing yet, and the command got no input. If it needs some, remove the run. ${pipeAdvice}`);
   const readers = manifest.runs.filter((other) => graph.getProducers(other.id).includes(id));
   for (const reader of readers)
     printLine(`${reader.id} now reads an output of this run. Accept it again.`);

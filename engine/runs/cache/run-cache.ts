@@ -150,6 +150,7 @@ function listSettings(run: Run): readonly unknown[] {
     executables.map((program) => program?.kind === "executable" && getFileStamp(program.file)),
     getVariableValues(run, process.env),
     [run.directories, run.dependencies, run.temporary, run.normalize, run.exitCode],
+    [run.links, run.modifiedInputs],
     byproducts.map(({ name }) => name),
     // The stored outputs may be the accepted ones, in place of those that were close to them.
     tolerance && [tolerance, [...products, ...byproducts].map(({ digest }) => digest)],

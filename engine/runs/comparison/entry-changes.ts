@@ -7,6 +7,7 @@ const lists = [
   ["directories", "directory"],
   ["dependencies", "dependency directory"],
   ["temporary", "temporary path"],
+  ["modifiedInputs", "modified input"],
 ] as const;
 
 const isNewMessage = "is new: the run does not declare it yet";
@@ -16,6 +17,7 @@ export function findEntryChanges(entry: Run, current: Run): readonly RerunFindin
   const [before, after] = [listNames(entry.products), listNames(current.products)];
   return [
     ...findInputChanges(entry, current),
+    ...findLinkChanges(entry, current),
     ...findVariableChanges(entry, current),
     ...without(after, before).map((name) => createFinding("product", name, isNewMessage)),
     ...without(before, after).map((name) => createFinding("product", name, "is no longer written")),
@@ -42,6 +44,18 @@ function findInputChanges(entry: Run, current: Run): readonly RerunFinding[] {
   });
   const missing = without([...inputs.keys()], listNames(current.materials));
   return [...changed, ...missing.map((name) => createFinding("material", name, "is missing"))];
+}
+
+function findLinkChanges({ links: before = [] }: Run, { links = [] }: Run): readonly RerunFinding[] {
+  const changed = links.filter(
+    ({ name, target }) => !before.some((link) => link.name === name && link.target === target),
+  );
+  return [
+    ...changed.map(({ name, target }) => createFinding("material", name, `is now a link to ${target}`)),
+    ...without(listNames(before), listNames(links)).map((name) =>
+      createFinding("material", name, "is no longer a link into the project"),
+    ),
+  ];
 }
 
 function findVariableChanges(entry: Run, { environment = [] }: Run): readonly RerunFinding[] {

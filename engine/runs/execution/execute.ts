@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { realpathSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import os from "node:os";
@@ -13,6 +14,7 @@ import { listProgramFiles, type Program } from "../programs/program.ts";
 import { normalizeOutput } from "../variation.ts";
 import type { Execution } from "./execution.ts";
 import { createLaunch } from "./launch.ts";
+import { findRefusedFiles } from "./private-copies.ts";
 import { type ProcessResult, runProcess } from "./process.ts";
 import { defaultSettings, type ExecutionSettings } from "./settings.ts";
 import { readAccesses } from "./tracing/accesses.ts";
@@ -35,8 +37,8 @@ export async function execute(
   settings = defaultSettings,
 ): Promise<Execution> {
   const materials = readInputs(run, settings.inputDirectory ?? root, settings.readOutput);
-  const { directories = [], dependencies: readOnly = [] } = run;
-  const layout = { files: materials, directories, readOnly };
+  const { directories = [], dependencies: readOnly = [], links = [], modifiedInputs = [] } = run;
+  const layout = { files: materials, directories, readOnly, links, writable: modifiedInputs };
   const result = await executeInWorkspace(layout, run, program, settings);
   for (const content of materials.values()) checkUnchanged(content);
   const { exitCode, usage, sandbox, written } = result;
@@ -68,7 +70,10 @@ export async function execute(
   };
 }
 
-/** Runs a command in a fresh workspace, which contains either its inputs or a copy of the whole project. */
+/**
+ * Runs a command in a fresh workspace, which contains either its inputs or a copy of the whole project. Starts again
+ * if the command needs a private copy of a large file.
+ */
 export async function executeInWorkspace(
   layout: WorkspaceLayout,
   run: Run,
@@ -76,17 +81,33 @@ export async function executeInWorkspace(
   settings: ExecutionSettings,
 ): Promise<WorkspaceResult> {
   const scratch = realpathSync(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
+  let refused: readonly string[];
   try {
     const workspace = createWorkspace({ scratch, run, program, settings }, layout);
     const { sandbox, ...command } = createLaunch(workspace);
     const result = await runProcess(command, path.join(workspace.copy, run.directory), run);
     const accesses = workspace.options.isTraced ? await readAccesses(workspace) : undefined;
+    const mounted = [...workspace.mounts.keys()].filter((name) => layout.files.has(name));
+    const hasFailed = result.exitCode !== run.exitCode;
+    refused = findRefusedFiles(mounted, { result, accesses, hasFailed });
     const files = collectWrittenFiles(workspace, accesses);
     const runtime = [process.execPath, ...listProgramFiles(program)].map((file) =>
       path.relative(realpathSync(root), file),
     );
-    return { ...result, ...files, sandbox, accesses, runtime, readOnly: workspace.readOnly };
+    if (refused.length === 0)
+      return { ...result, ...files, sandbox, accesses, runtime, readOnly: workspace.readOnly };
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    await removeScratch(scratch);
   }
+  const writable = [...layout.writable, ...refused];
+  return executeInWorkspace({ ...layout, writable }, run, program, settings);
+}
+
+/** Go makes the directories of the modules that it downloads read-only. */
+async function removeScratch(scratch: string): Promise<void> {
+  const remove = () => rm(scratch, { recursive: true, force: true });
+  await remove().catch(() => {
+    spawnSync("chmod", ["-R", "u+rwX", scratch]);
+    return remove();
+  });
 }

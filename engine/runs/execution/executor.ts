@@ -37,7 +37,7 @@ export type ExecutorContext = {
   readonly graph: RunGraph;
   readonly programs: ProgramSet;
   readonly requirements: Requirements;
-  /** Whether an execution in a copy gets the user's variables, home directory and network. */
+  /** Whether an execution in a copy gets the user's variables, home directory, network and file times. */
   readonly asUser?: boolean;
   readonly guard?: ExecutionGuard | undefined;
 };
@@ -47,6 +47,7 @@ export function createExecutor(planned: Run, context: ExecutorContext): Executor
   const { graph, programs, requirements, asUser = false } = context;
   const { runs, readOutput } = graph;
   const program = programs.get(planned);
+  const copySettings: ExecutionSettings = { ...defaultSettings, asUser, ...(asUser && { times: "real" }) };
   const attempt = createTracerFallback(context.guard ?? ((work) => work()));
   return {
     runs,
@@ -66,7 +67,7 @@ export function createExecutor(planned: Run, context: ExecutorContext): Executor
         run,
         (tracing) =>
           withOwnRequirements(requirements, run, (provided) => {
-            const settings = { ...defaultSettings, ...provided, ...tracing, variables, asUser };
+            const settings = { ...copySettings, ...provided, ...tracing, variables };
             return executeInWorkspace(layout, run, program, settings);
           }),
         ({ accesses }) => accesses,

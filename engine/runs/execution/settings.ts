@@ -16,6 +16,8 @@ export type ExecutionSettings = {
   readonly isTrusted?: boolean;
   /** Whether the command gets the user's variables, files outside the project, and network. */
   readonly asUser?: boolean;
+  /** Gives files their modification times in the project, or those in reverse order, in place of a fixed one. */
+  readonly times?: "real" | "reversed";
   /** Executes an observed run untraced, even where strace works. */
   readonly withoutTracer?: boolean;
   /** The directory of a published copy's inputs, in place of the project. */

@@ -9,7 +9,11 @@ import { findEnclosingDependency, getDependencyPath, isInHome } from "../inputs/
 import { isWithin, listParents } from "../inputs/globs.ts";
 import { getRunOptions, type RunOptions } from "../manifest/run-options.ts";
 import { listProgramFiles, type Program, splitSearchPath } from "../programs/program.ts";
-import { fixedSeconds, getMatplotlibSettings } from "./fixed-settings.ts";
+import { setDirectoryTimes, setTime } from "./file-times.ts";
+import { getMatplotlibSettings } from "./fixed-settings.ts";
+import { isOpenedForWriting } from "./private-copies.ts";
+import { findWorkingTracer } from "./tracing/strace.ts";
+import type { Link } from "../inputs/links.ts";
 import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
@@ -24,6 +28,9 @@ export type WorkspaceLayout = {
   readonly directories: readonly string[];
   /** Directories to show read-only, in the project or below `~/`. Missing ones are skipped. */
   readonly readOnly: readonly string[];
+  readonly links: readonly Link[];
+  /** Large files that are copied, because the command opens them for writing. */
+  readonly writable: readonly string[];
   /** The repository to show in a private git directory. */
   readonly repository?: GitDirectory | undefined;
 };
@@ -39,6 +46,8 @@ type WorkspaceRequest = {
 export type Workspace = WorkspaceRequest & {
   readonly options: RunOptions;
   readonly hasRepository: boolean;
+  /** The targets of the symbolic links in the copy, by name. */
+  readonly links: ReadonlyMap<string, string>;
   /** The directory in `scratch` that stands for the project. */
   readonly copy: string;
   /** Paths as the command sees them. */
@@ -76,6 +85,7 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
     ...request,
     options,
     hasRepository: layout.repository !== undefined,
+    links: new Map(layout.links.map((link) => [link.name, link.target])),
     copy: path.join(scratch, name),
     visible: { scratch: base, copy, directory: path.join(copy, run.directory), home },
     readOnly: keepOutermost([...libraries.filter((each) => !isInHome(each)), ...inProject]),
@@ -84,8 +94,8 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
     mounts: new Map(),
     copies: new Map(),
   };
-  stageFiles(workspace, layout);
   fs.mkdirSync(path.join(workspace.copy, run.directory), { recursive: true });
+  stageFiles(workspace, layout);
   if (layout.repository) stageRepository(workspace, layout.repository);
   prepareHome(workspace);
   return workspace;
@@ -124,8 +134,8 @@ function keepOutermost(names: readonly string[]): readonly string[] {
   return [...all].filter((name) => !listParents(name).some((parent) => all.has(parent)));
 }
 
-function stageFiles(workspace: Workspace, { files, directories }: WorkspaceLayout): void {
-  const { copy, readOnly, mounts, copies, options } = workspace;
+function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
+  const { copy, readOnly, mounts, copies, options, settings } = workspace;
   const canMount = options.hasFixedSettings && hasBubblewrap();
   const isShown = (name: string) => readOnly.some((directory) => isWithin(name, directory));
   for (const name of readOnly) {
@@ -133,20 +143,44 @@ function stageFiles(workspace: Workspace, { files, directories }: WorkspaceLayou
     if (canMount) mounts.set(name, source);
     else fs.symlinkSync(source, createParents(copy, name));
   }
-  for (const name of directories.filter((each) => !isShown(each))) {
-    fs.mkdirSync(path.join(copy, name), { recursive: true });
-  }
+  const directories = layout.directories.filter((each) => !isShown(each));
+  for (const name of directories) fs.mkdirSync(path.join(copy, name), { recursive: true });
+  const files = [...layout.files].filter(([name]) => !isShown(name));
   for (const [name, content] of files) {
-    if (isShown(name)) continue;
     const target = createParents(copy, name);
-    const isLarge = content.length > inMemoryBytesMax;
-    if ("file" in content && isLarge && canMount && mounts.size < mountedFilesMax) {
+    if ("file" in content && canMount && isMounted(name, content, workspace, layout)) {
       mounts.set(name, resolveRealPath(content.file));
       continue;
     }
     writeContent(content, target);
-    if (options.hasFixedSettings) fs.utimesSync(target, fixedSeconds, fixedSeconds);
+    if (options.hasFixedSettings) setTime(copy, name, settings);
     copies.set(name, { content, identity: getFileIdentity(target) });
+  }
+  stageLinks(workspace, isShown);
+  const paths = files.map(([name]) => name);
+  if (options.hasFixedSettings) setDirectoryTimes(copy, { directories, paths }, settings);
+}
+
+/** A mounted file is read-only, and has its real modification time. */
+function isMounted(
+  name: string,
+  { file, length }: { readonly file: string; readonly length: number },
+  { mounts, settings }: Workspace,
+  { writable }: WorkspaceLayout,
+): boolean {
+  if (length <= inMemoryBytesMax || mounts.size >= mountedFilesMax) return false;
+  if (writable.includes(name) || settings.times === "reversed") return false;
+  const isTraced = !settings.withoutTracer && findWorkingTracer() !== undefined;
+  return isTraced || !isOpenedForWriting(name, file);
+}
+
+/** Links come last, and none is created below another, so that no manifest can make a path lead out of the copy. */
+function stageLinks({ copy, links }: Workspace, isShown: (name: string) => boolean): void {
+  for (const [name, target] of links) {
+    if (isShown(name) || listParents(name).some((parent) => links.has(parent))) continue;
+    const file = createParents(copy, name);
+    if (fs.existsSync(file)) continue;
+    fs.symlinkSync(path.relative(path.dirname(file), path.join(copy, target)) || ".", file);
   }
 }
 

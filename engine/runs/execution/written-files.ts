@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import path from "node:path";
 import { getContentDigest, readContent } from "../inputs/content.ts";
+import { findOwningDatabase } from "../inputs/databases.ts";
 import { isCovered, isWithin } from "../inputs/globs.ts";
 import { getOutputPath } from "../inputs/project-view.ts";
 import type { Accesses } from "./tracing/accesses.ts";
@@ -48,6 +49,7 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   };
   const mayHaveChanged = (name: string, entry: fs.Dirent) =>
     !mounts.has(name) &&
+    !isPrivateCopy(name, workspace) &&
     !(workspace.hasRepository && name === ".git") &&
     !(options.isTraced && entry.name === "__pycache__") &&
     (entry.isDirectory() || (entry.isFile() && !isUntouched(name)));
@@ -62,6 +64,14 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   };
   visit(".");
   written.sort(([left], [right]) => (left < right ? -1 : 1));
-  const deleted = [...copies.keys()].filter((name) => !exists(name));
+  const deleted = [...copies.keys()].filter((name) => !exists(name) && !isPrivateCopy(name, workspace));
   return { written: new Map(written), temporary: temporary.sort(), deleted };
+}
+
+/** Returns whether the changes to a file are discarded: it is a modified input, or belongs to a database among the inputs. */
+function isPrivateCopy(name: string, { run, copy, copies, mounts, options }: Workspace): boolean {
+  if (!options.isTraced) return false;
+  if (run.modifiedInputs?.includes(name)) return copies.has(name);
+  const database = findOwningDatabase(name, copy) ?? findOwningDatabase(name);
+  return database !== undefined && (copies.has(database) || mounts.has(database));
 }

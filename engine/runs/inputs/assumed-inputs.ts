@@ -9,7 +9,9 @@ export function hasAssumedInputs({ globs = [] }: Run): boolean {
   return globs.includes(everyFile);
 }
 
-/** Returns a run with the input files of another version of it, if its inputs are assumed. */
-export function withAssumedInputs(run: Run, { materials }: Run): Run {
-  return hasAssumedInputs(run) ? { ...run, materials } : run;
+/** Returns a run with the input files and links of another version of it, if its inputs are assumed. */
+export function withAssumedInputs(run: Run, { materials, links }: Run): Run {
+  if (!hasAssumedInputs(run)) return run;
+  const { links: _, ...rest } = run;
+  return { ...rest, materials, ...(links && { links }) };
 }

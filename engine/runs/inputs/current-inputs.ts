@@ -4,7 +4,10 @@ import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
-import { everyFile, matchesGlob } from "./globs.ts";
+import path from "node:path";
+import { findOwningDatabase, isLogIndex } from "./databases.ts";
+import { everyFile, isWithin, matchesGlob } from "./globs.ts";
+import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
 import type { ProjectView } from "./project-view.ts";
 import { withCallerValue } from "./variables.ts";
 
@@ -20,10 +23,13 @@ export function withCurrentInputs(run: Run, view: ProjectView, runs: readonly Ru
   const { globs = [], absent, environment } = run;
   const exists = (name: string) =>
     view.getKind(name) === "file" || view.getWriters(name).length > 0;
-  const retained = run.materials.filter((input) => exists(input.name) || isWithheld(input));
+  // A database's log comes and goes, and takes its setting from the database.
+  const retained = run.materials.filter(
+    (input) => exists(input.name) || (isWithheld(input) && findOwningDatabase(input.name) === undefined),
+  );
   const appeared = (absent ?? []).filter((name) => view.getKind(name) === "file");
   const current = {
-    ...run,
+    ...withCurrentLinks(run),
     materials: retained,
     ...(absent && { absent: absent.filter((name) => !appeared.includes(name)) }),
     ...(environment && {
@@ -34,15 +40,22 @@ export function withCurrentInputs(run: Run, view: ProjectView, runs: readonly Ru
 }
 
 /**
- * Adds inputs to a run, and links every input to the run that writes it. A new input is withheld if it is private, or
- * if it matches the same glob as a withheld one. Throws `UnusableFileError` if several runs write an input.
+ * Adds inputs to a run, with the symbolic links that lead to them and the logs of databases, and connects every input
+ * to the run that writes it. A new input is withheld if it is private, or if it matches the same glob as a withheld one.
+ * Throws `UnusableFileError` if several runs write an input.
  */
 export function withInputs(
-  run: Run,
-  names: readonly string[],
+  entry: Run,
+  paths: readonly string[],
   { view, runs }: { readonly view: ProjectView; readonly runs: readonly Run[] },
 ): Run {
-  const known = new Set(run.materials.map(({ name }) => name));
+  const known = new Set(entry.materials.map(({ name }) => name));
+  const resolved = paths.filter((name) => !known.has(name)).map((name) => resolveLinks(name, entry));
+  const run = withLinks(entry, resolved.flatMap(({ links }) => links));
+  const files = resolved
+    .filter(({ name, links }) => links.length === 0 || view.getKind(name) === "file")
+    .map(({ name }) => name);
+  const names = [...files, ...findLogs([...known, ...files], view)].filter((name) => !isLogIndex(name));
   const added = [...new Set(names)].filter((name) => !known.has(name));
   const linked = [...run.materials, ...added.map((name) => ({ name }))].map((input) =>
     withProducer(input, run, view),
@@ -54,13 +67,40 @@ export function withInputs(
   );
   const undecided = unset.map(({ name }) => name).filter((name) => !hasPublishSetting(name, runs));
   const hidden = findPrivateFiles(undecided, root);
+  const behindLinks = undecided.length === 0 ? [] : listPrivateTargets(run);
   const materials = linked.map((input): Input => {
     if (!undecided.includes(input.name)) return input;
-    const publish = hidden.has(input.name) ? "name" : getGlobSetting(input.name, run);
+    const publish = hidden.has(input.name) ? "name" : (getInheritedSetting(input.name, run, behindLinks) ?? getGlobSetting(input.name, run));
     return publish === undefined ? input : { ...input, publish };
   });
   if (added.length > 0) materials.sort((left, right) => (left.name < right.name ? -1 : 1));
   return { ...run, materials };
+}
+
+/** Returns the logs of the databases among some files. They hold rows that the databases do not have yet. */
+function findLogs(names: readonly string[], view: ProjectView): readonly string[] {
+  const all = new Set(names.filter((name) => view.getWriters(name).length === 0));
+  return [...new Set([...all].map((name) => path.posix.dirname(name)))]
+    .flatMap(view.listEntries)
+    .filter((name) => all.has(findOwningDatabase(name) ?? "") && view.getKind(name) === "file");
+}
+
+/** Returns the setting of a file that is part of a withheld database, or is reached through a private link. */
+function getInheritedSetting(name: string, { materials }: Run, behindLinks: readonly string[]): Input["publish"] {
+  const database = findOwningDatabase(name);
+  const isPrivate =
+    behindLinks.some((target) => isWithin(name, target)) ||
+    (database !== undefined &&
+      (materials.some((input) => input.name === database && isWithheld(input)) ||
+        findPrivateFiles([database], root).size > 0));
+  return isPrivate ? "name" : undefined;
+}
+
+/** Returns the files and directories behind those links of a run that are private, as an ignored link is. */
+export function listPrivateTargets({ links = [] }: Run): readonly string[] {
+  const hidden = findPrivateFiles(links.map(({ name }) => name), root);
+  const targets = new Map(links.map(({ name, target }) => [name, target]));
+  return [...hidden.keys()].map((link) => followLinks(link, (name) => targets.get(name)).name);
 }
 
 function withProducer({ from, ...input }: Input, { id }: Run, view: ProjectView): Input {

@@ -13,6 +13,7 @@ export const homeLibraries = [
   "~/R",
   "~/Library/Python",
   "~/Library/R",
+  "~/go/pkg/mod",
 ];
 
 /** A file or directory that marks a virtualenv, a conda environment or the output of `cargo vendor`. */

@@ -162,8 +162,17 @@ const runV3Schema = runV2Schema.extend({
   ...observedFields,
 });
 
+/** The fields of an observed run that version 4 adds. */
+const observedV4Fields = {
+  /** Symbolic links that exist when the command starts. Both paths are relative to the project. */
+  links: z.array(z.strictObject({ name: pathSchema, target: pathSchema })).optional(),
+  /** Inputs that the command changes in place, such as a database. It gets a private copy, which is then discarded. */
+  modifiedInputs: z.array(pathSchema).optional(),
+};
+
 /** The fields of a run that version 4 adds. */
 const runV4Fields = {
+  ...observedV4Fields,
   /**
    * What happens to an output that git tracks at its place in the project. With `update`, `accept` rewrites that file,
    * and `rerun` fails if it differs. With `ignore`, it is left alone. The default is `ignore` with a warning.
@@ -195,7 +204,7 @@ export const manifestV3Schema = z.strictObject({
   runs: z.array(runV3Schema),
 });
 
-/** Version 4 adds `trackedOutputs` and `ignoredOutputs` to runs, and `publish` to outputs. */
+/** Version 4 adds `links`, `modifiedInputs`, `trackedOutputs` and `ignoredOutputs` to runs, and `publish` to outputs. */
 export const manifestV4Schema = z.strictObject({
   schema: z.literal("receipts.manifest/4"),
   runs: z.array(runSchema),
@@ -310,7 +319,7 @@ function findV4Field(run: Run): string | undefined {
 
 function findObservedField(run: Run): string | undefined {
   if (run.materials.some(({ from }) => from !== undefined)) return "from";
-  return Object.keys(observedFields).find((name) => name in run);
+  return Object.keys({ ...observedFields, ...observedV4Fields }).find((name) => name in run);
 }
 
 function isValidPattern(text: string): boolean {

@@ -27,10 +27,11 @@ export async function confirmInputs(run: Run, execution: Execution, executor: Ex
   if (observation.exitCode !== run.exitCode) {
     return { ...isolated, execution: asFailed(run, execution, observation) };
   }
-  const { materials, products } = declareObserved(run, observation, executor);
+  const { materials, products, modifiedInputs = [] } = declareObserved(run, observation, executor);
   const isSame =
     materials.length === run.materials.length &&
     products.length === run.products.length &&
+    modifiedInputs.length === (run.modifiedInputs ?? []).length &&
     compareWithObservation(observation, run, execution).length === 0;
   if (isSame) return withFootprint(isolated, observation);
   const verified = withFootprint(await verifyObservation(run, observation, executor), observation);
@@ -72,6 +73,7 @@ function needsObservation(run: Run, execution: Execution, view: ProjectView): bo
   const names = [
     ...materials.map(({ name }) => name),
     ...directories,
+    ...(run.links ?? []).map(({ name }) => name),
     ...traced.readOnly,
     directory,
   ];

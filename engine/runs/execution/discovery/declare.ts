@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { inputSchema, type Run } from "@receipts/formats/engine/manifest.ts";
 import { withInputs } from "../../inputs/current-inputs.ts";
@@ -9,6 +10,7 @@ import {
   isNeverInput,
   type ProjectView,
 } from "../../inputs/project-view.ts";
+import { withLinks } from "../../inputs/links.ts";
 import type { Accesses } from "../tracing/accesses.ts";
 import { getMediaType } from "./media-type.ts";
 import { CannotRecordError, type Observation } from "./observe.ts";
@@ -20,14 +22,21 @@ type Project = { readonly view: ProjectView; readonly runs: readonly Run[] };
 /** Returns the run with the outputs of an observation, and with its inputs added. Throws `CannotRecordError`. */
 export function declareObserved(run: Run, observation: Observation, project: Project): Run {
   const temporary = observation.temporary.filter((name) => !isCovered(name, run.temporary ?? []));
-  const withOutputs = withLists({ ...run, products: listOutputs(run, observation) }, { temporary });
-  const { accesses } = observation;
+  const { accesses, copy } = observation;
+  const links = copy.links.filter(
+    ({ name }) => accesses?.project.has(name) && !observation.written.has(name),
+  );
+  for (const { name, target } of links) for (const each of [name, target]) checkName(each);
+  const withOutputs = withLists(
+    { ...withLinks(run, links), products: listOutputs(run, observation) },
+    { temporary, modifiedInputs: copy.writable },
+  );
   const used = accesses === undefined ? [] : listInputs(observation, accesses, project.view);
   const inputs = used.filter(
     (name) => !isMarkdown(name) || accesses?.project.get(name)?.uses.has("read"),
   );
   for (const name of [...inputs, ...observation.written.keys()]) checkName(name);
-  const result = withInputs(withOutputs, inputs, project);
+  const result = withInputs(withOutputs, [...inputs, ...copy.writable], project);
   const directories = listDirectories(result, observation, project.view);
   if (accesses === undefined) return withLists(result, { directories });
   const unnamed = observation.copy.unnamed.find((name) =>
@@ -91,7 +100,13 @@ export function withListings(run: Run, observation: Observation, project: Projec
   return withInputs(withLists(run, { globs, directories }), files, project);
 }
 
-type Lists = "globs" | "directories" | "absent" | "dependencies" | "temporary";
+/** Returns an untraced run with the libraries in the home directory, any of which the command may have used. */
+export function withHomeLibraries(run: Run, { accesses, copy }: Observation): Run {
+  const isInstalled = (name: string) => isInHome(name) && existsSync(getDependencyPath(name));
+  return accesses ? run : withLists(run, { dependencies: copy.libraries.filter(isInstalled) });
+}
+
+type Lists = "globs" | "directories" | "absent" | "dependencies" | "temporary" | "modifiedInputs";
 
 /** Adds entries to the lists of a run. A list that gains nothing stays as it is. */
 export function withLists(run: Run, added: Partial<Record<Lists, readonly string[]>>): Run {

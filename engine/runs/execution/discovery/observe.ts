@@ -1,5 +1,7 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { inRoot } from "../../../project.ts";
+import { isDatabase } from "../../inputs/databases.ts";
 import { isWithin } from "../../inputs/globs.ts";
 import type { Environment } from "../../requirements.ts";
 import type { WorkspaceResult } from "../execute.ts";
@@ -21,9 +23,19 @@ const roundsMax = 5;
 /**
  * Executes a command in a copy of the project that contains none of its outputs. Outputs from an earlier execution
  * can make a command skip work, so the command is repeated without those that turn up. Throws `CannotRecordError` if its
- * result depends on a file that it overwrites.
+ * result depends on a file that it overwrites, unless it updates that file in place, as it does a database.
  */
-export async function observe(planned: Run, executor: Executor): Promise<Observation> {
+export async function observe(run: Run, executor: Executor): Promise<Observation> {
+  const { observation, modified } = await observeWithoutOutputs(run, executor);
+  if (modified.length === 0) return observation;
+  const known = run.modifiedInputs ?? [];
+  const updated = modified.filter((name) => !known.includes(name) && isUpdated(name, observation));
+  if (updated.length === 0) throw createModifiedInputError(modified);
+  return observe({ ...run, modifiedInputs: [...known, ...updated] }, executor);
+}
+
+/** Returns the last observation, or the one in which the command modified files that its result depends on. */
+async function observeWithoutOutputs(planned: Run, executor: Executor) {
   let run = planned;
   const omitted: string[] = [];
   const observeOnce = async (variables: Environment = {}): Promise<Observation> => {
@@ -41,8 +53,7 @@ export async function observe(planned: Run, executor: Executor): Promise<Observa
   );
   for (let round = 0; round < roundsMax; round += 1) {
     const [old, blocked] = [findOldOutputs(observation), findBlockedDirectories(observation)];
-    const modified = old.find(isInput);
-    if (modified !== undefined) throw createModifiedInputError([modified]);
+    if (old.some(isInput)) return { observation, modified: old.filter(isInput) };
     if (
       !old.some((name) => mayHaveMattered(name, observation)) &&
       targets.length + blocked.length === 0
@@ -52,10 +63,11 @@ export async function observe(planned: Run, executor: Executor): Promise<Observa
     const linked = blocked.filter((name) => !isCache(name));
     run = { ...run, directories: [...(run.directories ?? []), ...linked] };
     const next = await observeOnce();
-    checkIndependent(run, { observation, next, isComparable: targets.length === 0 });
+    const modified = findNeededOutputs(run, { observation, next, isComparable: targets.length === 0 });
+    if (modified.length > 0) return { observation, modified };
     [observation, targets] = [next, []];
   }
-  return observation;
+  return { observation, modified: [] };
 }
 
 type ObservationRound = {
@@ -64,16 +76,23 @@ type ObservationRound = {
   readonly isComparable: boolean;
 };
 
-/** Throws unless the command gives the same result without the old outputs that it read. */
-function checkIndependent(run: Run, { observation, next, isComparable }: ObservationRound): void {
+/** Returns the old outputs that the command read, unless it gives the same result without them. */
+function findNeededOutputs(run: Run, { observation, next, isComparable }: ObservationRound): readonly string[] {
   const read = findOldOutputs(observation).filter(
     (name) => observation.written.has(name) && wasRead(name, observation),
   );
-  if (read.length === 0 || observation.exitCode !== run.exitCode) return;
+  if (read.length === 0 || observation.exitCode !== run.exitCode) return [];
   const isChanged = isComparable
     ? findResultDifferences(run, observation, next).length > 0
     : next.exitCode !== run.exitCode;
-  if (isChanged) throw createModifiedInputError(read);
+  return isChanged ? read : [];
+}
+
+/** Returns whether a file was changed in place. A file that was replaced or appended to is meant as a result. */
+function isUpdated(name: string, { accesses }: Observation): boolean {
+  const uses = accesses?.project.get(name)?.uses;
+  if (uses === undefined) return isDatabase(inRoot(name));
+  return uses.has("update") && !uses.has("write") && !uses.has("change");
 }
 
 /** A file that was only replaced cannot have affected the command. */
@@ -126,7 +145,7 @@ function findBlockedDirectories(observation: Observation): readonly string[] {
   });
 }
 
-function createModifiedInputError(names: readonly string[]): CannotRecordError {
+export function createModifiedInputError(names: readonly string[]): CannotRecordError {
   return new CannotRecordError(
     `the command modifies its input ${names.join(", ")}. Write the output to another file, or pass --writes if the file is only an output.`,
   );

@@ -216,9 +216,9 @@ describe.skipIf(isUnobserved)("environment variables and private files", () => {
 describe.skipIf(isUnobserved)("output that varies", () => {
   test("the working path, the epoch and standard error do not vary", async () => {
     newProject({ "a.txt": "" });
-    await added("demo/a", "pwd; stat -c %Y a.txt; echo $SOURCE_DATE_EPOCH; date +%N >&2");
+    await added("demo/a", "pwd; echo $SOURCE_DATE_EPOCH; date +%N >&2");
     await acceptAll();
-    expect(readStdout("demo/a")).toBe("/receipts/project\n315619200\n315619200\n");
+    expect(readStdout("demo/a")).toBe("/receipts/project\n315619200\n");
     expect(fs.readdirSync(inRoot("accepted/demo/a"))).toEqual(["stdout.txt"]);
   });
 

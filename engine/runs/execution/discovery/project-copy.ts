@@ -2,6 +2,8 @@ import { accessSync, constants, existsSync, lstatSync, statSync } from "node:fs"
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
+import { isLogIndex } from "../../inputs/databases.ts";
+import { resolveLinks } from "../../inputs/links.ts";
 import { homeLibraries, isDependencyDirectory } from "../../inputs/dependencies.ts";
 import { isCovered } from "../../inputs/globs.ts";
 import type { ProjectView } from "../../inputs/project-view.ts";
@@ -20,7 +22,7 @@ export type ProjectCopy = WorkspaceLayout & {
 
 /**
  * Plans a scratch copy of the project as a run sees it, without the paths in `omitted`. Libraries,
- * caches and linked directories can be huge, so they are shown read-only instead of being copied. Without bubblewrap,
+ * caches and directories outside the project can be huge, so they are shown read-only instead of being copied. Without bubblewrap,
  * caches are left out.
  */
 export function planProjectCopy(
@@ -33,6 +35,7 @@ export function planProjectCopy(
   const libraries = new Set([...homeLibraries, ...(run.dependencies ?? [])]);
   const mounted = hasBubblewrap() ? [manifestPath] : [];
   const unnamed: string[] = [];
+  const links = [...(run.links ?? [])];
   const addFile = (name: string) => {
     const producer = run.materials.find((input) => input.name === name)?.from;
     const from = producer ?? view.getProducers(name)[0];
@@ -57,14 +60,17 @@ export function planProjectCopy(
   };
   const visit = (directory: string, above: readonly string[]): void => {
     for (const name of view.listEntries(directory).filter((each) => !isCovered(each, omitted))) {
-      if (view.getKind(name) === "file") addFile(name);
-      else addDirectory(name, above);
+      const [link] = resolveLinks(name, run).links;
+      if (link !== undefined) links.push(link);
+      else if (view.getKind(name) !== "file") addDirectory(name, above);
+      else if (!isLogIndex(name)) addFile(name);
     }
   };
   visit(".", [resolveRealPath(inRoot())]);
   const readOnly = [...libraries, ...mounted];
   const repository = findGitDirectory();
-  return { files, directories, readOnly, repository, libraries: [...libraries], unnamed };
+  const writable = run.modifiedInputs ?? [];
+  return { files, directories, readOnly, links, writable, repository, libraries: [...libraries], unnamed };
 }
 
 /** A cache or a linked directory stays in place, unless the run writes into it. */

@@ -2,7 +2,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../inputs/project-view.ts";
 import type { Execution } from "../execution.ts";
 import type { Executor } from "../executor.ts";
-import { declareObserved, withListings, withProbedMarkdown } from "./declare.ts";
+import { declareObserved, withHomeLibraries, withListings, withProbedMarkdown } from "./declare.ts";
 import type { Observation } from "./observe.ts";
 import { findResultDifferences } from "./results.ts";
 
@@ -15,7 +15,8 @@ export type VerifiedRun = {
 
 /**
  * Declares what was observed, and executes the run with only that. If the results differ, it tries again with the
- * Markdown files that were probed, and then with the entries of the listed directories.
+ * Markdown files that were probed, then with the entries of the listed directories, and then with the
+ * libraries in the home directory.
  */
 export async function verifyObservation(
   run: Run,
@@ -33,7 +34,7 @@ export async function verifyObservation(
   const first = await attempt(declareObserved(run, observation, executor));
   if (first.differences.length === 0) return first;
   let widest = first.run;
-  for (const widen of [withProbedMarkdown, withListings]) {
+  for (const widen of [withProbedMarkdown, withListings, withHomeLibraries]) {
     const wider = widen(widest, observation, executor);
     const next = countInputs(wider) > countInputs(widest) ? await attempt(wider) : first;
     if (next.differences.length === 0) return next;
@@ -42,8 +43,8 @@ export async function verifyObservation(
   return first;
 }
 
-function countInputs({ materials, directories = [] }: Run): number {
-  return materials.length + directories.length;
+function countInputs({ materials, directories = [], dependencies = [] }: Run): number {
+  return materials.length + directories.length + dependencies.length;
 }
 
 /** Describes how an isolated execution differs from an observed one. */

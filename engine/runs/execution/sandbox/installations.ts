@@ -1,5 +1,7 @@
 import { type Dirent, existsSync, readdirSync, statSync } from "node:fs";
+import os from "node:os";
 import path from "node:path";
+import { isWithin } from "../../inputs/globs.ts";
 import { findInnermost, resolveRealPath } from "./mounts.ts";
 
 /** Beside a directory of programs, one of these marks an installation: Python, conda, a JDK, TeX Live. */
@@ -10,7 +12,7 @@ const launchers = ["shims", ".bin"];
 
 /**
  * Returns the paths that the programs in some directories need, where `hidden` directories would conceal them.
- * Never includes a hidden directory itself, or all of `~/.local`.
+ * Never includes a hidden directory itself, or all of `~/.local`, `~/.local/share` or `~/share`.
  */
 export function findInstallations(
   directories: readonly string[],
@@ -26,6 +28,7 @@ export function findInstallations(
     if (owner === undefined || visited.has(real)) return;
     visited.add(real);
     for (const each of findEnclosingInstallation(real, hidden)) needed.add(each);
+    for (const each of findSharedData(real, hidden)) if (!needed.has(path.dirname(each))) needed.add(each);
     for (const link of findNearbyLinks(real, owner, hidden)) {
       needed.add(link);
       const target = path.dirname(resolveRealPath(link));
@@ -48,6 +51,25 @@ function findEnclosingInstallation(
   const own = libraries.map((name) => path.join(prefix, name)).filter(existsSync);
   if (path.basename(prefix) === ".local") return own;
   return own.length > 0 || launchers.includes(path.basename(directory)) ? [prefix] : [];
+}
+
+/**
+ * Returns the `share` directory beside a `bin` directory. Where it holds personal data, returns only the
+ * subdirectories that are named after one of the programs.
+ */
+function findSharedData(directory: string, hidden: readonly string[]): readonly string[] {
+  const share = path.join(path.dirname(directory), "share");
+  if (path.basename(directory) !== "bin" || !existsSync(share)) return [];
+  const homes = [os.homedir(), ...hidden];
+  const personal = [
+    ...homes.map((home) => path.join(home, ".local", "share")),
+    path.join(os.homedir(), "share"),
+    ...hidden,
+  ].map(resolveRealPath);
+  const isSafe = (file: string) =>
+    existsSync(file) && !personal.some((each) => isWithin(each, resolveRealPath(file)));
+  if (isSafe(share)) return [share];
+  return listEntries(directory).map(({ name }) => path.join(share, name)).filter(isSafe);
 }
 
 /**

@@ -169,14 +169,23 @@ describe.skipIf(!hasBubblewrap("child processes"))("where the system has bubblew
 test.for([
   ["a shared prefix", ".local/bin", [".local/lib/a", ".local/share/a"], [".local/lib"]],
   ["programs beside credentials", ".cargo/bin", [".cargo/credentials.toml"], []],
-  ["~/bin", "bin", ["lib/a"], []],
+  ["~/bin", "bin", ["lib/a", "share/a"], []],
+  ["a tool with data", "tools/bin", ["tools/share/a", "tools/notes"], ["tools/share"]],
+  ["a tool's data in ~/share", "bin", ["share/tool/a", "share/b"], ["share/tool"]],
+  ["a tool's data in ~/.local", ".local/bin", [".local/share/tool/a", ".local/share/b"], [".local/share/tool"]],
   ["a nested installation", "work/env/bin", ["work/env/lib/a", "work/notes"], ["work/env"]],
   ["a version manager", ".pyenv/shims", [".pyenv/versions/a"], [".pyenv"]],
   ["TeX Live", "tex/bin/x86_64-linux", ["tex/texmf-dist/a"], ["tex"]],
 ] as const)("PATH exposes only what tools need for %s", ([, entry, others, expected]) => {
   const home = tree(Object.fromEntries([`${entry}/tool`, ...others].map((name) => [name, ""])));
+  vi.stubEnv("HOME", home);
   const exposed = findInstallations([path.join(home, entry), home], [home]);
   expect(exposed.map((each) => path.relative(home, each))).toEqual([entry, ...expected]);
+});
+
+test("a share directory that links to ~/.local/share is not exposed", () => {
+  const home = tree({ "t/bin/tool": "", "t/share": "-> ../.local/share", ".local/share/a": "" });
+  expect(findInstallations([`${home}/t/bin`], [home])).toEqual([`${home}/t/bin`]);
 });
 
 test("a link on PATH does not expose another top-level directory of the home directory", () => {

@@ -4,6 +4,7 @@ import path from "node:path";
 import { root } from "../../../project.ts";
 import { getDependencyPath } from "../../inputs/dependencies.ts";
 import { isWithin } from "../../inputs/globs.ts";
+import { followLinks } from "../../inputs/links.ts";
 import { hasBubblewrap, listHiddenDirectories } from "../sandbox/bubblewrap.ts";
 import { resolveRealPath } from "../sandbox/mounts.ts";
 import { scratchNames, type Workspace } from "../workspace.ts";
@@ -60,7 +61,7 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
   for (const [file, access] of paths) {
     const base = [projectCopy, projectRoot].find((directory) => isWithin(file, directory));
     const inHome = `~${file.slice(home.length)}`;
-    if (base !== undefined) addAccess(project, path.relative(base, file) || ".", access);
+    if (base !== undefined) addThroughLinks(project, path.relative(base, file) || ".", access, workspace);
     else if (!isWithin(file, home)) addOutside(file, access);
     else if (workspace.inHome.some((library) => isWithin(inHome, library))) {
       addAccess(machine, getDependencyPath(inHome), access);
@@ -68,6 +69,20 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
       addAccess(hidden, path.join(os.homedir(), inHome.slice(1)), access);
   }
   return { project, machine, hidden, missedAbove, usedNetwork };
+}
+
+/** Records an access under the real name, and a probe of each link on the way. */
+function addThroughLinks(accesses: Map<string, Access>, used: string, access: Access, { links }: Workspace): void {
+  const resolved = links.size === 0 ? undefined : followLinks(used, (name) => links.get(name));
+  if (resolved === undefined || resolved.links.length === 0) {
+    addAccess(accesses, used, access);
+    return;
+  }
+  const probe: Access = { uses: new Set(["probe"]), first: undefined, openedAt: undefined };
+  for (const { name } of resolved.links) addAccess(accesses, name, probe);
+  // Removing or replacing a link does not touch its target. The trace names the target of a write through it.
+  const isAboutLink = links.has(used) && (access.uses.has("write") || access.uses.has("change"));
+  addAccess(accesses, resolved.name, isAboutLink ? probe : access);
 }
 
 /** Records an access. One file can be reached by two paths. */

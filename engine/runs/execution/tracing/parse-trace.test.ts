@@ -27,7 +27,7 @@ test.for([
   ["1 getdents64(3</w/d>, 0x55 /* 3 entries */, 32768) = 72", { "/w/d": "list" }],
   [
     '1 renameat2(AT_FDCWD</w>, "a", 5</w/d>, "b", RENAME_NOREPLACE) = 0',
-    { "/w/a": "read,update", "/w/d/b": "write" },
+    { "/w/a": "read,change", "/w/d/b": "write" },
   ],
 ] as const)("the trace line %s is understood", ([line, expected]) => {
   expect(usesIn([line])).toEqual(expected);

@@ -4,10 +4,10 @@ import path from "node:path";
 //   7 openat(AT_FDCWD</project>, "a.csv", O_RDONLY) = 3</project/a.csv>
 
 /**
- * `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. `update` accompanies a
- * `read` that can also change the file.
+ * `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. A `read` comes with
+ * `update` if the file is opened for both directions, and with `change` if it is appended to or renamed.
  */
-type Use = "absent" | "blocked" | "list" | "probe" | "read" | "update" | "write";
+type Use = "absent" | "blocked" | "change" | "list" | "probe" | "read" | "update" | "write";
 
 /** How a command used one path. */
 export type Access = {
@@ -158,7 +158,7 @@ function classifyCall(
   if (/^(?:rename|link)/.test(name)) {
     return [
       [first, "read"],
-      [name.startsWith("rename") ? first : undefined, "update"],
+      [name.startsWith("rename") ? first : undefined, "change"],
       [second, "write"],
     ];
   }
@@ -170,13 +170,15 @@ function classifyCall(
 function classifyOpen(flags: string): readonly Use[] {
   if (/O_(?:DIRECTORY|PATH|TMPFILE)/.test(flags)) return ["probe"];
   if (/O_(?:TRUNC|EXCL)/.test(flags)) return ["write"];
-  if (/O_(?:APPEND|RDWR)/.test(flags)) return ["read", "update"];
+  if (flags.includes("O_APPEND")) return ["read", "change"];
+  if (flags.includes("O_RDWR")) return ["read", "update"];
   return flags.includes("O_WRONLY") ? ["write"] : ["read"];
 }
 
 function classifyFailure(use: Use, result: string): Use {
   if (/ENOENT|ENOTDIR/.test(result)) return "absent";
-  return use === "write" && /EROFS|EBUSY/.test(result) ? "blocked" : "probe";
+  if (use === "read" || !/EROFS|EBUSY/.test(result)) return "probe";
+  return use === "write" ? "blocked" : use;
 }
 
 function recordUse({ paths, position }: State, file: string | undefined, use: Use): void {
@@ -184,7 +186,7 @@ function recordUse({ paths, position }: State, file: string | undefined, use: Us
   const access = paths.get(file) ?? { uses: new Set(), first: undefined, openedAt: undefined };
   paths.set(file, access);
   access.uses.add(use);
-  if (use !== "probe") access.first ??= use;
+  if (!["change", "probe", "update"].includes(use)) access.first ??= use;
   if (use === "read" || use === "list") access.openedAt ??= position;
 }
 
