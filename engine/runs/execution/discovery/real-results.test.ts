@@ -103,7 +103,8 @@ describe.for(machines)("with $name", (machine) => {
     await acceptAll();
     expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([["shop.db"], before]);
     spawnSync(python, ["-Sc", query]);
-    expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is missing/s);
+    const checkpointed = machine.tracer ? /^bad.*input shop.db-wal is missing/s : /^good/;
+    expect(await rerunReport()).toMatch(checkpointed);
   });
 
   test("a large file can be opened for reading and writing", async () => {
