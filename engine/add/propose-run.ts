@@ -117,7 +117,9 @@ async function checkFileTimes(run: Run, observation: Observation, { isolate }: E
   const differences = compareWithObservation(observation, run, reversed);
   if (differences.length === 0) return;
   const problem = "the result changes (+) when the oldest input becomes the newest:";
-  throw new CannotRecordError([problem, ...indent(differences), `Likely cause: ${timesCause}`].join("\n"));
+  throw new CannotRecordError(
+    [problem, ...indent(differences), `Likely cause: ${timesCause}`].join("\n"),
+  );
 }
 
 function checkObserved(requested: Run, observation: Observation): void {

@@ -122,8 +122,14 @@ function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
   const resolve = (names: Iterable<string>) => [...names].map((name) => resolveLinks(name, run));
   const [inputs, listed] = [resolve(files), resolve(directories)];
   const materials = [...new Set(inputs.map(({ name }) => name))].sort().map((name) => ({ name }));
-  const linked = withLinks(run, [...inputs, ...listed].flatMap(({ links }) => links));
-  return withLists({ ...linked, materials }, { globs, directories: listed.map(({ name }) => name) });
+  const linked = withLinks(
+    run,
+    [...inputs, ...listed].flatMap(({ links }) => links),
+  );
+  return withLists(
+    { ...linked, materials },
+    { globs, directories: listed.map(({ name }) => name) },
+  );
 }
 
 /** Returns the choices for the files that a run lists: the real ones behind its links, and a database's log too. */

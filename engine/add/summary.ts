@@ -28,7 +28,10 @@ export function formatRunSummary(
       materials.map(({ name, from }) => (from ? `${name} (from ${from})` : name)),
       "nothing",
     ),
-    ...line("links", run.links?.map(({ name, target }) => `${name} -> ${target}`)),
+    ...line(
+      "links",
+      run.links?.map(({ name, target }) => `${name} -> ${target}`),
+    ),
     ...line("globs", run.globs),
     ...line(
       "env",

@@ -2,7 +2,12 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
-import { type AddOptions, createRequestedRun, resolveInputChoices, toRunChoices } from "../add/requested-run.ts";
+import {
+  type AddOptions,
+  createRequestedRun,
+  resolveInputChoices,
+  toRunChoices,
+} from "../add/requested-run.ts";
 import { pipeAdvice, type StandardInput, watchStandardInput } from "../add/standard-input.ts";
 import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
@@ -18,7 +23,11 @@ import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
 /** Runs `add` for the command line, where it refuses data on standard input. */
-export async function addFromShell(id: string, command: readonly string[], options: AddOptions): Promise<number> {
+export async function addFromShell(
+  id: string,
+  command: readonly string[],
+  options: AddOptions,
+): Promise<number> {
   const input = watchStandardInput();
   try {
     await input.check();
@@ -64,7 +73,9 @@ export async function add(
   saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   if (input?.isPending())
-    printLine(`Standard input is a pipe that has sent nothing yet, and the command got no input. If it needs some, remove the run. ${pipeAdvice}`);
+    printLine(
+      `Standard input is a pipe that has sent nothing yet, and the command got no input. If it needs some, remove the run. ${pipeAdvice}`,
+    );
   const readers = manifest.runs.filter((other) => graph.getProducers(other.id).includes(id));
   for (const reader of readers)
     printLine(`${reader.id} now reads an output of this run. Accept it again.`);

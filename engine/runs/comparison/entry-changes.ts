@@ -46,12 +46,17 @@ function findInputChanges(entry: Run, current: Run): readonly RerunFinding[] {
   return [...changed, ...missing.map((name) => createFinding("material", name, "is missing"))];
 }
 
-function findLinkChanges({ links: before = [] }: Run, { links = [] }: Run): readonly RerunFinding[] {
+function findLinkChanges(
+  { links: before = [] }: Run,
+  { links = [] }: Run,
+): readonly RerunFinding[] {
   const changed = links.filter(
     ({ name, target }) => !before.some((link) => link.name === name && link.target === target),
   );
   return [
-    ...changed.map(({ name, target }) => createFinding("material", name, `is now a link to ${target}`)),
+    ...changed.map(({ name, target }) =>
+      createFinding("material", name, `is now a link to ${target}`),
+    ),
     ...without(listNames(before), listNames(links)).map((name) =>
       createFinding("material", name, "is no longer a link into the project"),
     ),

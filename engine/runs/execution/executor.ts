@@ -47,7 +47,11 @@ export function createExecutor(planned: Run, context: ExecutorContext): Executor
   const { graph, programs, requirements, asUser = false } = context;
   const { runs, readOutput } = graph;
   const program = programs.get(planned);
-  const copySettings: ExecutionSettings = { ...defaultSettings, asUser, ...(asUser && { times: "real" }) };
+  const copySettings: ExecutionSettings = {
+    ...defaultSettings,
+    asUser,
+    ...(asUser && { times: "real" }),
+  };
   const attempt = createTracerFallback(context.guard ?? ((work) => work()));
   return {
     runs,

@@ -1,14 +1,8 @@
 import path from "node:path";
-import { findOwningDatabase, isDatabase } from "../inputs/databases.ts";
 import type { ProcessResult } from "./process.ts";
 import type { Accesses } from "./tracing/accesses.ts";
 
 // A large input is mounted read-only, unless the command opens it for writing. Then it gets a private copy.
-
-/** Returns whether a large file needs a copy although no trace will say so. SQLite would fall back to reading. */
-export function isOpenedForWriting(name: string, file: string): boolean {
-  return isDatabase(file) || findOwningDatabase(name) !== undefined;
-}
 
 type Outcome = {
   readonly result: ProcessResult;

@@ -5,20 +5,20 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { inRoot, root } from "../../project.ts";
 import { type InputContent, inMemoryBytesMax } from "../inputs/content.ts";
+import { findOwningDatabase, isDatabase } from "../inputs/databases.ts";
 import { findEnclosingDependency, getDependencyPath, isInHome } from "../inputs/dependencies.ts";
 import { isWithin, listParents } from "../inputs/globs.ts";
+import type { Link } from "../inputs/links.ts";
 import { getRunOptions, type RunOptions } from "../manifest/run-options.ts";
 import { listProgramFiles, type Program, splitSearchPath } from "../programs/program.ts";
 import { setDirectoryTimes, setTime } from "./file-times.ts";
 import { getMatplotlibSettings } from "./fixed-settings.ts";
-import { isOpenedForWriting } from "./private-copies.ts";
-import { findWorkingTracer } from "./tracing/strace.ts";
-import type { Link } from "../inputs/links.ts";
 import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
 import { resolveRealPath } from "./sandbox/mounts.ts";
 import type { ExecutionSettings } from "./settings.ts";
+import { findWorkingTracer } from "./tracing/strace.ts";
 
 type StagedFile = InputContent | { readonly file: string; readonly length: number };
 
@@ -171,7 +171,8 @@ function isMounted(
   if (length <= inMemoryBytesMax || mounts.size >= mountedFilesMax) return false;
   if (writable.includes(name) || settings.times === "reversed") return false;
   const isTraced = !settings.withoutTracer && findWorkingTracer() !== undefined;
-  return isTraced || !isOpenedForWriting(name, file);
+  // Only a trace would show that SQLite failed to open a file for writing, because it falls back to reading.
+  return isTraced || !(isDatabase(file) || findOwningDatabase(name) !== undefined);
 }
 
 /** Links come last, and none is created below another, so that no manifest can make a path lead out of the copy. */

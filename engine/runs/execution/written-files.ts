@@ -64,7 +64,9 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   };
   visit(".");
   written.sort(([left], [right]) => (left < right ? -1 : 1));
-  const deleted = [...copies.keys()].filter((name) => !exists(name) && !isPrivateCopy(name, workspace));
+  const deleted = [...copies.keys()].filter(
+    (name) => !exists(name) && !isPrivateCopy(name, workspace),
+  );
   return { written: new Map(written), temporary: temporary.sort(), deleted };
 }
 

@@ -1,10 +1,10 @@
+import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { findPrivateFiles } from "../../privacy/private-files.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
-import path from "node:path";
 import { findOwningDatabase, isLogIndex } from "./databases.ts";
 import { everyFile, isWithin, matchesGlob } from "./globs.ts";
 import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
@@ -25,7 +25,8 @@ export function withCurrentInputs(run: Run, view: ProjectView, runs: readonly Ru
     view.getKind(name) === "file" || view.getWriters(name).length > 0;
   // A database's log comes and goes, and takes its setting from the database.
   const retained = run.materials.filter(
-    (input) => exists(input.name) || (isWithheld(input) && findOwningDatabase(input.name) === undefined),
+    (input) =>
+      exists(input.name) || (isWithheld(input) && findOwningDatabase(input.name) === undefined),
   );
   const appeared = (absent ?? []).filter((name) => view.getKind(name) === "file");
   const current = {
@@ -50,12 +51,19 @@ export function withInputs(
   { view, runs }: { readonly view: ProjectView; readonly runs: readonly Run[] },
 ): Run {
   const known = new Set(entry.materials.map(({ name }) => name));
-  const resolved = paths.filter((name) => !known.has(name)).map((name) => resolveLinks(name, entry));
-  const run = withLinks(entry, resolved.flatMap(({ links }) => links));
+  const resolved = paths
+    .filter((name) => !known.has(name))
+    .map((name) => resolveLinks(name, entry));
+  const run = withLinks(
+    entry,
+    resolved.flatMap(({ links }) => links),
+  );
   const files = resolved
     .filter(({ name, links }) => links.length === 0 || view.getKind(name) === "file")
     .map(({ name }) => name);
-  const names = [...files, ...findLogs([...known, ...files], view)].filter((name) => !isLogIndex(name));
+  const names = [...files, ...findLogs([...known, ...files], view)].filter(
+    (name) => !isLogIndex(name),
+  );
   const added = [...new Set(names)].filter((name) => !known.has(name));
   const linked = [...run.materials, ...added.map((name) => ({ name }))].map((input) =>
     withProducer(input, run, view),
@@ -70,7 +78,9 @@ export function withInputs(
   const behindLinks = undecided.length === 0 ? [] : listPrivateTargets(run);
   const materials = linked.map((input): Input => {
     if (!undecided.includes(input.name)) return input;
-    const publish = hidden.has(input.name) ? "name" : (getInheritedSetting(input.name, run, behindLinks) ?? getGlobSetting(input.name, run));
+    const publish = hidden.has(input.name)
+      ? "name"
+      : (getInheritedSetting(input.name, run, behindLinks) ?? getGlobSetting(input.name, run));
     return publish === undefined ? input : { ...input, publish };
   });
   if (added.length > 0) materials.sort((left, right) => (left.name < right.name ? -1 : 1));
@@ -86,7 +96,11 @@ function findLogs(names: readonly string[], view: ProjectView): readonly string[
 }
 
 /** Returns the setting of a file that is part of a withheld database, or is reached through a private link. */
-function getInheritedSetting(name: string, { materials }: Run, behindLinks: readonly string[]): Input["publish"] {
+function getInheritedSetting(
+  name: string,
+  { materials }: Run,
+  behindLinks: readonly string[],
+): Input["publish"] {
   const database = findOwningDatabase(name);
   const isPrivate =
     behindLinks.some((target) => isWithin(name, target)) ||
@@ -98,7 +112,10 @@ function getInheritedSetting(name: string, { materials }: Run, behindLinks: read
 
 /** Returns the files and directories behind those links of a run that are private, as an ignored link is. */
 export function listPrivateTargets({ links = [] }: Run): readonly string[] {
-  const hidden = findPrivateFiles(links.map(({ name }) => name), root);
+  const hidden = findPrivateFiles(
+    links.map(({ name }) => name),
+    root,
+  );
   const targets = new Map(links.map(({ name, target }) => [name, target]));
   return [...hidden.keys()].map((link) => followLinks(link, (name) => targets.get(name)).name);
 }

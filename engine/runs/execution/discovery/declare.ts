@@ -4,13 +4,13 @@ import { inputSchema, type Run } from "@receipts/formats/engine/manifest.ts";
 import { withInputs } from "../../inputs/current-inputs.ts";
 import { getDependencyPath, isInHome } from "../../inputs/dependencies.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../inputs/globs.ts";
+import { withLinks } from "../../inputs/links.ts";
 import {
   getOutputPath,
   isMarkdown,
   isNeverInput,
   type ProjectView,
 } from "../../inputs/project-view.ts";
-import { withLinks } from "../../inputs/links.ts";
 import type { Accesses } from "../tracing/accesses.ts";
 import { getMediaType } from "./media-type.ts";
 import { CannotRecordError, type Observation } from "./observe.ts";

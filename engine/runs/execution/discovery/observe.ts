@@ -63,7 +63,11 @@ async function observeWithoutOutputs(planned: Run, executor: Executor) {
     const linked = blocked.filter((name) => !isCache(name));
     run = { ...run, directories: [...(run.directories ?? []), ...linked] };
     const next = await observeOnce();
-    const modified = findNeededOutputs(run, { observation, next, isComparable: targets.length === 0 });
+    const modified = findNeededOutputs(run, {
+      observation,
+      next,
+      isComparable: targets.length === 0,
+    });
     if (modified.length > 0) return { observation, modified };
     [observation, targets] = [next, []];
   }
@@ -77,7 +81,10 @@ type ObservationRound = {
 };
 
 /** Returns the old outputs that the command read, unless it gives the same result without them. */
-function findNeededOutputs(run: Run, { observation, next, isComparable }: ObservationRound): readonly string[] {
+function findNeededOutputs(
+  run: Run,
+  { observation, next, isComparable }: ObservationRound,
+): readonly string[] {
   const read = findOldOutputs(observation).filter(
     (name) => observation.written.has(name) && wasRead(name, observation),
   );

@@ -3,9 +3,9 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
 import { isLogIndex } from "../../inputs/databases.ts";
-import { resolveLinks } from "../../inputs/links.ts";
 import { homeLibraries, isDependencyDirectory } from "../../inputs/dependencies.ts";
 import { isCovered } from "../../inputs/globs.ts";
+import { resolveLinks } from "../../inputs/links.ts";
 import type { ProjectView } from "../../inputs/project-view.ts";
 import type { OutputReader } from "../../inputs/read-inputs.ts";
 import { findGitDirectory } from "../git-directory.ts";
@@ -70,7 +70,16 @@ export function planProjectCopy(
   const readOnly = [...libraries, ...mounted];
   const repository = findGitDirectory();
   const writable = run.modifiedInputs ?? [];
-  return { files, directories, readOnly, links, writable, repository, libraries: [...libraries], unnamed };
+  return {
+    files,
+    directories,
+    readOnly,
+    links,
+    writable,
+    repository,
+    libraries: [...libraries],
+    unnamed,
+  };
 }
 
 /** A cache or a linked directory stays in place, unless the run writes into it. */

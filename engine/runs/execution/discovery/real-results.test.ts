@@ -40,7 +40,10 @@ describe.for(usualMachines)("with $name", (machine) => {
     newProjectOn(machine, { "v1/2024.csv": "1\n", "v1/2025.csv": "1\n" });
     runInProject("ln -s v1 data; ln -s 2024.csv v1/latest.csv; git init -q; git add .");
     const run = await added("demo/a", "basename $(realpath data/latest.csv); cat data/latest.csv");
-    expect([readStdout(), listNames(run.links ?? [])]).toEqual(["2024.csv\n1\n", ["data", "v1/latest.csv"]]);
+    expect([readStdout(), listNames(run.links ?? [])]).toEqual([
+      "2024.csv\n1\n",
+      ["data", "v1/latest.csv"],
+    ]);
     await acceptAll();
     await printed(() => publish("../site", { allowUnavailable: false }));
     const options = { rerun: true, json: false, manifest: undefined, execution: undefined };
@@ -56,14 +59,20 @@ describe.for(usualMachines)("with $name", (machine) => {
     runInProject("ln -s a.csv ignored; ln -s b.csv named");
     const options = { reads: ["ignored"], withhold: ["named"] };
     const { materials } = await added("demo/a", "cat ignored named", options);
-    expect(materials.map(({ name, publish }) => `${name} ${publish}`)).toEqual(["a.csv name", "b.csv name"]);
+    expect(materials.map(({ name, publish }) => `${name} ${publish}`)).toEqual([
+      "a.csv name",
+      "b.csv name",
+    ]);
   });
 
   test("a run of an earlier release, which lists a link as a file, still passes", async () => {
     newProjectOn(machine, { "a.csv": "1\n", "latest.csv": "1\n" });
     const run = await added("demo/a", "ls > /dev/null; cat latest.csv", { reads: ["latest.csv"] });
     const materials = [{ name: "latest.csv" }];
-    write(manifestPath, encodeManifest({ schema: "receipts.manifest/3", runs: [{ ...run, materials }] }));
+    write(
+      manifestPath,
+      encodeManifest({ schema: "receipts.manifest/3", runs: [{ ...run, materials }] }),
+    );
     await acceptAll();
     runInProject("ln -sf a.csv latest.csv");
     expect(await rerunReport({ reuse: false })).toBe("good demo/a");
@@ -73,16 +82,22 @@ describe.for(usualMachines)("with $name", (machine) => {
     newProjectOn(machine, { "_freeze/count": "old\n" });
     const script = "cat _freeze/count || echo new";
     expect(await addOutput("demo/b", script)).toContain("demo/b has the cache _freeze/");
-    expect(await addOutput("demo/a", script, { temporary: ["_freeze"] })).not.toContain("the cache");
+    expect(await addOutput("demo/a", script, { temporary: ["_freeze"] })).not.toContain(
+      "the cache",
+    );
     expect(readStdout()).toBe("new\n");
     const flags = { all: false, twice: false, json: false };
-    expect((await printed(() => rerunProject("demo/b", flags))).output).toContain("the cache _freeze/");
+    expect((await printed(() => rerunProject("demo/b", flags))).output).toContain(
+      "the cache _freeze/",
+    );
   });
 
   test("Go's module cache is a dependency directory", async () => {
     newProjectOn(machine, { "../home/go/pkg/mod/m/a.go": "package a\n" });
     vi.stubEnv("HOME", inRoot("../home"));
-    expect((await added("demo/a", "cat ~/go/pkg/mod/m/a.go")).dependencies).toEqual(["~/go/pkg/mod"]);
+    expect((await added("demo/a", "cat ~/go/pkg/mod/m/a.go")).dependencies).toEqual([
+      "~/go/pkg/mod",
+    ]);
   });
 });
 
@@ -97,11 +112,17 @@ describe.for(machines)("with $name", (machine) => {
     const query = `${connect}; print(*c.execute('select count(*) from t').fetchone()); c.close()`;
     expect((await added("demo/a", [python, "-ISc", query])).products).toEqual([]);
     await acceptAll();
-    spawnSync(python, ["-Sc", `${connect}; c.execute('insert into t values (1)'); c.commit(); os._exit(0)`]);
+    spawnSync(python, [
+      "-Sc",
+      `${connect}; c.execute('insert into t values (1)'); c.commit(); os._exit(0)`,
+    ]);
     const before = runInProject("cksum shop.db*");
     expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*1 → 2/s);
     await acceptAll();
-    expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([["shop.db"], before]);
+    expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([
+      ["shop.db"],
+      before,
+    ]);
     spawnSync(python, ["-Sc", query]);
     const checkpointed = machine.tracer ? /^bad.*input shop.db-wal is missing/s : /^good/;
     expect(await rerunReport()).toMatch(checkpointed);
@@ -110,7 +131,10 @@ describe.for(machines)("with $name", (machine) => {
   test("a large file can be opened for reading and writing", async () => {
     newProjectOn(machine, { "big.bin": "a".repeat(inMemoryBytesMax + 1) });
     const run = await added("demo/a", "wc -c <> big.bin");
-    expect([listNames(run.materials), readStdout().trim()]).toEqual([["big.bin"], `${inMemoryBytesMax + 1}`]);
+    expect([listNames(run.materials), readStdout().trim()]).toEqual([
+      ["big.bin"],
+      `${inMemoryBytesMax + 1}`,
+    ]);
   });
 });
 
@@ -138,7 +162,9 @@ describe("add with standard input", () => {
   ] as const)("%s", async ([, script, exitCode, message]) => {
     newProject({ "query.sql": "select 1;\n" });
     const result = await new Promise((resolve) =>
-      execFile("sh", ["-c", script], (error, stdout, stderr) => resolve([error?.code ?? 0, stdout + stderr])),
+      execFile("sh", ["-c", script], (error, stdout, stderr) =>
+        resolve([error?.code ?? 0, stdout + stderr]),
+      ),
     );
     expect(result).toEqual([exitCode, expect.stringContaining(message)]);
     expect(fs.readFileSync(manifestPath, "utf8").includes("demo/a")).toBe(exitCode === 0);

@@ -27,8 +27,8 @@ export function findInstallations(
     const owner = findInnermost(real, hidden);
     if (owner === undefined || visited.has(real)) return;
     visited.add(real);
-    for (const each of findEnclosingInstallation(real, hidden)) needed.add(each);
-    for (const each of findSharedData(real, hidden)) if (!needed.has(path.dirname(each))) needed.add(each);
+    const enclosing = findEnclosingInstallation(real, hidden);
+    for (const each of [...enclosing, ...findSharedData(real, hidden)]) needed.add(each);
     for (const link of findNearbyLinks(real, owner, hidden)) {
       needed.add(link);
       const target = path.dirname(resolveRealPath(link));
@@ -69,7 +69,9 @@ function findSharedData(directory: string, hidden: readonly string[]): readonly 
   const isSafe = (file: string) =>
     existsSync(file) && !personal.some((each) => isWithin(each, resolveRealPath(file)));
   if (isSafe(share)) return [share];
-  return listEntries(directory).map(({ name }) => path.join(share, name)).filter(isSafe);
+  return listEntries(directory)
+    .map(({ name }) => path.join(share, name))
+    .filter(isSafe);
 }
 
 /**

@@ -172,7 +172,12 @@ test.for([
   ["~/bin", "bin", ["lib/a", "share/a"], []],
   ["a tool with data", "tools/bin", ["tools/share/a", "tools/notes"], ["tools/share"]],
   ["a tool's data in ~/share", "bin", ["share/tool/a", "share/b"], ["share/tool"]],
-  ["a tool's data in ~/.local", ".local/bin", [".local/share/tool/a", ".local/share/b"], [".local/share/tool"]],
+  [
+    "a tool's data in ~/.local",
+    ".local/bin",
+    [".local/share/tool/a", ".local/share/b"],
+    [".local/share/tool"],
+  ],
   ["a nested installation", "work/env/bin", ["work/env/lib/a", "work/notes"], ["work/env"]],
   ["a version manager", ".pyenv/shims", [".pyenv/versions/a"], [".pyenv"]],
   ["TeX Live", "tex/bin/x86_64-linux", ["tex/texmf-dist/a"], ["tex"]],

@@ -61,7 +61,8 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
   for (const [file, access] of paths) {
     const base = [projectCopy, projectRoot].find((directory) => isWithin(file, directory));
     const inHome = `~${file.slice(home.length)}`;
-    if (base !== undefined) addThroughLinks(project, path.relative(base, file) || ".", access, workspace);
+    if (base !== undefined)
+      addThroughLinks(project, path.relative(base, file) || ".", access, workspace);
     else if (!isWithin(file, home)) addOutside(file, access);
     else if (workspace.inHome.some((library) => isWithin(inHome, library))) {
       addAccess(machine, getDependencyPath(inHome), access);
@@ -72,7 +73,12 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
 }
 
 /** Records an access under the real name, and a probe of each link on the way. */
-function addThroughLinks(accesses: Map<string, Access>, used: string, access: Access, { links }: Workspace): void {
+function addThroughLinks(
+  accesses: Map<string, Access>,
+  used: string,
+  access: Access,
+  { links }: Workspace,
+): void {
   const resolved = links.size === 0 ? undefined : followLinks(used, (name) => links.get(name));
   if (resolved === undefined || resolved.links.length === 0) {
     addAccess(accesses, used, access);
