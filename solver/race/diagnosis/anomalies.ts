@@ -158,6 +158,8 @@ function findWriteSkew(analysis: FailureAnalysis, stale: Dependency): Finding | 
   );
   if (opposite === undefined) return undefined;
   const pair = [stale, opposite];
+  // A transaction that is retried does not act on the reads of its failed attempt.
+  if (pair.some(({ read }) => !read.isCommitted)) return undefined;
   // A write that changes nothing, or that a function makes, may be to the other call's row.
   if (pair.some(({ write }) => write.reference === undefined || write.changes.length === 0))
     return undefined;

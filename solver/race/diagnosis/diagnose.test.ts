@@ -100,6 +100,16 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     },
   ],
   [
+    "a write skew beside an overwrite that is rolled back to a savepoint",
+    "write skew",
+    "ana 1, ana 5, ben 6, ben 7",
+    {
+      ana: `begin; ${read} savepoint s; ${overwrite} rollback to s; insert into u (k) values (/*n*/0); commit;`,
+      ben: "select count(*) as c from u; update t set n = 5 where id = 1;",
+      rule: "select /*ana.n*/0 = 5 or /*ben.c*/0 = 1",
+    },
+  ],
+  [
     "a limit on the number of rows",
     "write skew",
     "ana 1, ben 2, ben 3, ana 4",

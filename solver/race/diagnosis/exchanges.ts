@@ -26,6 +26,8 @@ export type TracedExchange = Exchange & {
   /** The step in which its transaction ends. */
   readonly endStep: number;
   readonly isCommitted: boolean;
+  /** Whether its transaction later rolls back to a savepoint. */
+  readonly mayBeUndone: boolean;
 };
 
 /** Pairs the statement of each step with its response. */
@@ -61,12 +63,16 @@ export function traceExchanges(
     const { response, responseStep: endStep = 0 } = transaction.at(-1) ?? {};
     const isCommitted =
       response !== undefined && "done" in response && response.done !== "ROLLBACK";
+    const lastUndo = transaction.findLast(({ statement }) =>
+      /\brollback\s+(?:\w+\s+)?to\b/.test(normalizeSql(statement.text)),
+    );
     return transaction.map((exchange) => ({
       ...exchange,
       access: readStatementAccess(exchange.statement, race.tables),
       beginStep: transaction[0]?.step ?? 0,
       endStep,
       isCommitted,
+      mayBeUndone: exchange.step < (lastUndo?.step ?? 0),
     }));
   });
   return traced.sort((one, other) => one.step - other.step);

@@ -45,6 +45,7 @@ export function listWrites(
       if (!isImmediate && !exchange.isCommitted) return [];
       const commit = getCommit(isImmediate ? exchange.step : exchange.endStep, reference.table);
       const changes = selectChanges(exchange, reference, commit.changes);
+      if (exchange.mayBeUndone && changes.length === 0) return [];
       return [{ ...commit, exchange, reference, changes }];
     });
   });
