@@ -59,7 +59,8 @@ test.for([
   ["at process.processTicksAndRejections (node:internal/process/task_queues:4:1)", undefined],
   ["at new Promise (<anonymous>)", undefined],
 ])("the stack frame `%s` gives the location %s", ([frame, location]) => {
-  expect(findApplicationFrame(`Error\n    ${frame}`)).toBe(location);
+  const ownFrame = `at captureStack (${root}/solver/race/diagnosis/call-sites.ts:1:1)`;
+  expect(findApplicationFrame(`Error\n    ${ownFrame}\n    ${frame}`)).toBe(location);
 });
 
 test.for([

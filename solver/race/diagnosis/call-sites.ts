@@ -9,9 +9,6 @@ const framesMax = 60;
 
 const currentRecorder = new AsyncLocalStorage<SourceRecorder | undefined>();
 
-/** This module's parent directory, which contains the race tester both as source files and as a bundle. */
-const ownDirectory = `${dirname(dirname(fileURLToPath(import.meta.url)))}${sep}`;
-
 type Queryable = { query: unknown };
 
 /** Wraps calls so that `traceQuery` records the locations of their statements in `sources`. */
@@ -61,17 +58,25 @@ export async function withTracedPrototypes<Result>(
   }
 }
 
-/** Returns the first location in a stack trace that is neither in a dependency nor in Node.js or the race tester. */
+/**
+ * Returns the first location in a stack trace that is neither in a dependency nor in Node.js or the race tester. The
+ * trace starts in this module, whose parent directory contains the race tester, both as source files and as a bundle.
+ */
 export function findApplicationFrame(stack: string): string | undefined {
-  for (const frame of stack.split("\n")) {
-    const match = /^\s*at (?:async )?(?:[^(/]* \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/.exec(frame);
-    const [file = "", line] = match?.slice(1).filter((part) => part !== undefined) ?? [];
-    const path = file.startsWith("file:///") ? fileURLToPath(file) : file;
+  const frames = stack.split("\n").flatMap(parseFrame);
+  const ownDirectory = `${dirname(dirname(frames[0]?.path ?? ""))}${sep}`;
+  const frame = frames.find(({ path }) => {
     const isOwn = path.startsWith(ownDirectory) && !path.endsWith(".test.ts");
-    if (isAbsolute(path) && !isOwn && !/[\\/]node_modules[\\/]/.test(path))
-      return `${toPortablePath(path)}:${line}`;
-  }
-  return undefined;
+    return !isOwn && !/[\\/]node_modules[\\/]/.test(path);
+  });
+  return frame && `${toPortablePath(frame.path)}:${frame.line}`;
+}
+
+function parseFrame(text: string): readonly { readonly path: string; readonly line: string }[] {
+  const match = /^\s*at (?:async )?(?:[^(/]* \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/.exec(text);
+  const [file = "", line = ""] = match?.slice(1).filter((part) => part !== undefined) ?? [];
+  const path = file.startsWith("file:///") ? fileURLToPath(file) : file;
+  return isAbsolute(path) ? [{ path, line }] : [];
 }
 
 /** Returns the formatted stack, in which a test runner has applied its source maps. */
@@ -79,7 +84,7 @@ function captureStack(): string {
   const { stackTraceLimit } = Error;
   const holder = { stack: "" };
   Error.stackTraceLimit = framesMax;
-  Error.captureStackTrace(holder, traceQuery);
+  Error.captureStackTrace(holder);
   Error.stackTraceLimit = stackTraceLimit;
   return String(holder.stack);
 }
