@@ -54,14 +54,20 @@ export function withProgram<Result>(
     await client.query(schema);
     await client.end();
     const dbState = await openDatabaseState(address, { participantCount: participants.length });
-    const calls = participants.map(createCall);
+    let runId = 1_000_000;
+    const before = () => {
+      runId += 1;
+    };
+    const calls = participants.map((statements, index) =>
+      createCall(statements, index, () => runId),
+    );
     const checkRules = async () => {
       const { rows } = await dbState.observer.query({ text: rule, rowMode: "array" });
       return rows[0]?.[0] === true ? [] : [0];
     };
     const search: Search = async (options) => {
       const varying = { columns: new Set<string>(), positions: new Set<string>() };
-      const defaults = { level, checkRules, varying, isSqlOnly: true, runsMax: 2000 };
+      const defaults = { level, checkRules, before, varying, isSqlOnly: true, runsMax: 2000 };
       const levelResult = await raceLevel(dbState, calls, { ...defaults, ...options });
       const source = { path: "", sha256: "" };
       const head = { source, title: "", transactions: calls.map(({ name }) => name), rules: [] };
@@ -77,14 +83,21 @@ export function withProgram<Result>(
 }
 
 /** Returns a participant that continues after an error, so that failed transactions are explored too. */
-function createCall(statements: readonly string[], participantIndex: number): RaceCall {
+function createCall(
+  statements: readonly string[],
+  participantIndex: number,
+  getRunId: () => number,
+): RaceCall {
   return {
     name: `side ${participantIndex}`,
     run: async (open) => {
       const connection = await open();
       let lastValue = "0";
       for (const statement of statements) {
-        const text = statement.replace(/^poll /, "").replace(":n", lastValue);
+        const text = statement
+          .replace(/^poll /, "")
+          .replace(":n", lastValue)
+          .replace(":run", String(getRunId()));
         let rows: readonly object[] | undefined;
         do {
           const result = await connection
@@ -125,5 +138,5 @@ function summarizeRace(race: Race) {
   };
   return race.levels
     .flatMap(getPasses)
-    .map(({ start, ...pass }) => ({ ...pass, tree: getDigest(start) }));
+    .map(({ start, overlap: _, ...pass }) => ({ ...pass, tree: getDigest(start) }));
 }

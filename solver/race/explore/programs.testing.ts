@@ -3,8 +3,8 @@ import fc from "fast-check";
 
 /**
  * A small generated race, with the SQL statements of each participant. `:n` in a statement stands for the first number
- * in the participant's most recent result that contained one. A statement that begins with `poll` is repeated until it
- * returns a row or fails.
+ * in the participant's most recent result that contained one, and `:run` for an id that differs in every run. A
+ * statement that begins with `poll` is repeated until it returns a row or fails.
  */
 export type RaceProgram = {
   readonly level: RaceLevel["level"];

@@ -101,6 +101,11 @@ test.for<[string, string, string, string?]>([
     "insert into cart values (4, 1, 0)",
   ],
   [
+    "a key differs in every run",
+    "insert into item values (:run, 1, null, 0)",
+    "select count(*) from item where id = :run; select count(*) from item where id = :run",
+  ],
+  [
     "two inserts draw from one sequence",
     "insert into line (cart, n) values (1, 1)",
     "insert into line (cart, n) values (2, 2)",
