@@ -78,6 +78,13 @@ test("partial-order reduction and exhaustive search agree when a call polls whil
     ],
   }));
 
+test("partial-order reduction and exhaustive search agree when the commit of an autocommit write always fails", () =>
+  expectSameTree({
+    level: "read committed",
+    schema: deferredKeySchema,
+    participants: [["insert into tied values (3)"], ["select n from b"]],
+  }));
+
 async function expectSameTree(program: RaceProgram): Promise<void> {
   await compareSearches(server, program);
 }

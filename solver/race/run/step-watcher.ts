@@ -175,6 +175,7 @@ function toProgressKey({ requests, ended }: Participant): string {
 
 function mayHaveAutocommitted({ running, response, state }: StepActor): boolean {
   const { kind, probe } = running;
-  if (kind !== "query" || getOutcome(response) !== "succeeded") return false;
-  return state === "none" && (probe === undefined || hasWritten(probe));
+  if (kind !== "query" || state !== "none") return false;
+  // A statement that has a probe succeeded, even if a deferred check then failed its commit.
+  return probe === undefined ? getOutcome(response) === "succeeded" : hasWritten(probe);
 }
