@@ -102,8 +102,8 @@ test.for<[string, string, string, string?]>([
   ],
   [
     "a key differs in every run",
-    "insert into item values (:run, 1, null, 0)",
-    "select count(*) from item where id = :run; select count(*) from item where id = :run",
+    "insert into token (owner, n) values (:run, 0)",
+    "select count(*) from token where owner = :run; select count(*) from token where owner = :run",
   ],
   [
     "two inserts draw from one sequence",
