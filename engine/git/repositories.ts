@@ -47,7 +47,7 @@ export function findProjectBoundary(root: string): string {
   return createGitRunner(top)(["check-ignore", "-z", "--stdin"], input)?.length ? root : top;
 }
 
-export function isBelow(file: string, directory: string): boolean {
+function isBelow(file: string, directory: string): boolean {
   return file.startsWith(path.join(directory, path.sep));
 }
 

@@ -103,13 +103,16 @@ import { Picture, Table } from "@receipts/astro/components";
 
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
   const deployedPath = (name: string) => path.join(directory, "deployed", name);
+  let withheldBuild: ReturnType<typeof build> | undefined;
   beforeAll(() => {
     writeFileSync(path.join(directory, "varied.config.mjs"), adapterConfig);
     const page = path.join(directory, "src/pages/captions.mdx");
     writeFileSync(page, captionsPage);
+    const writeRows = "printf 'name\\nPRIVATE-%s\\n' ROW > rows.csv";
+    runReceipts("add", "steps/private", "--withhold", "rows.csv", "--", "sh", "-c", writeRows);
     runReceipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
     runReceipts("add", "steps/second", "--", "cat", "x.txt");
-    runReceipts("accept", "steps/first", "steps/second");
+    runReceipts("accept", "steps/private", "steps/first", "steps/second");
     const { status, output } = build(
       tmpdir(),
       "--root",
@@ -117,8 +120,10 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       "--config",
       "varied.config.mjs",
     );
+    writeFileSync(page, `${captionsPage}\n<Table run="steps/private" />\n`);
+    withheldBuild = build();
     rmSync(page);
-    runReceipts("remove", "steps/first", "steps/second");
+    runReceipts("remove", "steps/private", "steps/first", "steps/second");
     expect(status, output).toBe(0);
   });
 
@@ -142,6 +147,16 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     );
     expect(readRunPage("second")).toContain("output of steps/first");
     expect(readRunPage("second")).not.toContain("byte for byte");
+  });
+
+  test("names a withheld output without its content, and fails to build a page that shows it", () => {
+    const runPage = readFileSync(deployedPath("receipts/runs/steps/private.html"), "utf8");
+    expect(runPage).toMatch(/rows\.csv\s*<span[^>]*>withheld/);
+    expect(spawnSync("grep", ["-r", "PRIVATE-ROW", deployedPath(".")]).status).toBe(1);
+    expect(withheldBuild).toMatchObject({
+      status: 1,
+      output: expect.stringContaining("artifacts/steps/private/rows.csv is withheld"),
+    });
   });
 
   test("names the sandbox on the run's page, but not in the checksum list, which must be reproducible", () => {
