@@ -44,7 +44,7 @@ async function getReport(options: Partial<RaceOptions>): Promise<string> {
 }
 
 const rule = countsEverySave;
-const suggestion = /^4 of 6.*pass expectedErrors: \["stale document"\]\.\n$/s;
+const suggestion = /^4 of 6.*pass expectedErrors: \["stale document"\]\.\n\nTo run only/s;
 
 test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
   ["fails without expectedErrors, which the message suggests", { rule }, suggestion],

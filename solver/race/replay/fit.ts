@@ -10,7 +10,7 @@ import {
 } from "./schedule.ts";
 
 /** Thrown when the calls cannot follow a schedule, or send other statements than when it was printed. */
-export class ScheduleMismatchError extends RaceProblem {
+class ScheduleMismatchError extends RaceProblem {
   constructor(reason: string, alternative = "") {
     super(
       `The schedule does not fit: ${reason}. Run the race without it to check every interleaving${alternative}.`,
