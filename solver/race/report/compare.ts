@@ -52,6 +52,7 @@ function compareLevels(
   const isMissing = earlierOverlapPass === undefined || overlapPass === undefined;
   if (isMissing && !isNewlyBounded && !(earlierOverlapPass ?? overlapPass)?.outcomes.some(isBroken))
     return [];
+  if (!isMissing && isNowDecided(earlierOverlapPass, overlapPass)) return [];
   const expected = earlierOverlapPass ? formatPass(earlier, earlierOverlapPass) : "none broken";
   const actual = overlapPass ? formatPass(current, overlapPass) : "none broken";
   return expected === actual
@@ -80,7 +81,7 @@ function listFailedRules({ rules }: Race, level: RaceLevel): ReadonlySet<string 
   return new Set(outcomes.flatMap(({ broken }) => broken.map((index) => rules[index]?.name)));
 }
 
-/** Returns whether a previously undecided level now has counts, and the same verdict as before. */
+/** Returns whether a previously undecided pass now has counts, and the same verdict as before. */
 function isNowDecided(earlierLevel: RaceLevel, current: RaceLevel): boolean {
   const hasSameVerdict = earlierLevel.outcomes.some(isBroken) === current.outcomes.some(isBroken);
   return earlierLevel.orders === null && current.orders !== null && hasSameVerdict;
