@@ -10,6 +10,9 @@ export const rowSchema = `
   create table line (id serial primary key, cart int not null references cart on delete cascade, n int not null);
   insert into line (cart, n) values (1, 0), (2, 0);
   create table note (cart int references cart initially deferred, n int not null);
+  create table bill (id serial primary key, owner int not null, n int not null);
+  insert into bill (owner, n) values (1, 0), (2, 0);
+  create table fee (id int generated always as identity primary key, bill int not null references bill, n int not null);
   create table token (id uuid primary key default gen_random_uuid(), owner int not null, n int not null);
   create table watched (id int primary key, n int not null);
   insert into watched values (1, 0), (2, 0), (3, 0);
@@ -67,6 +70,8 @@ export const rowSnippetsByFeature: Readonly<Record<string, readonly (readonly st
     ["select count(*) from item where owner = :any"],
     ["select n from item where id = 6 + :any"],
     ["select id from item where code = 'd:any'"],
+    ["select n from item where owner = :any and n = 0 for key share"],
+    ["select n from item where owner = :any and n < 5 for update skip locked"],
     ["insert into item values (6 + :me, :me, 'd:any', 1)"],
   ],
   "unsorted reads": [
@@ -108,7 +113,44 @@ export const rowSnippetsByFeature: Readonly<Record<string, readonly (readonly st
     ["insert into token (owner, n) values (:me, 0)"],
     ["update token set n = n + 1 where owner = :any"],
   ],
+  "foreign keys to serial ids": [
+    [
+      "insert into bill (owner, n) values (:me, 0) returning id",
+      "insert into fee (bill, n) values (:n, 1)",
+    ],
+    [
+      "insert into bill (owner, n) values (:me, 0) returning id",
+      "update bill set n = n + 1 where id = :n",
+    ],
+    ["insert into fee (bill, n) values (:any, :me) returning id"],
+    ["insert into fee (bill, n) select max(id), :me from bill"],
+    ["update bill set n = n + :me where id = :any"],
+    ["update fee set n = n + 1 where bill = :any"],
+    ["delete from bill where id = :any"],
+    ["select count(*) from fee where bill = :any"],
+    ["select n from bill where id = 3"],
+  ],
+  "comment markers in strings": [
+    ["update item set code = '--:me', owner = :any where id = :me and owner = :me"],
+    ["update item set code = '/*:me', id = 6 + :any /* */ where id = :me"],
+    ["update item set n = length('-- where'), owner = :any where owner = :me and n = 0"],
+    ["update item set n = 3 /* where id = :me */ where id = :any -- and id = :me"],
+    ["update item set n = length($$/*$$) + :me where id = :any and '*/' <> ''"],
+    ["select '--' from item where id = :me; update item set n = 4 where id = :any"],
+    ["select count(*) from item where code = '--:any'"],
+    ["select count(*) from item where owner = :any"],
+    ["select '/*', n from item where id = :any for update -- */"],
+  ],
+  "polling loops": [
+    ["poll select n from item where id = :any for update skip locked"],
+    ["poll select n from item where id = :me and pg_try_advisory_xact_lock(1)"],
+  ],
 };
+
+/** The snippets that are mixed into every feature. Polling is left out, because it makes a race slow. */
+const mixedSnippets = Object.values(rowSnippetsByFeature)
+  .flat()
+  .filter(([text]) => !text?.startsWith("poll "));
 
 const rules = [
   "select sum(n) < 13 from item",
@@ -127,7 +169,7 @@ export function createRowProgramArbitrary(
     .tuple(
       fc.oneof(
         { arbitrary: fc.constantFrom(...(rowSnippetsByFeature[feature] ?? [])), weight: 6 },
-        { arbitrary: fc.constantFrom(...Object.values(rowSnippetsByFeature).flat()), weight: 1 },
+        { arbitrary: fc.constantFrom(...mixedSnippets), weight: 1 },
         { arbitrary: fc.constantFrom(...ownRowSnippets), weight: 5 },
       ),
       fc.constantFrom("1", "1", "2", "2", "3"),

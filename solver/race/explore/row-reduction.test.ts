@@ -101,6 +101,11 @@ test.for<[string, string, string, string?]>([
     "insert into cart values (4, 1, 0)",
   ],
   [
+    "a FOR KEY SHARE lock stays on a row whose other columns are updated",
+    "select from item where owner = 1 and id = 1 for key share; select 1",
+    "update item set owner = 3 where id = 1; select id from item where owner = 3 and id = 1 for update skip locked",
+  ],
+  [
     "a key differs in every run",
     "insert into token (owner, n) values (:run, 0)",
     "select count(*) from token where owner = :run; select count(*) from token where owner = :run",

@@ -3,7 +3,7 @@ import type { ObserverClient } from "../run/session.ts";
 import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
 import { isExplicitStep } from "../step-text.ts";
 import { analyzePlan, type StatementAnalysis } from "./analyze-plan.ts";
-import { physicalOrderPattern, type RowCatalog, readRowCatalog } from "./catalog.ts";
+import { hiddenEffectPattern, type RowCatalog, readRowCatalog } from "./catalog.ts";
 import { explainQueries, type PlannedQuery } from "./plan.ts";
 import { getNames } from "./statement-text.ts";
 
@@ -62,7 +62,7 @@ function classifyText(text: string, catalog: RowCatalog): "plan" | "no tables" |
   if (
     catalog.hasImplicitCode ||
     escapePattern.test(text) ||
-    physicalOrderPattern.test(text) ||
+    hiddenEffectPattern.test(text) ||
     // The server truncates names to 63 bytes. A temporary function is not in the catalog.
     names.some(
       (name) =>

@@ -51,8 +51,11 @@ export type RowCatalog = {
   readonly mayRepeatIds: boolean;
 };
 
-/** Matches SQL that reveals the physical position of rows without a trace in its plan. */
-export const physicalOrderPattern = /\bctid\b|\barray\s*[(/-]/i;
+/**
+ * Matches SQL with an effect that its plan does not show. `ctid` and `array(…)` reveal the physical position of rows.
+ * A FOR KEY SHARE lock allows updates, and stays on a row that no longer meets the query's conditions.
+ */
+export const hiddenEffectPattern = /\bctid\b|\barray\s*[(/-]|\bkey\b.*\bshare\b/is;
 
 const firstUserOid = 16384;
 
@@ -132,7 +135,7 @@ export async function readRowCatalog(observer: ObserverClient): Promise<RowCatal
     new Set(rows.map(({ name }) => name.toLowerCase()));
   const views = relations.filter(({ view }) => view !== null);
   // A view may be built on another one, so one that hides something makes all of them opaque.
-  const areViewsOpaque = views.some(({ view }) => physicalOrderPattern.test(view ?? ""));
+  const areViewsOpaque = views.some(({ view }) => hiddenEffectPattern.test(view ?? ""));
   return {
     tables,
     relationNames: toNames(relations),

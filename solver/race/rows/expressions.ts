@@ -83,6 +83,8 @@ export function readColumn(
 export function readConstant(expression: string, type: KeyType): string | undefined {
   if (/^\d+$/.test(expression)) return type === "integer" ? expression : undefined;
   const [, value, typeName = ""] = /^'((?:[^']|'')*)'::(.*)$/s.exec(expression) ?? [];
+  // The proxy records a binary parameter of an undeclared type in hexadecimal, which is not its value as text.
+  if (value?.includes("\\x")) return undefined;
   // A client may have declared the parameter as `character`, whose comparisons ignore trailing spaces.
   return typeNamePatterns[type].test(typeName) ? value?.replaceAll("''", "'").trimEnd() : undefined;
 }
