@@ -35,7 +35,7 @@ const batchQuery = `
     from outbox
     where (epoch, inserted_xid, event_id) > (c.epoch, c.inserted_xid, c.event_id)
       and (
-        -- Asked once: the rows stand in one order, and a batch has many.
+        -- As subqueries, both functions run once per query instead of once per row.
         epoch < (select current_relay_epoch())
         or inserted_xid < (select pg_snapshot_xmin(pg_current_snapshot()))
       )

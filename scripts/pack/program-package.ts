@@ -47,6 +47,7 @@ const packageConfigs = {
       "docs/race/django.md",
       "docs/race/rails.md",
       "docs/race/node.md",
+      "docs/race/isolation.md",
       "docs/race/verdicts.md",
       "docs/race/diagnosis.md",
       "docs/race/suggest.md",

@@ -53,6 +53,7 @@ test.each([
     "[a](https://git.example/r/blob/HEAD/src/a.ts)",
   ],
   ["[`a`](../../src/a.ts)", undefined, "`a`"],
+  ["[a](../../bench/results/published.json)", undefined, "[a](/bench/)"],
   ["[a](/schemas/a-1.json)", undefined, "[a](/files/schemas/a-1.json)"],
   ["[a](#b) [c](https://example.com/) `[d](e.md)`", undefined, undefined],
 ])(
