@@ -123,6 +123,8 @@ function appendText(sections: readonly SectionDraft[], text: string): void {
 
 function isExcluded({ name, attributes }: ElementNode): boolean {
   const classes = (attributes["class"] ?? "").split(" ");
+  // A fold holds part of an article's text, unlike the other collapsed elements.
+  if (classes.includes("fold")) return false;
   return excludedElements.has(name) || classes.some((it) => excludedClasses.has(it));
 }
 
@@ -137,6 +139,7 @@ function getText(node: Node): string {
 
 function normalizeText(text: string): string {
   return decodeEntities(text)
+    .replaceAll(/[●✕]/g, "")
     .replaceAll(/\s+/g, " ")
     .replaceAll(/ (?=[.,;:] |[。、])/g, "")
     .trim();

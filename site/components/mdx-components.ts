@@ -4,6 +4,7 @@ import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
 import Excerpt from "./excerpt.astro";
 import Figure from "./figure.astro";
+import Fold from "./fold.astro";
 import InterleavingWidget from "./interleaving-widget.astro";
 import JournalTable from "./journal-table.astro";
 import LegacyAnchors from "./legacy-anchors.astro";
@@ -41,6 +42,7 @@ export const mdxComponents = {
   EscrowBands,
   Excerpt,
   Figure,
+  Fold,
   Formerly: LegacyAnchors,
   InterleaveHere: InterleavingWidget,
   JournalTable,

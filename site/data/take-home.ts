@@ -3,6 +3,7 @@ import {
   downloadablePrograms,
   findProgramVersion,
   formatInstallCommand,
+  formatNpxCommand,
   formatRerunCommand,
   formatSiteAuditCommand,
   getArchivePath,
@@ -54,6 +55,14 @@ export function getRerunAllCommand(siteUrl: string): string | undefined {
   return packages.some(({ digest }) => digest === "")
     ? undefined
     : formatSiteAuditCommand(siteUrl, packages);
+}
+
+/** Returns the command that starts a program without installing it, or undefined if its package has not been built. */
+export function getNpxCommand(program: string, siteUrl: string): string | undefined {
+  const digests = readDigests();
+  const file = getProgramPath(program, findProgramVersion(program, Object.keys(digests)) ?? "");
+  const digest = digests[file];
+  return digest && `${formatNpxCommand(siteUrl, { file, digest })} ${program}`;
 }
 
 function readDigests(): Readonly<Record<string, string>> {

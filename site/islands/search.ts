@@ -54,6 +54,7 @@ function mount(form: HTMLFormElement): void {
   });
   field.value = new URLSearchParams(location.search).get("q") ?? "";
   if (field.value !== "") void showResults();
+  if (location.hash === `#${field.id}`) field.focus();
 }
 
 function formatStatus({ sections, dropped, approximate }: SearchResult): string {

@@ -1,42 +1,43 @@
-// The header button that cycles the theme through system, light and dark.
+// The header button that switches between the light and the dark theme. A choice that equals the system's theme is
+// not stored, so the page follows the system again.
 
-const themes = ["system", "light", "dark"] as const;
+type Theme = "light" | "dark";
 
-type Theme = (typeof themes)[number];
+const root = document.documentElement;
+const prefersDark = matchMedia("(prefers-color-scheme: dark)");
 
 for (const button of document.querySelectorAll<HTMLButtonElement>("button.theme")) {
-  let theme = parseTheme(document.documentElement.dataset["theme"]);
-  updateButton(button, theme);
+  updateLabel(button);
   button.hidden = false;
+  prefersDark.addEventListener("change", () => updateLabel(button));
   button.addEventListener("click", () => {
-    theme = getNextTheme(theme);
-    applyTheme(theme);
-    updateButton(button, theme);
+    applyTheme(getOtherTheme());
+    updateLabel(button);
   });
 }
 
-function parseTheme(name: string | undefined): Theme {
-  return themes.find((candidate) => candidate === name) ?? "system";
+function getSystemTheme(): Theme {
+  return prefersDark.matches ? "dark" : "light";
 }
 
-function getNextTheme(theme: Theme): Theme {
-  return themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system";
+function getOtherTheme(): Theme {
+  return (root.dataset["theme"] ?? getSystemTheme()) === "dark" ? "light" : "dark";
 }
 
 function applyTheme(theme: Theme): void {
-  if (theme === "system") delete document.documentElement.dataset["theme"];
-  else document.documentElement.dataset["theme"] = theme;
+  const followsSystem = theme === getSystemTheme();
+  if (followsSystem) delete root.dataset["theme"];
+  else root.dataset["theme"] = theme;
   try {
-    if (theme === "system") localStorage.removeItem("theme");
+    if (followsSystem) localStorage.removeItem("theme");
     else localStorage.setItem("theme", theme);
   } catch {
     // If storage is blocked, the choice still applies to this page.
   }
 }
 
-function updateButton(button: HTMLButtonElement, theme: Theme): void {
-  const label = button.dataset[theme] ?? "";
-  button.dataset["choice"] = theme;
+function updateLabel(button: HTMLButtonElement): void {
+  const label = button.dataset[getOtherTheme()] ?? "";
   button.setAttribute("aria-label", label);
   button.title = label;
 }

@@ -74,3 +74,14 @@ test("an excerpt begins and ends at word boundaries", () => {
   const text = "alpha bravo charlie delta echo foxtrot golf hotel india juliett";
   expect(getExcerpt(text, "Echo", 24)).toBe("…delta echo foxtrot golf…");
 });
+
+test.for([
+  ["outbox", "blog/a/"],
+  ["outbox.sql", "sources/outbox.sql/"],
+] as const)("the first result for %s is %s", ([query, address]) => {
+  const find = createSearch([
+    { address: "sources/outbox.sql/", title: "outbox.sql", heading: "", text: "outbox" },
+    { address: "blog/a/", title: "A relay", heading: "", text: "It reads outbox.sql in order." },
+  ]);
+  expect(find(query).sections[0]?.address).toBe(address);
+});

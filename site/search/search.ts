@@ -109,11 +109,18 @@ function rankMatches(
         {
           section,
           matched,
+          isListing: !/[./]/.test(phrase) && /^(sources|runs)\//.test(section.address),
           score: sum * getWeight(section) * getPhraseBonus(section, phrase),
         },
       ];
     })
-    .sort((a, b) => b.matched.length - a.matched.length || b.score - a.score);
+    // Source files and runs come last, unless the query looks like a file name or a run's id.
+    .sort(
+      (a, b) =>
+        b.matched.length - a.matched.length ||
+        Number(a.isListing) - Number(b.isListing) ||
+        b.score - a.score,
+    );
   const bestMatched = ranked[0]?.matched ?? [];
   return {
     sections: ranked

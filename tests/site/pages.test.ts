@@ -8,7 +8,7 @@ import { setUpSite } from "./support/site-fixture.ts";
 
 // One page of each kind in each language. Every other page uses one of the same templates.
 const samplePages = [
-  ["both languages", ""],
+  ["root", ""],
   ["home", "en/"],
   ["home", "ja/"],
   ["blog", "en/blog/"],
@@ -265,7 +265,32 @@ test.for([
   },
 );
 
+test("the root is the English home page, with a link preview and a link to Japanese", async () => {
+  const page = await openFreshTab();
+  await page.goto(site.url("en/"));
+  const text = await page.locator("main").textContent();
+  await page.goto(site.url(""));
+  expect(await page.locator("main").textContent()).toBe(text);
+  const image = await page.locator("meta[property='og:image']").getAttribute("content");
+  expect(image).toMatch(/cards\/en\/home\.png$/);
+  await page.getByRole("link", { name: "日本語" }).click();
+  await page.waitForURL(site.url("ja/"));
+});
+
 describe("the theme", () => {
+  test.for(["light", "dark"] as const)(
+    "changes on the first click on a %s system",
+    async (colorScheme) => {
+      const page = await openIsolatedTab(site, { colorScheme });
+      const getBackground = () =>
+        page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+      await page.goto(site.url("en/blog/"));
+      const before = await getBackground();
+      await page.locator("button.theme").click();
+      expect(await getBackground()).not.toBe(before);
+    },
+  );
+
   test("follows the system until a reader chooses, and keeps the choice", async () => {
     const page = await openFreshTab({ colorScheme: "dark" });
     const getBackground = () =>

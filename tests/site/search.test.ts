@@ -74,6 +74,17 @@ describe.each([
 describe("the search page", () => {
   const site = setUpSite();
 
+  test.for(["/", "Control+k"])("opens from another page with %s, ready for typing", async (key) => {
+    const page = await site.browser.newPage();
+    await page.goto(site.url("ja/docs/install/"));
+    await page.keyboard.press(key);
+    await page.waitForURL(/ja\/search\//);
+    await page.locator("#query:focus").waitFor();
+    await page.keyboard.type("a/b");
+    expect(await page.locator("#query").inputValue()).toBe("a/b");
+    await page.close();
+  });
+
   test("searches as the reader types, names dropped words, and shows the query as text only", async () => {
     const page = await site.browser.newPage();
     const pageErrors: string[] = [];

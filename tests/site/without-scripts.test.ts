@@ -54,7 +54,7 @@ function measureVisibleText(): {
     return false;
   };
   const headings = [...main.querySelectorAll("h2, h3")].filter(
-    (heading) => heading.checkVisibility() && heading.closest("nav, .entries, .door") === null,
+    (heading) => heading.checkVisibility() && heading.closest("nav, .entries, summary") === null,
   );
   return {
     emptyHeadings: headings

@@ -58,9 +58,21 @@ export function listArchivePackages(run: Run, version: string): readonly string[
   return [getProgramPath("receipts", version), ...ownPackages];
 }
 
-/** Returns the command that installs a program globally. `baseUrl` is the site's base URL, ending in a slash. */
+/**
+ * Returns the commands that install a program in the current directory, which needs no root, and put it on `PATH`.
+ * `baseUrl` is the site's base URL, ending in a slash.
+ */
 export function formatInstallCommand(baseUrl: string, program: string, version: string): string {
-  return `npm install --global ${allowRemoteFlag} ${baseUrl}${getProgramPath(program, version)}`;
+  const url = `${baseUrl}${getProgramPath(program, version)}`;
+  return `npm install --prefix . ${allowRemoteFlag} ${url}\nPATH="$PWD/node_modules/.bin:$PATH"`;
+}
+
+/** Returns the start of a command that runs a program of the package `file` without installing it. */
+export function formatNpxCommand(
+  baseUrl: string,
+  { file, digest }: { readonly file: string; readonly digest: string },
+): string {
+  return `npx --yes ${allowRemoteFlag} --package=${baseUrl}${file}#${digest.slice(0, 8)}`;
 }
 
 /**

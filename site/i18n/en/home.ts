@@ -15,19 +15,38 @@ export const messages = {
   description:
     "Documentation and live demos for yichus, evenly and receipts. Every result on this site is computed at build time, and you can rerun it.",
   intro: [
-    "Receipts documents three tools: ",
+    "Receipts explains concurrency and ledgers on PostgreSQL with results that you can rerun, and documents the programs behind them: ",
     yichus,
-    " finds race conditions in PostgreSQL transactions, ",
+    ", ",
     evenly,
-    " is a double-entry ledger, and ",
+    " and ",
     receipts,
-    " recomputes every result on this site at build time.",
+    ".",
   ] as readonly (string | Link)[],
   raceHeadline: ["Two people buy the last ticket.", "You choose who goes next."],
   moreRaces: "More races, including one that no isolation level prevents",
+  features: {
+    ledger: {
+      path: "blog/the-append-only-ledger",
+      title: "A ledger that exposes a forgery",
+      description:
+        "Every bill sums to zero, and mistakes are reversed instead of overwritten. Try to forge one, and meet each safeguard in turn.",
+      caption: "One share was edited in the database, and the verifier found it:",
+    },
+    admission: {
+      path: "demos/admission",
+      title: "Transfers that need no lock",
+      description:
+        "If a batch stays within its limits in every order, it can commit in one write. Change the amounts, and see which transfers have to wait.",
+      caption:
+        "Each band covers every balance that the admitted transfers can reach. A dashed line is a deferred transfer.",
+    },
+  },
   ownCode: {
     title: "Run this on your own code",
     text: "yichus runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
+    remoteFlag:
+      "This needs no root. npm 12 and newer need --allow-remote=root to take a package from a URL; “root” means the package that you name, not its dependencies.",
     quickStart: "Race testing quick start",
     install: "Installation",
   },
@@ -67,9 +86,9 @@ export const messages = {
         "PostgreSQL runs in this tab. Rewrite history as the owner, and see what the verifier finds.",
     },
     {
-      path: "demos/admission",
-      title: "Admit a batch",
-      description: "See which transfers need no lock, and why the others are deferred.",
+      path: "demos/anomalies",
+      title: "Compare isolation levels",
+      description: "See which anomalies each of PostgreSQL’s isolation levels allows.",
     },
     {
       path: "demos/interleavings",

@@ -2,7 +2,6 @@ import type { RunTally } from "../../data/run-tally.ts";
 
 export const messages = {
   siteName: "Receipts",
-  tagline: "An engineering site whose numbers are computed at build time, never typed.",
   skipToContent: "Skip to content",
   siteNavigation: "Site",
   home: "Home",
@@ -17,11 +16,8 @@ export const messages = {
   engineering: "Engineering",
   breadcrumb: "Breadcrumb",
   contents: "On this page",
-  theme: {
-    system: "Theme: system. Switch to light.",
-    light: "Theme: light. Switch to dark.",
-    dark: "Theme: dark. Switch to system.",
-  },
+  searchShortcut: "Press / or Ctrl+K",
+  theme: { toLight: "Switch to the light theme", toDark: "Switch to the dark theme" },
   // `good` is the number of reproduced runs, and `mark` is the overall verdict.
   runSummary: ({ all, good, notRun, mark }: RunTally) =>
     [

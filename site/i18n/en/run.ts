@@ -72,7 +72,7 @@ export const messages = {
   rerunNeedsBubblewrap: "It starts processes, inside bubblewrap where that works.",
   installPackages:
     "The inputs use npm packages, which the rerun includes. To install them beside your own copy of the inputs:",
-  installProgram: (program: string) => `To install ${program}:`,
+  installProgram: (program: string) => `To install ${program} in the current directory:`,
   installFromRepository:
     "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
   rerunInRepository: "Repeat this run in a clone of the repository. You need Git, Node and npm.",

@@ -5,19 +5,37 @@ export const messages: HomeMessages = {
   description:
     "yichus、evenly、receiptsのドキュメントとデモです。このサイトの結果はすべてビルド時に計算しており、読者も再実行できます。",
   intro: [
-    "Receiptsは3つのツールのドキュメントです。",
+    "Receiptsは、PostgreSQLの並行処理と台帳を再実行できる結果で解説するサイトで、",
     yichus,
-    "はPostgreSQLの競合状態を見つけ、",
+    "、",
     evenly,
-    "は複式簿記の台帳を管理し、",
+    "、",
     receipts,
-    "はこのサイトの結果をビルドのたびに再計算します。",
+    "のドキュメントでもあります。",
   ],
   raceHeadline: ["残り1枚のチケットを2人が買います。", "順番はあなたが決めます。"],
   moreRaces: "ほかの競合状態も試す。どの分離レベルでも防げないものもあります",
+  features: {
+    ledger: {
+      path: "blog/the-append-only-ledger",
+      title: "改ざんを見抜く台帳",
+      description:
+        "どの仕訳も合計はゼロで、誤りは上書きせずに逆仕訳で直します。改ざんを試して、防御の仕組みを1つずつ確かめてください。",
+      caption: "データベースで負担額を1つ書き換えると、検証が検出します。",
+    },
+    admission: {
+      path: "demos/admission",
+      title: "ロックのいらない振替",
+      description:
+        "どの順序でも限度内に収まるバッチは、1回の書き込みでコミットできます。金額を変えて、どの振替が見送られるかを確かめてください。",
+      caption: "帯は、受理した振替で残高が取りうる範囲です。破線は見送った振替です。",
+    },
+  },
   ownCode: {
     title: "自分のコードで試す",
     text: "yichusは、トランザクションを実際のPostgreSQLですべての実行順序（インターリービング）で実行し、失敗する順序を表示します。SQLで書くことも、テストから自分の関数を呼ぶこともできます。NodeとPostgreSQL 15以降が必要です。",
+    remoteFlag:
+      "root権限は不要です。npm 12以降では、URLからパッケージを取得するのに--allow-remote=rootが必要です。このrootは、指定したパッケージだけを許可し、その依存先は許可しないという意味です。",
     quickStart: "競合テストのクイックスタート",
     install: "インストール",
   },
@@ -27,7 +45,7 @@ export const messages: HomeMessages = {
       path: "docs/race",
       title: "yichus race",
       description:
-        "SQLやアプリケーションのコードから、更新の喪失、書き込みスキュー、デッドロックを見つけます。",
+        "SQLやアプリケーションのコードから、ロストアップデート、書き込みスキュー、デッドロックを見つけます。",
     },
     {
       path: "docs/admit",
@@ -58,9 +76,9 @@ export const messages: HomeMessages = {
         "このタブでPostgreSQLが動きます。所有者として履歴を書き換え、検証で何が見つかるかを確かめてください。",
     },
     {
-      path: "demos/admission",
-      title: "バッチを判定する",
-      description: "どの振替にロックが不要で、ほかの振替がなぜ見送られるのかがわかります。",
+      path: "demos/anomalies",
+      title: "分離レベルを比べる",
+      description: "PostgreSQLの各分離レベルで、どの異常が起こるかがわかります。",
     },
     {
       path: "demos/interleavings",

@@ -2,7 +2,6 @@ import type { LayoutMessages } from "../en/layout.ts";
 
 export const messages: LayoutMessages = {
   siteName: "Receipts",
-  tagline: "数字を書き込まない技術ノート。数字はすべて、プログラムの実行結果です。",
   skipToContent: "本文へ",
   siteNavigation: "サイト内",
   home: "ホーム",
@@ -17,11 +16,8 @@ export const messages: LayoutMessages = {
   engineering: "エンジニアリング",
   breadcrumb: "現在位置",
   contents: "このページの内容",
-  theme: {
-    system: "配色はシステムに合わせています。ライトに切り替える",
-    light: "配色はライトです。ダークに切り替える",
-    dark: "配色はダークです。システムに合わせる",
-  },
+  searchShortcut: "/ または Ctrl+K で開きます",
+  theme: { toLight: "ライトテーマに切り替える", toDark: "ダークテーマに切り替える" },
   runSummary: ({ all, good, notRun, mark }) =>
     notRun === 0
       ? `${all}件の実行、一致${good}件`

@@ -73,7 +73,8 @@ export const messages: RunMessages = {
   rerunNeedsBubblewrap: "プロセスを起動します。bubblewrapが使える環境では、その中で実行します。",
   installPackages:
     "入力が使うnpmパッケージは、再実行用のアーカイブに含まれています。ダウンロードした入力を使う場合は、同じディレクトリにインストールしてください。",
-  installProgram: (program) => `次の1行で${program}をインストールします。`,
+  installProgram: (program) =>
+    `次のコマンドで、${program}を現在のディレクトリにインストールします。`,
   installFromRepository:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
   rerunInRepository: "リポジトリのクローンで再実行できます。Git、Node、npmが必要です。",
