@@ -1,3 +1,4 @@
+import GithubSlugger from "github-slugger";
 import ts from "typescript";
 import { renderCodeBlock, renderMarkdownPage, toMarkdownBlocks } from "./markdown.ts";
 
@@ -25,21 +26,40 @@ export function renderApiReference(module: string, declarations: string): string
       members: entries.filter(([, overloads]) => overloads.every((it) => it.isType)),
     },
   ];
+  const slugger = new GithubSlugger();
+  const anchors = new Map(
+    sections.flatMap(({ members }) => members.map(([name]) => [name, slugger.slug(name)] as const)),
+  );
   const blocks = sections.flatMap(({ title, members }) =>
     members.length === 0
       ? []
-      : [`## ${title}`, ...members.flatMap(([name, overloads]) => renderEntry(name, overloads))],
+      : [`## ${title}`, ...members.flatMap(([name, all]) => renderEntry(name, all, anchors))],
   );
   const introduction = `This page lists the exports of the \`${module}\` module, and the types that they refer to.`;
   return renderMarkdownPage(`${module} API reference`, [introduction, ...blocks]);
 }
 
-function renderEntry(name: string, declarations: readonly Declaration[]): readonly string[] {
+/** Renders an entry. A `{@link name}` tag becomes code, which links to the name's entry where Markdown allows it. */
+function renderEntry(
+  name: string,
+  declarations: readonly Declaration[],
+  anchors: ReadonlyMap<string, string>,
+): readonly string[] {
+  const linkTag = /\{@link\s+([^\s}]+)\s*\}/g;
+  const removeTags = (text: string) => text.replaceAll(linkTag, "`$1`");
+  const renderComment = (comment: string) => {
+    const linked = new Set([...comment.matchAll(linkTag)].map(([, target]) => target));
+    const addLink = (code: string, target: string) =>
+      linked.has(target) && anchors.has(target) ? `[${code}](#${anchors.get(target)})` : code;
+    return toMarkdownBlocks(removeTags(comment), () => "ts").map((block) =>
+      block.startsWith("```") ? block : block.replaceAll(/`([^`]+)`/g, addLink),
+    );
+  };
   const comments = new Set(declarations.map(({ comment }) => comment));
   return [
     `### \`${name}\``,
-    renderCodeBlock("ts", declarations.map(({ code }) => code).join("\n")),
-    ...[...comments].flatMap((comment) => toMarkdownBlocks(comment, () => "ts")),
+    renderCodeBlock("ts", removeTags(declarations.map(({ code }) => code).join("\n"))),
+    ...[...comments].flatMap(renderComment),
   ];
 }
 

@@ -74,6 +74,17 @@ export {};`;
   );
 });
 
+test("the API reference turns a link tag into a link to its entry, or else into code", () => {
+  const page = renderApiReference(
+    "tool",
+    `/** Takes an {@link Undo}, like {@link other}. */
+export declare function undo(): void;
+export type Undo = { /** See {@link undo}. */ id: string };`,
+  );
+  expect(page).toContain("Takes an [`Undo`](#undo-1), like `other`.");
+  expect(page).toContain("/** See `undo`. */");
+});
+
 test("the format reference shows optional fields, unions, arrays and maps, and omits other programs' formats", () => {
   const toolSchema = z.object({
     schema: z.literal("tool.list/1"),

@@ -29,28 +29,30 @@ export function loadBenchmark(): BenchmarkReport {
  * omitted.
  */
 const headlineIds = [
+  "admission/postgres-rules-hot-1000",
+  "admission/postgres-rules-uniform-1000",
+  "admission/postgres-rules-uniform-1",
   "admission/postgres-hot-1000",
   "admission/postgres-uniform-1000",
+  "admission/postgres-uniform-1",
   "interleaving/race-doctors",
-  "interleaving/race-outbox",
+  "interleaving/seven-different",
+  "interleaving/outbox-five",
+  "interleaving/outbox-six",
   "ledger/append-transfer-1",
   "ledger/append-transfer-8",
-  "interleaving/outbox-five",
   "manifest/no-change",
   "manifest/one-change",
 ];
 
-/**
- * Splits a report into its headline results and the rest. The remaining results (`figures`) and the scaling curves are
- * grouped by subject.
- */
+/** Selects the headline results, and groups all results (`figures`) and the scaling curves by subject. */
 export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
   const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
   const subjects = benchmarkSubjects
     .filter((subject) => figures.some((figure) => figure.subject === subject))
     .map((subject) => ({
       subject,
-      figures: figures.filter((it) => it.subject === subject && !headline.includes(it)),
+      figures: figures.filter((it) => it.subject === subject),
       curves: curves.filter((curve) => curve.subject === subject),
     }));
   return { headline, subjects };

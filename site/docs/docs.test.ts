@@ -2,6 +2,7 @@ import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
 import { conceptToMarkdown } from "./concept-to-markdown.ts";
 import { addDownloadCommands, getEditUrl, rewriteLinks } from "./links.ts";
+import { parseFlowchart } from "./parse-flowchart.ts";
 import { getPagePath } from "./paths.ts";
 import { renderMarkdown } from "./render.ts";
 import { addUnlistedPages, buildSidebar } from "./sidebar.ts";
@@ -114,3 +115,34 @@ test("converting a concept page to Markdown replaces components outside code blo
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));
   expect(() => conceptToMarkdown("<Chart of={1} />", resolvers)).toThrow("has no Markdown form");
 });
+
+test("a diff's added and removed lines are marked, and those of other blocks are not", async () => {
+  const { html } = await renderMarkdown("```diff file=a\n-a\n b\n+c\n```\n\n```text\n-d\n```\n");
+  const classes = [...html.matchAll(/class="line ?(\w*)"/g)].map(([, name]) => name);
+  expect(classes).toEqual(["removed", "", "added", ""]);
+});
+
+test("the padding before a trace's second column is marked, and the text is unchanged", async () => {
+  const pad = (text: string) => text.padEnd(30);
+  const trace = [`${pad("   ───")}───`, `1  ${"a long statement ".repeat(3)}`, `${pad("2")}commit`];
+  const { html } = await renderMarkdown(`\`\`\`text output\n${trace.join("\n")}\n\`\`\`\n`);
+  const marked = [...html.matchAll(/"first-column">([^<]*)/g)].map(([, text]) => text);
+  expect(marked).toEqual([pad("   ───"), pad("2")]);
+  expect(html.replaceAll(/<[^>]*>/g, "")).toBe(trace.join("\n"));
+});
+
+test("a Mermaid flowchart is drawn with each of its boxes and arrows", async () => {
+  const chart = 'flowchart TD\n  a["A<br>first"] & b -. "x/ y" .-> c\n  c --> d';
+  const { html } = await renderMarkdown(`\`\`\`mermaid\n${chart}\n\`\`\`\n`);
+  expect(html).toContain('aria-label="A → c; b → c; c → d"');
+  const texts = [...html.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text);
+  expect(texts).toEqual(["x/ y", "x/ y", "A", "first", "b", "c", "d"]);
+  expect(html.match(/<polyline class="dotted"/g)).toHaveLength(2);
+});
+
+test.for(["sequenceDiagram", "flowchart TD\na ==> b", "flowchart TD\na --> b --> c"])(
+  "the unsupported Mermaid source %j is rejected",
+  (source) => {
+    expect(() => parseFlowchart(source)).toThrow("cannot be drawn");
+  },
+);

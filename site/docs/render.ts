@@ -3,6 +3,10 @@ import remarkCjkFriendly from "remark-cjk-friendly";
 import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
 import { scrollableTables } from "../markdown/scrollable-tables.ts";
 import { type TreeNode, walk } from "../markdown/tree.ts";
+import { renderHtml } from "../markup/html.ts";
+import { renderFlowchart } from "./flowchart.ts";
+import { diffLines, traceColumns } from "./line-classes.ts";
+import { parseFlowchart } from "./parse-flowchart.ts";
 
 export type RenderedMarkdown = {
   /** The HTML of everything below the title. */
@@ -24,7 +28,7 @@ const processor = createMarkdownProcessor({
   shikiConfig: {
     langs: codeLanguages,
     theme: codeTheme,
-    transformers: codeTransformers,
+    transformers: [...codeTransformers, diffLines, traceColumns],
     wrap: null,
   },
 });
@@ -42,9 +46,13 @@ function prepareTree(
 ): void {
   const [title, ...blocks] = tree.children ?? [];
   const body = title?.type === "heading" ? blocks : (tree.children ?? []);
-  tree.children = body.filter((node) => !isComment(node)).map(markOutput);
+  tree.children = body
+    .filter((node) => !isComment(node))
+    .map(markOutput)
+    .map(drawDiagram);
   walk(tree, (node) => {
     if (node.type !== "code") return undefined;
+    if (node.lang === "diff") node.meta = "diff";
     const language = node.lang === "js" ? "ts" : node.lang;
     node.lang = highlightedLanguages.has(language ?? "") ? language : "plaintext";
     return false;
@@ -64,6 +72,12 @@ function markOutput(node: TreeNode): TreeNode {
   if (node.type !== "code" || !node.meta?.startsWith("output")) return node;
   const data = { hName: "div", hProperties: { className: ["output"] } };
   return { type: "output", data, children: [node] };
+}
+
+function drawDiagram(node: TreeNode): TreeNode {
+  if (node.type !== "code" || node.lang !== "mermaid") return node;
+  const svg = renderHtml(renderFlowchart(parseFlowchart(node.value ?? "")));
+  return { type: "html", value: `<div class="scroll" tabindex="0">${svg}</div>` };
 }
 
 function getText(node: TreeNode): string {

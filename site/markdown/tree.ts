@@ -10,7 +10,7 @@ export type TreeNode = {
   /** The language of a code block. */
   lang?: string | null | undefined;
   /** The words after a code block's language. */
-  readonly meta?: string | null | undefined;
+  meta?: string | null | undefined;
   /** Overrides the element that a Markdown node becomes. */
   readonly data?: object | undefined;
   attributes?: TreeAttribute[];

@@ -39,6 +39,12 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
       ["mark good"],
     ],
     [
+      "that misses its target by less than the rounding",
+      createFigure({ ...createMeasuredOutcome(false), value: { ...spread, median: 10.02 } }, 10),
+      ["10.02 ms", "≤ 10 ms"],
+      ["mark good"],
+    ],
+    [
       "without a target",
       createFigure(createMeasuredOutcome(null)),
       ["10 ms", "9× to 12×", "5 rounds"],
@@ -72,7 +78,7 @@ test.each(cases)(
 
 test("countTargets counts each benchmark target once, as met, missed or not measured", () => {
   const figures = cases.map(([, benchmarkFigure]) => benchmarkFigure);
-  expect(countTargets(figures)).toEqual({ met: 1, missed: 1, absent: 1 });
+  expect(countTargets(figures)).toEqual({ met: 1, missed: 2, absent: 1 });
 });
 
 test("the table row of a benchmark links only to the model file that it was measured on", () => {

@@ -63,7 +63,7 @@ export function renderBenchmarkTable(
   return element("div", { class: "wide" }, scrollable(title, [table]));
 }
 
-function getFigureAnchor(id: string): string {
+export function getFigureAnchor(id: string): string {
   return id.replaceAll("/", "-");
 }
 
@@ -108,7 +108,7 @@ function renderRow(
           )
         : undefined,
     ),
-    cell(columns.measured, measurement && formatWithUnit(unit, measurement.value.median), rounds),
+    cell(columns.measured, measurement && formatValue(unit, measurement, target), rounds),
     cell(
       columns.reference,
       comparableMeasurement && formatWithUnit(unit, comparableMeasurement.reference.median),
@@ -121,6 +121,17 @@ function renderRow(
       renderVerdict(outcome, messages),
     ),
   );
+}
+
+/** Formats the measured value, with all its digits if rounding would make a missed target look met. */
+function formatValue(
+  unit: string,
+  { value: { median }, met }: BenchmarkMeasurement,
+  target: BenchmarkFigure["target"],
+): string {
+  const rounded = formatWithUnit(unit, median);
+  const looksMet = target?.of === "value" && rounded === formatWithUnit(unit, target.limit);
+  return met === false && looksMet ? `${median} ${unit}` : rounded;
 }
 
 function renderRatio({ ratio, rounds }: BenchmarkMeasurement, messages: BenchmarkMessages): Markup {

@@ -25,9 +25,23 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     if (target !== null && language === "en")
       expect(row).toContain(formatTarget(target, { better, unit }));
     if (outcome.status === "unavailable") return expect(row).toContain("mark unavailable");
-    if (language === "en") expect(row).toContain(formatWithUnit(unit, outcome.value.median));
+    const { median } = outcome.value;
+    const isShown = [formatWithUnit(unit, median), `${median} ${unit}`].some((it) =>
+      row.includes(it),
+    );
+    if (language === "en") expect(isShown, row).toBe(true);
     const marks = { true: "mark good", false: "mark bad", null: "</td></tr>" };
     return expect(row).toContain(marks[`${outcome.met}`]);
+  });
+
+  test("opens with wins and losses, and shows no target before its folded tables", () => {
+    const opening = html.slice(html.indexOf("<main"), html.indexOf('<details class="wide fold'));
+    const getRow = (id: string) => opening.split("<li").find((row) => row.includes(`#${id}"`));
+    // More is better for the first two, and less for the last.
+    expect(getRow("admission-postgres-hot-1000")).toContain('class="win"');
+    expect(getRow("admission-postgres-uniform-1")).toContain('class="loss"');
+    expect(getRow("manifest-no-change")).toContain('class="win"');
+    expect(opening).not.toMatch(/mark (good|bad)/);
   });
 
   test.for(curves)(

@@ -36,7 +36,7 @@ export const messages = {
   methodTitle: "Method",
   method: [
     "Each result states its number of rounds. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
-    "The ratio is the measured value divided by the baseline, round by round. Lower is better for time and size; higher is better for throughput.",
+    "The ratio is the measured value divided by the baseline, round by round, so it can differ from the ratio of the two medians. Lower is better for time and size; higher is better for throughput.",
     "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
   rerunTitle: "Run the benchmarks",
@@ -94,9 +94,12 @@ export const messages = {
     growthExponent: "growth exponent",
   },
   headlineNote:
-    "Each row compares one of the programs with another tool, or with the usual way to do the same job. The sections below describe each setup and its caveats.",
-  allTitle: "Targets and remaining results",
-  allNote: "Every other result is listed below by subject, including each missed target.",
+    "Each bar compares one of the programs with another tool, or with the usual way to do the same job. Wins extend to the right and losses to the left, on a logarithmic scale. Select a title for its measurements, setup and caveats.",
+  faster: (ratio: string) => `${ratio} faster`,
+  slower: (ratio: string) => `${ratio} slower`,
+  allTitle: "All results, with our targets",
+  allNote:
+    "A target is a goal that we set for ourselves, so a result can beat its baseline and still miss it.",
   /** Translations of the units in the results. Other units are shown unchanged. */
   unitNames: {} as Readonly<Record<string, string>>,
 };
