@@ -39,14 +39,15 @@ export async function findLikelyCause(
   }
   const withTimes = await isolate(run, { ...defaultSettings, times: "real" });
   if (compareWithObservation(observation, run, withTimes).length === 0) return timesCause;
-  const variables = await findRequiredVariables(async (names) => {
+  const { variables, isComplete } = await findRequiredVariables(async (names) => {
     const added = names.map((name) => ({ name, value: process.env[name] ?? "" }));
     const trial = { ...run, environment: [...added, ...(run.environment ?? [])] };
     return compareWithObservation(observation, trial, await isolate(trial, untraced)).length === 0;
   });
   if (variables.length > 0) {
     const flags = variables.map((name) => `--env ${name}`).join(" ");
-    return `the environment variable ${variables.join(", ")}. Pass ${flags}.`;
+    const others = isComplete ? "" : " More variables are needed, which the next attempt names.";
+    return `the environment variable ${variables.join(", ")}. Pass ${flags}.${others}`;
   }
   const causes = listTracedCauses(observation);
   if (causes.length > 0) return causes.join("\nOr ");
@@ -62,7 +63,7 @@ export function findFilesOutsideProject({ accesses }: Observation): readonly str
 /** Narrows the user's variables down to those without which `reproduces` fails. Returns none if all do not help. */
 async function findRequiredVariables(
   reproduces: (names: readonly string[]) => Promise<boolean>,
-): Promise<readonly string[]> {
+): Promise<{ readonly variables: readonly string[]; readonly isComplete: boolean }> {
   const fixed = [
     ...Object.keys(getFixedVariables(defaultSettings, "")),
     "HOME",
@@ -73,7 +74,7 @@ async function findRequiredVariables(
   let candidates = Object.keys(process.env)
     .filter((name) => /^[A-Za-z_]\w*$/.test(name) && !fixed.includes(name))
     .sort();
-  if (!(await reproduces(candidates))) return [];
+  if (!(await reproduces(candidates))) return { variables: [], isComplete: false };
   const needed: string[] = [];
   // Each round bisects for the shortest prefix that is enough. Its last variable is needed.
   for (let trials = 0; trials < trialsMax; trials += 1) {
@@ -85,9 +86,9 @@ async function findRequiredVariables(
     }
     needed.push(...candidates.slice(low, high));
     candidates = candidates.slice(0, low);
-    if (await reproduces(needed)) break;
+    if (await reproduces(needed)) return { variables: needed.sort(), isComplete: true };
   }
-  return needed.sort();
+  return { variables: needed.sort(), isComplete: false };
 }
 
 function listTracedCauses({ accesses }: Observation): readonly string[] {

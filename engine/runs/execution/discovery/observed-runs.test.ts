@@ -127,7 +127,8 @@ test.skipIf(isUnobserved)(
 
 describe.skipIf(isUnobserved)("add refuses a command, and changes no file", () => {
   test.for([
-    ["that depends on a variable", "echo $YEAR", /- 2025\n.*Pass --env YEAR\./s],
+    ["that depends on a variable", "echo $YEAR", /- 2025\n.*Pass --env YEAR\.\n/s],
+    ["that depends on many variables", "env | grep -c ^RATE_", /RATE_9\. More variables are/],
     ["that prints the time", "date +%N", /line 1:.*the clock.*--normalize/s],
     ["that reads git's directory", "cat .git/HEAD || :", /git's history/],
     ["that looks beside the project", "cat ../beside.txt || :", /beside.txt outside the project/],
@@ -137,6 +138,7 @@ describe.skipIf(isUnobserved)("add refuses a command, and changes no file", () =
   ] as const)("%s", async ([, script, message]) => {
     newProject({ "a.txt": "1\n", ".git/HEAD": "x\n", "../beside.txt": "x\n" });
     vi.stubEnv("YEAR", "2025");
+    for (const digit of "0123456789") vi.stubEnv(`RATE_${digit}`, "1");
     vi.stubEnv("PROJECT", inRoot());
     const before = read(manifestPath);
     const timeout = script.startsWith("sleep") ? 1 : undefined;
