@@ -24,7 +24,8 @@ export type FileRuleChecker = {
 
 /**
  * Creates a checker for a race file's rules, which are SQL queries. As with a CHECK constraint, a rule is broken if
- * any row is false, but not if it is null. `onRead` receives a rule's index and the oids of the relations that it read.
+ * any row is false, but not if it is null. `onRead` receives a rule's index and the oids of the relations that it read,
+ * until that rule is first broken.
  */
 export function createFileRuleChecker(
   observer: ObserverClient,
@@ -64,7 +65,8 @@ export function createFileRuleChecker(
       const resolve: PlaceholderResolver = ({ transactionName, column }) =>
         transactionName === undefined ? undefined : getValueReadBy(transactionName, column, line);
       const query = () => queryRule(observer, { text, line }, resolve);
-      const rows = await (onRead === undefined
+      // Observing takes three round trips, and only the notes of a race that passes use the relations.
+      const rows = await (onRead === undefined || firstFalseRows[index]?.size !== 0
         ? query()
         : observeRelations(observer, query, (relations) => onRead(index, relations)));
       hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
