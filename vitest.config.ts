@@ -55,6 +55,7 @@ const nightlyFiles = [
   "tests/deploy/author.test.ts",
   "tests/packages/application-quick-starts.test.ts",
   "tests/packages/from-git.test.ts",
+  "tests/packages/receipts-recipes.test.ts",
   "tests/site/authoring-errors.test.ts",
   "tests/site/firefox.test.ts",
   "tests/site/zoom.test.ts",

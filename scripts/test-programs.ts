@@ -66,6 +66,16 @@ export const jdbc: TestProgram = {
   neededOnlyBy: [moreApplicationsTestFile],
 };
 
+export const mkdocsAndJupyter: TestProgram = {
+  name: "Debian's MkDocs or Jupyter",
+  packages: ["mkdocs", "jupyter-nbconvert", "python3-ipykernel", "python3-matplotlib"],
+  isInstalled: () =>
+    ["mkdocs", "jupyter-nbconvert"].every((name) => existsSync(`/usr/bin/${name}`)) &&
+    hasPythonPackages("ipykernel", "matplotlib"),
+  testedFeature: "the page of receipts recipes",
+  neededOnlyBy: ["tests/packages/receipts-recipes.test.ts"],
+};
+
 /** The third-party programs that the tests use, with their Debian packages. */
 const programs: readonly TestProgram[] = [
   psql,
@@ -74,6 +84,7 @@ const programs: readonly TestProgram[] = [
   sqlAlchemy,
   rails,
   jdbc,
+  mkdocsAndJupyter,
   ...[chromium, firefox].map((browser) => ({
     ...browser,
     isInstalled: () => findBrowser(browser) !== undefined,

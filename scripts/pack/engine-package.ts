@@ -16,6 +16,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
       "reproducible-output",
       "tracked-outputs",
       "markdown",
+      "recipes",
       "teams",
       "pull-requests",
       "files",

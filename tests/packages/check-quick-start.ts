@@ -56,6 +56,10 @@ export function createReaderEnvironment() {
   mkdirSync(bin);
   // Another Python on PATH would not find Debian's Django.
   symlinkSync("/usr/bin/python3", path.join(bin, "python3"));
+  writeFileSync(
+    path.join(home, ".gitconfig"),
+    "[user]\nname = Reader\nemail = reader@example.org\n",
+  );
   const directories = (process.env["PATH"] ?? "").split(path.delimiter);
   const systemPath = directories.filter((entry) => !entry.includes("node_modules"));
   const environment = {
