@@ -50,6 +50,12 @@ test("the archive contains every file that the extension's manifest names", () =
     expect(packedFiles).toContain(path.join(root, "extension", file));
 });
 
+test("the archive has the licences of the packages in its two bundles", () => {
+  const notices = readFileSync(path.join(root, "extension", "THIRD-PARTY.txt"), "utf8");
+  expect(notices).toMatch(/^vscode-languageclient \d/m);
+  expect(notices).toMatch(/^zod \d/m);
+});
+
 test("the extension's README is the editor manual, without relative links", () => {
   const readme = readFileSync(path.join(root, "extension", "README.md"), "utf8");
   expect(readme).toMatch(/^# Bosatsu in your editor\n/);

@@ -4,17 +4,26 @@ import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
 import { getRepositoryUrl } from "../../scripts/pack/npm-package.ts";
 import { assembleReadme } from "../../scripts/pack/readme.ts";
+import { renderThirdPartyNotice } from "../../scripts/pack/third-party.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
 import { toTextMate } from "../../site/highlight/textmate.ts";
 import packageJson from "./package.json" with { type: "json" };
 import { type ArchiveEntry, buildVsixEntries } from "./vsix.ts";
 
+type Bundle = { readonly text: string; readonly inputs: readonly string[] };
+
+export const extensionFileName = `${packageJson.name}-${packageJson.version}.vsix`;
+
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {
   const resolveLocal = (name: string) => path.join(import.meta.dirname, name);
   const readLocalFile = (name: string) => readFile(resolveLocal(name), "utf8");
   const { peerDependencies: _, private: __, ...manifest } = packageJson;
+  const [client, server] = await Promise.all([
+    bundle(resolveLocal("extension.cjs"), "cjs"),
+    bundle(inRoot("solver", "main.ts"), "esm"),
+  ]);
   const files: readonly ArchiveEntry[] = [
     { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
     { path: "README.md", text: await buildReadme() },
@@ -24,8 +33,9 @@ export async function packExtension(): Promise<Uint8Array> {
       text: await readLocalFile("language-configuration.json"),
     },
     { path: "bosatsu.tmLanguage.json", text: JSON.stringify(toTextMate(bosatsuTokens)) },
-    { path: "extension.cjs", text: await bundle(resolveLocal("extension.cjs"), "cjs") },
-    { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
+    { path: "extension.cjs", text: client.text },
+    { path: "yichus.mjs", text: server.text },
+    { path: "THIRD-PARTY.txt", text: renderThirdPartyNotice([...client.inputs, ...server.inputs]) },
   ];
 
   const entries = buildVsixEntries(packageJson, files).map(
@@ -41,13 +51,14 @@ async function buildReadme(): Promise<string> {
   return assembleReadme(packageJson.displayName, [page], getRepositoryUrl());
 }
 
-async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
-  const { outputFiles } = await build({
+async function bundle(entry: string, format: "cjs" | "esm"): Promise<Bundle> {
+  const { outputFiles, metafile } = await build({
     absWorkingDir: inRoot(),
     entryPoints: [entry],
     bundle: true,
     write: false,
     minify: true,
+    metafile: true,
     platform: "node",
     target: "node22",
     format,
@@ -61,5 +72,5 @@ async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
   });
   const [file] = outputFiles;
   if (file === undefined) throw new Error(`esbuild produced no output for ${entry}`);
-  return file.text;
+  return { text: file.text, inputs: Object.keys(metafile.inputs) };
 }

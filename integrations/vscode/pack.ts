@@ -4,15 +4,14 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { runAsScript } from "../../scripts/run-command.ts";
-import { packExtension } from "./archive.ts";
-import packageJson from "./package.json" with { type: "json" };
+import { extensionFileName, packExtension } from "./archive.ts";
 
 await runAsScript(
   command({
     name: "vscode",
     description:
       "Builds build/packages/bosatsu-VERSION.vsix, a VS Code extension that includes the language server.",
-    notes: `Install it with: code --install-extension build/packages/bosatsu-${packageJson.version}.vsix
+    notes: `Install it with: code --install-extension build/packages/${extensionFileName}
 
 Exit codes: 0 on success, non-zero on failure.`,
     run: pack,
@@ -22,7 +21,7 @@ Exit codes: 0 on success, non-zero on failure.`,
 async function pack(): Promise<number> {
   const outputDirectory = inRoot("build", "packages");
   await mkdir(outputDirectory, { recursive: true });
-  const file = path.join(outputDirectory, `${packageJson.name}-${packageJson.version}.vsix`);
+  const file = path.join(outputDirectory, extensionFileName);
   await writeFile(file, await packExtension());
   printLine(
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,

@@ -55,6 +55,7 @@ const packageConfigs = {
       "docs/race/report.md",
       "docs/race/search.md",
       "docs/race/limitations.md",
+      "docs/interleave/quick-start.md",
       "docs/bosatsu/README.md",
       "docs/bosatsu/tools.md",
     ],

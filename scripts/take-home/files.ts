@@ -10,14 +10,15 @@ import {
 import { unpackTar } from "modern-tar";
 import type { RerunResult } from "receipts/runs/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
+import { extensionFileName, packExtension } from "../../integrations/vscode/archive.ts";
 import { type NpmPackage, readPackageJson } from "../pack/npm-package.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 import { bundleRerunProgram, createRunArchive } from "./run-archive.ts";
 import { packSiteAudit } from "./site-audit-archive.ts";
 
 /**
- * Returns the site's downloads by file name: the npm packages, an archive for each run that lets a
- * reader repeat the run without the repository, and one archive that repeats all runs. The same sources give the same
+ * Returns the site's downloads by file name: the npm packages, the VS Code extension, an archive for each run that lets
+ * a reader repeat the run without the repository, and one archive that repeats all runs. The same sources give the same
  * bytes.
  */
 export async function buildDownloads(
@@ -48,6 +49,7 @@ export async function buildDownloads(
     const parts = { rerun, version, program: builds.get(run.command[0]) };
     files.set(getArchivePath(run), await createRunArchive(run, result, parts));
   }
+  files.set(`programs/${extensionFileName}`, Buffer.from(await packExtension()));
   files.set(siteAuditFile, await packSiteAudit(manifest.runs));
   return files;
 }

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { printLine } from "@receipts/command-line/terminal.ts";
+import { isDownloadable } from "@receipts/formats/site/downloads.ts";
 import { hashFiles, type ProgramBuild } from "./program-build.ts";
 
 /** The directory of the unpacked archive, into whose script this module is bundled. */
@@ -20,8 +21,17 @@ export function findProgram(name: string, packageName = name): string | undefine
   ].find((file) => file.endsWith(".mjs") && existsSync(file));
 }
 
-/** Prints a notice if the installed program is not the build that produced the published outputs. */
+/** Finds one of this repository's programs. Those without a package of their own are in `site-audit`. */
+export function findSiteProgram(name: string): string | undefined {
+  return findProgram(name, isDownloadable(name) ? name : "site-audit");
+}
+
+/**
+ * Prints a notice if the installed program is not the build that produced the published outputs. Only a program with a
+ * package of its own has a recorded build.
+ */
 export function warnIfBuildDiffers(name: string, program: string): void {
+  if (!isDownloadable(name)) return;
   const publishedBuild: ProgramBuild = JSON.parse(
     readFileSync(path.join(archiveDirectory, "program.json"), "utf8"),
   );

@@ -12,9 +12,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { isDownloadable } from "@receipts/formats/site/downloads.ts";
 import { isSiteProgram } from "@receipts/formats/site/run-tools.ts";
-import { archiveDirectory, findProgram, warnIfBuildDiffers } from "./installed-program.ts";
+import {
+  archiveDirectory,
+  findProgram,
+  findSiteProgram,
+  warnIfBuildDiffers,
+} from "./installed-program.ts";
 
 // The script inside an observed run's archive. It lays the archive out as a project with one run and starts
 // `receipts rerun` there, so that the run gets the same settings and comparison as in the build.
@@ -29,12 +33,10 @@ process.exitCode = rerun();
 function rerun(): number {
   const receipts = findProgram("receipts");
   if (receipts === undefined) return reportMissing("receipts");
-  const program = isSiteProgram(name)
-    ? findProgram(name, isDownloadable(name) ? name : "site-audit")
-    : undefined;
+  const program = isSiteProgram(name) ? findSiteProgram(name) : undefined;
   if (isSiteProgram(name) && program === undefined) return reportMissing(name);
   printLine(`${run.id}: ${run.command.join(" ")}`);
-  if (program !== undefined && isDownloadable(name)) warnIfBuildDiffers(name, program);
+  if (program !== undefined) warnIfBuildDiffers(name, program);
   const project = createProject(program);
   const { status } = spawnSync(process.execPath, [receipts, "rerun", "--all"], {
     cwd: project,

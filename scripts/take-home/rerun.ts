@@ -14,7 +14,7 @@ import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import {
   archiveDirectory,
-  findProgram,
+  findSiteProgram,
   readIfExists,
   warnIfBuildDiffers,
 } from "./installed-program.ts";
@@ -33,7 +33,7 @@ process.exitCode = await rerun().catch((error: unknown) => {
 });
 
 async function rerun(): Promise<number> {
-  const program = findProgram(name);
+  const program = findSiteProgram(name);
   if (program === undefined) {
     printError(`${name} is not installed. See README.md in this archive for the install command.`);
     return 2;

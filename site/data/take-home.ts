@@ -29,7 +29,7 @@ type TakeHomeCommands = {
 export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands | undefined {
   const digests = readDigests();
   const [program] = run.command;
-  const version = findProgramVersion(run.observed ? "receipts" : program, Object.keys(digests));
+  const version = findProgramVersion("receipts", Object.keys(digests));
   const digest = digests[getArchivePath(run)];
   if (version === undefined || digest === undefined) return undefined;
   const packages = listArchivePackages(run, version) ?? [];

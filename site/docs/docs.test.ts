@@ -76,6 +76,14 @@ test("an npm install line is prefixed with a download of exactly the published a
   ]);
 });
 
+test("the line that installs the VS Code extension is prefixed with its download", () => {
+  const [line, url] = [
+    "code --install-extension ./a-1.vsix",
+    "https://x.example/programs/a-1.vsix",
+  ];
+  expect(addDownloadCommands(line, [url])).toBe(`curl -fL -O ${url} && ${line}`);
+});
+
 test.each([
   ["refs/heads/main", "edit/main"],
   ["refs/pull/1/merge", "blob/HEAD"],

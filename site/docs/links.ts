@@ -48,12 +48,12 @@ function resolveFileLink(
 }
 
 /**
- * Prefixes each `npm install ./NAME.tgz` line with the download of that archive, so that it works without a clone.
+ * Prefixes each line that installs `./NAME.tgz` or `./NAME.vsix` with its download, so that it works without a clone.
  * `programs` holds the URLs of the published archives. npm could fetch them itself, but version 12 refuses URLs by
  * default, and a lock file would stop matching when the next deploy replaces the archive.
  */
 export function addDownloadCommands(text: string, programs: readonly string[]): string {
-  return text.replaceAll(/^npm install .*/gm, (line) => {
+  return text.replaceAll(/^(?:npm install|code --install-extension) .*/gm, (line) => {
     const args = line.split(" ");
     const urls = programs.filter((url) => args.includes(url.replace(/^.*\//, "./")));
     return urls.length === 0 ? line : `curl -fL -O ${urls.join(" -O ")} && ${line}`;

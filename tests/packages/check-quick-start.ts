@@ -27,6 +27,10 @@ export function checkQuickStart(
   );
   writeFileSync(archive, npmPackage.bytes);
   const sourceBlocks = parseCodeBlocks(readFileSync(pagePath, "utf8"));
+  // With a system Node, only root can install globally.
+  expect(sourceBlocks.filter(({ text }) => /npm install.* (?:--global|-g) /.test(text))).toEqual(
+    [],
+  );
   // Run the install line in the form that the site shows, which includes the command that downloads the package.
   const publishedBlocks = sourceBlocks.map((block) => ({
     ...block,

@@ -22,6 +22,9 @@ test.for(guides)(
   },
 );
 
+test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
+  checkQuickStart(await getProgramPackage("yichus"), "docs/interleave/quick-start.md"));
+
 test.skipIf(!psql.isInstalled())(
   "docs/race/node.md works from the packed package and shows the real output",
   async () => checkQuickStart(await getProgramPackage("yichus"), "docs/race/node.md"),

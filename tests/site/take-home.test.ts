@@ -85,6 +85,7 @@ test.for([
   "admission/escrow",
   "ledger/verify-clean",
   "race/last-ticket",
+  "race/ledger-once",
   "race/shop/last-ticket",
   "ledger/conversion",
 ])(

@@ -51,10 +51,10 @@ export function isDownloadable(name: string): boolean {
  */
 export function listArchivePackages(run: Run, version: string): readonly string[] | undefined {
   const [program] = run.command;
-  const programPackage = isDownloadable(program) ? getProgramPath(program, version) : undefined;
-  if (!run.observed) return programPackage === undefined ? undefined : [programPackage];
+  const programPackage = isDownloadable(program) ? getProgramPath(program, version) : siteAuditFile;
+  const ownPackages = isSiteProgram(program) ? [programPackage] : [];
+  if (!run.observed) return ownPackages.length === 0 ? undefined : ownPackages;
   if (run.requires.length > 0 || listUnpublishedNeeds(run).length > 0) return undefined;
-  const ownPackages = isSiteProgram(program) ? [programPackage ?? siteAuditFile] : [];
   return [getProgramPath("receipts", version), ...ownPackages];
 }
 

@@ -30,6 +30,7 @@ const receipts = "programs/receipts-1.tgz";
 
 test.for<[Partial<Run>, readonly string[] | undefined]>([
   [{ command: ["yichus"] }, ["programs/yichus-1.tgz"]],
+  [{ command: ["race-ledger"] }, ["archives/site-audit.tgz"]],
   [{}, undefined],
   [{ observed: true }, [receipts]],
   [{ observed: true, command: ["yichus"] }, [receipts, "programs/yichus-1.tgz"]],
