@@ -53,6 +53,7 @@ const packageConfigs = {
       "docs/race/suggest.md",
       "docs/race/replay.md",
       "docs/race/report.md",
+      "docs/race/ci.md",
       "docs/race/search.md",
       "docs/race/limitations.md",
       "docs/interleave/quick-start.md",
