@@ -1,14 +1,15 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
+/** The rows of all tables. A comment at the end of each row names the file and the constant, which readers do not see. */
 const rows = readFileSync("docs/limits.md", "utf8")
   .split("\n")
-  .map((line) => /^\| (.+) \| (\d+) \| `(\w+)` \| `(\S+)` \| (.+) \|$/.exec(line))
-  .flatMap((match) => {
-    const [, description = "", value = "", name = "", file = "", behavior = ""] = match ?? [];
-    return match === null
-      ? []
-      : [{ what: description, value: Number(value), name, file, behavior }];
+  .filter((line) => line.startsWith("| ") && !line.startsWith("| Limit |"))
+  .map((line) => {
+    const match = /^\| .+ \| ([\d,]+) \| .+ <!-- (\S+) (\w+) --> \|$/.exec(line);
+    if (match === null) throw new Error(`This row must end in "<!-- FILE CONSTANT --> |": ${line}`);
+    const [, value = "", file = "", name = ""] = match;
+    return { value: Number(value.replaceAll(",", "")), name, file };
   });
 
 /** Parses a number as the sources write it: `50_000`, `2 ** 20`, `512 * 1024`. */
@@ -19,7 +20,7 @@ function parseNumber(expression: string): number {
   return operator === "**" ? left ** right : left * right;
 }
 
-test("the table in docs/limits.md has at least 30 rows", () => {
+test("docs/limits.md has at least 30 rows", () => {
   expect(rows.length).toBeGreaterThanOrEqual(30);
 });
 
