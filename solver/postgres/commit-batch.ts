@@ -167,7 +167,7 @@ type LockedRows = {
 
 /**
  * Begins the transaction and locks the rows. The applied ids are read afterwards, so that they include those committed
- * by earlier lock holders.
+ * by earlier lock holders. So are the expressions of the rules, if they read other rows.
  */
 async function lockAndRead(
   session: QuerySession,
@@ -177,14 +177,19 @@ async function lockAndRead(
 ): Promise<LockedRows> {
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
+  const rereads = !isDryRun && table.rowExpressions.readsOtherRows;
   const pendingRead = session(
     isDryRun ? sql.beginDryRun : sql.begin(entries.length, lockWaitMs),
     isDryRun ? sql.readRows(table, storableKeys) : sql.lockRows(table, storableKeys),
+    ...(rereads ? [sql.readRows(table, storableKeys)] : []),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
   );
   // Serialize the inputs while waiting for the server.
   for (const entry of entries) getStoredInput(model, entry);
-  const [, rows = [], records = []] = await pendingRead;
+  const [, locked = [], ...later] = await pendingRead;
+  const [rows = [], records = []] = rereads ? later : [locked, ...later];
+  if (rows.length !== locked.length)
+    throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
   if (rows.length >= storableKeys.length) return { rows, records, spellings: undefined };
   const lockedKeys = new Set(rows.map(([key]) => key));
   const missing = storableKeys.filter((key) => !lockedKeys.has(key));

@@ -51,6 +51,7 @@ export function createGuardedWriter(target: CommitTarget): GuardedWriter | undef
   if (rules === undefined || ids === undefined || userWrites !== undefined || isDryRun)
     return undefined;
   if (facts.triggers.length > 0 || facts.hasRowSecurity || ids.hasTriggers) return undefined;
+  if (table.rowExpressions.readsOtherRows) return undefined;
   // Bosatsu sources beside the rules can add a handler, which makes every operation inconclusive.
   if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
   const tables = { rules, table, ids, lockWaitMs };

@@ -13,11 +13,7 @@ import { getDecimalPlaces } from "./column-types.ts";
 import { AdmissionError } from "./error.ts";
 import { checkKeyColumns, listKeyColumnNames } from "./key-columns.ts";
 import { createKeySql, type KeySql } from "./key-sql.ts";
-import {
-  buildRowExpressions,
-  checkRowExpressions,
-  type RowExpressions,
-} from "./row-expressions.ts";
+import { prepareRowExpressions, type RowExpressions } from "./row-expressions.ts";
 import type { QuerySession } from "./session.ts";
 import type { AdmitterOptions } from "./types.ts";
 
@@ -83,8 +79,8 @@ export async function inspectTable(
   requirePrivilege("select", columns, sql);
   if (access !== "read") requirePrivilege("update", [balance], sql);
   if (access === "create") requirePrivilege("insert", columns, sql);
-  await checkRowExpressions(session, { sql, columns: relation.columns, balance }, rules);
-  const rowExpressions = buildRowExpressions(rules, scale);
+  const checked = { name, sql, columns: relation.columns, balance, scale };
+  const rowExpressions = await prepareRowExpressions(session, checked, rules);
   const key = createKeySql(keyColumns);
   return { schema, name, sql, keyColumns, key, balance, scale, rowExpressions, canStore };
 }
