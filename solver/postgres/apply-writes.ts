@@ -4,7 +4,7 @@ import { formatUnits, parseUnits } from "./column-types.ts";
 import { AdmissionError } from "./error.ts";
 import type { IdsTable } from "./ids-table.ts";
 import { TransactionConflict } from "./retry.ts";
-import { QueryFailure, type QuerySession } from "./session.ts";
+import { QueryFailure, type QueryRows, type QuerySession } from "./session.ts";
 import * as sql from "./statements.ts";
 import type { BalanceTable } from "./table.ts";
 import type { WriteSet } from "./write-set.ts";
@@ -43,14 +43,14 @@ export async function applyWriteSet(
 
 /**
  * Runs the deferred triggers and constraints, and then checks that every row that the decision relied on has the
- * balance that was decided. `before` has the balances that were read.
+ * balance that was decided. `before` has the balances that were read. Returns the rows as they are now.
  */
 export async function verifyBalances(
   session: QuerySession,
   table: BalanceTable,
   before: ReadonlyMap<string, Int>,
   { changes, created }: WriteSet,
-): Promise<void> {
+): Promise<QueryRows> {
   const { scale } = table;
   const expected = new Map(Array.from(before, ([key, units]) => [key, formatUnits(units, scale)]));
   for (const { keys, balances } of [changes, created])
@@ -69,4 +69,5 @@ export async function verifyBalances(
       `A trigger or one of your writes changed the balance of ${quoteInput(key)} in ${table.sql} from ${balance} to ${found ?? "nothing"}, so nothing was written. Declare that change in the rules instead.`,
     );
   }
+  return rows;
 }

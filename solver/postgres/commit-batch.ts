@@ -6,7 +6,12 @@ import { type InputFormat, isSameInput } from "./applied-inputs.ts";
 import { applyWriteSet, verifyBalances } from "./apply-writes.ts";
 import { parseUnits } from "./column-types.ts";
 import type { DatabaseConnection } from "./connection.ts";
-import { type DecidedRows, type DecisionSettings, decideRows } from "./decide-rows.ts";
+import {
+  type DecidedRows,
+  type DecisionSettings,
+  decideRows,
+  type RowSnapshot,
+} from "./decide-rows.ts";
 import { AdmissionError, IdConflictError } from "./error.ts";
 import type { IdsTable } from "./ids-table.ts";
 import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
@@ -23,6 +28,7 @@ import * as sql from "./statements.ts";
 import type { BalanceTable } from "./table.ts";
 import type { TableFacts } from "./table-facts.ts";
 import { runUserWrites, type UserWrites } from "./user-writes.ts";
+import { verifyRowRules } from "./verify-row-rules.ts";
 import { buildWriteSet, type WriteSet } from "./write-set.ts";
 
 /** Everything that the batches of one table share. */
@@ -104,7 +110,7 @@ export function commitBatch(
       return { ...partitioned, batchDecision, isCommitted: false };
     }
     const { hasTriggers } = await pendingWrite;
-    const written = { entries: newEntries, decidedRows, before: snapshot.rows, writes };
+    const written = { entries: newEntries, decidedRows, snapshot, writes };
     await finishWrites(session, target, written, hasTriggers || isTrial);
     await (isTrial ? session({ text: "rollback" }) : commit());
     return { ...partitioned, batchDecision, isCommitted: !isTrial };
@@ -115,24 +121,27 @@ export function commitBatch(
 type WrittenBatch = {
   readonly entries: readonly BatchEntry[];
   readonly decidedRows: DecidedRows;
-  readonly before: ReadonlyMap<string, Int>;
+  readonly snapshot: RowSnapshot;
   readonly writes: WriteSet;
 };
 
-/** Makes the user's writes, and verifies the balances if any code but ours has run. Otherwise it sends nothing. */
+/** Makes the user's writes, and verifies the rows if any code but ours has run. Otherwise it sends nothing. */
 async function finishWrites(
   session: QuerySession,
   target: CommitTarget,
-  { entries, decidedRows, before, writes }: WrittenBatch,
+  { entries, decidedRows, snapshot, writes }: WrittenBatch,
   mustVerify: boolean,
 ): Promise<void> {
-  const { connection, table, facts, ids, userWrites, paddedKeys } = target;
+  const { connection, model, table, facts, ids, userWrites, paddedKeys } = target;
   if (userWrites !== undefined) {
     const operations = listAdmittedOperations(target, entries, decidedRows);
     await runUserWrites({ session, connection }, userWrites, operations);
   }
-  if (mustVerify || userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers)
-    await verifyBalances(session, table, before, writes);
+  if (mustVerify || userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers) {
+    const rows = await verifyBalances(session, table, snapshot.rows, writes);
+    const admitted = entries.filter((_, index) => decidedRows.decision.admitted[index]);
+    verifyRowRules(model.program, admitted, snapshot, rows);
+  }
   if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, writes.created.keys);
 }
 

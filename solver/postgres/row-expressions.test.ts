@@ -49,3 +49,38 @@ describe("a SQL expression", () => {
     },
   );
 });
+
+describe("a batch whose writes change a limit or a condition", () => {
+  const unused = { conditions: { unused: { sql: "spent = 0", on: "takes" } } };
+  const writes = [
+    `update accounts set spent = spent - total from (
+      select account as name, sum(delta) as total from admitted where delta < 0 group by 1) as s
+    where account = name`,
+  ];
+  const triggerSql = `
+    create function spend() returns trigger language plpgsql as $$
+      begin new.spent = old.spent + old.balance - new.balance; return new; end $$;
+    create trigger spend before update on accounts for each row execute function spend()`;
+
+  test.each([
+    ["a condition fails after a write", { ...unused, writes }, "", "refused"],
+    ["a condition fails after a trigger", unused, triggerSql, "refused"],
+    ["a limit rises too far", { ...atLeast("2 * spent"), writes }, "", "deferred"],
+    ["a limit rises, but not too far", { ...atLeast("spent"), writes }, "", "admitted"],
+  ])("decides as one by one if %s", async (_, rules, setup, verdict) => {
+    const db = await createDatabase(`${holdsSql}; ${setup}`);
+    const admitter = await db.open({ sources: [createRulesFile(rules)] });
+    const submitted = ["t1", "t2"].map((id) => admitter.submit(transfer(id, "ann", "cy", 30)));
+    expect(await collectOutcomes(submitted)).toEqual(["admitted", verdict]);
+  });
+
+  test("leaves only the second operation on a row out of the command's transaction", async () => {
+    const db = await createDatabase(holdsSql);
+    const { stderr } = await db.admit({
+      "rules.json": createRulesFile({ ...unused, writes }).text,
+      "batch.csv": "id,source,target,amount\nt1,ann,cy,1\nt2,bo,cy,2\nt3,ann,cy,4\n",
+    });
+    expect(stderr).toMatch(/"t3".*"unused" on "ann"/);
+    expect(await db.readBalances()).toEqual({ ann: "99", bo: "98", cy: "103" });
+  });
+});

@@ -2,6 +2,7 @@ import type { AdmissionProblem, KeyLimit, ProblemOperation } from "../admission/
 import type { OperationRequest } from "../admission/program/build-problem.ts";
 import { listLegs } from "../admission/program/legs.ts";
 import type { AdmissionProgram } from "../admission/program/program.ts";
+import type { Int } from "../bosatsu/evaluate/int.ts";
 import { isRowBound, type RowCondition, type RuleBound } from "../declared/rules.ts";
 import { parseUnits } from "./column-types.ts";
 import type { QueryRows } from "./session.ts";
@@ -40,9 +41,7 @@ export function applyRowRules(
     if (request === undefined || operation.blockedBy !== undefined || !hasFailures)
       return operation;
     for (const { key, delta } of listLegs(program, request)) {
-      const failure = outcomes
-        .get(key)
-        ?.failures.find(({ on }) => on === undefined || (on === "takes" ? delta < 0 : delta > 0));
+      const failure = findFailure(outcomes.get(key), delta);
       if (failure === undefined) continue;
       const rule = `${failure.name} on ${key}`;
       return { ...operation, effects: [], blockedBy: { reason: "refused", rule } };
@@ -52,7 +51,14 @@ export function applyRowRules(
   return { ...problem, keys, operations };
 }
 
-function evaluateRow(
+/** Returns the first requirement that refuses a leg with this change. */
+export function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | undefined {
+  return outcome?.failures.find(
+    ({ on }) => on === undefined || (on === "takes" ? delta < 0 : delta > 0),
+  );
+}
+
+export function evaluateRow(
   row: QueryRows[number],
   bounds: readonly RuleBound[],
   conditions: readonly RowCondition[],
