@@ -105,6 +105,18 @@ test("a signal that aborts during the write gives an unknown outcome, which a re
   await expect(submit(pay("b"), { deadline: 5 } as object)).rejects.toThrow("must be { signal }");
 });
 
+test("a callback that passes a query object fails only its own operation", async () => {
+  const db = await createDatabase();
+  const query = { text: "select 1" } as unknown as string;
+  const { submit } = await db.open({
+    write: async (operations, client) => {
+      if (operations.some(({ id }) => id === "a")) await client.query(query);
+    },
+  });
+  const outcomes = await collectOutcomes([submit(pay("a")), submit(pay("b"))]);
+  expect(outcomes).toEqual(["operation", "admitted"]);
+});
+
 describe("the command", () => {
   test("commits the others in one transaction when operations fail alone or in combination", async () => {
     const db = await createDatabase(

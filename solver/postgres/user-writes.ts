@@ -104,6 +104,7 @@ async function runCallback(
   let isOpen = true;
   const runQuery: TransactionClient["query"] = async (text, values = []) => {
     if (!isOpen) throw new Error("the transaction has ended; await each query within `write`");
+    if (typeof text !== "string") throw new Error("call client.query(text, values) with a string");
     if (transactionControlPattern.test(text))
       throw new Error("yichus begins and ends the transaction; throw an error to roll it back");
     // The driver would report a value that it cannot serialize like a lost connection.
