@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { everyFile } from "./globs.ts";
+import { everyFile, matchesGlob } from "./globs.ts";
 
 // Without a tracer, `add` assumes that a command reads every file. A change in one of them is then a reason to execute
 // the run, but only its outputs decide the verdict.
@@ -7,6 +7,20 @@ import { everyFile } from "./globs.ts";
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */
 export function hasAssumedInputs({ globs = [] }: Run): boolean {
   return globs.includes(everyFile);
+}
+
+/**
+ * Returns the inputs that a run has only because a glob matches them: all assumed ones, and the matches that its
+ * manifest entry does not list yet. Any of them may be a new output that the author has built in the project.
+ */
+export function listGuessedInputs(run: Run, runs: readonly Run[]): ReadonlySet<string> {
+  const entry = runs.find(({ id }) => id === run.id) ?? run;
+  const listed = new Set(entry.materials.map(({ name }) => name));
+  const isGuessed = (name: string) =>
+    hasAssumedInputs(run) ||
+    (!listed.has(name) && (run.globs ?? []).some((glob) => matchesGlob(glob, name)));
+  const inputs = run.materials.filter(({ name, from }) => from === undefined && isGuessed(name));
+  return new Set(inputs.map(({ name }) => name));
 }
 
 /** Returns a run with the input files and links of another version of it, if its inputs are assumed. */

@@ -1,15 +1,16 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findPrivateFiles } from "../../../privacy/private-files.ts";
 import { root } from "../../../project.ts";
+import { listGuessedInputs } from "../../inputs/assumed-inputs.ts";
 import { listParents } from "../../inputs/globs.ts";
-import { isNeverInput, type ProjectView } from "../../inputs/project-view.ts";
+import { isNeverInput } from "../../inputs/project-view.ts";
 import { type Execution, isAsDeclared } from "../execution.ts";
 import type { Executor } from "../executor.ts";
 import { findGitDirectory } from "../git-directory.ts";
 import { looksForGit } from "../tracing/accesses.ts";
 import { createFootprint } from "../tracing/footprint.ts";
 import { declareObserved } from "./declare.ts";
-import { type Observation, observe } from "./observe.ts";
+import { type Observation, observe, usedMake } from "./observe.ts";
 import { compareWithObservation, type VerifiedRun, verifyObservation } from "./verify.ts";
 
 const hiddenOutputMessage =
@@ -22,7 +23,7 @@ const hiddenOutputMessage =
  */
 export async function confirmInputs(run: Run, execution: Execution, executor: Executor) {
   const isolated = { run, execution, differences: [] };
-  if (!needsObservation(run, execution, executor.view)) return withFootprint(isolated);
+  if (!needsObservation(run, execution, executor)) return withFootprint(isolated);
   const observation = await observe(run, executor);
   if (observation.exitCode !== run.exitCode) {
     return { ...isolated, execution: asFailed(run, execution, observation) };
@@ -65,10 +66,12 @@ function mayHaveReadSecret({ materials }: Run, { copy, accesses }: Observation):
 }
 
 /** Returns whether the command failed, or looked for something that the project has and the sandbox lacked. */
-function needsObservation(run: Run, execution: Execution, view: ProjectView): boolean {
+function needsObservation(run: Run, execution: Execution, { view, runs }: Executor): boolean {
   const { traced } = execution;
   if (traced?.accesses === undefined || !isAsDeclared(run, execution)) return true;
   if (looksForGit(traced.accesses) && findGitDirectory() !== undefined) return true;
+  // make skips a new target that a glob has staged as an input.
+  if (usedMake(traced.accesses) && listGuessedInputs(run, runs).size > 0) return true;
   const { materials, directories = [], directory } = run;
   const names = [
     ...materials.map(({ name }) => name),

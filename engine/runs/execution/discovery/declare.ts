@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { inputSchema, type Run } from "@receipts/formats/engine/manifest.ts";
+import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { withInputs } from "../../inputs/current-inputs.ts";
 import { getDependencyPath, isInHome } from "../../inputs/dependencies.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../inputs/globs.ts";
@@ -27,8 +27,9 @@ export function declareObserved(run: Run, observation: Observation, project: Pro
     ({ name }) => accesses?.project.has(name) && !observation.written.has(name),
   );
   for (const { name, target } of links) for (const each of [name, target]) checkName(each);
+  const materials = run.materials.filter(({ name }) => !observation.written.has(name));
   const withOutputs = withLists(
-    { ...withLinks(run, links), products: listOutputs(run, observation) },
+    { ...withLinks(run, links), materials, products: listOutputs(run, observation) },
     { temporary, modifiedInputs: copy.writable },
   );
   const used = accesses === undefined ? [] : listInputs(observation, accesses, project.view);
@@ -135,7 +136,13 @@ function listOutputs(run: Run, { written }: Observation): Run["products"] {
       `the name ${reserved} is reserved for a stream. Write another file.`,
     );
   }
-  return [...retained, ...names.map((name) => ({ name, mediaType: getMediaType(name) }))];
+  const added = names.map((name) => {
+    // A glob may have matched the file as an input, which was withheld.
+    const input = run.materials.find((each) => each.name === getOutputPath(run, { name }));
+    const setting = input && isWithheld(input) && { publish: "name" as const };
+    return { name, mediaType: getMediaType(name), ...setting };
+  });
+  return [...retained, ...added];
 }
 
 /** A file that was only probed is an input too: its existence can decide the result. */

@@ -1,12 +1,14 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../../../project.ts";
+import { listGuessedInputs } from "../../inputs/assumed-inputs.ts";
 import { isDatabase } from "../../inputs/databases.ts";
 import { isWithin } from "../../inputs/globs.ts";
 import type { Environment } from "../../requirements.ts";
 import type { WorkspaceResult } from "../execute.ts";
 import type { Execution } from "../execution.ts";
 import type { Executor } from "../executor.ts";
+import type { Accesses } from "../tracing/accesses.ts";
 import { isCache, type ProjectCopy, planProjectCopy } from "./project-copy.ts";
 import { findResultDifferences } from "./results.ts";
 
@@ -42,10 +44,12 @@ async function observeWithoutOutputs(planned: Run, executor: Executor) {
     const copy = planProjectCopy(run, executor, omitted);
     return { ...(await executor.executeInCopy(copy, run, variables)), copy };
   };
-  const isInput = (name: string) => planned.materials.some((input) => input.name === name);
+  const guessed = listGuessedInputs(planned, executor.runs);
+  const inputs = new Set(planned.materials.map(({ name }) => name));
+  const isInput = (name: string) => inputs.has(name) && !guessed.has(name);
   let observation = await observeOnce();
   // make skips a target that is up to date, unless it gets -B.
-  const forced = mayHaveSkipped(run, observation)
+  const forced = mayHaveSkipped(run, observation, isInput)
     ? await observeOnce({ MAKEFLAGS: "B" })
     : undefined;
   let targets = (forced === undefined ? [] : findOldOutputs(forced)).filter(
@@ -108,14 +112,20 @@ function mayHaveMattered(name: string, { accesses }: Observation): boolean {
   return uses === undefined || [...uses].some((use) => use !== "write");
 }
 
-function mayHaveSkipped({ command, materials }: Run, { accesses, copy }: Observation): boolean {
+function mayHaveSkipped(
+  { command }: Run,
+  { accesses, copy }: Observation,
+  isInput: (name: string) => boolean,
+): boolean {
   if (accesses === undefined) return /\bg?make\b/.test(command.join(" "));
-  const usedMake = [...accesses.machine].some(
+  const isNew = (name: string) => copy.files.has(name) && !isInput(name);
+  return usedMake(accesses) && [...accesses.project.keys()].some(isNew);
+}
+
+export function usedMake({ machine }: Accesses): boolean {
+  return [...machine].some(
     ([file, { uses }]) => /^g?make$/.test(path.basename(file)) && uses.has("read"),
   );
-  const known = new Set(materials.map(({ name }) => name));
-  const isNew = (name: string) => copy.files.has(name) && !known.has(name);
-  return usedMake && [...accesses.project.keys()].some(isNew);
 }
 
 /** Returns the files of the copy that the command overwrote, tried to overwrite, or deleted unread. */
