@@ -3,6 +3,7 @@ import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
+import { withSettingsOf } from "../privacy/kept-settings.ts";
 import { manifestPath } from "../project.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 
@@ -16,7 +17,8 @@ export async function remove(ids: readonly string[]): Promise<number> {
     );
   }
   const removed = manifest.runs.filter(({ id }) => ids.includes(id));
-  const runs = manifest.runs.filter(({ id }) => !ids.includes(id));
+  const remaining = manifest.runs.filter(({ id }) => !ids.includes(id));
+  const runs = withSettingsOf(removed, remaining);
   // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
   const kept = removed.flatMap((run) => removeRunFiles(run, runs));
   saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));

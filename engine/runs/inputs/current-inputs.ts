@@ -1,10 +1,12 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { resemblesWithheldInput } from "../../privacy/kept-settings.ts";
 import { findPrivateFiles } from "../../privacy/private-files.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
+import { hasAssumedInputs } from "./assumed-inputs.ts";
 import { findOwningDatabase, isLogIndex } from "./databases.ts";
 import { everyFile, isWithin, matchesGlob } from "./globs.ts";
 import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
@@ -76,9 +78,14 @@ export function withInputs(
   const undecided = unset.map(({ name }) => name).filter((name) => !hasPublishSetting(name, runs));
   const hidden = findPrivateFiles(undecided, root);
   const behindLinks = undecided.length === 0 ? [] : listPrivateTargets(run);
+  // An accepted run with the glob ** publishes a new file without another `accept`.
+  const isUnreviewed = hasAssumedInputs(run) && run.materials.some(({ digest }) => digest);
+  const isPrivate = (name: string) =>
+    hidden.has(name) ||
+    (isUnreviewed && view.getKind(name) === "file" && resemblesWithheldInput(name, { view, runs }));
   const materials = linked.map((input): Input => {
     if (!undecided.includes(input.name)) return input;
-    const publish = hidden.has(input.name)
+    const publish = isPrivate(input.name)
       ? "name"
       : (getInheritedSetting(input.name, run, behindLinks) ?? getGlobSetting(input.name, run));
     return publish === undefined ? input : { ...input, publish };

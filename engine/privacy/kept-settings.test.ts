@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { publish } from "../commands/publish.ts";
+import { remove } from "../commands/remove.ts";
+import { acceptWith, commit, newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { inRoot } from "../project.ts";
+import { runInProject } from "../runs/execution/discovery/machines.testing.ts";
+import { added, printed, read } from "../runs/execution/discovery/project.testing.ts";
+
+// A withheld file stays withheld when the project changes around a run that has the glob **.
+
+const untraced = { RECEIPTS_TRACE: "0" };
+
+async function readPublished(): Promise<string> {
+  const site = inRoot("../site");
+  const { result, output } = await printed(() => publish(site, { allowUnavailable: false }));
+  expect(result, output).toBe(0);
+  return readAllBelow(site);
+}
+
+test("a withheld file that is renamed, copied or joined by another is not published", async () => {
+  newRepository({ "data/a.csv": "PRIVATE-A\n", "keys/b.txt": "PRIVATE-B\n" }, untraced);
+  await added("demo/a", "echo 1", { withhold: ["data/a.csv", "keys/b.txt"] });
+  await acceptWith();
+  runInProject(`cp data/a.csv a.bak; echo PRIVATE-C > data/c.csv; echo public > new.py
+  mv keys/b.txt moved.txt; echo edited >> moved.txt`);
+  commit();
+  expect(await readPublished()).not.toContain("PRIVATE-");
+  expect(read("../site/sources/new.py")).toBe("public\n");
+});
+
+test("removing the run that withholds a file does not publish it through another run", async () => {
+  newRepository({ "a.csv": "PRIVATE-A\n" }, untraced);
+  const options = { reads: ["a.csv"], withhold: ["a.csv", "b.json"] };
+  await added("demo/private", "cp a.csv b.json", options);
+  await added("demo/all", "echo 1");
+  await acceptWith();
+  runInProject("cp a.csv b.json");
+  commit();
+  await printed(() => remove(["demo/private"]));
+  expect(await readPublished()).not.toContain("PRIVATE-");
+});
