@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { checkSecretValues } from "../../privacy/secret-values.ts";
 import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { getUnavailableVerdict, UnavailableError } from "../requirements.ts";
@@ -39,7 +40,9 @@ export async function executeRun(
   context: ExecutionContext,
 ): Promise<ExecutedRun | UnexecutedRun> {
   try {
-    return await executeAll(run, createExecutor(run, context), context);
+    const executed = await executeAll(run, createExecutor(run, context), context);
+    checkSecretValues(executed.run, executed.execution, context.graph.runs);
+    return executed;
   } catch (error) {
     const verdict = error instanceof UnavailableError ? getUnavailableVerdict(process.env) : "fail";
     return { verdict, reason: getErrorMessage(error) };
