@@ -51,7 +51,7 @@ export async function add(
     throw new CannotRunError("add: the command is missing. Usage: receipts add ID -- COMMAND …");
   if (!/^[a-z0-9-]+(\/[a-z0-9-]+)+$/.test(id)) {
     throw new CannotRunError(
-      `add: invalid ID "${id}". Use lower-case words joined by / and -, such as cities/people.`,
+      `add: invalid ID "${id}". Use lower-case words joined by / and -, with at least one /, such as cities/people.`,
     );
   }
   if (manifest.runs.some((run) => run.id === id)) {
