@@ -25,7 +25,7 @@ import { getNets } from "./older-entries.ts";
 import { type ImportPlan, planImport } from "./plan-import.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { createMatchingRowCounter } from "./renamed-columns.ts";
-import { hasTotals, type ImportPlanOptions, type RowChange } from "./resolve-rows.ts";
+import { getFirstDay, hasTotals, type ImportPlanOptions, type RowChange } from "./resolve-rows.ts";
 import { findNameProblem } from "./splitwise.ts";
 import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
 
@@ -166,7 +166,8 @@ async function importLocked(
   }
   if (events.length > 0) {
     const header = await context.createEventHeader("import");
-    await writeNote(session, { type: "file.imported", ...header, source: file.source });
+    const note = { ...header, source: file.source, firstDay: getFirstDay(file) };
+    await writeNote(session, { type: "file.imported", ...note });
   }
   return success({
     ...plan.value,

@@ -41,6 +41,8 @@ export type ImportPlan = {
    * totals do not show to be deleted. They are never dropped.
    */
   readonly olderEntries: readonly StoredEntry[];
+  /** Entries from the files of later periods. They are never dropped. */
+  readonly laterEntries: readonly StoredEntry[];
   /**
    * Entries that no import added and that are absent from the file. They are listed only for a table that evenly
    * exported.
@@ -82,8 +84,9 @@ export async function planImport(
   const missing = unmatched.filter(isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
   const firstDay = getFirstDay(file);
+  const later = new Set(resolved.value.laterEntries);
   const earlierCorrections = otherEntries
-    .filter(isRoundingCorrection)
+    .filter((each) => isRoundingCorrection(each) && !later.has(each))
     .filter((each) => isExpected(each) || (each.current?.day ?? "") >= firstDay)
     .flatMap(({ current }) => current ?? []);
   const roundingEntries = buildRoundingEntries(
@@ -105,6 +108,7 @@ export async function planImport(
     overriddenRows: findOverridden(matches),
     missing,
     olderEntries,
+    laterEntries: resolved.value.laterEntries,
     unlistedEntries:
       file.source === "table" ? unmatched.filter((it) => !isExpected(it) && !older.has(it)) : [],
     roundingEntries: rounding,

@@ -42,6 +42,8 @@ export type ResolvedRows = {
   readonly isExpected: FileCoverage["isExpected"];
   /** The entries before the file's first row that affect the balances, but that the import must not change. */
   readonly olderEntries: readonly StoredEntry[];
+  /** The entries from the files of later periods, which the import must not change. */
+  readonly laterEntries: readonly StoredEntry[];
 };
 
 /** Decides which entry each row is. Fails with the changes that still need a decision. */
@@ -50,7 +52,7 @@ export function resolveRows(
   rows: readonly FileRow[],
   context: ResolveContext,
 ): Result<ResolvedRows, readonly RowChange[]> {
-  const { isOlder, ...coverage } = getCoverage(file);
+  const { isOlder, isLater, ...coverage } = getCoverage(file);
   const matches = matchKnownRows(rows, context.stored, context.entriesById);
   const getUnmatched = () => {
     const matched = new Set([...matches.values()].map(({ stored }) => stored));
@@ -83,6 +85,7 @@ export function resolveRows(
     unmatched: getUnmatched(),
     isExpected,
     olderEntries: unexplained,
+    laterEntries: getUnmatched().filter(isLater),
   });
 }
 
@@ -91,23 +94,43 @@ export function hasTotals({ sums }: ParsedExport): boolean {
   return sums.some(({ statedTotal }) => statedTotal !== undefined);
 }
 
-export function getFirstDay({ entries, deletedDays = [] }: ParsedExport): string {
-  return [...entries.map(({ day }) => day), ...deletedDays].sort()[0] ?? "";
+export function getFirstDay(file: ParsedExport): string {
+  return getSortedDays(file)[0] ?? "";
 }
 
-/** Returns the file's coverage by date. `isOlder` is true for an imported entry before the file's first row. */
+function getSortedDays({ entries, deletedDays = [] }: ParsedExport): readonly string[] {
+  return [...entries.map(({ day }) => day), ...deletedDays].sort();
+}
+
+/**
+ * Returns the file's coverage by date. `isOlder` is true for an imported entry before the file's first row, and
+ * `isLater` for one from the file of a later period.
+ */
 function getCoverage(
   file: ParsedExport,
-): FileCoverage & { readonly isOlder: (stored: StoredEntry) => boolean } {
+): FileCoverage & Readonly<Record<"isOlder" | "isLater", (stored: StoredEntry) => boolean>> {
   const firstDay = getFirstDay(file);
   const coversAll = isTableWithoutIds(file);
-  const isExpected = (stored: StoredEntry) => stored.isImported && getFileDay(stored) >= firstDay;
+  const isLater = createLaterPeriodTest(file);
+  const isInScope = (stored: StoredEntry) => stored.isImported && !isLater(stored);
+  const isExpected = (stored: StoredEntry) => isInScope(stored) && getFileDay(stored) >= firstDay;
   return {
     isExpected,
     isCovered: (stored) =>
-      coversAll || isExpected(stored) || (file.isComplete && stored.isImported),
-    isOlder: (stored) => stored.isImported && !isExpected(stored),
+      coversAll || isExpected(stored) || (file.isComplete && isInScope(stored)),
+    isOlder: (stored) => isInScope(stored) && !isExpected(stored),
+    isLater,
   };
+}
+
+/**
+ * An entry belongs to a later period if the file that added it began after this file's last row. Totals and evenly's own
+ * tables describe the whole group, so they have no later period.
+ */
+function createLaterPeriodTest(file: ParsedExport): (stored: StoredEntry) => boolean {
+  const lastDay = getSortedDays(file).at(-1);
+  if (lastDay === undefined || hasTotals(file) || file.source === "table") return () => false;
+  return (stored) => (stored.fileFirstDay ?? "") > lastDay && getFileDay(stored) > lastDay;
 }
 
 function isTableWithoutIds({ source, entries }: ParsedExport): boolean {

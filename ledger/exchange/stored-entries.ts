@@ -25,6 +25,8 @@ export type StoredEntry = {
    */
   readonly versions: readonly EntryContent[];
   readonly isImported: boolean;
+  /** The earliest date of the file that added it, if that is known. */
+  readonly fileFirstDay?: string | undefined;
 };
 
 /**
@@ -35,10 +37,10 @@ export async function readStoredEntries(
   history: GroupHistory,
   source: ParsedExport["source"],
 ): Promise<readonly StoredEntry[]> {
-  const sources = new Map(
+  const imports = new Map(
     history.steps.flatMap((step) =>
       step.kind === "note" && step.note.type === "file.imported"
-        ? [[step.command, step.note.source] as const]
+        ? [[step.command, step.note] as const]
         : [],
     ),
   );
@@ -46,10 +48,10 @@ export async function readStoredEntries(
   for (const thread of history.threads) {
     const [first] = thread;
     if (first === undefined) continue;
-    const isImported = sources.has(first.command) || (await isFromOlderImport(first));
+    const isImported = imports.has(first.command) || (await isFromOlderImport(first));
     const inEffect = thread.filter(history.isInEffect);
     const lastImportIndex = inEffect.findLastIndex(
-      ({ command }) => sources.get(command) === source,
+      ({ command }) => imports.get(command)?.source === source,
     );
     const events = inEffect.slice(Math.max(lastImportIndex, 0)).map(({ event }) => event);
     const versions = events.filter(createsPostings).map(getEntryContent);
@@ -58,7 +60,8 @@ export async function readStoredEntries(
       continue;
     const current = event && (event === events.at(-1) ? versions.at(-1) : getEntryContent(event));
     const number = thread.at(-1)?.number ?? first.number;
-    stored.push({ thread, number, current, versions, isImported });
+    const fileFirstDay = imports.get(first.command)?.firstDay;
+    stored.push({ thread, number, current, versions, isImported, fileFirstDay });
   }
   return stored;
 }

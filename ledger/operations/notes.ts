@@ -25,9 +25,14 @@ const noteSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("group.renamed"), ...commonFields, ...renameFields }),
   /**
    * Marks the other events of its transaction as imported. `source` is `table` for a table that evenly exported, and
-   * `app` for another application's export.
+   * `app` for another application's export. `firstDay` is the file's earliest date, which release 0.3.0 did not record.
    */
-  z.object({ type: z.literal("file.imported"), ...commonFields, source: z.enum(["table", "app"]) }),
+  z.object({
+    type: z.literal("file.imported"),
+    ...commonFields,
+    source: z.enum(["table", "app"]),
+    firstDay: z.string().optional(),
+  }),
   /** `undone` lists the events that were undone, and `events` those that undid them. */
   z.object({
     type: z.literal("command.undone"),

@@ -88,6 +88,11 @@ export function formatImportSummary(
     ...imported.olderEntries.map(
       (each) => `older than the file's first row: ${formatKeptEntry(each)}`,
     ),
+    ...(dropMissing && imported.laterEntries.length > 0
+      ? [
+          `kept ${formatCount(imported.laterEntries.length, "entry", "entries")} from the files of later periods`,
+        ]
+      : []),
     ...imported.unlistedEntries.map((each) => `not in the file: ${formatKeptEntry(each)}`),
   ];
 }
