@@ -40,6 +40,8 @@ export type RowProblem = {
   | { readonly code: "spliit_payer"; readonly candidates: readonly string[] }
   /** Like a row of totals, this row has no category and no cost, but its amounts are not the sums of the rows above it. */
   | { readonly code: "total_unclear" }
+  /** The row looks like a total, but has a cost like an expense. */
+  | { readonly code: "total_with_cost" }
   /** The row could be a payment or an expense, and its category is in an unknown language. */
   | { readonly code: "payment_unclear"; readonly category: string }
   | BillProblem

@@ -137,6 +137,12 @@ function parseTableRows(decimalMark: DecimalMark, { layout, hints }: ReadContext
   const totals: ParsedRow[] = [];
   const unreadableTotals: RowProblem[] = [];
   const sums = new Map<string, bigint>();
+  const addEntryRow = (row: ParsedRow) => {
+    if (isSumWithCost(row, parsedRows, sums))
+      problems.push({ row: row.row, code: "total_with_cost" });
+    parsedRows.push(row);
+    addToSums(sums, row);
+  };
   for (const row of layout.table.rows) {
     const hasTotalLabel = isLabeledTotal(row, layout);
     const failures = hasTotalLabel ? unreadableTotals : problems;
@@ -149,8 +155,7 @@ function parseTableRows(decimalMark: DecimalMark, { layout, hints }: ReadContext
     const net = parsedRow.ok ? toNetAmountRow(parsedRow.value, row, layout) : parsedRow;
     if (!net.ok) failures.push(net.error);
     else if (!hasTotalLabel && !lacksCategoryAndCost(net.value)) {
-      parsedRows.push(net.value);
-      addToSums(sums, net.value);
+      addEntryRow(net.value);
     } else if (hasTotalLabel || isTotal(net.value, sums)) totals.push(net.value);
     else problems.push({ row: row.row, code: "total_unclear" });
   }
@@ -231,6 +236,21 @@ function isTotal({ currency, net }: ParsedRow, sums: ReadonlyMap<string, bigint>
     nonzeroSums.length === net.length &&
     net.every(({ person, amount }) => sums.get(`${currency} ${person}`) === amount)
   );
+}
+
+/**
+ * Returns whether a row is a total that was added in a spreadsheet: it is labeled as one, has no category, and its cost
+ * and amounts are the sums of at least two rows above it.
+ */
+function isSumWithCost(
+  row: ParsedRow,
+  rowsAbove: readonly ParsedRow[],
+  sums: ReadonlyMap<string, bigint>,
+): boolean {
+  if (row.category !== "" || !/total|\bsum|gesamt|合計/i.test(row.description)) return false;
+  if (!isTotal(row, sums)) return false;
+  const costs = rowsAbove.filter((it) => it.currency === row.currency).map((it) => it.cost ?? 0n);
+  return costs.length > 1 && costs.reduce((sum, cost) => sum + cost) === row.cost;
 }
 
 function addToSums(sums: Map<string, bigint>, { currency, net }: ParsedRow): void {

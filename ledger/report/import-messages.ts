@@ -174,6 +174,8 @@ function formatRowProblem(problem: RowProblem): string {
         : `this Spliit export does not say who paid: add a column "Paid by" and enter ${problem.candidates.join(" or ")} in this row`;
     case "total_unclear":
       return "the row has no category and no cost: add the cost, or remove the row if it is a total";
+    case "total_with_cost":
+      return "the row is the sum of the rows above it: remove it if it is a total, or add a category if it is an expense";
     case "payment_unclear":
       return `the row could be a payment or an expense: pass the file's payment category, such as --payments ${quoteInput(problem.category)}, or --payments none`;
     default:
