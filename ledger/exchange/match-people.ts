@@ -40,12 +40,17 @@ export function matchPeople(
     .filter((name) => !people.includes(name))
     .map((name) => ({ code: "unknown_alias", name }));
   const usedKeys = new Set<string>();
+  const memberNames = new Set(people.map((name) => aliases.get(name) ?? name));
   const matched = people.map((name) => {
     const memberName = aliases.get(name) ?? name;
-    const [member, ...otherMatches] = findMembersByName(memberName, members);
+    // Rene and René are two people if the file has both.
+    const candidates = members.filter(
+      (each) => !memberNames.has(each.name) || foldCase(each.name) === foldCase(memberName),
+    );
+    const [member, ...otherMatches] = findMembersByName(memberName, candidates);
     if (otherMatches.length > 0) ambiguities.push({ code: "several_matches", name: memberName });
     const match = member ?? { id: undefined, name: memberName };
-    const key = match.id ?? foldName(memberName);
+    const key = match.id ?? foldCase(memberName);
     if (usedKeys.has(key)) ambiguities.push({ code: "same_member", name, member: match.name });
     usedKeys.add(key);
     return match;
@@ -111,10 +116,10 @@ function splitWords(name: string): readonly string[] {
 
 /** Removes accents, case and repeated spaces, independently of the locale. */
 function foldName(name: string): string {
-  return name
-    .normalize("NFKD")
-    .replaceAll(/\p{M}/gu, "")
-    .replaceAll(/\s+/g, " ")
-    .trim()
-    .toLowerCase();
+  return foldCase(name.normalize("NFKD").replaceAll(/\p{M}/gu, ""));
+}
+
+/** Removes case and repeated spaces, but keeps accents. */
+function foldCase(name: string): string {
+  return name.normalize("NFKD").replaceAll(/\s+/g, " ").trim().toLowerCase();
 }
