@@ -2,9 +2,9 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { encodeBalances } from "@receipts/formats/ledger/balances.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
-import { isInstant } from "@receipts/formats/ledger/ledger-values.ts";
 import { encodePaid } from "@receipts/formats/ledger/paid.ts";
 import { parseDateInput } from "../operations/parse-date.ts";
+import { toInstant } from "../operations/timestamps.ts";
 import { readBalances } from "../reads/balances.ts";
 import { buildFeed } from "../reads/feed.ts";
 import { readPaid } from "../reads/paid.ts";
@@ -30,10 +30,11 @@ export async function balancesCommand(
 ): Promise<number> {
   const location = requireLedger(context, options);
   const asOf = parseAsOfFlag(context, options);
-  const { recordedUntil = null } = options;
-  if (recordedUntil !== null && !isInstant(recordedUntil)) {
+  const recordedUntil =
+    options.recordedUntil === undefined ? null : toInstant(options.recordedUntil);
+  if (recordedUntil === undefined) {
     throw new CannotRunError(
-      `--recorded-until "${recordedUntil}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
+      `--recorded-until "${options.recordedUntil}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
     );
   }
   const balances = await withLedger(context, location, async (database) =>

@@ -12,6 +12,7 @@ import {
   writeCallResult,
 } from "./call-records.ts";
 import type { GuessListener } from "./find-name.ts";
+import { isTimestamp } from "./timestamps.ts";
 
 /** Wraps a preview's result as a failure, because `tryTransaction` rolls back only when its callback returns a failure. */
 type PreviewRollback = { readonly code: "previewed"; readonly writeResult: WriteResult };
@@ -38,13 +39,20 @@ export async function runWrite(
   work: WriteCallback,
 ): Promise<OperationResult<WriteResult>> {
   const { at, seed, preview = false, guess = false } = options;
-  if (Number.isNaN(Date.parse(at))) {
+  if (!isTimestamp(at)) {
     return apiFailure(
       "shape",
       `"${at}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
       "at",
     );
   }
+  // Untyped callers can omit the seed. All such calls would count as retries of the first.
+  if ((seed ?? "") === "")
+    return apiFailure(
+      "shape",
+      "the seed is missing: pass a new one for each call, such as a UUID",
+      "seed",
+    );
   const call = options.call && (await identifyCall(options.call, seed));
   const outcome = await tryTransaction<WriteResult, Problem | PreviewRollback>(
     database,
