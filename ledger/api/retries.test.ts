@@ -140,3 +140,16 @@ test.each([
   const added = await add(ledger, { group, ...toner }, { at: time, seed: time });
   expect(orThrow(added).entries).toMatchObject([{ date: day }]);
 });
+
+test.each([
+  ["seed", { at, seed: "" }],
+  ["seed", { at }],
+  ["at", { at: "2026-02-30T00:00:00Z", seed: "no such day" }],
+  ["at", { at: new Date(at), seed: "a Date" }],
+])("a write with an invalid %s is refused: %j", async (place, options) => {
+  const input = { group: JSON.stringify(options), members: ["Ann"] };
+  expect(await addPeople(ledger, input, options as WriteOptions)).toMatchObject({
+    ok: false,
+    problem: { code: "shape", place },
+  });
+});

@@ -132,3 +132,62 @@ test("a member whose addition was undone rejoins from an exported table only if 
   await importCsv(`${table}2026-12-01,Tea,Expense,2,EUR,Ann,1,0,-1,\n`);
   expect((await run("group list")).out).toBe("Flat: Ann, Bea and Emil\n");
 });
+
+describe("importing one file per period", () => {
+  const october = file(row("10-01", "Rent", 450), row("10-15", "Food", 10));
+  const november = file(row("11-01", "Rent", 450), row("11-15", "Food", 20));
+
+  test("--drop-missing with an earlier file corrects its period and keeps the later one", async () => {
+    const { importCsv, balances } = await createLedger(october, november);
+    const { status, out } = await importCsv(file(row("10-01", "Rent", 400)), "--drop-missing");
+    expect(await balances()).toContain("Ann 870.00 EUR");
+    expect(status).toBe(0);
+    expect(out).toContain("kept 2 entries from the files of later periods");
+  });
+
+  test("the rows of an earlier file do not correct the later period", async () => {
+    const { importCsv, balances } = await createLedger(november);
+    await importCsv(october, "--drop-missing");
+    expect(await balances()).toContain("Ann 930.00 EUR");
+  });
+
+  test("--drop-missing still reverses the newest row of a growing file", async () => {
+    const { importCsv, balances } = await createLedger(
+      file(bread),
+      file(bread, row("11-01", "Rent", 450)),
+    );
+    await importCsv(file(bread), "--drop-missing");
+    expect(await balances()).toEqual(breadBalances);
+  });
+});
+
+test("a sum of the rows with a date and a cost is rejected, but an expense called Total is not", async () => {
+  const { importCsv } = await createLedger();
+  expect(await importCsv(file(deposit, bread, "2026-03-31,Total,,904,EUR,448,-448"))).toMatchObject(
+    {
+      status: 2,
+      err: expect.stringContaining("row 4: the row is the sum of the rows above it"),
+    },
+  );
+  const fuel = (day: string) => `2026-03-${day},Total,,50,EUR,25,-25`;
+  expect(await importCsv(file(fuel("01"), fuel("08"), fuel("15")))).toMatchObject({ status: 0 });
+});
+
+test.each([
+  ["a new group", []],
+  ["a group that has one of them", [file(bread).replace("Ann", "Rene")]],
+])("two columns that differ only in accents become two members of %s", async (_, files) => {
+  const { importCsv, balances } = await createLedger(...files);
+  const csv = `Date,Description,Category,Cost,Currency,Rene,Bea,René\n${bread},0\n2026-03-06,Tea,General,2,EUR,0,-1,1\n`;
+  expect(await importCsv(csv)).toMatchObject({ status: 0 });
+  expect(await balances()).toEqual(["Bea 1.00 EUR", "Rene -2.00 EUR", "René 1.00 EUR"]);
+});
+
+test("--recorded-until accepts a timestamp with an offset", async () => {
+  const { run } = await createLedger(file(bread));
+  const until = (time: string) => run(`balances --recorded-until ${time}`);
+  expect((await until("2999-01-01T09:00:00+09:00")).out).toContain("-2.00 EUR");
+  expect(await until("2999-01-01T09:00:00+09:00")).toEqual(await until("2999-01-01T00:00:00.000Z"));
+  for (const time of ["2999-01-01T09:00:00", "2999-02-30T09:00:00Z"])
+    expect(await until(time)).toMatchObject({ status: 2 });
+});
