@@ -6,6 +6,7 @@ import { parseFlowchart } from "./parse-flowchart.ts";
 import { getPagePath } from "./paths.ts";
 import { renderMarkdown } from "./render.ts";
 import { addUnlistedPages, buildSidebar } from "./sidebar.ts";
+import { isTranslationCurrent } from "./translation-status.ts";
 
 test.each([
   ["docs/README.md", "docs"],
@@ -154,3 +155,18 @@ test.for(["sequenceDiagram", "flowchart TD\na ==> b", "flowchart TD\na --> b -->
     expect(() => parseFlowchart(source)).toThrow("cannot be drawn");
   },
 );
+
+const digestOfAbc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+test.for([
+  [
+    "is current for the text whose digest it records",
+    `<!-- original sha256: ${digestOfAbc} -->`,
+    "abc",
+    true,
+  ],
+  ["is outdated for another text", `<!-- original sha256: ${digestOfAbc} -->`, "abd", false],
+  ["is outdated if it records no digest", "", "abc", false],
+] as const)("a translation %s", ([, lastLine, original, isCurrent]) => {
+  expect(isTranslationCurrent(`# T\n\n${lastLine}\n`, original)).toBe(isCurrent);
+});

@@ -19,6 +19,7 @@ import {
 } from "./paths.ts";
 import { type RenderedMarkdown, renderMarkdown } from "./render.ts";
 import { addUnlistedPages, buildSidebar, type SidebarSection } from "./sidebar.ts";
+import { isTranslationCurrent } from "./translation-status.ts";
 
 /** The Markdown behind a documentation page. */
 export type DocsPage = {
@@ -34,6 +35,8 @@ export type DocsPage = {
   /** The language of the text, which is English where there is no translation. */
   readonly language: Language;
   readonly isGenerated: boolean;
+  /** Whether this is a translation whose original has changed since. */
+  readonly isOutdated: boolean;
 };
 
 const thirdPartySection = `## Third-party software
@@ -104,18 +107,17 @@ function prepareMarkdown(
 
 /**
  * Adds the anchor of the English heading to each heading of a translated page, because untranslated pages link to the
- * English anchors.
+ * English anchors. If the headings no longer correspond, the anchors lead to the top of the page.
  */
 function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: DocsPage): string {
   const originals = getOutline(readRepositoryFile(getOriginalFile(file)) ?? "").headings.slice(1);
-  if (originals.length !== headings.length) return html;
-  let index = -1;
-  return html.replaceAll(/<h[2-6] id="/g, (tag) => {
-    index += 1;
-    const anchor = originals[index]?.anchor;
-    if (headings.some(({ slug }) => slug === anchor)) return tag;
-    return `<span class="formerly" id="${anchor}"></span>${tag}`;
-  });
+  const anchors = originals.map(({ anchor }) =>
+    headings.some(({ slug }) => slug === anchor)
+      ? ""
+      : `<span class="formerly" id="${anchor}"></span>`,
+  );
+  if (originals.length !== headings.length) return `${anchors.join("")}${html}`;
+  return html.replaceAll(/<h[2-6] id="/g, (tag) => `${anchors.shift()}${tag}`);
 }
 
 /** Reads all pages, with the index first. */
@@ -139,8 +141,11 @@ function readPages(language: Language): readonly DocsPage[] {
 function readPage(original: string, language: Language): DocsPage {
   const translation = getTranslationFile(original, language);
   const translated = translation === original ? undefined : readRepositoryFile(translation);
-  if (translated !== undefined) return { ...createPage(translation, translated), language };
   const text = readRepositoryFile(original) ?? "";
+  if (translated !== undefined) {
+    const isOutdated = !isTranslationCurrent(translated, text);
+    return { ...createPage(translation, translated), language, isOutdated };
+  }
   return createPage(
     original,
     original === "LICENSE" ? `# License\n\n${text}\n${thirdPartySection}` : text,
@@ -157,6 +162,7 @@ function createPage(file: string, text: string): DocsPage {
     text,
     language: defaultLanguage,
     isGenerated: false,
+    isOutdated: false,
   };
 }
 

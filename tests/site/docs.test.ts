@@ -7,6 +7,7 @@ import type { Command } from "../../lib/command-line/command-table.ts";
 import { formatFlag } from "../../lib/command-line/usage.ts";
 import project from "../../package.json" with { type: "json" };
 import { getOriginalFile, getPagePath } from "../../site/docs/paths.ts";
+import { findOriginalDigest, isTranslationCurrent } from "../../site/docs/translation-status.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
 import { parseCodeBlocks } from "../packages/code-blocks.ts";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
@@ -18,6 +19,11 @@ const readBuiltText = (name: string) => readSiteFile(name).toString();
 const sources = globSync("docs/**/*.md").sort();
 const translations = sources.filter((file) => file !== getOriginalFile(file));
 const { origin } = new URL(process.env["RECEIPTS_SITE"] ?? "https://receipts.example");
+
+function isCurrent(translation: string): boolean {
+  const read = (file: string) => readFileSync(file, "utf8");
+  return isTranslationCurrent(read(translation), read(getOriginalFile(translation)));
+}
 
 /** Returns the files of this site that a Markdown text links to. */
 function listLinkedFiles(text: string): string[] {
@@ -109,7 +115,16 @@ describe("the built documentation", () => {
   });
 });
 
-test.each(translations.filter((file) => !file.endsWith("README.md")))(
+test.each(translations)(
+  "%s records its original's digest, and has a notice only if that changed",
+  (file) => {
+    expect(findOriginalDigest(readFileSync(file, "utf8"))).toBeDefined();
+    const html = readBuiltText(`${file.split("/")[1]}/${getPagePath(file)}/index.html`);
+    expect(html.includes('class="untranslated outdated"')).toBe(!isCurrent(file));
+  },
+);
+
+test.each(translations.filter((file) => !file.endsWith("README.md") && isCurrent(file)))(
   "%s has the heading levels and code blocks of its original",
   (file) => {
     const readStructure = (name: string) => {

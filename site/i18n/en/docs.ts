@@ -7,6 +7,8 @@ export const messages = {
   markdown: "View as Markdown",
   generated: "This page is generated from the program’s source at build time.",
   untranslated: "This page has not been translated yet.",
+  outdated: "The English page has changed since this translation was made.",
+  readOriginal: "Read the English page",
 };
 
 export type DocsMessages = typeof messages;

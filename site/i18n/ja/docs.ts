@@ -9,4 +9,6 @@ export const messages: DocsMessages = {
   markdown: "Markdownで表示する",
   generated: "このページは、ビルド時にプログラムのソースから生成しています。",
   untranslated: "このページはまだ翻訳されていないため、英語版を表示しています。",
+  outdated: "翻訳後に英語版が更新されたため、このページの内容は古い可能性があります。",
+  readOriginal: "英語版を読む",
 };

@@ -1,0 +1,11 @@
+import { createHash } from "node:crypto";
+
+/** Returns the SHA-256 of the English text that a translation records in its last line. */
+export function findOriginalDigest(translation: string): string | undefined {
+  return /^<!-- original sha256: ([0-9a-f]{64}) -->$/m.exec(translation)?.[1];
+}
+
+/** Returns whether a translation was made from this text. One that records no digest is not current. */
+export function isTranslationCurrent(translation: string, original: string): boolean {
+  return findOriginalDigest(translation) === createHash("sha256").update(original).digest("hex");
+}
