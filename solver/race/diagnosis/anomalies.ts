@@ -4,7 +4,7 @@ import type { Dependency } from "./dependencies.ts";
 import { getErrorCode, getWrittenRowCount, isQuery, type TracedExchange } from "./exchanges.ts";
 import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
 import { getChangedColumns, type RowChange } from "./row-changes.ts";
-import { mayShareRow, type Write } from "./writes.ts";
+import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
 const uniqueViolation = "23505";
 const exclusionViolation = "23P01";
@@ -38,12 +38,11 @@ function isCertain({ read, isExact }: Dependency): boolean {
 
 /**
  * A call reads a column, the other call updates it and commits, and the first call overwrites it with a statement that
- * it would not have sent after seeing that update.
+ * it would not have sent after seeing that update. A call that reads the column again in between may have used the update.
  */
 function findLostUpdate(analysis: FailureAnalysis, stale: Dependency): Finding | undefined {
   const { race, writes } = analysis;
   const { read, other, exchangesAfterOther } = stale;
-  const { words } = read.access;
   const laterWrites = writes.filter(
     ({ exchange }) =>
       exchange.call === read.call &&
@@ -52,10 +51,14 @@ function findLostUpdate(analysis: FailureAnalysis, stale: Dependency): Finding |
   );
   for (const lost of stale.writes) {
     const { table } = lost;
-    const isRead = (column: number) =>
+    const namesColumn = ({ access: { words } }: TracedExchange, column: number) =>
       words.has("*") || words.has(race.tables[table]?.columns[column] ?? "");
     for (const overwrite of laterWrites) {
-      const lostColumns = getOverwrittenColumns(lost, overwrite).filter(isRead);
+      const laterReads = listReadsBetween(analysis, lost, overwrite);
+      const lostColumns = getOverwrittenColumns(lost, overwrite).filter(
+        (column) =>
+          namesColumn(read, column) && !laterReads.some((later) => namesColumn(later, column)),
+      );
       if (lostColumns.length === 0) continue;
       const opposite = listOppositeReads(analysis, stale).find(
         (entry) => isQuery(entry.read) && entry.writes.includes(overwrite),
@@ -72,6 +75,22 @@ function findLostUpdate(analysis: FailureAnalysis, stale: Dependency): Finding |
     }
   }
   return undefined;
+}
+
+/** Returns the queries with which a call can see another call's write before it makes its own. */
+function listReadsBetween(
+  { exchanges }: FailureAnalysis,
+  seen: Write,
+  { exchange: own }: Write,
+): readonly TracedExchange[] {
+  return exchanges.filter(
+    (exchange) =>
+      exchange.call === own.call &&
+      exchange.responseStep >= seen.commitStep &&
+      exchange.step < own.step &&
+      isQuery(exchange) &&
+      exchange.access.references.some((use) => mayAffect(seen, use)),
+  );
 }
 
 /** Returns the columns that `lost` changes and that `overwrite` then sets in the same row, whatever their values. */

@@ -1,7 +1,8 @@
 import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
-import { type Exchange, listExchanges, type TracedExchange } from "./exchanges.ts";
+import { listExchanges, type TracedExchange } from "./exchanges.ts";
 import { type Execution, findSerialExecution } from "./executions.ts";
-import { getChangedColumns, isEqual } from "./row-changes.ts";
+import { getChangedColumns } from "./row-changes.ts";
+import { differsInSerialOrder, type ExchangeMap } from "./serial-response.ts";
 import type { StepWindow } from "./window.ts";
 import { mayAffect, type Write } from "./writes.ts";
 
@@ -22,8 +23,6 @@ export type Dependency = {
   readonly exchangesAfterOther: ExchangeMap;
 };
 
-type ExchangeMap = ReadonlyMap<string, Exchange>;
-
 /** The exchanges of two serial orders that differ only in whether one call runs just before or just after another. */
 type SerialPair = {
   readonly other: number;
@@ -40,13 +39,8 @@ type DependencyInput = {
 };
 
 /** Compares the responses of the failing interleaving with those of the serial orders, in the order of the steps. */
-export function listDependencies({
-  race,
-  pass,
-  exchanges,
-  writes,
-  window,
-}: DependencyInput): readonly Dependency[] {
+export function listDependencies(input: DependencyInput): readonly Dependency[] {
+  const { race, pass, exchanges, window } = input;
   const calls = [...race.transactions.keys()];
   const run = (order: readonly number[]) =>
     indexExchanges(findSerialExecution(race, pass, [...new Set([...order, ...calls])]));
@@ -65,45 +59,34 @@ export function listDependencies({
         // A call that runs after the other one may end early, and never send the statement that opens the window.
         const isOpener = read.step === window?.first && window.others.join() === String(other);
         const later = isOpener && !after.has(read.identity) ? earlierExchanges : after;
-        return findDependency(race, read, { other, before, after: later }, writes);
+        return findDependency(input, read, { other, before, after: later });
       });
     });
   });
   return dependencies.sort((one, other) => one.read.step - other.read.step);
 }
 
-/** Returns whether two responses are equal, apart from the rows that an INSERT returns, which hold generated values. */
-export function isSameResponse(one: RaceResponse, other: RaceResponse): boolean {
-  if ("refused" in one || "refused" in other) return isEqual(one, other);
-  return (
-    one.done === other.done && (one.done.startsWith("INSERT") || isEqual(one.rows, other.rows))
-  );
-}
-
-function indexExchanges(execution: Execution | undefined): ExchangeMap {
+export function indexExchanges(execution: Execution | undefined): ExchangeMap {
   return new Map(listExchanges(execution?.steps ?? []).map((entry) => [entry.identity, entry]));
 }
 
 function findDependency(
-  race: Race,
+  { race, exchanges, writes: allWrites }: DependencyInput,
   read: TracedExchange,
   { other, before, after }: SerialPair,
-  allWrites: readonly Write[],
 ): readonly Dependency[] {
   const { response, identity, access } = read;
   if (response === undefined) return [];
-  const [ifFirst, ifSecond] = [before.get(identity)?.response, after.get(identity)?.response];
-  const matches = (serial: RaceResponse | undefined) =>
-    serial === undefined || isSameResponse(serial, response);
+  const matches = (serial: ExchangeMap) => !differsInSerialOrder(read, exchanges, serial);
   const candidates = allWrites.filter(
     (write) =>
       write.exchange.call === other &&
       (access.references.length === 0 || access.references.some((use) => mayAffect(write, use))),
   );
   const create = (kind: Dependency["kind"], isCause: (write: Write) => boolean) => {
-    const [serialResponse, opposite] =
-      kind === "stale read" ? [ifSecond, ifFirst] : [ifFirst, ifSecond];
-    if (serialResponse === undefined || matches(serialResponse)) return [];
+    const [serial, opposite] = kind === "stale read" ? [after, before] : [before, after];
+    const serialResponse = serial.get(identity)?.response;
+    if (serialResponse === undefined || matches(serial)) return [];
     const writes = selectLikeliest(race, read, candidates.filter(isCause));
     const [write] = writes;
     if (write === undefined) return [];
@@ -111,7 +94,8 @@ function findDependency(
     return [{ read, kind, other, write, writes, ...evidence }];
   };
   // Above read committed, a query also misses the commits since its transaction's first statement.
-  const snapshotStep = ifFirst !== undefined && matches(ifFirst) ? read.beginStep : read.step;
+  const isAsIfFirst = before.get(identity)?.response !== undefined && matches(before);
+  const snapshotStep = isAsIfFirst ? read.beginStep : read.step;
   const stale = create("stale read", ({ commitStep }) => commitStep > snapshotStep);
   const fresh = create("fresh read", ({ commitStep }) => commitStep <= read.responseStep);
   return [...stale, ...fresh];

@@ -82,6 +82,25 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     },
   ],
   [
+    "a check before an increment of a value that is read again",
+    undefined,
+    "ana 1, ben 4, ana 6",
+    {
+      ana: `${read} select n as latest from t where id = 1; update t set n = /*latest*/0 + 1 where id = 1 and /*n*/0 = 0;`,
+      rule: "select n = 1 from t where id = 1",
+    },
+  ],
+  [
+    "a stale read before a join that returns the call's own row with a later id",
+    undefined,
+    "ana 1, ben 3, ana 5",
+    {
+      ana: `${read} insert into u (who) values (1) returning id; select u.id as u_id from u join t on t.id = who where t.id = 1;`,
+      ben: "begin; insert into u (who) values (2); update t set n = 1 where id = 1; commit;",
+      rule: "select /*ana.n*/0 = 1 or /*ana.id*/1 = 1",
+    },
+  ],
+  [
     "a check before a capped increment, which writes the value that is already there",
     undefined,
     "ana 1, ben 5, ana 6",
@@ -201,6 +220,15 @@ test("if a serial order fails too, the diagnosis says so and names no anomaly", 
   expect(renderRaceText(race, 100)).toContain(
     "\n\nA serial order (ana, then ben) fails too, so this is not a race.",
   );
+});
+
+test("the result describes the rule's table if the conflict's table ends as in a serial order", async () => {
+  const { race } = await runRace({
+    setup: "create table audit (n int);",
+    ana: `${read} insert into audit select 1 where /*n*/0 = 0; insert into u (k) select 7 where /*n*/0 = 0; update t set n = least(n + 1, 1) where id = 1;`,
+    rule: "select count(*) = 1 from u",
+  });
+  expect(diagnoseRace(race)?.difference?.description).toBe("u has 2 rows");
 });
 
 test("with --first, a long trace has the lines of the conflict, and folds the statements on each call's own row", async () => {

@@ -1,8 +1,9 @@
 import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
 import type { FailureAnalysis } from "./analysis.ts";
 import { mayIntersect } from "./conditions.ts";
-import { isSameResponse } from "./dependencies.ts";
-import { getErrorCode, listExchanges, type TracedExchange } from "./exchanges.ts";
+import { indexExchanges } from "./dependencies.ts";
+import { getErrorCode, type TracedExchange } from "./exchanges.ts";
+import { differsInSerialOrder } from "./serial-response.ts";
 import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
 /**
@@ -60,14 +61,14 @@ function createConstancyCheck({
   serial,
   exchanges,
 }: FailureAnalysis): (exchange: TracedExchange) => boolean {
-  const responses = serial.executions.map(
-    ({ steps }) => new Map(listExchanges(steps).map((next) => [next.identity, next.response])),
-  );
-  const constant = exchanges.filter(({ identity, response }) =>
-    responses.every((byIdentity) => {
-      const serialResponse = byIdentity.get(identity);
-      return response && serialResponse && isSameResponse(response, serialResponse);
-    }),
+  const orders = serial.executions.map(indexExchanges);
+  const constant = exchanges.filter((exchange) =>
+    orders.every(
+      (order) =>
+        exchange.response &&
+        order.get(exchange.identity)?.response &&
+        !differsInSerialOrder(exchange, exchanges, order),
+    ),
   );
   const constantSet = new Set(serial.isComplete ? constant : []);
   return (exchange) => constantSet.has(exchange);

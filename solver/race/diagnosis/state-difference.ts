@@ -6,6 +6,7 @@ import type { Row } from "./conditions.ts";
 import type { Execution } from "./executions.ts";
 import type { Finding } from "./finding.ts";
 import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
+import { readStatementAccess } from "./statement-access.ts";
 import type { StateDifference } from "./types.ts";
 
 /** A property of a table's final rows. */
@@ -18,24 +19,33 @@ type Measure = {
 /** The most changed rows of one table that are compared one by one. */
 const changesMax = 20;
 
-/** Returns the first property of the final state that no serial order has. The conflict's tables are tried first. */
+/**
+ * Returns the first property of the final state that no serial order has. The conflict's tables are tried first, and
+ * then those of the broken rules.
+ */
 export function findStateDifference(
-  { race, steps, serial }: FailureAnalysis,
+  { race, outcome, steps, serial }: FailureAnalysis,
   { tables, lostColumns = [] }: Finding,
 ): StateDifference | undefined {
   if (!serial.isComplete) return undefined;
   const initial = getCommittedTables(race, race.initial);
   const getFinalRows = (execution: Pick<Execution, "steps">, table: number) =>
     (execution.steps.at(-1)?.committed ?? initial)[table]?.rows ?? [];
-  const measures = [...new Set([...tables, ...race.tables.keys()])].flatMap((table) => {
-    const start = initial[table];
-    const isFirst = table === tables[0];
-    return start === undefined
-      ? []
-      : listMeasures(start, getFinalRows({ steps }, table), isFirst ? lostColumns : []).map(
-          (measure) => ({ ...measure, table }),
-        );
+  const ruleTables = outcome.broken.flatMap((rule) => {
+    const statement = { text: race.rules[rule]?.sql ?? "" };
+    return readStatementAccess(statement, race.tables).references.map(({ table }) => table);
   });
+  const measures = [...new Set([...tables, ...ruleTables, ...race.tables.keys()])].flatMap(
+    (table) => {
+      const start = initial[table];
+      const isFirst = table === tables[0];
+      return start === undefined
+        ? []
+        : listMeasures(start, getFinalRows({ steps }, table), isFirst ? lostColumns : []).map(
+            (measure) => ({ ...measure, table }),
+          );
+    },
+  );
   for (const { table, read, describe } of measures) {
     const value = read(getFinalRows({ steps }, table));
     const serialValues = serial.executions.map((execution) => read(getFinalRows(execution, table)));

@@ -59,6 +59,23 @@ test.for([
   },
 );
 
+test.for([
+  [
+    'UPDATE "stock_level" SET "allocated" = $1, "updatedAt" = CURRENT_TIMESTAMP WHERE "id" IN ($1)',
+    "UPDATE stock_level SET allocated = 7, … WHERE id IN (7)",
+  ],
+  [
+    'INSERT INTO "payment"("createdAt", "updatedAt", "method", "state") VALUES (DEFAULT, DEFAULT, $1, $1)',
+    "INSERT INTO payment (…) VALUES (DEFAULT, DEFAULT, 7, 7)",
+  ],
+  [
+    "SELECT p.id FROM payment p LEFT JOIN refund r ON r.payment_id = p.id JOIN cart c ON c.id = p.cart_id WHERE c.id = $1",
+    "SELECT p.id FROM payment p LEFT JOIN … WHERE c.id = 7",
+  ],
+] as const)("%s is shortened between its words", ([text, expected]) => {
+  expect(formatBriefStatement({ text, parameters: ["7"] }, 60)).toBe(expected);
+});
+
 test("a long ORM statement is shortened to its table and conditions, and its strings stay unchanged", () => {
   const text = `SELECT "shop_user"."id", "shop_user"."first_name", "shop_user"."last_name", "shop_user"."created_at"
     FROM "shop_user" WHERE "shop_user"."email" = 'a.b@"c".org' AND "shop_user"."id" = $1 /*route='x'*/`;

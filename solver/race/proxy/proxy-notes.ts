@@ -39,7 +39,7 @@ export function getProxyNotes(
     ...createNoteIf(raceState.skipsConstantQueries, constantQueriesNote),
     ...createNoteIf(
       undecided === "not_deterministic",
-      `The calls may depend on a clock, a random number or state outside the database. ${options.resetHint}`,
+      `The calls may depend on a clock, a random number or state outside the database, such as a cache of sessions in memory. ${options.resetHint}`,
     ),
     ...createNoteIf(
       undecided === "not_deterministic" || undecided === "unattributed_statement",

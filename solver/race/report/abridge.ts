@@ -22,6 +22,13 @@ export function formatStatement(text: string): string {
   return truncate(shortened, statementCharactersMax, statementCharactersMax / 3);
 }
 
+/** Returns a message without the long select lists of the statements that it quotes. */
+export function omitSelectLists(message: string): string {
+  return message.replace(/\b(select (?:distinct )?)([^()']*?)(?= from )/gi, (match, start, list) =>
+    list.length > listCharactersMax ? `${start}…` : match,
+  );
+}
+
 /** Returns a value on one line. */
 export function formatValue(value: RaceValue): string {
   if (value === null) return "null";

@@ -10,11 +10,13 @@ const valueCharactersMax = 24;
 const abbreviations: readonly (readonly [RegExp, string])[] = [
   [/"(\w+)"/g, "$1"],
   [/\b(select (?:distinct )?)[^()']{40,}? (from) /i, "$1… $2 "],
+  [/, \w+ = (?:current_timestamp|now\(\))(?=,| where )/i, ", …"],
+  [/ (join) [^()]{40,}? (where) /i, " $1 … $2 "],
   [/\b[a-z_]\w*\.(?=[a-z_])/gi, ""],
   [/ returning [\w ,*]+$/i, " …"],
   [/ (?:order by [\w ,]+?|limit \d+)(?= for |$)/i, " …"],
   [/::\w+/g, ""],
-  [/^(insert into \S+) \([^()]{30,}\)/i, "$1 (…)"],
+  [/^(insert into [^\s(]+) ?\([^()]{30,}\)/i, "$1 (…)"],
 ];
 
 /** Returns a statement on one line of at most `width` characters, with its parameters in place and without comments. */

@@ -23,3 +23,12 @@ test.for([
     );
   },
 );
+
+test("the reason for a nondeterministic call is printed without the select lists of its statements", () => {
+  const columns = Array.from({ length: 20 }, (_, index) => `column_${index}`).join(", ");
+  const format = (list: string) =>
+    `ana is not deterministic: it sent another statement the next time: select ${list} from users, then select ${list} from orders`;
+  const race = sampleResults.stoppedAtFirstViolation;
+  const levels = race.levels.map((level) => ({ ...level, undecided: format(columns) }));
+  expect(renderRaceText({ ...race, levels }, 100)).toContain(`NOT DECIDED: ${format("…")}\n`);
+});

@@ -2,6 +2,7 @@ import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { decodeUndecidedCode, isBoundedMessage } from "../undecided.ts";
+import { omitSelectLists } from "./abridge.ts";
 
 /** The label of an isolation level's second pass, in which an autocommit write and its commit are separate steps. */
 export const overlapLabel = "with overlapping autocommit writes";
@@ -23,8 +24,9 @@ export function hasViolationDespiteEarlyStop(
  * which it searched.
  */
 export function formatUndecided({ undecided, preemptions, outcomes }: RaceLevel): string {
-  if (preemptions === undefined || outcomes.some(isBroken)) return `${undecided}`;
-  if (isBoundedMessage(undecided)) return `${undecided}; no violation within that bound`;
+  const reason = omitSelectLists(`${undecided}`);
+  if (preemptions === undefined || outcomes.some(isBroken)) return reason;
+  if (isBoundedMessage(undecided)) return `${reason}; no violation within that bound`;
   const bound = formatCount(preemptions, "preemption");
-  return `${undecided}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;
+  return `${reason}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;
 }
