@@ -58,7 +58,7 @@ export type Conflict = {
 };
 
 /** The interleaving fails wherever the `others` run between these two steps of `call`. */
-export type PreemptionWindow = {
+type PreemptionWindow = {
   readonly call: string;
   readonly others: readonly string[];
   readonly afterStep: number;

@@ -8,7 +8,7 @@ import { createLevelTrial, createLockTrial, type Trial, toReadKey } from "./tria
 import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
 
 /** A race with a candidate fix. `notes` are those that the result does not store. */
-export type CandidateRace = { readonly race: Race; readonly notes?: readonly string[] };
+type CandidateRace = { readonly race: Race; readonly notes?: readonly string[] };
 
 export type CandidateOptions = {
   /** Races the same calls again from their setup, and stops at the first violation. */
