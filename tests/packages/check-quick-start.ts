@@ -27,10 +27,10 @@ export function checkQuickStart(
   );
   writeFileSync(archive, npmPackage.bytes);
   const sourceBlocks = parseCodeBlocks(readFileSync(pagePath, "utf8"));
-  // With a system Node, only root can install globally.
-  expect(sourceBlocks.filter(({ text }) => /npm install.* (?:--global|-g) /.test(text))).toEqual(
-    [],
-  );
+  // With a system Node, only root can install globally without a prefix.
+  expect(
+    sourceBlocks.filter(({ text }) => /npm install.* (?:--global|-g) (?!--prefix )/.test(text)),
+  ).toEqual([]);
   // Run the install line in the form that the site shows, which includes the command that downloads the package.
   const publishedBlocks = sourceBlocks.map((block) => ({
     ...block,
@@ -56,8 +56,8 @@ export function createReaderEnvironment() {
   const directory = path.join(home, "project");
   mkdirSync(directory);
   writeFileSync(path.join(directory, "package.json"), "{}\n");
-  const bin = path.join(home, "bin");
-  mkdirSync(bin);
+  const bin = path.join(home, ".local", "bin");
+  mkdirSync(bin, { recursive: true });
   // Another Python on PATH would not find Debian's Django.
   symlinkSync("/usr/bin/python3", path.join(bin, "python3"));
   writeFileSync(
