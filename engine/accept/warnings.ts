@@ -1,6 +1,7 @@
 import { formatExposureWarnings } from "../privacy/notices.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
+import { formatUntrackedOutputWarnings } from "./changed-outputs.ts";
 import { formatTrackedOutputWarnings } from "./tracked-outputs.ts";
 
 /** Returns the warnings about outputs that need a decision from the user. */
@@ -12,6 +13,7 @@ export function formatOutputWarnings({
   const selected = before.runs.filter(({ id }) => ids.has(id));
   return [
     ...formatTrackedOutputWarnings(selected),
+    ...formatUntrackedOutputWarnings(selected),
     ...formatExposureWarnings(selected, before.runs),
     ...formatCacheWarnings(selected),
   ];

@@ -3,6 +3,7 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
+import { formatDroppedOutputWarnings } from "../accept/changed-outputs.ts";
 import { collectChanges } from "../accept/changes.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
@@ -123,6 +124,7 @@ function saveResults({ comparisons, executions, before, after }: RerunResult): v
   writeCopyUpdates(updates);
   saveUserFile(manifestPath, encodeManifest(after));
   for (const { file } of updates) printLine(`updated  ${file}`);
+  for (const line of formatDroppedOutputWarnings(before.runs, after.runs)) printLine(line);
 }
 
 /** Explains why runs cannot be accepted, and returns the exit code. */
