@@ -12,6 +12,7 @@ import { getOutputPath } from "../inputs/project-view.ts";
 import { readInputs } from "../inputs/read-inputs.ts";
 import { listProgramFiles, type Program } from "../programs/program.ts";
 import { normalizeOutput } from "../variation.ts";
+import { checkTrackedLinks } from "./changed-links.ts";
 import type { Execution } from "./execution.ts";
 import { createLaunch } from "./launch.ts";
 import { findRefusedFiles } from "./private-copies.ts";
@@ -90,6 +91,7 @@ export async function executeInWorkspace(
     const mounted = [...workspace.mounts.keys()].filter((name) => layout.files.has(name));
     const hasFailed = result.exitCode !== run.exitCode;
     refused = findRefusedFiles(mounted, { result, accesses, hasFailed });
+    if (!hasFailed) checkTrackedLinks(workspace);
     const files = collectWrittenFiles(workspace, accesses);
     const runtime = [process.execPath, ...listProgramFiles(program)].map((file) =>
       path.relative(realpathSync(root), file),
