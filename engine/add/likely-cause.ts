@@ -23,6 +23,9 @@ const trialsMax = 12;
 const searchedUpwards =
   /(?:^|\/)(?:\.cargo|\.editorconfig|\.git|\.npmrc|\.nvmrc|\.python-version|\.tool-versions|Cargo\.toml|HEAD|go\.(?:mod|work)|[jt]sconfig\.json|node_modules|package\.json|pyproject\.toml|pyvenv\.cfg|rust-toolchain(?:\.toml)?)(?:\/|$)/;
 
+/** The copy of the project in which a command executes without bubblewrap. */
+const scratchPath = /\/receipts-[\da-f]+\/project\b/;
+
 export const timesCause =
   "the modification times of files, which git does not keep. Select files by name, and leave times out of archives, as `gzip -n` and `tar --mtime=@0` do.";
 
@@ -32,6 +35,13 @@ export async function findLikelyCause(
   { run, execution }: VerifiedRun,
   { isolate }: Executor,
 ): Promise<string> {
+  const outputs = [execution.stdout, execution.stderr, ...execution.products.values()];
+  if (
+    execution.exitCode === run.exitCode &&
+    outputs.some((bytes) => scratchPath.test(bytes.toString("latin1")))
+  ) {
+    return "the absolute path of the working directory, which differs in each execution. Print relative paths; for make, pass --no-print-directory.";
+  }
   const untraced = { ...defaultSettings, withoutTracer: true };
   const again = await isolate(run);
   if (compareWithObservation(toObservedResults(run, execution), run, again).length > 0) {

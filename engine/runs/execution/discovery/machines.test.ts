@@ -145,6 +145,11 @@ describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (mac
     expect(read("a.txt")).toBe("mine\n");
   });
 
+  test("names the working directory as the cause if the command prints it", async () => {
+    newProjectOn(machine, {});
+    await expect(added("demo/a", "pwd")).rejects.toThrow("cause: the absolute path");
+  });
+
   test("names a changed library, which it cannot restore", async () => {
     newProjectOn(machine, files);
     const output = await addOutput("demo/a", "cat node_modules/x; : > node_modules/x");
