@@ -168,3 +168,41 @@ test.for([
     expect(await getReport({ schema: stamps, calls: forBothCalls(stamp) })).toMatch(report);
   },
 );
+
+const increment = (pool: pg.Pool) => pool.query("update documents set version = version + 1");
+
+test.for(["ben", "before"] as const)(
+  "a race is not decided if a call that has ended sends a query while %s runs",
+  async (trigger) => {
+    let endedPool: pg.Pool | undefined;
+    const sendLate = () => void endedPool?.query("delete from documents").catch(() => undefined);
+    const calls: RaceOptions["calls"] = {
+      ana: async (pool) => {
+        await increment(pool);
+        endedPool = pool;
+      },
+      ben: async (pool) => {
+        await increment(pool);
+        await increment(pool);
+        if (trigger === "ben") sendLate();
+      },
+    };
+    const before = () => {
+      if (trigger === "before") sendLate();
+      endedPool = undefined;
+    };
+    expect(await getReport({ calls, before })).toMatch(
+      /^The race is not decided: "ana" sent a query .* after it had ended/,
+    );
+  },
+);
+
+test("a call that the scheduler abandons is not reported as leaving a transaction open", async () => {
+  const call: Call = async (pool) => {
+    const client = await pool.connect();
+    for (const text of ["begin", "create temp table scratch () on commit drop", "commit"])
+      await client.query(text);
+    client.release();
+  };
+  expect(await getReport({ calls: forBothCalls(call) })).toBe("passed");
+});

@@ -23,6 +23,7 @@ import {
   type CallObservations,
   type CallOptions,
   createApplicationCall,
+  createLateRequestError,
   createListenError,
 } from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
@@ -75,6 +76,7 @@ async function raceInDatabase(
     waitedForIo: new Set(),
     leakedTransaction: new Set(),
     usedListen: new Set(),
+    sentLateRequests: new Set(),
   };
   const options = {
     driver,
@@ -114,14 +116,21 @@ async function raceInDatabase(
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
   waitDetector.clear();
-  const [listeningCall] = observations.usedListen;
-  if (listeningCall !== undefined) throw createListenError(listeningCall);
+  assertExplorable(observations);
   if (waitDetector.hasFalsePositive()) return raceInDatabase(dbState, request, driver, false);
   if (settled.status === "rejected") throw settled.reason;
   return {
     ...settled.value,
     unexploredNotes: getUnexploredNotes(observations, waitDetector.blockedCallNames),
   };
+}
+
+/** Throws if a call has done something that leaves the race undecided. */
+function assertExplorable({ usedListen, sentLateRequests }: CallObservations): void {
+  const [listeningCall] = usedListen;
+  if (listeningCall !== undefined) throw createListenError(listeningCall);
+  const [lateCall] = sentLateRequests;
+  if (lateCall !== undefined) throw createLateRequestError(lateCall);
 }
 
 const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
@@ -136,6 +145,7 @@ function createPoolBackend(
     createApplicationCall(name, work, options),
   );
   const before = () => {
+    assertExplorable(options.observations);
     if (waitDetector.hasFalsePositive()) throw new Error("a call that seemed blocked went on");
     waitDetector.clear();
     return request.before?.();

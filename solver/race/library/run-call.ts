@@ -22,6 +22,8 @@ export type CallObservations = {
   readonly leakedTransaction: Set<string>;
   /** The calls that wait for notifications. */
   readonly usedListen: Set<string>;
+  /** The calls that made a request after they had ended, as from a timer. */
+  readonly sentLateRequests: Set<string>;
 };
 
 export type CallOptions = {
@@ -52,7 +54,8 @@ export function createApplicationCall(
       const { hasOpenTransaction, hasStepped } = await call.finish();
       if (activity.hasWaited(call.runningCall) && !hasStepped) observations.waitedForIo.add(name);
       if (result.status === "rejected") {
-        if (hasOpenTransaction) observations.leakedTransaction.add(name);
+        // A call that the scheduler abandons cannot roll back.
+        if (hasOpenTransaction && !controls.isOver()) observations.leakedTransaction.add(name);
         throw result.reason;
       }
       if (!hasOpenTransaction) return result.value;
@@ -67,6 +70,13 @@ export function createApplicationCall(
 export function createListenError(name: string): RaceProblem {
   return new RaceProblem(
     `The race is not decided: "${name}" waits for notifications, and LISTEN is not explored. Race the code that handles a notification as a call of its own.`,
+  );
+}
+
+/** Creates the error for a call that made a request after it had ended. */
+export function createLateRequestError(name: string): RaceProblem {
+  return new RaceProblem(
+    `The race is not decided: "${name}" sent a query or awaited step() after it had ended, as from a timer or through a client that was kept from an earlier interleaving. Await that work inside the call, race it as a call of its own, or turn it off for the test. Create clients inside the call.`,
   );
 }
 
@@ -87,7 +97,8 @@ function startCall(
       return requests.send(Symbol(label), () => controls.step(label));
     },
   };
-  const requests = createRequestQueue(runningCall, options);
+  const lateRequests = watchLateRequests(name, controls, options.observations);
+  const requests = createRequestQueue(runningCall, options, lateRequests.onRequest);
   /** The most recently checked-out connection of each open session, by session number. */
   const sessions = new Map<number, CallConnection>();
   let abortCall: (problem: RaceProblem) => void = () => undefined;
@@ -125,6 +136,7 @@ function startCall(
   const finish = async () => {
     await requests.drain();
     runningCall.isEnded = true;
+    lateRequests.onEnd();
     options.waitDetector.onProgress(runningCall);
     return {
       hasStepped,
@@ -134,6 +146,25 @@ function startCall(
   options.waitDetector.add(runningCall);
   options.waitDetector.onProgress(runningCall);
   return { runningCall, open, abortPromise, finish };
+}
+
+/** Stops the race if a call makes a request after it has ended, because the scheduler cannot interleave that request. */
+function watchLateRequests(
+  name: string,
+  controls: SchedulerControls,
+  { sentLateRequests }: CallObservations,
+) {
+  let hasEndedByItself = false;
+  return {
+    onEnd: () => {
+      hasEndedByItself = !controls.isOver();
+    },
+    onRequest: () => {
+      if (!hasEndedByItself) return;
+      sentLateRequests.add(name);
+      if (!controls.isOver()) controls.fail(createLateRequestError(name));
+    },
+  };
 }
 
 /**
@@ -150,6 +181,7 @@ async function simulateDisconnect(connection: CallConnection): Promise<void> {
 function createRequestQueue(
   runningCall: RunningCall,
   { waitDetector, observations, isReversed }: CallOptions,
+  onRequest: () => void,
 ) {
   const pendingRequests = new Set<Promise<unknown>>();
   /**
@@ -171,6 +203,7 @@ function createRequestQueue(
   /** Runs a request outside the call's context, so that the scheduler's own I/O is not attributed to it. */
   const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
     currentCall.run(undefined, () => {
+      onRequest();
       adjustCount(1);
       const deferredResults = deferredRequests
         .splice(0)
