@@ -85,6 +85,16 @@ test("partial-order reduction and exhaustive search agree when the commit of an 
     participants: [["insert into tied values (3)"], ["select n from b"]],
   }));
 
+test("partial-order reduction and exhaustive search agree when xmax shows an uncommitted write", () =>
+  expectSameTree({
+    level: "read committed",
+    schema: deferredKeySchema,
+    participants: [
+      ["begin", "insert into b values (1)", "delete from loose where id = 1", "commit"],
+      ["select xmax::text = '0' from loose where id = 1"],
+    ],
+  }));
+
 async function expectSameTree(program: RaceProgram): Promise<void> {
   await compareSearches(server, program);
 }

@@ -37,6 +37,8 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
     /\bnow"?\s*\(|'\s*now\s*'|\b(?:current_time(?:stamp)?|localtime(?:stamp)?|transaction_timestamp)\b/i,
   ],
   ["ids", /xact_id|txid_|_snapshot\b|\bxm(?:in|ax)\b/i],
+  // Outside RETURNING, xmax shows the uncommitted writes and the row locks of other transactions.
+  ["opaque", /\bxmax\b(?<!\breturning\b[^;]*)/i],
   ["row locks", /\bfor\b[\s\S]*\b(?:update|share)\b|\b(?:fetch|move)\b/i],
   ["catalog", /\blo_(?:creat|import|unlink|put|from_bytea|open)/i],
   [
