@@ -26,9 +26,14 @@ export function getOrderNotes(
   });
 }
 
+/** Returns whether a level's notes record the assumption that an order does not matter. */
+export function isOrderIgnored(notes: readonly string[], order: IgnoredOrder): boolean {
+  return notes.includes(assumptionNotes[order]);
+}
+
 /** Returns the clause of a verdict that names the assumptions in a level's notes, or "" if there are none. */
 export function formatAssumptions(notes: readonly string[] = []): string {
-  const assumed = ignorableOrders.filter((order) => notes.includes(assumptionNotes[order]));
+  const assumed = ignorableOrders.filter((order) => isOrderIgnored(notes, order));
   if (assumed.length === 0) return "";
   return `, assuming that the order of ${assumed.map((order) => subjects[order]).join(" and ")} does not matter`;
 }

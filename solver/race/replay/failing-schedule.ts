@@ -1,5 +1,6 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
+import { isOrderIgnored } from "../assumptions.ts";
 import { findFirstFailure } from "../diagnosis/analysis.ts";
 import { constantQueriesNote } from "../proxy/proxy-notes.ts";
 import { createSchedule, formatSchedule } from "./schedule.ts";
@@ -20,6 +21,7 @@ export function findFailingSchedule(
     splitsAutocommit: !race.levels.includes(pass),
     isReversed,
     skipsConstantQueries: notes.includes(constantQueriesNote),
+    hasIdRanges: isOrderIgnored(notes, "ids"),
   };
   const steps = walkInterleaving(race, pass.start, outcome.clearest);
   return formatSchedule(createSchedule({ level: pass.level, ...flags }, race.transactions, steps));

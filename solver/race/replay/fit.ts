@@ -37,6 +37,15 @@ export function assertSameCalls(schedule: Schedule, names: readonly string[]): v
     );
 }
 
+/** Throws unless the calls draw their ids as they did when a schedule was printed. */
+export function assertSameIds(schedule: Schedule, hasIdRanges: boolean): void {
+  if (schedule.hasIdRanges === hasIdRanges) return;
+  throw new ScheduleMismatchError(
+    `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
+    `, or ${hasIdRanges ? "remove" : "add"} that option`,
+  );
+}
+
 /** Returns the call that a schedule names for a step. Throws if there is none, or if it is not among the `enabled`. */
 export function chooseScheduledCall(
   { steps }: Schedule,

@@ -6,7 +6,7 @@ import type { RaceDatabaseState } from "../run/database-state.ts";
 import type { RaceCall } from "../run/participant.ts";
 import type { ReplayRequest } from "../run/race-mode.ts";
 import { replayedReason } from "../undecided.ts";
-import { assertSameSteps, chooseScheduledCall } from "./fit.ts";
+import { assertSameIds, assertSameSteps, chooseScheduledCall } from "./fit.ts";
 
 /**
  * Runs the interleaving of a schedule and checks the rules on it. The result is always undecided, so that nothing can
@@ -19,6 +19,7 @@ export async function replayLevel(
   progress: LevelProgress,
 ): Promise<ExplorationResult> {
   const { schedule, print } = options;
+  assertSameIds(schedule, dbState.mode.ignoredOrders?.includes("ids") ?? false);
   const names = calls.map(({ name }) => name);
   const before = async () => {
     await options.before?.();

@@ -58,6 +58,19 @@ test("a failure of the second pass is replayed with overlapping autocommit write
   expect((await runCommand(file, { replay })).status).toBe(1);
 });
 
+test("a schedule fits only if --ignore-order ids is given as it was in the race", async () => {
+  const ignoreOrder = ["ids"] as const;
+  const replay = findSchedule((await runCommand(lostUpdate, { ignoreOrder })).out);
+  expect((await runCommand(lostUpdate, { replay, ignoreOrder })).status).toBe(1);
+  for (const options of [{ replay }, { replay: schedule, ignoreOrder }])
+    expect(await runCommand(lostUpdate, options)).toMatchObject({
+      status: 2,
+      error: expect.stringMatching(
+        /does not fit: it is for a race with(?:out)? --ignore-order ids/,
+      ),
+    });
+});
+
 test("an interleaving that leaves a call blocked is replayed, and still checked for changed statements", async () => {
   const file = createCounterFile("select pg_advisory_lock(1);");
   const replay = findSchedule((await runCommand(file)).out);

@@ -6,6 +6,7 @@ const pass = {
   splitsAutocommit: false,
   isReversed: false,
   skipsConstantQueries: false,
+  hasIdRanges: false,
 } as const;
 
 const toSteps = (indexes: readonly number[], text = "select 1"): readonly ScheduleStep[] =>
@@ -19,7 +20,7 @@ test("the schedule of two calls of 55 statements is short, and has no character 
 
 test("a schedule keeps its level, its flags and calls beyond the 26th through formatting and parsing", () => {
   const names = Array.from({ length: 28 }, (_, index) => `call${index}`);
-  for (const flag of ["splitsAutocommit", "isReversed", "skipsConstantQueries"]) {
+  for (const flag of ["splitsAutocommit", "isReversed", "skipsConstantQueries", "hasIdRanges"]) {
     const flags = { ...pass, level: "serializable", [flag]: true } as const;
     const schedule = createSchedule(flags, names, toSteps([27, 27, 0, 25, 26]));
     expect(parseSchedule(formatSchedule(schedule))).toEqual({ ok: true, value: schedule });

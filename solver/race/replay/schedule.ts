@@ -15,6 +15,8 @@ export type PassFlags = {
   readonly isReversed: boolean;
   /** Whether the proxy lets queries of tables that no call writes run without a step. */
   readonly skipsConstantQueries: boolean;
+  /** Whether each call draws ids from a range of its own. */
+  readonly hasIdRanges: boolean;
 };
 
 export type Schedule = PassFlags & {
@@ -41,6 +43,7 @@ const flagLetters: readonly (readonly [keyof PassFlags, string])[] = [
   ["splitsAutocommit", "o"],
   ["isReversed", "r"],
   ["skipsConstantQueries", "c"],
+  ["hasIdRanges", "i"],
 ];
 
 const scheduleStepsMax = 100_000;
@@ -48,7 +51,7 @@ const scheduleStepsMax = 100_000;
 const alphabet = "abcdefghijklmnopqrstuvwxyz";
 
 const schedulePattern =
-  /^(rc|rr|ser)(?:\.(?=[orc])(o?r?c?))?-((?:[a-z]{1,2}[1-9]\d{0,5})+)-([0-9a-f]{3})((?:-[0-9a-f]{6}){2,})$/;
+  /^(rc|rr|ser)(?:\.(?=[orci])(o?r?c?i?))?-((?:[a-z]{1,2}[1-9]\d{0,5})+)-([0-9a-f]{3})((?:-[0-9a-f]{6}){2,})$/;
 
 /** Returns the schedule of an interleaving. */
 export function createSchedule(
@@ -135,6 +138,7 @@ export function parseSchedule(text: string): Result<Schedule, string> {
       splitsAutocommit: hasFlag("splitsAutocommit"),
       isReversed: hasFlag("isReversed"),
       skipsConstantQueries: hasFlag("skipsConstantQueries"),
+      hasIdRanges: hasFlag("hasIdRanges"),
       steps: turns.flatMap(({ participantIndex, length }) =>
         Array.from({ length }, () => participantIndex),
       ),

@@ -12,6 +12,7 @@ const schedule = createSchedule(
     splitsAutocommit: false,
     isReversed: false,
     skipsConstantQueries: false,
+    hasIdRanges: false,
   },
   ["ana", "ben"],
   [0, 1].map((participantIndex) => ({ participantIndex, statement: { text } })),
