@@ -53,9 +53,14 @@ function findLostUpdate(analysis: FailureAnalysis, stale: Dependency): Finding |
     const { table } = lost;
     const namesColumn = ({ access: { words } }: TracedExchange, column: number) =>
       words.has("*") || words.has(race.tables[table]?.columns[column] ?? "");
+    const changes = lost.changes.filter(({ before }) =>
+      read.access.references.some(
+        (use) => use.table === table && before !== undefined && mayMatch(use.conditions, before),
+      ),
+    );
     for (const overwrite of laterWrites) {
       const laterReads = listReadsBetween(analysis, lost, overwrite);
-      const lostColumns = getOverwrittenColumns(lost, overwrite).filter(
+      const lostColumns = getOverwrittenColumns({ ...lost, changes }, overwrite).filter(
         (column) =>
           namesColumn(read, column) && !laterReads.some((later) => namesColumn(later, column)),
       );

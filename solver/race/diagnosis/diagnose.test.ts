@@ -73,6 +73,16 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     { ana: `select n as seen from t where id = 1; ${read} ${overwrite}`, rule: bothCount },
   ],
   [
+    "a write to a row that the call has not read",
+    undefined,
+    "ana 1, ben 2, ana 3",
+    {
+      ana: `${read} update t set n = /*n*/0 where id = 2;`,
+      ben: "update t set n = n + 1;",
+      rule: "select min(n) = 1 from t",
+    },
+  ],
+  [
     "a check before an atomic increment",
     undefined,
     "ana 1, ben 3, ana 4",
