@@ -50,6 +50,12 @@ test("a fix that needs a retry still fails with --strict", async () => {
   expect(fixes).toMatch(/FOR UPDATE +holds in all/);
 });
 
+test("a level that fails after a serialization failure advises a retry", async () => {
+  expect(await suggest(lostUpdate)).toMatch(
+    /serializable +still fails: the rule broke after a serialization failure; add a retry/,
+  );
+});
+
 test("a candidate that reaches the run limit is not decided", async () => {
   expect(await suggest(withRetries(lostUpdate), { runs: 4 })).toMatch(
     /repeatable read +not decided: .*\n +serializable +not decided/,

@@ -1,5 +1,5 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatErrorCount } from "../report/format.ts";
 import { getRaceNotes } from "../report/notes.ts";
 import {
@@ -32,7 +32,7 @@ export function createNegativeVerdict(
 export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
   const passes = race.levels.flatMap(getPasses);
   if (passes.some((pass) => hasViolationDespiteEarlyStop(race, pass)))
-    return createNegativeVerdict("still fails");
+    return createNegativeVerdict("still fails", explainMissingRetry(passes));
   const [firstPass] = passes;
   if (firstPass === undefined) throw new Error("no level was raced");
   const labelPass = (pass: RaceLevel, text: string) =>
@@ -57,6 +57,14 @@ export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
   return isStrict
     ? createNegativeVerdict("still fails", `the rule holds, but in strict mode ${errors}`)
     : { kind: "holds", text: `holds, but ${errors}`, notes };
+}
+
+/** Returns a reason if a call has a serialization failure in every violation found, as when a rule needs all to commit. */
+function explainMissingRetry(passes: readonly RaceLevel[]): string | undefined {
+  const violations = passes.flatMap(({ outcomes }) => outcomes.filter(isBroken));
+  return violations.every(({ ends }) => ends.includes("40001"))
+    ? "the rule broke after a serialization failure; add a retry, and race again"
+    : undefined;
 }
 
 function explainFailingCall({ transactions }: Race, { outcomes }: RaceLevel): string | undefined {
