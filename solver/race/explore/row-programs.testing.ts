@@ -70,12 +70,6 @@ export const rowSnippetsByFeature: Readonly<Record<string, readonly (readonly st
     ["select count(*) from item where owner = :any"],
     ["select n from item where id = 6 + :any"],
     ["select id from item where code = 'd:any'"],
-    ["select count(*) from item where id in (7, 8, 9)"],
-    ["update item set id = 6 + :me where id = :me", "select count(*) from item where id in (7, 8)"],
-    [
-      "update item set code = 'd:me' where code = 'c:me'",
-      "select count(*) from item where code in ('d1', 'd2')",
-    ],
     ["select n from item where owner = :any and n = 0 for key share"],
     ["select n from item where owner = :any and n < 5 for update skip locked"],
     ["insert into item values (6 + :me, :me, 'd:any', 1)"],
@@ -150,6 +144,10 @@ export const rowSnippetsByFeature: Readonly<Record<string, readonly (readonly st
   "polling loops": [
     ["poll select n from item where id = :any for update skip locked"],
     ["poll select n from item where id = :me and pg_try_advisory_xact_lock(1)"],
+  ],
+  "keys that move into a condition": [
+    ["update item set id = 6 + :me where id = :me"],
+    ["select count(*) from item where id in (7, 8, 9)"],
   ],
 };
 
