@@ -532,6 +532,15 @@ describe("audit.mjs", () => {
     expect(run(directory, "audit.mjs", "--help").stdout).toContain("Exit codes");
   });
 
+  test("--save writes a complete copy, and refuses a directory that exists", async () => {
+    const args = [path.join(site, "audit.mjs"), site, "--save", "saved"];
+    expect(run(scratch, ...args)).toMatchObject({ status: 0 });
+    const saved = await folderPlace(path.join(scratch, "saved"));
+    expect(await saved.list?.()).toEqual(names);
+    expect((await audit(saved)).problems).toEqual([]);
+    expect(run(scratch, ...args)).toMatchObject({ status: 2 });
+  });
+
   test("uses only APIs that both Node and browsers have", () => {
     const text = readFileSync(inRoot("engine/audit/audit.mjs"), "utf8");
     const imported = [...text.matchAll(/(?:from|import\()\s*"([^"]+)"/g)].map(([, name]) => name);

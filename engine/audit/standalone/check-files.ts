@@ -1,6 +1,6 @@
 import { type Bytes, parseObject, sha256Of, withoutCarriageReturns } from "./bytes.ts";
 import type { Claim, Claims } from "./claims.ts";
-import { type PublishedCopy, readOrReport } from "./copy.ts";
+import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
 import { executionName, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
@@ -119,9 +119,4 @@ export async function findExtraFiles(
 
 function locations(claims: readonly Claim[]): string {
   return claims.map(({ where }) => where).join(", ");
-}
-
-/** Returns whether a path is relative, uses forward slashes and stays inside the copy. */
-function isInside(name: string): boolean {
-  return !/^\/|\\|:|(^|\/)\.{0,2}(\/|$)/.test(name);
 }

@@ -72,6 +72,36 @@ export async function placeOf(argument: string): Promise<PublishedCopy> {
   return folderPlace(argument.startsWith("file:") ? fileURLToPath(argument) : argument);
 }
 
+/** Creates `directory`, and returns a copy that also writes each file that it reads there. Node only. */
+export async function saveWhileReading(
+  copy: PublishedCopy,
+  directory: string,
+): Promise<PublishedCopy> {
+  const { mkdir, writeFile } = await import("node:fs/promises");
+  const { dirname } = await import("node:path");
+  // A new directory has no files to overwrite and no links that lead out of it.
+  await mkdir(directory).catch((error: unknown) => {
+    if (Object(error).code !== "EEXIST") throw error;
+    throw new Error(`${directory} already exists. Pass a new directory to --save.`);
+  });
+  return {
+    ...copy,
+    async read(name) {
+      if (!isInside(name)) throw new Error("it is not a path inside the copy");
+      const bytes = await copy.read(name);
+      if (bytes === undefined) return undefined;
+      await mkdir(dirname(`${directory}/${name}`), { recursive: true });
+      await writeFile(`${directory}/${name}`, bytes);
+      return bytes;
+    },
+  };
+}
+
+/** Returns whether a path is relative, uses forward slashes and stays inside the copy. */
+export function isInside(name: string): boolean {
+  return !/^\/|\\|:|(^|\/)\.{0,2}(\/|$)/.test(name);
+}
+
 /** Reads a file, or returns `undefined`. Reports a read error, but leaves a missing file to the caller. */
 export async function readOrReport(
   copy: PublishedCopy,

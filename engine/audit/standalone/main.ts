@@ -1,9 +1,10 @@
 // biome-ignore-all lint/performance/noBarrelFile: audit.mjs is both a program and a module.
+import { saveWhileReading } from "./copy.ts";
 import { audit, auditText, placeOf, trustedDigests } from "./index.ts";
 
 export * from "./index.ts";
 
-const usage = `Usage: node audit.mjs [DIRECTORY|URL] [--manifest SHA256] [--execution SHA256] [--json]
+const usage = `Usage: node audit.mjs [DIRECTORY|URL] [--manifest SHA256] [--execution SHA256] [--save DIR] [--json]
 
 Checks a published copy against its deploy-manifest.json, SHA256SUMS and execution.json. Reports
 changed, missing and extra files, and lists what it did not check. By default it audits the directory
@@ -12,6 +13,7 @@ that contains this program.
   --manifest SHA256   the expected digest of deploy-manifest.json, for example from a checkout;
                       covers the inputs and outputs of runs, but no pages
   --execution SHA256  the expected digest of execution.json, for example a signed one; covers every file
+  --save DIR          also save each file that the audit reads in DIR, which must not exist yet
   --json              print the report as JSON
 
 Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is incomplete.`;
@@ -24,11 +26,12 @@ async function main(): Promise<number> {
     options: {
       manifest: { type: "string" },
       execution: { type: "string" },
+      save: { type: "string" },
       json: { type: "boolean", default: false },
       help: { type: "boolean", short: "h", default: false },
     },
   });
-  const { json, help } = values;
+  const { json, help, save } = values;
   if (help || positionals.length > 1) {
     (help ? process.stdout : process.stderr).write(`${usage}\n`);
     return help ? 0 : 2;
@@ -36,7 +39,10 @@ async function main(): Promise<number> {
   const digests = trustedDigests(values);
   if (typeof digests === "string") throw new Error(digests);
   const copy = await placeOf(positionals[0] ?? new URL(".", import.meta.url).href);
-  const report = await audit(copy, digests);
+  const report = await audit(
+    save === undefined ? copy : await saveWhileReading(copy, save),
+    digests,
+  );
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
   return report.status;
 }

@@ -17,7 +17,7 @@ export function listGaps(
     {
       gap: "signature",
       sentence:
-        "The publisher: no signature was verified. In a checkout, run npm run audit -- DIRECTORY|URL --repository OWNER/NAME. Or run gh attestation verify execution.json --repo OWNER/NAME, and pass that file's digest with --execution.",
+        "The publisher: no signature was verified. If the publisher signs with GitHub attestations, run gh attestation verify execution.json --repo OWNER/NAME, and pass that file's digest with --execution.",
     },
     {
       gap: "rerun",
@@ -27,7 +27,7 @@ export function listGaps(
     {
       gap: "certificates",
       sentence:
-        "Whether the certificates inside the results are valid. In a checkout, npm run audit checks them.",
+        "Whether the certificates inside the results are valid. For each result that has one, run the checker of the program that wrote it. A site with its own programs gives the command on its audit page.",
     },
     {
       gap: "clocks",
