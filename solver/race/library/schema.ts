@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type pg from "pg";
 import { isStatement, readScript } from "../file/statements.ts";
 import { loadSetup } from "../load-setup.ts";
@@ -5,6 +6,9 @@ import { RaceProblem } from "../problem.ts";
 import { type DatabaseAddress, getClientConfig } from "../run/session.ts";
 import type { PgDriver } from "./application-driver.ts";
 import type { RaceOptions } from "./types.ts";
+
+/** How long a schema function may keep a client after it has returned. */
+const releaseSecondsMax = 10;
 
 /** Creates the tables and rows of a race, from SQL or with the application's migrations. */
 export async function loadSchema(
@@ -43,9 +47,24 @@ async function withPool(
     }
   }
   const pool = new driver.Pool({ ...options, Client });
+  const checkedOut = new Set<pg.PoolClient>();
+  pool.on("acquire", (client) => checkedOut.add(client));
+  pool.on("release", (_, client) => checkedOut.delete(client));
   try {
     await work(pool);
-  } finally {
-    if (!pool.ending) await pool.end();
+    if (!pool.ending) await endPool(pool);
+  } catch (error) {
+    // A pool ends only when every client is released, which a failed migration may never do.
+    if (!pool.ending) void pool.end();
+    await Promise.all([...checkedOut].map((client) => client.end()));
+    throw error;
   }
+}
+
+async function endPool(pool: pg.Pool): Promise<void> {
+  const timeout = sleep(releaseSecondsMax * 1000, "timed out", { ref: false });
+  if ((await Promise.race([pool.end(), timeout])) !== "timed out") return;
+  throw new RaceProblem(
+    `The schema function has returned, but has not released its client after ${releaseSecondsMax} s. Call client.release() before it returns.`,
+  );
 }

@@ -59,6 +59,11 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
     { expectedErrors: [""] },
     "The option expectedErrors must be an array of error classes, regular expressions and non-empty strings, but has ''.",
   ],
+  [
+    "a migration that never releases its client",
+    { schema: async (pool: pg.Pool) => (await pool.connect()).query(schema) },
+    "The schema function has returned, but has not released its client after 10 s. Call client.release() before it returns.",
+  ],
   ["a single call", { calls: { ana: decrementStock } }, "A race needs at least two calls."],
 ])("expectNoRace throws a clear error for %s", async (_, mistake, message) => {
   const thrown = await expectNoRace({ schema, calls, rule, ...mistake }).catch((error) => error);
@@ -70,4 +75,11 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
 test("a race with an invalid schema does not affect the next race", async () => {
   await expect(expectNoRace({ schema: "oops", calls })).rejects.toThrow("Schema setup failed");
   expect((await expectNoRace({ schema, calls })).orders).toBe("2");
+});
+
+test("a migration that fails before it releases its client rejects with its own error", async () => {
+  const migrate = async (pool: pg.Pool) => (await pool.connect()).query("table missing");
+  await expect(expectNoRace({ schema: migrate, calls })).rejects.toThrow(
+    '"missing" does not exist',
+  );
 });
