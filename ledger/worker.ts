@@ -1,6 +1,7 @@
 import { encodeApplyReport } from "@receipts/formats/ledger/application.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
+import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
 import { encodeRebuild } from "@receipts/formats/ledger/rebuild.ts";
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
@@ -9,6 +10,7 @@ import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import { countFindings, encodeVerification } from "@receipts/formats/ledger/verification.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { readHeads } from "./audit/heads.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import type { VerifyStep } from "./audit/verify.ts";
 import { verifyLedger } from "./audit/verify.ts";
@@ -93,8 +95,12 @@ export type OpenLedger = {
   /** Delivers the outbox to the ledger. */
   readonly relay: (request: RelayRequest) => Promise<RelayRoundCounts>;
   readonly view: (language: "en" | "ja") => Promise<LedgerView>;
+  /** Returns the head of each group's hash chain. */
+  readonly heads: () => Promise<readonly ChainHead[]>;
+  /** Verifies the ledger. With an `anchor`, also checks that the chains still contain those heads. */
   readonly verify: (
     progress?: (step: VerifyStep) => void,
+    anchor?: readonly ChainHead[],
   ) => Promise<LedgerResponse & { readonly verification: Verification }>;
   readonly rebuild: (
     group?: string,
@@ -140,8 +146,9 @@ export function wrapDatabase(database: Database): OpenLedger {
         })),
       };
     },
-    verify: async (progress) => {
-      const result = await verifyLedger(database, progress);
+    heads: async () => (await readHeads(database)).heads,
+    verify: async (progress, anchor) => {
+      const result = await verifyLedger(database, progress, anchor);
       const text = formatVerification(result, await readNames(database));
       const status = countFindings(result) === 0 ? 0 : 1;
       return { text, json: encodeVerification(result), status, verification: result };

@@ -8,6 +8,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import * as z from "zod";
 import { formatAmount } from "../../ledger/money/amount.ts";
 import { convertAmount } from "../../ledger/money/convert.ts";
+import { getCurrencyExponent } from "../../ledger/money/currency.ts";
 import ledger from "../../ledger/package.json" with { type: "json" };
 
 const exchangeSchema = z.strictObject({
@@ -19,7 +20,7 @@ const exchangeSchema = z.strictObject({
 const convert = command({
   name: "convert-money",
   description:
-    "Converts an amount with the ledger's own function, and shows the result of ignoring the currencies' exponents.",
+    "Converts an amount with the ledger's own function, and shows the results of ignoring the currencies' exponents and of using floating-point numbers.",
   notes: "Exit codes: 0 converted; 2 could not run.",
   operands: {
     exchange: {
@@ -37,12 +38,13 @@ const convert = command({
   },
   run: ({ exchange, result }, { files, out, write }) => {
     const conversion = convertFile(exchange, files);
-    const { amount, rate, converted, ignoringExponents } = conversion;
+    const { amount, rate, converted, ignoringExponents, usingFloats } = conversion;
     write([{ path: result, text: `${JSON.stringify(conversion, null, 2)}\n` }]);
     out(
       `${amount.major} ${amount.currency} at ${rate} is ${converted.major} ${converted.currency}.\n`,
     );
     out(`Ignoring the exponents gives ${ignoringExponents.major} ${converted.currency}.\n`);
+    out(`Floating-point arithmetic gives ${usingFloats.minor} minor units.\n`);
     return 0;
   },
 });
@@ -61,7 +63,14 @@ function convertFile(path: string, files: CommandContext["files"]) {
   const converted = convertOrThrow(amount);
   // Between equal currencies the exponents cancel, which leaves the stored amount times the rate.
   const ignoringExponents = convertOrThrow({ ...amount, currency: into });
-  return { amount: describeMoney(amount), rate, converted, ignoringExponents };
+  const usingFloats = { minor: String(convertUsingFloats(amount, into, rate)) };
+  return { amount: describeMoney(amount), rate, converted, ignoringExponents, usingFloats };
+}
+
+/** Applies the ledger's formula to JavaScript numbers, which the ledger itself never does. */
+function convertUsingFloats({ currency, minor }: Money, into: string, rate: string): number {
+  const getScale = (code: string) => 10 ** Number(getCurrencyExponent(code));
+  return (Number(minor) * getScale(into) * Number(rate)) / getScale(currency);
 }
 
 function readExchange(path: string, files: CommandContext["files"]) {

@@ -1,3 +1,4 @@
+import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
 import Command from "./command.astro";
 import Correction from "./correction.astro";
@@ -10,13 +11,14 @@ import JournalTable from "./journal-table.astro";
 import LegacyAnchors from "./legacy-anchors.astro";
 import LiveLedger from "./live-ledger.astro";
 import Origins from "./origins.astro";
+import PrintedLines from "./printed-lines.astro";
 import Race from "./race.astro";
 import RaceCase from "./race-case.astro";
 import RaceQuickStart from "./race-quick-start.astro";
 import RaceTable from "./race-table.astro";
 import RebuildReport from "./rebuild-report.astro";
 import Receipt from "./receipt.astro";
-import RejectedAttempt from "./rejected-attempt.astro";
+import RelayLanes from "./relay-lanes.astro";
 import RepositoryLink from "./repository-link.astro";
 import RerunWidget from "./rerun-widget.astro";
 import Schedule from "./schedule.astro";
@@ -35,7 +37,7 @@ import WriteRounds from "./write-rounds.astro";
  * the component fails the build and reports its line in the MDX file.
  */
 export const mdxComponents = {
-  Attempt: RejectedAttempt,
+  Attempt,
   BalanceTable,
   Command,
   Correction,
@@ -48,12 +50,14 @@ export const mdxComponents = {
   JournalTable,
   Origins,
   LedgerLive: LiveLedger,
+  PrintedLines,
   RebuildReport,
   Race,
   RaceCase,
   RaceTable,
   RaceYourself: RaceQuickStart,
   Receipt,
+  RelayLanes,
   RepositoryLink,
   RerunHere: RerunWidget,
   Rounds: WriteRounds,

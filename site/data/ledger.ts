@@ -34,8 +34,8 @@ export function loadRebuild(id: string, location?: string): RebuildReport {
   return loadDocument(run, { name: "evenly.rebuild/1", schema: rebuildSchema }, location);
 }
 
-/** A step that the ledger rejected during an `evenly attempt` run. */
-export type RejectedStep = {
+/** A step of an `evenly attempt` run. */
+export type AttemptStep = {
   readonly run: Run;
   /** The zero-based index of the step. */
   readonly stepIndex: number;
@@ -44,8 +44,12 @@ export type RejectedStep = {
   readonly anchor: string;
 };
 
-/** Returns the rejected step whose title starts with `titlePrefix`. Fails the build unless there is exactly one. */
-export function findRejectedStep(id: string, titlePrefix: string, location?: string): RejectedStep {
+/** Returns the step that has this outcome and title prefix. Fails the build unless there is exactly one. */
+export function findAttemptStep(
+  id: string,
+  { titlePrefix, outcome }: { readonly titlePrefix: string; readonly outcome: string },
+  location?: string,
+): AttemptStep {
   const { run } = getRun(id, location);
   const { steps } = loadDocument(
     run,
@@ -53,13 +57,13 @@ export function findRejectedStep(id: string, titlePrefix: string, location?: str
     location,
   );
   const matches = steps.flatMap((step, stepIndex) =>
-    step.outcome === "refused" && step.title.startsWith(titlePrefix) ? [{ step, stepIndex }] : [],
+    step.outcome === outcome && step.title.startsWith(titlePrefix) ? [{ step, stepIndex }] : [],
   );
   const [match] = matches;
   if (match === undefined || matches.length > 1) {
     return failBuild(
       location,
-      `${matches.length} refused steps of "${id}" begin with "${titlePrefix}", not one`,
+      `${matches.length} ${outcome} steps of "${id}" begin with "${titlePrefix}", not one`,
     );
   }
   const product = run.products.find(({ schema }) => schema === "evenly.attempts/1");

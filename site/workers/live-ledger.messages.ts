@@ -1,4 +1,5 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import type { ConsoleResponse, LedgerView, OpenLedger } from "evenly/worker.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
@@ -10,7 +11,8 @@ export type LedgerCall =
   | { readonly tag: "view"; readonly language: Feed["language"] }
   // Returns the snapshot of the ledger as JSON text.
   | { readonly tag: "snapshot" }
-  | { readonly tag: "verify" }
+  | { readonly tag: "heads" }
+  | { readonly tag: "verify"; readonly anchor?: readonly ChainHead[] | undefined }
   | { readonly tag: "rebuild" }
   // Runs SQL statements with the database role `as`.
   | { readonly tag: "statements"; readonly as: "owner" | "application"; readonly sql: string }
@@ -25,6 +27,7 @@ export type LedgerResponses = {
   readonly relay: MethodResult<"relay">;
   readonly view: LedgerView;
   readonly snapshot: string;
+  readonly heads: MethodResult<"heads">;
   readonly verify: MethodResult<"verify">;
   readonly rebuild: MethodResult<"rebuild">;
   readonly statements: ConsoleResponse;

@@ -28,8 +28,10 @@ async function handleCall(ledger: OpenLedger, call: LedgerCall): Promise<AnyResp
       return ledger.view(call.language);
     case "snapshot":
       return ledger.book();
+    case "heads":
+      return ledger.heads();
     case "verify":
-      return ledger.verify();
+      return ledger.verify(undefined, call.anchor);
     case "rebuild":
       return ledger.rebuild();
     case "statements":

@@ -86,6 +86,9 @@ describe("with only a keyboard", () => {
 
   test("the gallery of failure examples: an example can be rerun", async () => {
     await open("en/demos/break-it/");
+    expect(await page.locator("rerun-here button.go").last().textContent()).toMatch(
+      /downloads PostgreSQL, \d+\.\d MB/,
+    );
     await tabTo("rerun-here button.go");
     await page.keyboard.press("Enter");
     await page.locator("rerun-here .mark.good").first().waitFor();

@@ -279,6 +279,22 @@ describe("the live ledger", () => {
     );
   });
 
+  test("passes a forgery with a recomputed hash chain, unless it is verified against the anchor", async () => {
+    const forgerySection = section("Forge the whole hash chain");
+    const press = (name: string) => pressAndReadStatus(forgerySection, name);
+    await forgerySection.locator("> summary").press("Enter");
+    expect(await press("Verify against the anchor")).toContain("There is no anchor");
+    const [digest] = /[0-9a-f]{64}/.exec(await press("Save the head as an anchor")) ?? [];
+    expect(await press("Verify against the anchor")).toContain("No problems found");
+    await press("Move money between two shares");
+    expect(await press("Verify without the anchor")).toContain("break the hash chain");
+    await press("Recompute the hash chain");
+    expect(await press("Verify without the anchor")).toContain("No problems found");
+    expect(await press("Verify against the anchor")).toMatch(
+      new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
+    );
+  });
+
   test("allows only a single read-only statement in the SQL console", async () => {
     const sqlConsole = section("SQL console");
     await sqlConsole.locator("> summary").press("Enter");

@@ -80,7 +80,8 @@ export const messages = {
   rebuilt: (groups: number, rows: number, changed: number) =>
     `Groups: ${groups}. Balances: ${rows}. Corrected: ${changed}.`,
   rebuildTable: "Balances that differed from their postings",
-  rejected: "rejected",
+  lastJournal: "last journal",
+  outcomes: { done: "done", waiting: "waiting", parked: "parked", refused: "rejected" },
   rejectedAtCommit: "rejected at COMMIT",
   attempt: (number: number) => `step ${number} of the run`,
   /** Translates the title of a sample journal. English titles need no translation. */

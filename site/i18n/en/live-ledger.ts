@@ -12,7 +12,7 @@ export const messages = {
   truncated: (text: string, length: number) => `${text}… (${length} characters)`,
   publishedPreview: "While PostgreSQL starts, here is the published ledger:",
   opened: "PostgreSQL is running in this tab.",
-  identical: "identical",
+  reproduced: "reproduced",
   // The verdicts of a verification.
   good: "clean",
   bad: "problems found",
@@ -205,6 +205,27 @@ export const messages = {
   repaired: "The balances match the postings again.",
   notRepaired:
     "A rebuild recomputes balances from postings. It cannot repair postings, journals, triggers or privileges. On a server you would restore a backup; here you can undo the step.",
+
+  forgery: {
+    title: "Forge the whole hash chain",
+    intro:
+      "Press the buttons in order. A recomputed chain passes verification, unless someone saved its earlier head outside the database. That copy is called an anchor.",
+    saveAnchor: "Save the head as an anchor",
+    anchorSaved: (sequence: number) =>
+      `Until you reload, this page keeps the digest of journal ${sequence} outside the database:`,
+    move: "Move money between two shares",
+    moved: "Two postings and their balances were changed. The digests are still the old ones.",
+    recompute: "Recompute the hash chain",
+    recomputed: "Every digest was recomputed from the current postings.",
+    verify: "Verify without the anchor",
+    verifyWithAnchor: "Verify against the anchor",
+    notChecked: "not checked",
+    noAnchor: "There is no anchor. It can only expose changes that are made after you save it.",
+    lostHeads: "anchored heads that the hash chain no longer contains",
+    anchored: "anchored as",
+    found: "now",
+    missing: "missing",
+  },
 
   console: "SQL console",
   consoleIntro: (seconds: number) =>

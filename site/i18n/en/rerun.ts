@@ -17,6 +17,7 @@ const stages: Readonly<Record<string, string>> = {
 
 export const messages = {
   run: "Run it here",
+  runWithDatabase: (size: string) => `Run it here (downloads PostgreSQL, ${size})`,
   runAgain: "Run it again",
   running: "Running the same program in this browser…",
   stage: stages,

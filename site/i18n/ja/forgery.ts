@@ -58,7 +58,7 @@ export const messages: ForgeryMessages = {
     yen: (amount) => `${amount}円`,
     journal: "仕訳",
     sum: "合計",
-    rows: ["旅館（入力した金額）", "打ち消し", "旅館（正しい金額）"],
+    rows: ["旅館（入力した金額）", "逆仕訳", "旅館（正しい金額）"],
     owed: "残高",
   },
 };

@@ -6,11 +6,11 @@ export const messages: LiveLedgerMessages = {
   snapshotDiffers: "このタブの台帳は、公開中のbook.jsonと一致しません。",
   snapshotUnavailable: "公開中のbook.jsonを取得できなかったため、比較していません。",
   replayFailed:
-    "以前の操作を再現できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
+    "以前の操作を再実行できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
   truncated: (text, length) => `${text}…（全 ${length} 文字）`,
   publishedPreview: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
   opened: "このタブで PostgreSQL が動いています。",
-  identical: "一致",
+  reproduced: "再現",
   good: "異常なし",
   bad: "指摘あり",
   asPredicted: "予告どおり",
@@ -19,7 +19,7 @@ export const messages: LiveLedgerMessages = {
   done: "実行",
   working: "実行しています…",
   databaseRestarted: (message) =>
-    `データベースが停止しました（${message}）。新しいデータベースで、これまでの操作を再現しました。`,
+    `データベースが停止しました（${message}）。新しいデータベースで、これまでの操作を再実行しました。`,
   databaseLost: (message) => `データベースが停止し、再起動できませんでした（${message}）`,
   unexpectedError: (message) => `このページで問題が発生しました：${message}`,
   timedOut: (seconds) => `${seconds}秒以内に応答がありませんでした`,
@@ -42,13 +42,12 @@ export const messages: LiveLedgerMessages = {
     },
     amend: {
       title: "金額を読み間違えていたので、訂正する",
-      prediction:
-        "台帳は何も書き換えません。最初の版の打ち消しと、新しい版の2件の仕訳を追記します。",
+      prediction: "台帳は何も書き換えません。最初の版の逆仕訳と、新しい版の2件の仕訳を追記します。",
       action: "支出を訂正する",
     },
     remove: {
       title: "宿のおごりだったので、削除する",
-      prediction: "2つ目の版を打ち消す仕訳が1件増え、残高は元に戻ります。",
+      prediction: "2つ目の版の逆仕訳が1件増え、残高は元に戻ります。",
       action: "支出を削除する",
     },
     settle: {
@@ -58,11 +57,11 @@ export const messages: LiveLedgerMessages = {
     },
     unsettle: {
       title: "振り込みが戻ってきたので、取り消す",
-      prediction: "支払いを1行ずつ打ち消す仕訳が追記されます。",
+      prediction: "支払いの明細の符号を反転した逆仕訳が追記されます。",
       action: "振り込みを取り消す",
     },
     forgive: {
-      title: "MikaがJonasの500円を貸倒れにする",
+      title: "MikaがJonasへの貸し500円を帳消しにする",
       prediction:
         "金額は支払いと同じですが、仕訳の種類が違います。フィードには、お金は動いていないと表示されます。",
       action: "500円を貸倒れにする",
@@ -175,7 +174,7 @@ export const messages: LiveLedgerMessages = {
 
   corruptTitle: "所有者として壊す",
   corruptIntro:
-    "所有者はデータベースのトリガーや権限をすべて無効にできますが、変更は検証で見つかります。何かを壊してから、検証してください。",
+    "所有者はデータベースのトリガーや権限をすべて無効にできますが、次の変更は検証で見つかります。何かを壊してから、検証してください。",
   corruptions: {
     balance: "残高を1件変更する",
     balances: "残高をすべて削除する",
@@ -197,9 +196,30 @@ export const messages: LiveLedgerMessages = {
   notRepaired:
     "再構築は、明細から残高を計算します。明細、仕訳、トリガーは修復できません。サーバーではバックアップから復元します。ここでは、操作を取り消してください。",
 
+  forgery: {
+    title: "ハッシュチェーンごと改ざんする",
+    intro:
+      "上から順に押してください。計算し直したチェーンは検証を通ります。見つけるには、改ざん前のヘッドをデータベースの外に控えておく必要があります。この控えをアンカーと呼びます。",
+    saveAnchor: "ヘッドをアンカーとして控える",
+    anchorSaved: (sequence) =>
+      `再読み込みするまで、このページが仕訳${sequence}のダイジェストをデータベースの外に保持します。`,
+    move: "2人の負担額を書き換える",
+    moved: "明細2行と残高を変更しました。ダイジェストは元のままです。",
+    recompute: "ハッシュチェーンを計算し直す",
+    recomputed: "現在の明細から、すべてのダイジェストを計算し直しました。",
+    verify: "アンカーなしで検証する",
+    verifyWithAnchor: "アンカーと照合して検証する",
+    notChecked: "未検証",
+    noAnchor: "アンカーがありません。検出できるのは、控えたあとの変更だけです。",
+    lostHeads: "ハッシュチェーンから消えたアンカー",
+    anchored: "控えた値",
+    found: "現在の値",
+    missing: "なし",
+  },
+
   console: "データベースに問い合わせる",
   consoleIntro: (seconds) =>
-    `SQL文を1つ、アプリケーションのロールで、読み取り専用のトランザクションで実行します。制限を破れるかどうか、試してみてください。${seconds}秒を超えると、データベースを終了し、新しいデータベースで操作を再現します。`,
+    `SQL文を1つ、アプリケーションのロールで、読み取り専用のトランザクションで実行します。制限を破れるかどうか、試してみてください。${seconds}秒を超えると、データベースを終了し、新しいデータベースで操作を再実行します。`,
   statement: "SQL文",
   runQuery: "実行する",
   stop: "止める",
@@ -215,7 +235,7 @@ export const messages: LiveLedgerMessages = {
   savedSteps: (count) => `残っている操作：${count} 件。`,
   undo: "最後の操作を取り消す",
   reset: "はじめからやり直す",
-  undone: "最後の操作を取り消しました。新しいデータベースで、ほかの操作を再現しました。",
+  undone: "最後の操作を取り消しました。新しいデータベースで、ほかの操作を再実行しました。",
   nothingToUndo: "取り消す操作がありません。",
   resetDone: "台帳は、開いたときの状態に戻りました。",
 
@@ -223,7 +243,7 @@ export const messages: LiveLedgerMessages = {
   balances: "残高",
   sum: "合計",
   journals: "仕訳（新しいものが下）",
-  reversedBy: (sequence) => `仕訳${sequence}が打ち消し済み`,
+  reversedBy: (sequence) => `逆仕訳は仕訳${sequence}`,
   outbox: "アウトボックスとリレー",
   event: "イベント",
   transaction: "トランザクション",
@@ -233,10 +253,10 @@ export const messages: LiveLedgerMessages = {
     undelivered: "アウトボックスの中",
     delivered: "配信済み",
     waiting: "元の支出を待機中",
-    parked: "待避中（人が確認）",
+    parked: "退避中（人が確認）",
   },
   backlog: (undelivered, waiting, parked) =>
-    `未配信：${undelivered}件。待機中：${waiting}件。待避中：${parked}件。`,
+    `未配信：${undelivered}件。待機中：${waiting}件。退避中：${parked}件。`,
   watermark: (id) =>
     `リレーは、トランザクションIDが${id}より小さい行を読みます。それより前のトランザクションは、すべて終わっています。`,
   feed: "フィード",

@@ -2,6 +2,7 @@ import type { RerunMessages } from "../en/rerun.ts";
 
 export const messages: RerunMessages = {
   run: "ここで実行する",
+  runWithDatabase: (size) => `ここで実行する（PostgreSQL ${size}をダウンロード）`,
   runAgain: "もう一度実行する",
   running: "同じプログラムをこのブラウザーで実行しています…",
   stage: {
@@ -19,7 +20,7 @@ export const messages: RerunMessages = {
     test: "テストを実行しています…",
     result: "結果を書いています…",
   },
-  good: "一致",
+  good: "再現",
   bad: "不一致",
   unknown: "不明",
   outputMatches: (name, bytes) =>

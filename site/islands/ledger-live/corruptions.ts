@@ -175,6 +175,31 @@ where (b.group_id, b.member_id, b.currency) = (m.group_id, m.member_id, m.curren
   },
 };
 
+/** Recomputes both digests of every journal with the ledger's own formulas, which leaves a consistent chain. */
+export const recomputeChainSql = withoutAppendOnlyGuard(
+  "journals",
+  `update journals as j
+set payload_digest = sha256(convert_to(
+  concat_ws('|', j.kind, j.group_id, j.event_date, coalesce(j.reverses::text, '-')) || coalesce((
+    select string_agg(
+      E'\\n' || member_id || ' ' || posting_kind || ' ' || currency || ' ' || amount_minor, '' order by line
+    )
+    from postings as p where p.journal_id = j.journal_id
+  ), ''),
+  'UTF8'
+));
+do $$
+declare j record; previous bytea;
+begin
+  for j in select * from journals order by sequence loop
+    previous := journal_chain(
+      previous, j.payload_digest, j.journal_id, j.sequence, j.idempotency_key, j.event_id, j.recorded_at
+    );
+    update journals set chain_digest = previous where journal_id = j.journal_id;
+  end loop;
+end $$;`,
+);
+
 export const tamperingNames = [
   "update",
   "delete",

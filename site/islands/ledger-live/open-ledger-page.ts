@@ -2,6 +2,7 @@ import { element, line, setContent, verdictLine } from "../widget/elements.ts";
 import { createCorruptionSection, createTamperSection } from "./attacks.ts";
 import { createCorrectionsForm } from "./corrections.ts";
 import { createExpenseForm } from "./expense-form.ts";
+import { createForgerySection } from "./forgery.ts";
 import { createTourSection } from "./guided-tour.ts";
 import { createCollapsibleSection } from "./layout.ts";
 import { createLedgerView } from "./ledger-view.ts";
@@ -17,15 +18,23 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
   const page = await createLedgerState(session, host);
   const openedNotice = element("p", { tabindex: -1 }, messages.opened);
   const replayFailedNotice = session.hasDroppedActions ? line(messages.replayFailed) : undefined;
-  const sections = [
-    createTourSection,
-    createRecordSection,
-    createTamperSection,
-    createCorruptionSection,
-    createConsoleSection,
-    createUndoSection,
-  ];
-  const actions = element("div", "doing", ...sections.map((createSection) => createSection(page)));
+  const forgerySection = createForgerySection(page);
+  const actions = element(
+    "div",
+    "doing",
+    createTourSection(page),
+    createRecordSection(page),
+    createTamperSection(page),
+    createCorruptionSection(page),
+    forgerySection,
+    createConsoleSection(page),
+    createUndoSection(page),
+  );
+  // The ledger article links here with this fragment.
+  if (location.hash === "#forge") {
+    forgerySection.toggleAttribute("open", true);
+    actions.prepend(forgerySection);
+  }
   setContent(
     host,
     element("div", "opened", openedNotice, createInitialStateLine(session), replayFailedNotice),
@@ -51,7 +60,7 @@ function createRecordSection(page: LedgerState): HTMLElement {
 function createInitialStateLine({ initialState }: LedgerSession): HTMLElement {
   switch (initialState.tag) {
     case "same":
-      return verdictLine("good", messages.identical, messages.snapshotMatches(initialState.bytes));
+      return verdictLine("good", messages.reproduced, messages.snapshotMatches(initialState.bytes));
     case "different":
       return verdictLine("bad", messages.bad, messages.snapshotDiffers);
     case "unknown":

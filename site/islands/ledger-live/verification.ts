@@ -1,3 +1,4 @@
+import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { countFindings, type Verification } from "@receipts/formats/ledger/verification.ts";
 import { buildVerificationRows, type VerificationRow } from "../../data/verification-rows.ts";
 import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
@@ -5,13 +6,14 @@ import { element, line, verdictLine } from "../widget/elements.ts";
 import { ledgerTerms, messages } from "./messages.ts";
 import type { LedgerState } from "./state.ts";
 
-/** Verifies the ledger. Returns the lines to show, and the names of the checks that failed. */
-export async function verifyLedger({ session, view }: LedgerState) {
-  const { verification } = await session.send({ tag: "verify" });
+/** Verifies the ledger, against an anchor if one is given. Returns the lines to show, and the names of the checks that failed. */
+export async function verifyLedger({ session, view }: LedgerState, anchor?: readonly ChainHead[]) {
+  const { verification } = await session.send({ tag: "verify", anchor });
   const { journals, postings, balances } = verification.scanned;
-  const rows = buildVerificationRows(verification, ledgerTerms, view().snapshot).filter(
-    (item) => item.findings.length > 0,
-  );
+  const rows = [
+    ...buildVerificationRows(verification, ledgerTerms, view().snapshot),
+    buildAnchorRow(verification),
+  ].filter((item) => item.findings.length > 0);
   const isClean = countFindings(verification) === 0;
   const verdict = isClean
     ? verdictLine("good", messages.good, messages.clean)
@@ -43,6 +45,16 @@ export async function rebuildBalances(page: LedgerState) {
   ];
   const outcome = line(isClean ? messages.repaired : messages.notRepaired);
   return { lines: [report, outcome, lines], isClean, changed: changed.length };
+}
+
+function buildAnchorRow({ anchor }: Verification): VerificationRow {
+  const { lostHeads, anchored, found, missing } = messages.forgery;
+  const findings = (anchor?.lost ?? []).map((head) => [
+    { name: ledgerTerms.fields.journal, text: String(head.sequence) },
+    { name: anchored, text: head.digest },
+    { name: found, text: head.found ?? missing },
+  ]);
+  return { pointer: "/anchor/lost", label: lostHeads, findings };
 }
 
 function renderFailedCheck({ label, findings }: VerificationRow): HTMLElement {

@@ -1,4 +1,6 @@
+import { databaseFiles } from "receipts:database-files";
 import { rerunMessages } from "../../i18n/messages/rerun.ts";
+import { formatMegabytes, getDownloadSize } from "../database/files.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   buttonRow,
@@ -21,7 +23,11 @@ defineWidget("rerun-here", (host) => {
   const plan: RerunPlan = JSON.parse(host.dataset["plan"] ?? "");
   const status = createStatusArea();
   const onStage = (stage: string) => showStatus(status, messages.stage[stage] ?? messages.running);
-  const { startButton, stopButton } = createTask(messages.run, async (signal) => {
+  const label =
+    plan.worker === "ledger"
+      ? messages.runWithDatabase(formatMegabytes(getDownloadSize(databaseFiles)))
+      : messages.run;
+  const { startButton, stopButton } = createTask(label, async (signal) => {
     const result = await rerun(plan, { limitMilliseconds, onStage, signal });
     const lines = describeRerunResult(plan, result).map(({ verdict, content }) =>
       verdict === undefined ? line(content) : verdictLine(verdict, messages[verdict], content),

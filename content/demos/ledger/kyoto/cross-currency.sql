@@ -1,8 +1,8 @@
--- An import script, written in a hurry by somebody with the owner's password. It adds up the lines of
--- a journal before it writes them, gets 500 - 500 = 0, and is content. It never looked at the
--- currencies: 500 paise are not 500 yen.
+-- An import script that runs with the owner's password. It sums the postings of a journal before
+-- it writes them, and gets 500 - 500 = 0. But it ignores the currencies:
+-- 500 paise are not 500 yen.
 
--- The database would refuse this at COMMIT, so the script switches that check off, as scripts do.
+-- The database would reject the journal at COMMIT, so the script disables that trigger.
 alter table journals disable trigger journals_sealed;
 
 insert into journals (
@@ -19,12 +19,12 @@ select
   '2026-10-25',
   '2026-10-25 09:00:00+00',
   2,
-  -- It cannot be bothered with digests either, and fills the columns with something of their size.
+  -- The digests are placeholders of the right length.
   sha256('import'),
   sha256('import')
 from journals;
 
--- Jonas gives five rupees, Mika takes five hundred yen.
+-- Jonas pays five rupees, and Mika receives five hundred yen.
 insert into postings (
   journal_id, line, line_count, group_id, member_id, currency, posting_kind, amount_minor
 )
@@ -38,7 +38,7 @@ values
     '01a0beb0-09b8-7011-b5c7-2b2b95fcf387', 'JPY', 'SETTLE_RECEIVE', -500
   );
 
--- It keeps the balances in step, so that nobody who compares them with the postings notices.
+-- The script updates the balances too, so they still match the postings.
 update balances as b
 set amount_minor = b.amount_minor + p.amount_minor, last_journal_id = p.journal_id
 from postings as p
@@ -47,5 +47,5 @@ where p.journal_id = '01a17000-0000-7000-8000-000000000001'
   and b.member_id = p.member_id
   and b.currency = p.currency;
 
--- And it leaves the door as it found it.
+-- Finally, it enables the trigger again.
 alter table journals enable always trigger journals_sealed;

@@ -1,6 +1,6 @@
--- Asha says that her euros look wrong, and somebody with the owner's password "fixes" the number that
--- the app shows. No trigger guards this table: it may be thrown away and made again at any time, so a
--- wrong row in it is not history rewritten. It is drift, and there is a command that finds it.
+-- Asha says that her euro balance looks wrong, so someone with the owner's password edits it.
+-- No trigger protects this table, because it is a projection that can be rebuilt at any time.
+-- A wrong row in it is drift, which verify-ledger reports.
 update balances
 set amount_minor = -4200
 where group_id = '01a0beaf-fe00-71dd-972d-1dfd7ed34037'
