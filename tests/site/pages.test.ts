@@ -30,7 +30,7 @@ const samplePages = [
   ["source", "en/sources/content/demos/admission/ledger.bosatsu/"],
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
   ["quick start", "ja/docs/race/"],
-  ["untranslated guide", "ja/docs/evenly/commands/"],
+  ["untranslated guide", "ja/docs/receipts/commands/"],
   ["generated reference", "en/docs/reference/receipts/"],
   ["library", "en/library/"],
   ["package", "ja/library/bosatsu/predef/"],
