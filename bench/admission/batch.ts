@@ -34,7 +34,7 @@ export const batchBenchmark: BenchmarkDefinition = {
       id: `admission/batch-${accountCount}`,
       title: {
         en: `8,190 transfers over ${formatMeasurement(accountCount)} accounts, replayed in one order`,
-        ja: `${formatMeasurement(accountCount)} 口座にわたる 8,190 件の振替（一つの順序で再生）`,
+        ja: `${formatMeasurement(accountCount)} 口座にわたる 8,190 件の振替（1つの順序でリプレイ）`,
       },
       unit: "ms",
       better: "less",

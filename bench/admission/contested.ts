@@ -26,7 +26,7 @@ export const contestedBenchmark: BenchmarkDefinition = {
       id: "admission/contested",
       title: {
         en: "`yichus admit` of 80,000 transfers, a third of them left out",
-        ja: "振替 80,000 件の `yichus admit`（三分の一は見送り）",
+        ja: "振替 80,000 件の `yichus admit`（3分の1は見送り）",
       },
       unit: "s",
       better: "less",

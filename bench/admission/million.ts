@@ -32,7 +32,7 @@ export const millionBenchmark: BenchmarkDefinition = {
       id: "admission/million",
       title: {
         en: "a million transfers over 10,000 accounts, replayed in one order",
-        ja: "10,000 口座にわたる 100 万件の振替（一つの順序で再生）",
+        ja: "10,000 口座にわたる 100 万件の振替（1つの順序でリプレイ）",
       },
       unit: "s",
       better: "less",

@@ -51,7 +51,7 @@ const workloads: readonly Workload[] = [
     ...bosatsuSettings,
     name: "hot",
     hotShare: 0.9,
-    title: { en: "90% to one account", ja: "90% が一つの口座宛て" },
+    title: { en: "90% to one account", ja: "90% が1つの口座宛て" },
     targets: { 100: 5, 1000: 15 },
   },
   {
@@ -65,7 +65,7 @@ const workloads: readonly Workload[] = [
     ...rulesSettings,
     name: "rules-hot",
     hotShare: 0.9,
-    title: { en: "JSON rules, 90% to one account", ja: "JSON ルール、90% が一つの口座宛て" },
+    title: { en: "JSON rules, 90% to one account", ja: "JSON ルール、90% が1つの口座宛て" },
     inFlightCounts: [16, 1000],
     targets: { 16: 7, 1000: 20 },
   },

@@ -48,7 +48,7 @@ export const raceFileBenchmark: BenchmarkDefinition = {
       id: "interleaving/race-outbox",
       title: {
         en: "`yichus race`: three transactions, 420 interleavings",
-        ja: "トランザクション三つ、420 通りの順序",
+        ja: "トランザクション3つ、420 通りの順序",
       },
       unit: "ms",
       better: "less",
@@ -59,11 +59,11 @@ export const raceFileBenchmark: BenchmarkDefinition = {
       id: "interleaving/race-three",
       title: {
         en: "`yichus race`: three transactions of 5 statements",
-        ja: "5 文のトランザクション三つ",
+        ja: "5 文のトランザクション3つ",
       },
       unit: "ms",
       better: "less",
-      reference: { en: "two such transactions", ja: "同じトランザクション二つ" },
+      reference: { en: "two such transactions", ja: "同じトランザクション2つ" },
       target: { of: "value", limit: 4000 },
     },
   ],

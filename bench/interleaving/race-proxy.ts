@@ -85,7 +85,7 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
       id: "interleaving/race-proxy-long",
       title: {
         en: "runs to find a double sale in two calls of 26 statements, with the warm-up",
-        ja: "26 文の呼び出し二つで二重販売を見つけるまでの実行回数（ウォームアップを含む）",
+        ja: "26 文の呼び出し2つで二重販売を見つけるまでの実行回数（ウォームアップを含む）",
       },
       unit: "runs",
       better: "less",

@@ -25,7 +25,7 @@ const cases: readonly RowCase[] = [
     id: "interleaving/race-own-rows",
     title: {
       en: "runs to decide two calls with 10 updates of their own rows and a shared counter",
-      ja: "自分の行を 10 回更新し、カウンターを共有する呼び出し二つを判定するまでの実行回数",
+      ja: "自分の行を 10 回更新し、カウンターを共有する呼び出し2つを判定するまでの実行回数",
     },
     text: ownRowsRace,
     limit: 100,
@@ -34,7 +34,7 @@ const cases: readonly RowCase[] = [
     id: "interleaving/race-read-after-write",
     title: {
       en: "runs to decide two calls that update a row of their own and read it 7 times",
-      ja: "自分の行を更新して 7 回読む呼び出し二つを判定するまでの実行回数",
+      ja: "自分の行を更新して 7 回読む呼び出し2つを判定するまでの実行回数",
     },
     text: readAfterWriteRace,
     limit: 100,
@@ -43,7 +43,7 @@ const cases: readonly RowCase[] = [
     id: "interleaving/race-checkout",
     title: {
       en: "runs to decide two checkouts of 55 statements, with `--ignore-order ids`",
-      ja: "55 文のチェックアウト二つを判定するまでの実行回数（`--ignore-order ids`）",
+      ja: "55 文のチェックアウト2つを判定するまでの実行回数（`--ignore-order ids`）",
     },
     text: checkoutRace,
     limit: 200,
@@ -53,7 +53,7 @@ const cases: readonly RowCase[] = [
     id: "interleaving/race-autocommit",
     title: {
       en: "runs to decide two calls of 4 autocommit updates, in both passes",
-      ja: "自動コミットの更新 4 回の呼び出し二つを、両方のパスで判定するまでの実行回数",
+      ja: "自動コミットの更新 4 回の呼び出し2つを、両方のパスで判定するまでの実行回数",
     },
     text: jobsRace,
     limit: 200,

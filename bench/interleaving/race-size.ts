@@ -64,7 +64,7 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
       id: "interleaving/race-ten",
       title: {
         en: "runs to decide two correct calls of 10 statements",
-        ja: "10 文の正しい呼び出し二つを判定するまでの実行回数",
+        ja: "10 文の正しい呼び出し2つを判定するまでの実行回数",
       },
       unit: "runs",
       better: "less",
@@ -75,7 +75,7 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
       id: "interleaving/race-ten-lost",
       title: {
         en: "runs to find a lost update in two such calls",
-        ja: "同じ呼び出しで更新の消失を見つけるまでの実行回数",
+        ja: "同じ呼び出しでロストアップデートを見つけるまでの実行回数",
       },
       unit: "runs",
       better: "less",

@@ -14,7 +14,7 @@ export const compilerBenchmark: BenchmarkDefinition = {
       title: { en: "type-checking a 5,000-line package", ja: "5,000 行のパッケージの検査" },
       unit: "s",
       better: "less",
-      reference: { en: "four 1,250-line packages", ja: "1,250 行のパッケージ四つ" },
+      reference: { en: "four 1,250-line packages", ja: "1,250 行のパッケージ4つ" },
       target: { of: "value", limit: 2 },
     },
   ],

@@ -37,7 +37,7 @@ export const evaluatorBenchmark: BenchmarkDefinition = {
       id: "language/programs",
       title: {
         en: "six Bosatsu programs (recursion, sorting, maps, strings), geometric mean",
-        ja: "六つのプログラム（再帰、整列、表、文字列）の幾何平均",
+        ja: "6つのプログラム（再帰、ソート、マップ、文字列）の幾何平均",
       },
       unit: "ms",
       better: "less",

@@ -48,7 +48,7 @@ export const appendBenchmark: BenchmarkDefinition = {
         ja: "仕訳 100 件ずつの追記（クライアント 1）",
       },
       ...throughputFields,
-      reference: { en: "appending one journal at a time", ja: "一件ずつ" },
+      reference: { en: "appending one journal at a time", ja: "1件ずつ" },
       target: { of: "ratio", limit: 8 },
     },
   ],

@@ -107,7 +107,7 @@ const auditFigures: readonly (BilingualText & {
     name: "sums",
     maxRatio: 8,
     en: "the four main verification checks, 3 million postings",
-    ja: "四項目の検証（明細 300 万件）",
+    ja: "4項目の検証（明細 300 万件）",
   },
   {
     name: "whole",
@@ -122,7 +122,7 @@ const auditFigures: readonly (BilingualText & {
   },
 ];
 
-const scanTitle = { en: "summing one column of the postings table", ja: "明細の一列の合計" };
+const scanTitle = { en: "summing one column of the postings table", ja: "明細の1列の合計" };
 
 /** Measures verification and rebuilding as the ledger grows. */
 export const auditBenchmark: BenchmarkDefinition = {
@@ -148,7 +148,7 @@ export const auditBenchmark: BenchmarkDefinition = {
       },
       unit: "MB",
       better: "less",
-      reference: { en: "with a tenth of the postings", ja: "明細が十分の一のとき" },
+      reference: { en: "with a tenth of the postings", ja: "明細が10分の1のとき" },
       target: { of: "ratio", limit: 1.5 },
     },
   ],

@@ -20,7 +20,7 @@ export const relayBenchmark: BenchmarkDefinition = {
       id: "ledger/relay",
       title: {
         en: "relaying events to a no-op consumer, in batches of 1,000",
-        ja: "何もしない消費者への中継（1,000 件ずつ）",
+        ja: "何もしないコンシューマーへのリレー（1,000 件ずつ）",
       },
       unit: "per second",
       better: "more",

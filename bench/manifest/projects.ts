@@ -41,7 +41,7 @@ export const stepsBenchmark: BenchmarkDefinition = {
       id: "manifest/one-change",
       title: {
         en: `${stepCount} runs, one changed input`,
-        ja: `${stepCount} 件の実行、入力を一つ変更`,
+        ja: `${stepCount} 件の実行、入力を1つ変更`,
       },
       unit: "ms",
       better: "less",
@@ -104,7 +104,7 @@ export const largeInputBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/large-input",
-      title: { en: "peak memory with a 2 GB input", ja: "2 GB の入力での最大メモリー" },
+      title: { en: "peak memory with a 2 GB input", ja: "2 GB の入力での最大メモリ" },
       unit: "MB",
       better: "less",
       reference: { en: "the same run with an empty input", ja: "入力が空の同じ実行" },

@@ -27,7 +27,7 @@ export const overheadBenchmark: BenchmarkDefinition = {
       id: "manifest/overhead",
       title: {
         en: "executing and comparing one run",
-        ja: "行の実行と判定",
+        ja: "実行1件の再実行と比較",
       },
       unit: "ms",
       better: "less",
@@ -55,7 +55,7 @@ export const fullRerunBenchmark: BenchmarkDefinition = {
       id: "manifest/all-once",
       title: {
         en: "`npm run rerun` on the whole manifest, CPU time",
-        ja: "`npm run rerun`：全行を一度（CPU 時間）",
+        ja: "`npm run rerun`：すべての実行を1回（CPU 時間）",
       },
       unit: "s",
       better: "less",

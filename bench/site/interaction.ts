@@ -29,7 +29,7 @@ export const interactionBenchmark: BenchmarkDefinition = {
       },
       unit: "ms",
       better: "less",
-      reference: { en: "the first click, including loading", ja: "読み込みを伴う最初の一押し" },
+      reference: { en: "the first click, including loading", ja: "読み込みを伴う最初のクリック" },
       target: { of: "value", limit: 50 },
     },
   ],
