@@ -1,4 +1,4 @@
--- Mika has paid less, then, and every sum comes out again. The balances are put in step.
+-- Mika's payment is reduced too, so the journal sums to zero. The balances are updated to match.
 alter table postings disable trigger postings_append_only;
 update postings set amount_minor = -1800
 where member_id = '01a0beb0-01e8-763c-82c8-6ed8d643e7a5' and posting_kind = 'EXPENSE_SHARE';

@@ -1,4 +1,4 @@
--- The same, and then every digest is made anew, as the ledger makes them: the chain has no gap.
+-- The same forgery, after which every digest is recomputed with the ledger's own formulas.
 alter table postings disable trigger postings_append_only;
 update postings set amount_minor = -1800
 where member_id = '01a0beb0-01e8-763c-82c8-6ed8d643e7a5' and posting_kind = 'EXPENSE_SHARE';

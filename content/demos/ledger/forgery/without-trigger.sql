@@ -1,4 +1,4 @@
--- An owner can switch a trigger off, and on again.
+-- The owner can disable a trigger, and enable it again afterwards.
 alter table postings disable trigger postings_append_only;
 update postings set amount_minor = -1800
 where member_id = '01a0beb0-01e8-763c-82c8-6ed8d643e7a5' and posting_kind = 'EXPENSE_SHARE';

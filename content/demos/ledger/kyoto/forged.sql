@@ -1,6 +1,6 @@
--- Somebody with the owner's password moves 1,000 yen from Mika to Jonas inside a journal that stands.
--- The triggers are switched off for it and back on after, the journal still cancels out, and the
--- balances are put in step: every sum agrees. The digests were made of what was said before.
+-- Someone with the owner's password moves 1,000 yen from Mika to Jonas inside a committed journal,
+-- with the trigger disabled. The journal still sums to zero, and the balances are updated to match.
+-- Only the digests still describe the original postings.
 alter table postings disable trigger postings_append_only;
 
 create temporary table forged on commit drop as

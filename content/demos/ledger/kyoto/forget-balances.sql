@@ -1,2 +1,2 @@
--- The balances are only what the postings add up to. Here they are gone, all of them.
+-- Deletes all balances. They are only the sums of the postings.
 delete from balances;
