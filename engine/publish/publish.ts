@@ -105,7 +105,8 @@ export async function publish(
       ...(keptFrom === undefined ? {} : { keptFrom }),
     });
   }
-  const text = Buffer.from(encodeExecution({ ...execution, files: listed }));
+  const checksummedBytes = [...reproducible.values()].reduce((sum, { length }) => sum + length, 0);
+  const text = Buffer.from(encodeExecution({ ...execution, checksummedBytes, files: listed }));
   finishPublishing(directory, text);
   return { files: reproducible.size + listed.length + 1, bytes: size + text.length };
 }

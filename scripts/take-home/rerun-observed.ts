@@ -56,7 +56,7 @@ function rerun(): number {
     return 2;
   }
   const isExact = run.tolerance === undefined && (run.normalize ?? []).length === 0;
-  printLine(isExact ? "same bytes" : "same result, not compared byte for byte");
+  printLine(isExact ? "reproduced" : "reproduced, not compared byte for byte");
   return 0;
 }
 

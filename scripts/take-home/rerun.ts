@@ -21,7 +21,7 @@ import {
 
 // The script inside a run's downloadable archive. It executes the run's command on the archived inputs in an empty
 // directory, and compares the outputs with the published ones. It is bundled into one file that needs nothing from
-// this repository. Exit codes: 0 identical; 1 something differs; 2 could not run.
+// this repository. Exit codes: 0 reproduced; 1 something differs; 2 could not run.
 
 const run: Run = JSON.parse(readFileSync(path.join(archiveDirectory, "run.json"), "utf8"));
 const [name, ...args] = run.command;
@@ -78,7 +78,7 @@ async function rerun(): Promise<number> {
       printLine(`differs     exit code ${status}, published ${run.exitCode}`);
     if (differingOutputs.length === 0 && status === run.exitCode) {
       rmSync(scratch, { recursive: true, force: true });
-      printLine("same bytes");
+      printLine("reproduced");
       return 0;
     }
     printLine(
@@ -118,7 +118,7 @@ function chooseSandbox(): Environment {
 function compareOutput(file: string, actual: Buffer | undefined): boolean {
   const published = readIfExists(path.join(archiveDirectory, "expected", file)) ?? Buffer.of();
   if (actual?.equals(published)) {
-    if (published.length > 0) printLine(`same bytes  ${file}`);
+    if (published.length > 0) printLine(`reproduced  ${file}`);
     return true;
   }
   if (actual === undefined) {

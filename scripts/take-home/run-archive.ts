@@ -133,7 +133,7 @@ from the same site into the directory that has this archive, and run:
 
     npx --yes ${options.join(" ")} rerun
 
-${requirementNotes}The rerun compares each output with the published one, and prints "${isInexact(run) ? "same result" : "same bytes"}" last if all match. If
+${requirementNotes}The rerun compares each output with the published one, and prints "${isInexact(run) ? "reproduced, not compared byte for byte" : "reproduced"}" last if all match. If
 those packages are already installed, \`node rerun.mjs\` in this directory does the same.
 ${hasProgramDigest ? digestNote : ""}`;
 }

@@ -4,15 +4,15 @@ import { tallyRuns } from "./run-tally.ts";
 
 // The verdict "good" means that a run reproduced its accepted output, and "unavailable" that it was not executed.
 test.for([
-  [["good", "good"], "good", "2 runs, 2 reproduced", "2件の実行、一致2件"],
-  [["good", "unavailable"], "unavailable", "1 reproduced, 1 not run", "一致1件、未実行1件"],
-  [["unavailable"], "unavailable", "0 reproduced, 1 not run", "一致0件、未実行1件"],
-  [["good", "bad"], "bad", "2 runs, 1 reproduced", "2件の実行、一致1件"],
+  [["good", "good"], "good", "2 runs, 2 reproduced", "2件の実行、再現2件"],
+  [["good", "unavailable"], "unavailable", "1 reproduced, 1 not run", "再現1件、未実行1件"],
+  [["unavailable"], "unavailable", "0 reproduced, 1 not run", "再現0件、未実行1件"],
+  [["good", "bad"], "bad", "2 runs, 1 reproduced", "2件の実行、再現1件"],
   [
     ["good", "fail", "unavailable"],
     "bad",
     "3 runs, 1 reproduced, 1 not run",
-    "3件中、一致1件、未実行1件",
+    "3件中、再現1件、未実行1件",
   ],
 ] as const)(
   'runs with the verdicts %j get the overall verdict %s and the summary "%s"',

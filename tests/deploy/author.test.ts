@@ -236,8 +236,8 @@ describe("a newly accepted demo in another checkout", () => {
   });
 
   test.for([
-    ["weights", "same bytes"],
-    ["mean", "same result, not compared byte for byte"],
+    ["weights", "reproduced"],
+    ["mean", "reproduced, not compared byte for byte"],
   ])("publishes an archive of the Python run %s, whose rerun reports: %s", ([name, lastLine]) => {
     const archive = `./archives/fruit-shelf/${name}.tgz`;
     const packages = [archive, `./${getProgramPath("receipts", project.version)}`];

@@ -56,7 +56,7 @@ test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${p
       "unavailable",
       page.startsWith("en")
         ? `${reproducedCount} reproduced, ${notRunIds.length} not run`
-        : `一致${reproducedCount}件、未実行${notRunIds.length}件`,
+        : `再現${reproducedCount}件、未実行${notRunIds.length}件`,
     ]);
     expect(executionClaimPattern.exec(html)?.[0]).toBeUndefined();
   },

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import {
@@ -10,7 +10,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import type { AuditModule } from "../../site/islands/audit/audit-module.ts";
-import { base, readSiteFile } from "../support/built-site.ts";
+import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -54,8 +54,17 @@ beforeEach(async () => {
 
 /** Opens the audit page, starts an audit by keyboard, and returns the status that is announced at its end. */
 async function openAndAudit({ language = "en", origin = server.origin } = {}): Promise<string> {
-  await page.goto(`${origin}${base}${language}/audit/`);
+  await openAuditPage({ language, origin });
   return runAudit();
+}
+
+/** Opens the audit page and excludes the ledger runs, because each of them starts a database. */
+async function openAuditPage({ language = "en", origin = server.origin } = {}): Promise<void> {
+  await page.goto(`${origin}${base}${language}/audit/`);
+  await openOptions();
+  const choice = page.locator("audit-here label.choice", { hasText: "PostgreSQL" });
+  expect(await choice.locator("input").isChecked()).toBe(true);
+  await choice.locator("input").press("Space");
 }
 
 /** Toggles one of the audit's checkboxes. */
@@ -129,7 +138,7 @@ test("an audit of the built site, started by keyboard, passes, and its report ca
     if (/Content Security Policy|Failed to load/i.test(message.text()))
       consoleErrors.push(message.text());
   });
-  expect(await openAndAudit({ origin: fullSite.origin })).toContain("Result: good.");
+  expect(await openAndAudit({ origin: fullSite.origin })).toContain("Result: passed.");
   expect(await findRowsWithMark("bad")).toEqual([]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
   const goodRows = await findRowsWithMark("good");
@@ -139,6 +148,7 @@ test("an audit of the built site, started by keyboard, passes, and its report ca
   );
   const unavailable = manifest.runs.find(({ requires }) => requires.includes("postgres"));
   expect(await getRowText(unavailable?.id ?? "")).toContain("needs a PostgreSQL server");
+  expect(await getRowText("admission/escrow")).toMatch(/match \d+ filesreproduced$/);
   expect(await isFocused("button.go")).toBe(true);
 
   await page.getByText("Copy as JSON").press("Enter");
@@ -156,11 +166,22 @@ test("an audit of the built site, started by keyboard, passes, and its report ca
   expect(consoleErrors).toEqual([]);
 });
 
+test("the page states the size of the site before the audit starts", async () => {
+  await page.goto(`${fullSite.origin}${base}en/audit/`);
+  const bytes = listSiteFiles().reduce(
+    (sum, name) => sum + statSync(path.join(dist, name)).size,
+    0,
+  );
+  await expect
+    .poll(() => page.locator("audit-here .notice").textContent())
+    .toContain(`(${(bytes / 1e6).toFixed(1)} MB before compression)`);
+});
+
 test("changing one byte of an artifact on the host marks only that run's row as bad", async () => {
   editSiteFiles(["artifacts/admission/escrow/admission.json"], (text) =>
     text.replace('"admitted"', '"admittee"'),
   );
-  expect(await openAndAudit({ language: "ja" })).toContain("結果：不一致。");
+  expect(await openAndAudit({ language: "ja" })).toContain("結果：不合格。");
   // The rerun is a separate check, and its output still matches the manifest.
   expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
@@ -170,7 +191,7 @@ test("changing one byte of an artifact on the host marks only that run's row as 
 });
 
 test("the audit detects a reader's edit to a published result and attributes it to the reader", async () => {
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   const indicator = page.locator("forge-file [role=status]");
   const field = page.locator("forge-file textarea");
   expect(await indicator.textContent()).toContain("Output matches");
@@ -194,7 +215,7 @@ test("without JavaScript, the page shows a static example of a changed result wi
   expect(await tab.locator("forge-file").isVisible()).toBe(false);
 });
 
-test("the ledger runs are skipped by default, and one button reruns them", async () => {
+test("the ledger runs are included by default, and can be skipped", async () => {
   const ledger = manifest.runs.filter(({ browser }) => browser?.worker === "ledger");
   const [run] = ledger.filter(({ requires }) => requires.length === 0);
   if (run === undefined) throw new Error("no run of the ledger can be repeated in a browser");
@@ -204,7 +225,7 @@ test("the ledger runs are skipped by default, and one button reruns them", async
   page.on("request", (request) => {
     if (request.url().includes("/database/engine")) databaseRequests.push(request.url());
   });
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await toggleOption("Include pages");
   const first = await runAudit();
   expect(first).toContain("1 ledger run was skipped");
@@ -215,10 +236,8 @@ test("the ledger runs are skipped by default, and one button reruns them", async
 
   const choice = page.locator("audit-here label.choice", { hasText: "ledger" });
   expect(await choice.textContent()).toMatch(/loads PostgreSQL, \d\.\d MB/);
-  await page.locator("audit-here button.skipped").press("Enter");
-  await page.locator("audit-here .not-checked").waitFor();
-  expect(await choice.locator("input").isChecked()).toBe(true);
-  expect(await page.locator("audit-here button.skipped").isVisible()).toBe(false);
+  await toggleOption("Include the ledger runs");
+  await runAudit();
   expect(await findRowsWithMark("good")).toContain(`${run.id} good/good`);
   expect(databaseRequests.length).toBeGreaterThan(0);
 });
@@ -232,7 +251,7 @@ test("an altered program marks its own file and the runs whose outputs change as
     scripts.map((name) => `_astro/${name}`),
     (text) => text.replaceAll("yichus.admission/1", "yichus.admission/9"),
   );
-  expect(await openAndAudit()).toContain("Result: bad.");
+  expect(await openAndAudit()).toContain("Result: failed.");
   const admissions = rerunnableRuns.filter(({ id }) => id.startsWith("admission/"));
   expect(await findRowsWithMark("bad")).toEqual([
     "pages bad/none",
@@ -262,10 +281,10 @@ test("each mismatch is reported as bad on its own row, and anything that cannot 
   await page.route("**/schemas/evenly.book-1.json", (route) =>
     route.fulfill({ status: 404, body: "" }),
   );
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await toggleOption("Include pages");
   await page.locator("audit-here input[type=text]").first().fill("0".repeat(64));
-  expect(await runAudit()).toContain("Result: bad.");
+  expect(await runAudit()).toContain("Result: failed.");
   // A wrong digest that the reader entered, and an input that the host has changed.
   expect(await findRowsWithMark("bad")).toEqual(["lists bad/none", "sources bad/none"]);
   expect(await getRowText("lists")).toContain("the digest you gave");
@@ -290,7 +309,7 @@ test("each mismatch is reported as bad on its own row, and anything that cannot 
 });
 
 test("editing an input marks the runs that read it as edited, not bad", async () => {
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await openOptions();
   await page.locator("audit-here .edit > summary").press("Enter");
   const input = "content/demos/admission/batch-sample.json";
@@ -318,7 +337,7 @@ test("editing an input marks the runs that read it as edited, not bad", async ()
 
 test("the result is unknown when the audit script cannot be loaded", async () => {
   await page.route("**/audit.js", (route) => route.abort());
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await page.locator("audit-here button.go").press("Enter");
   await getStatus().getByText("could not be loaded").waitFor();
   expect(await getStatus().locator(".mark.unknown").count()).toBe(1);
@@ -332,7 +351,7 @@ test("the runs share one worker, and a run that crashes it does not affect the o
     const body = `onmessage = ({ data: { id } }) => postMessage({ id, tag: "broken", message: "no memory" })`;
     return route.fulfill({ response: await route.fetch(), body });
   });
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await toggleOption("Include pages");
   await runAudit();
   const [first, ...others] = rerunnableRuns.map(({ id }) => id);
@@ -349,7 +368,7 @@ test("stopping the audit marks the unchecked runs as unknown", async () => {
   await page.route("**/_astro/*.worker-*.js", (route) =>
     route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
   );
-  await page.goto(`${server.origin}${base}en/audit/`);
+  await openAuditPage();
   await toggleOption("Include pages");
   await page.locator("audit-here button.go").press("Enter");
   await getStatus().getByText("Rerunning programs").waitFor();

@@ -89,20 +89,20 @@ test.for([
   "race/shop/last-ticket",
   "ledger/conversion",
 ])(
-  'the rerun command on the page of %s works in a clean shell and reports "same bytes"',
+  'the rerun command on the page of %s works in a clean shell and reports "reproduced"',
   async (id) => {
     const { output, status } = await runInCleanShell(readRerunCommand(id));
-    expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
+    expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["reproduced", 0]);
   },
 );
 
-test("without a working bubblewrap, the sample application's rerun archive reports that it has no sandbox and gives the same bytes", async () => {
+test("without a working bubblewrap, the sample application's rerun archive reports that it has no sandbox and reproduces the run", async () => {
   const { output, status } = await runInCleanShell(
     readRerunCommand("race/shop/last-ticket"),
     createPathWithBlockedBubblewrap(),
   );
   expect(output).toContain(`Sandbox: none (${namespaceError})`);
-  expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
+  expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["reproduced", 0]);
 });
 
 test("the audit page's command reruns each combination of program and requirements", async () => {
@@ -126,6 +126,16 @@ test("the audit page's command reruns each combination of program and requiremen
     `reran ${runsByKind.size - skippedCount} of ${runsByKind.size}`,
   );
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
+});
+
+test("the audit page's commands download the site and check it", async () => {
+  const html = readSiteFile("en/audit/index.html").toString();
+  const commands = [/curl -fLO [^<]+/, /node audit\.mjs site(?=\n)/, /python3 [^<]+/].map(
+    (pattern) => pattern.exec(html)?.[0] ?? "false",
+  );
+  const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
+  const { output, status } = await runInCleanShell(script);
+  expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
 });
 
 test("rerunning a downloaded archive reports the first line at which an output differs", async () => {
@@ -186,7 +196,7 @@ test.for([
       env: { PATH: process.env["PATH"], TMPDIR: scratch },
     });
     expect([status, stdout]).toEqual([1, expect.stringContaining(path.basename(name))]);
-    expect(stdout).not.toContain("same bytes");
+    expect(stdout).not.toMatch(/^reproduced/m);
   },
 );
 

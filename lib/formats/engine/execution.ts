@@ -48,6 +48,8 @@ export const executionSchema = z.strictObject({
    * are published instead.
    */
   notRun: z.array(z.strictObject({ id: z.string(), reason: z.string() })),
+  /** The total size of the files that `SHA256SUMS` covers. Older reports lack it. */
+  checksummedBytes: count.optional(),
   /** The published files that `SHA256SUMS` does not cover: pages, their scripts and styles, and that list itself. */
   files: z.array(
     z.strictObject({

@@ -17,7 +17,7 @@ export const messages = {
   editTextLabel: "Your version",
   inputFetchFailed: "The input could not be fetched.",
   editedNotice: (path: string) => `You edited ${path}, so this run has no verdict.`,
-  editedOutputIdentical: "The output is still identical.",
+  editedOutputIdentical: "The output still matches the published one.",
   runsEdited: (count: number) =>
     count === 1
       ? "1 run used an input that you edited."
@@ -37,10 +37,20 @@ export const messages = {
     schemas: "Schemas",
     pages: "Pages, scripts and styles",
   } satisfies Record<FileGroup, string>,
-  // The verdict labels. "good" means that the bytes match the manifest, and "bad" that they differ.
+  // The verdicts of the whole audit.
+  results: {
+    good: "passed",
+    bad: "failed",
+    unknown: "unknown",
+    unavailable: "unavailable",
+    edited: "edited",
+  } satisfies Record<AuditMark, string>,
+  // Replaces `marks.good` for files, which are compared but not rerun.
+  filesMatch: "match",
+  // The verdicts of a rerun.
   marks: {
-    good: "good",
-    bad: "bad",
+    good: "reproduced",
+    bad: "different",
     unknown: "unknown",
     unavailable: "unavailable",
     edited: "edited",
@@ -67,12 +77,11 @@ export const messages = {
   inputsDiffer: (names: string) =>
     `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
   sentenceSeparator: " ",
-  done: (mark: AuditMark) => `Result: ${mark}.`,
+  done: (mark: AuditMark): string => `Result: ${messages.results[mark]}.`,
   allFilesMatch: (count: number) => `All ${count} files checked match their digests.`,
   fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
-  runsReproduced: (good: number, total: number) =>
-    `${good} of ${total} runs were rerun here and match the manifest.`,
+  runsReproduced: (good: number, total: number) => `${good} of ${total} runs were reproduced here.`,
   runsDiffering: (count: number) =>
     count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
   runsUnknown: (count: number) =>
@@ -89,8 +98,9 @@ export const messages = {
       `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
     signature: () => "The publisher: no signature was verified.",
     rerun: () =>
-      "Runs marked unavailable or skipped. To rerun one in a checkout, use npm run rerun -- --only ID.",
-    certificates: () => "The certificates inside the results. npm run audit verifies them.",
+      "Runs marked unavailable or skipped. “Audit from the command line” has a command that reruns them.",
+    certificates: () =>
+      "The certificates inside the results. The command that reruns all runs also verifies them.",
     clocks: () =>
       "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
     unlisted: () => "Unlisted files on the host: a browser cannot list directories.",
@@ -105,12 +115,11 @@ export const messages = {
   copyJson: "Copy as JSON",
   copied: "Copied.",
   clipboardBlocked: "The browser blocked clipboard access. The report is selected below:",
-  durationNotice: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
-  auditSkippedRuns: (size: string) =>
-    `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
+  downloadNotice: (siteSize: string | undefined, databaseSize: string) =>
+    `The audit downloads every published file (${siteSize === undefined ? "size not available" : `${siteSize} before compression`}), and PostgreSQL for the ledger runs (${databaseSize}). It reruns programs in this tab, which can take several minutes. You can stop it at any time, or leave parts out under “Audit options”.`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
-    `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped to avoid downloading PostgreSQL.`,
+    `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped, as you chose.`,
 };
 
 export type AuditMessages = typeof messages;

@@ -24,12 +24,14 @@ export const messages = {
     browserRuns:
       "Second, do the programs produce these results? The page reruns every command that works in a browser on the published inputs, and compares the output with the digest in the manifest. Nothing leaves your machine.",
     browserVerdicts: [
-      ["good", "the bytes match the manifest"],
+      ["good", "the rerun’s output matches the manifest byte for byte"],
       ["bad", "the bytes differ; the report shows where"],
       ["unknown", "a download failed or a run did not finish, so there is no verdict"],
       ["unavailable", "the run needs something that a browser lacks, such as a PostgreSQL server"],
       ["edited", "you edited an input, so there is no verdict"],
     ] satisfies readonly (readonly [Verdict, string])[],
+    otherVerdictNames:
+      "“Reproduced” is “good” in the JSON report and in the output of receipts rerun, and “same” in the output of the command-line audit.",
     browserNeedsScript:
       "The in-browser audit requires JavaScript. The commands below run the same checks without it.",
     tableTitle: (runs: number) => `The ${runs} runs behind this site`,
@@ -40,11 +42,13 @@ export const messages = {
     outputs: "Outputs",
     checkTitle: "Audit from the command line",
     checkFiles:
-      "The checksum list covers every output, every input and the manifest. Download the site and run this in its root directory:",
+      "The checksum list covers every output, every input and the manifest. These commands download the site into a new directory, site, and check the list:",
     checkStandalone:
-      "You can also run the audit program yourself. It reports changed, missing and unexpected files, and lists what it did not check. It is a single file that needs only Node. Run it in the downloaded directory, or pass it the site’s URL:",
+      "The audit program, audit.mjs, also covers the pages. It reports changed, missing and unexpected files, and lists what it did not check. It is a single file that needs only Node. Pass it the downloaded directory or the site’s URL:",
+    checkSecondOpinion:
+      "The download includes second_opinion.py, which shares no code with the programs. It checks every admission decision and recomputes the ledgers’ balances, using only Python’s standard library:",
     checkRerun: (all: number) =>
-      `Those checks show that the files match their digests. To confirm that the programs really produce them, run this command. It downloads this site’s programs, reruns all ${all} runs on the published inputs and compares every output. It needs Node 20.12 or newer, and no clone.`,
+      `So far, no program has been rerun. To confirm that the programs really produce the files, run this command. It downloads this site’s programs, reruns all ${all} runs on the published inputs, compares every output and verifies the certificates inside the results. It needs Node 20.12 or newer, and no clone.`,
     checkRerunNeeds: ({ all, postgres, bubblewrap }: RerunCounts) =>
       `The last line should be “reran ${all} of ${all}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkRerunUnpublished: (ids: readonly string[]) =>

@@ -23,6 +23,8 @@ export const messages = {
   stage: stages,
   // The verdicts: `good` if the rerun reproduces the published output, and `bad` if it differs.
   good: "reproduced",
+  // Replaces `good` for the served files, which are compared but not rerun.
+  filesMatch: "match",
   bad: "different",
   unknown: "unknown",
   outputMatches: (name: string, bytes: number) =>

@@ -19,7 +19,7 @@ export const messages = {
   caveatsTitle: "Three ways this page could still mislead you",
   caveatServer: [
     "The server could forge a file and its digest together.",
-    "Its manifest would then differ from the one in the repository. Compare the two:",
+    "Its manifest would then differ from the one in the repository. Compare the two in a clone:",
   ],
   caveatPage: [
     "This page could lie about what it checked.",

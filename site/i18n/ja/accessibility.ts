@@ -21,21 +21,21 @@ export const messages: AccessibilityMessages = {
   noReport: "このビルドには報告が付いていません。",
   needsScript: "要約の表示にはJavaScriptが必要です。報告のファイルはこちらです。",
   summary: (pages, passes, violations, version) =>
-    `axe ${version} が ${pages} ページを読み、守られていた規則は ${passes} 件、破られていた規則は ${violations} 件でした。`,
+    `axe ${version} が ${pages} ページを検査し、合格は${passes}件、違反は${violations}件でした。`,
   needsReview: "人が判断するもの：",
   weightTitle: "ページの読み込み量",
   weight:
     "軽いページは、遅い回線や古いスマートフォンでも読み込めます。各種類のページが最初に読み込む量を、圧縮後のキロバイトで示します。上限を超えると、ビルドは止まります。",
   weightTable: {
-    caption: "各種類のページを一つずつ",
+    caption: "各種類のページを1つずつ",
     page: "ページ",
     reading: "HTML と CSS",
     scripts: "JavaScript",
     fonts: "フォント",
-    requests: "通信の回数",
+    requests: "リクエスト数",
     budget: "上限",
-    component: "部品",
-    onDemandTitle: "求められたときだけ",
+    component: "コンポーネント",
+    onDemandTitle: "必要なときに読み込むもの",
     partNames: {
       solver: "ソルバー。ここで何かを実行するとき",
       "language for the editor": "言語の処理系。エディターのため",

@@ -7,7 +7,7 @@ export const messages: BenchmarkMessages = {
   notAudited:
     "サイトのビルドより前に、下のコマンドで計測しました。時間は毎回変わるため、監査の対象ではありません。",
   auditLink: "監査の対象は、監査ページにあります",
-  downloadResults: "計測のファイル",
+  downloadResults: "計測結果のファイル",
   targetSummary: (met, missed, absent) =>
     absent === "0"
       ? `目標のうち ${met} 件に届き、${missed} 件に届いていません。`
@@ -22,7 +22,7 @@ export const messages: BenchmarkMessages = {
     noServer: "PostgreSQL なし",
     load: "負荷",
     loadText: (before, after) =>
-      `計測前 ${before}、計測後 ${after}（実行を待つプロセスの一分間の平均）`,
+      `計測前 ${before}、計測後 ${after}（実行を待つプロセスの1分間の平均）`,
     commit: "コミット",
     commitWithChanges: (sha) => `${sha}（変更あり）`,
   },
@@ -40,7 +40,7 @@ export const messages: BenchmarkMessages = {
     "クローンしたリポジトリで次のコマンドを実行すると、数分ですべてを計測します。その間は、ほかの処理を実行しないでください。以前のファイルを渡すと、遅くなった項目を示して失敗で終わります。",
   columns: {
     figure: "項目",
-    measured: "測った値",
+    measured: "計測値",
     reference: "基準",
     ratio: "比",
     target: "目標",
@@ -76,17 +76,17 @@ export const messages: BenchmarkMessages = {
     admission:
       "ソルバーはバッチを読み、判定し、見送りの理由を説明し、結果をリプレイします。基準は、数値をすべて事前に与えた単純なループで、説明もリプレイもしません。",
     interleaving:
-      "モデルはPromelaで書いた同じモデルのSPINと、レースはすべての順序の実行と比べます。SPINは半順序簡約なし、既定のハッシュテーブルで実行しています。小さいモデルでは、テーブルを小さくするとSPINは速くなります。",
+      "モデルはPromelaで書いた同じモデルのSPINと、競合テストはすべての順序の実行と比べます。SPINは半順序簡約なし、既定のハッシュテーブルで実行しています。小さいモデルでは、テーブルを小さくするとSPINは速くなります。",
     ledger:
       "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散するため、クライアントが複数の場合はpgledgerのロック待ちが多くなります。",
-    manifest: "空のフォルダーで実行し、出力をバイト単位で比べます。",
+    manifest: "空のディレクトリで実行し、出力をバイト単位で比べます。",
     site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
   },
   curve: {
     describe: (along, lines) => `どちらの軸も対数です。横軸は${along}。${lines.join("")}`,
     line: (name, from, to) => `${name}は ${from} から ${to} まで。`,
     asTable: "表で見る",
-    growthExponent: "増え方のべき指数",
+    growthExponent: "増加の次数",
   },
   headlineNote:
     "各バーは、ほかのツールや一般的な方法との比較です。対数目盛で、速い結果は右に、遅い結果は左に伸びます。項目名を選ぶと、計測値、条件、注意点が表示されます。",

@@ -20,7 +20,7 @@ export const messages: InterleavingWidgetMessages = {
     "何も書き換えていないのに、このブラウザーは公開中のものと違うバイト列を書きました。",
   edited: "編集済み",
   editedDetail: "書き換えたものの結果なので、公開中の結果とは比べていません。",
-  reproduced: "一致",
+  reproduced: "再現",
   different: "不一致",
   violated: (properties) =>
     `破れた性質：${properties.map((it) => `「${toJapaneseName(it)}」`).join("、")}。`,

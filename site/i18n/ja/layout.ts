@@ -20,8 +20,8 @@ export const messages: LayoutMessages = {
   theme: { toLight: "ライトテーマに切り替える", toDark: "ダークテーマに切り替える" },
   runSummary: ({ all, good, notRun, mark }) =>
     notRun === 0
-      ? `${all}件の実行、一致${good}件`
-      : `${mark === "unavailable" ? "" : `${all}件中、`}一致${good}件、未実行${notRun}件`,
+      ? `${all}件の実行、再現${good}件`
+      : `${mark === "unavailable" ? "" : `${all}件中、`}再現${good}件、未実行${notRun}件`,
   readingTime: (minutes) => `読了 約 ${minutes} 分`,
   team: "Receipts 編集部",
   byline: (authors) => `文 ${authors.join("、")}`,

@@ -7,7 +7,7 @@ export const messages: RerunMessages = {
   running: "同じプログラムをこのブラウザーで実行しています…",
   stage: {
     fetching: "入力と公開中の結果を取得しています…",
-    comparing: "バイト列を比べています…",
+    comparing: "出力を比較しています…",
     loading: "ブラウザー用の PostgreSQL を読み込んでいます…",
     migrating: "新しいデータベースを最新のスキーマにしています…",
     compile: "ソースをコンパイルしています…",
@@ -21,12 +21,12 @@ export const messages: RerunMessages = {
     result: "結果を書いています…",
   },
   good: "再現",
+  filesMatch: "一致",
   bad: "不一致",
   unknown: "不明",
-  outputMatches: (name, bytes) =>
-    `このブラウザーが書いた ${bytes} バイトは、公開中の ${name} と一致しました。`,
+  outputMatches: (name, bytes) => `出力（${bytes}バイト）は、公開中の${name}と一致しました。`,
   outputDiffers: (name, offset) =>
-    `このブラウザーが書いたものは、公開中の ${name} と違います。最初に違うのは ${offset} バイト目です。`,
+    `出力は、公開中の ${name} と違います。最初に違うのは ${offset} バイト目です。`,
   differenceAt: (pointer, before, after) =>
     `${pointer === "" ? "最上位" : pointer} では、公開中が ${before}、ここでは ${after}。`,
   absent: "なし",
@@ -34,17 +34,17 @@ export const messages: RerunMessages = {
   local: "ここ",
   digest: "SHA-256",
   downloadPublished: (name) => `公開中の ${name} を保存`,
-  downloadLocal: (name) => `ここで書かれた ${name} を保存`,
+  downloadLocal: (name) => `このブラウザーの ${name} を保存`,
   servedFilesMatch: (files) =>
-    `この実行のためにサーバーが配る ${files} 個のファイルは、どれもビルドが作ったものと同じです。`,
-  servedFileDiffers: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
+    `この実行のためにサーバーが配信する ${files} 個のファイルは、どれもビルドが作ったものと同じです。`,
+  servedFileDiffers: (name) => `このサーバーが配信する ${name} は、ビルドが作ったものと違います。`,
   built: "ビルド時",
   exitCodeDiffers: (expected, actual) =>
     `ここでの終了コードは ${actual} でした。公開中の実行は ${expected} で終わっています。`,
-  notWritten: (name) => `ここでは ${name} が書かれませんでした。`,
+  notWritten: (name) => `ここでは ${name} が出力されませんでした。`,
   tookTooLong: (seconds) =>
-    `${seconds} 秒以内に答えが出なかったので、判定できません。もう一度試すか、上のコマンドを手元で実行してください。`,
-  stopped: "答えが出る前に止めたので、判定できません。",
+    `${seconds} 秒以内に終わらなかったので、判定できません。もう一度試すか、上のコマンドを手元で実行してください。`,
+  stopped: "終了する前に中止したので、判定できません。",
   broken: (message) =>
     `このブラウザーではプログラムを実行できなかったので、判定できません：${message}`,
   fetchFailed: (message) => `ファイルを取得できなかったので、判定できません：${message}`,

@@ -2,7 +2,7 @@ import type { RunMessages } from "../en/run.ts";
 
 export const messages: RunMessages = {
   verdicts: {
-    good: "一致",
+    good: "再現",
     bad: "不一致",
     fail: "失敗",
     unknown: "未承認",
@@ -43,13 +43,13 @@ export const messages: RunMessages = {
   command: "コマンド",
   verdict: "判定",
   exit: (code) => `終了コード ${code}`,
-  directory: "実行する場所",
+  directory: "ディレクトリ",
   raw: "生データ",
   rawLabel: (name) => `${name} の生データ`,
   pageLink: "ページ",
   pageLabel: (name) => `${name} のページ`,
   inputs: "入力",
-  inputsHelp: "プログラムは、次のファイルだけを置いたフォルダーで実行しました。",
+  inputsHelp: "プログラムは、次のファイルだけを置いたディレクトリで実行しました。",
   inputsHelpNotRun: "承認済みの結果は、次のファイルから計算したものです。",
   outputs: "出力",
   outputsHelp:
@@ -67,7 +67,7 @@ export const messages: RunMessages = {
   shownOn: "使っているページ",
   runYourself: "手元で実行する",
   rerunHelp:
-    "Nodeとnpmがあれば、次の1行で再実行し、結果がバイト単位で一致するかどうかを確かめられます。",
+    "Nodeとnpmがあれば、次の1行で再実行し、公開中の結果を再現できるかどうかを確かめられます。",
   rerunNeedsTools: (tools) => `${tools.join("、")}も必要です。`,
   rerunNeedsServer: "PostgreSQL 15以降も必要です。",
   rerunNeedsBubblewrap: "プロセスを起動します。bubblewrapが使える環境では、その中で実行します。",
@@ -85,7 +85,7 @@ export const messages: RunMessages = {
   thenRunCommand: "コマンドは、添えてあるディレクトリで実行してください。",
   howToGet: (program) => `${program} の入手方法`,
   expectExit: (code) => `終了コードは ${code} になるはずです。`,
-  findings: "見つかったこと",
+  findings: "検出された問題",
   more: (count) => `ほか ${count} か所`,
   accepted: "承認済み",
   actual: "今回",

@@ -2,5 +2,5 @@ import type { SecureOriginMessages } from "../en/secure-origin.ts";
 
 export const messages: SecureOriginMessages = {
   insecure:
-    "このページは暗号化されていない http で届きました。その場合、ブラウザーはコピーも、ダイジェストの計算も、データベースを開くことも許しません。https か localhost でなら使えます。",
+    "このページは暗号化されていないhttpで配信されているため、コピー、ダイジェストの計算、データベースの起動をブラウザーが許可しません。httpsかlocalhostで開いてください。",
 };

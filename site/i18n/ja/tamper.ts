@@ -12,15 +12,15 @@ export const messages: TamperMessages = {
   unchangedDetail: "プログラムの承認済みの出力と、バイト単位で同じ内容です。",
   changed: (line) => `${line}行目が変わりました`,
   changedDetail: (digits, all) =>
-    `${all}桁のうち${digits}桁が変わりました。同じ値になる2つの文章は、まだ見つかっていません。`,
+    `${all}桁のうち${digits}桁が変わりました。SHA-256の衝突は見つかっていません。`,
   currentDigest: "現在の内容のSHA-256",
-  accepted: "レビューで承認されたSHA-256",
+  accepted: "承認済みの結果のSHA-256",
   restore: "元に戻す",
   changedByReader: (file) => `${file}を変更したのは、あなたです。`,
   caveatsTitle: "それでもだまされる可能性がある、3つの場合",
   caveatServer: [
     "サーバーが、ファイルとダイジェストの両方を偽造する。",
-    "その場合、マニフェストがリポジトリのものと異なります。比較してください。",
+    "その場合、マニフェストがリポジトリのものと異なります。クローンの中で比較してください。",
   ],
   caveatPage: [
     "このページが、検証の結果を偽る。",
@@ -28,6 +28,6 @@ export const messages: TamperMessages = {
   ],
   caveatProgram: [
     "プログラムが、毎回同じように間違える。",
-    "ダイジェストでは分かりません。プログラムを読み、入力を変えて実行してください。",
+    "ダイジェストではわかりません。プログラムを読み、入力を変えて実行してください。",
   ],
 };

@@ -1,10 +1,10 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { auditMessages } from "../../i18n/messages/audit.ts";
 import { tamperMessages } from "../../i18n/messages/tamper.ts";
+import { formatMegabytes } from "../database/files.ts";
 import { createCommandRunner } from "../rerun/run-in-worker.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
-  button,
   buttonRow,
   createStatusArea,
   element,
@@ -19,9 +19,10 @@ import { createInputEditor, type InputEditor } from "./input-editor.ts";
 import { createOptionsForm } from "./options-form.ts";
 import { createReportFooter } from "./report-footer.ts";
 import { type BrowserAuditOptions, runBrowserAudit } from "./run-checks.ts";
+import { fetchSiteSize } from "./site-size.ts";
 import { summarizeAudit } from "./summary.ts";
 import { createAuditTable } from "./table.ts";
-import { getUnavailableVerdict, isSkipped } from "./verdicts.ts";
+import { getUnavailableVerdict } from "./verdicts.ts";
 
 const messages = auditMessages[pageLanguage];
 
@@ -42,32 +43,24 @@ defineWidget("audit-here", (host) => {
     resultsArea: element("div", "found"),
   };
   const form = createOptionsForm(createSourceEditor(base));
-  const { startButton, stopButton, run } = createTask(messages.start, async (signal) => {
+  const { startButton, stopButton } = createTask(messages.start, async (signal) => {
     const options = form.read();
     if (options === undefined) return;
-    runSkippedButton.hidden = true;
-    const hasSkipped = await runAudit(options, signal, state);
-    runSkippedButton.hidden = !hasSkipped;
+    await runAudit(options, signal, state);
     state.meter.host.hidden = true;
     startButton.textContent = messages.runAgain;
   });
-  const runSkippedButton = button(
-    messages.auditSkippedRuns(form.databaseSize),
-    { class: "skipped", hidden: true },
-    () => {
-      form.includeDatabase();
-      startButton.focus();
-      void run();
-    },
-  );
-  const notice = element("p", "soft", messages.durationNotice);
+  const notice = element("p", "soft notice", messages.downloadNotice(undefined, form.databaseSize));
+  void fetchSiteSize(base).then((bytes) => {
+    if (bytes === undefined) return;
+    setContent(notice, messages.downloadNotice(formatMegabytes(bytes), form.databaseSize));
+  });
   setContent(
     host,
     buttonRow(startButton, stopButton),
     notice,
     state.meter.host,
     state.status,
-    runSkippedButton,
     form.host,
     state.resultsArea,
   );
@@ -83,17 +76,17 @@ type AuditState = {
   readonly resultsArea: HTMLElement;
 };
 
-/** Runs the audit and shows its report. Returns whether it skipped runs that need the database. */
+/** Runs the audit and shows its report. */
 async function runAudit(
   options: BrowserAuditOptions,
   signal: AbortSignal,
   state: AuditState,
-): Promise<boolean> {
+): Promise<void> {
   const { base, titles, status, meter, resultsArea } = state;
   setContent(resultsArea);
   const insecureMessage = getInsecureContextMessage();
   showStatus(status, insecureMessage ?? messages.starting);
-  if (insecureMessage !== undefined) return false;
+  if (insecureMessage !== undefined) return;
   const { run, end } = createCommandRunner();
   try {
     const module = await loadAudit(base);
@@ -121,9 +114,8 @@ async function runAudit(
       ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]
       : [];
     const text = [messages.done(mark), ...reasons, ...tamperNotes].join(messages.sentenceSeparator);
-    setContent(status, verdictLine(mark, messages.marks[mark], text));
+    setContent(status, verdictLine(mark, messages.results[mark], text));
     resultsArea.append(...createReportFooter(auditResult, module));
-    return [...auditResult.runs.values()].some(isSkipped);
   } catch (error) {
     setContent(
       status,
@@ -133,7 +125,6 @@ async function runAudit(
         messages.programLoadFailed(getErrorMessage(error)),
       ),
     );
-    return false;
   } finally {
     end();
   }
@@ -152,7 +143,7 @@ function createSourceEditor(base: string): InputEditor {
     const { manifestRows: parseManifestRuns } = await loadAudit(base);
     const manifest = new TextEncoder().encode(await readText("deploy-manifest.json"));
     const manifestRuns = parseManifestRuns(manifest).filter(
-      (manifestRun) => getUnavailableVerdict(manifestRun, false) === undefined,
+      (manifestRun) => getUnavailableVerdict(manifestRun, true) === undefined,
     );
     // A manifest lists the input files of a run under the key `materials`.
     return [

@@ -12,7 +12,7 @@ const messages = auditMessages[pageLanguage];
 
 /** Creates the audit's collapsible options. If a digest is malformed, `read` shows the error and returns undefined. */
 export function createOptionsForm(inputEditor: InputEditor) {
-  const [pagesCheckbox, databaseCheckbox] = [checkbox(true), checkbox(false)];
+  const [pagesCheckbox, databaseCheckbox] = [checkbox(true), checkbox(true)];
   const [manifestDigestInput, executionDigestInput] = [textInput(), textInput()];
   const size = formatMegabytes(getDownloadSize(databaseFiles));
   const host = element(
@@ -36,10 +36,7 @@ export function createOptionsForm(inputEditor: InputEditor) {
       tampered: getTamperedFile(),
     };
   };
-  const includeDatabase = (): void => {
-    databaseCheckbox.checked = true;
-  };
-  return { host, read, includeDatabase, databaseSize: size };
+  return { host, read, databaseSize: size };
 }
 
 function readDigest(input: HTMLInputElement): string | undefined {

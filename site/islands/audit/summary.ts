@@ -38,6 +38,9 @@ export function summarizeAudit(
   return { mark, reasons };
 }
 
+/** The verdicts that the text report words as the page does. The JSON report keeps their codes. */
+const textVerdicts: Partial<Record<AuditMark, string>> = { good: "reproduced", bad: "different" };
+
 /** Formats the report as text: the audit program's output, then each rerun's verdict. */
 export function formatReportText(
   audit: BrowserAuditResult,
@@ -46,7 +49,8 @@ export function formatReportText(
 ): string {
   const width = Math.max(0, ...audit.manifestRuns.map(({ id }) => id.length));
   const lines = [...audit.runs].map(
-    ([id, verdict]) => `${id.padEnd(width)}  ${verdict.mark}${formatReason(verdict)}`,
+    ([id, verdict]) =>
+      `${id.padEnd(width)}  ${textVerdicts[verdict.mark] ?? verdict.mark}${formatReason(verdict)}`,
   );
   return `${module.auditText(audit.report)}\nRerun in ${userAgent}:\n${lines.join("\n")}\n`;
 }

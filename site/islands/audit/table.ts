@@ -38,7 +38,10 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
         if (rowCells === undefined) continue;
         setContent(
           rowCells.files,
-          createVerdictBadge(verdict, messages.marks[verdict]),
+          createVerdictBadge(
+            verdict,
+            verdict === "good" ? messages.filesMatch : messages.marks[verdict],
+          ),
           ` ${messages.files(readCount)}`,
         );
         rowCells.reasons.append(...problems.map(createProblemLine));

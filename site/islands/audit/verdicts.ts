@@ -92,7 +92,7 @@ function getFilesMark(problems: readonly AuditProblem[], readCount: number): Aud
 
 /**
  * Returns the "unavailable" verdict for a run that the browser will not repeat, or undefined if it will repeat the
- * run. `withDatabase` means that the reader agreed to download PostgreSQL.
+ * run. `withDatabase` means that the reader has not excluded the ledger runs.
  */
 export function getUnavailableVerdict(
   run: AuditedRun,
@@ -130,7 +130,7 @@ export function checkRerun(plan: RerunPlan, result: RerunResult): RerunVerdict {
   return isAsExpected ? { mark: "good" } : { mark: "bad", result };
 }
 
-/** Returns whether a run could be rerun in the browser, but the reader has not included the database. */
+/** Returns whether a run could be rerun in the browser, but the reader has excluded the ledger runs. */
 export function isSkipped(verdict: RerunVerdict): boolean {
   return verdict.mark === "unavailable" && verdict.needs === "database";
 }

@@ -23,14 +23,16 @@ defineWidget("rerun-here", (host) => {
   const plan: RerunPlan = JSON.parse(host.dataset["plan"] ?? "");
   const status = createStatusArea();
   const onStage = (stage: string) => showStatus(status, messages.stage[stage] ?? messages.running);
-  const label =
+  const startLabel =
     plan.worker === "ledger"
       ? messages.runWithDatabase(formatMegabytes(getDownloadSize(databaseFiles)))
       : messages.run;
-  const { startButton, stopButton } = createTask(label, async (signal) => {
+  const { startButton, stopButton } = createTask(startLabel, async (signal) => {
     const result = await rerun(plan, { limitMilliseconds, onStage, signal });
-    const lines = describeRerunResult(plan, result).map(({ verdict, content }) =>
-      verdict === undefined ? line(content) : verdictLine(verdict, messages[verdict], content),
+    const lines = describeRerunResult(plan, result).map(({ verdict, label, content }) =>
+      verdict === undefined
+        ? line(content)
+        : verdictLine(verdict, label ?? messages[verdict], content),
     );
     startButton.textContent = messages.runAgain;
     setContent(status, lines);

@@ -11,6 +11,8 @@ const messages = rerunMessages[pageLanguage];
 
 export type ResultLine = {
   readonly verdict?: "good" | "bad" | "unknown";
+  /** Replaces the verdict's usual label. */
+  readonly label?: string;
   readonly content: Content;
 };
 
@@ -69,7 +71,9 @@ function describeServedFiles(
   { servedOtherwise: mismatchedFiles }: RerunReport,
 ): readonly ResultLine[] {
   const files = plan.inputs.length + plan.outputs.length;
-  if (mismatchedFiles.length === 0) return [createMatchLine(messages.servedFilesMatch(files))];
+  if (mismatchedFiles.length === 0) {
+    return [{ ...createMatchLine(messages.servedFilesMatch(files)), label: messages.filesMatch }];
+  }
   return mismatchedFiles.map(({ file: { name, sha256: builtDigest }, sha256 }) =>
     createMismatchLine(
       messages.servedFileDiffers(name),
