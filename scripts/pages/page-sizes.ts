@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
+import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
 import { type BuiltPage, listBuiltFiles } from "./built-pages.ts";
 
 /** The size budget of a page, in transferred bytes: gzipped for text, unchanged for fonts. */
@@ -18,10 +19,18 @@ const budget = {
  * script's file name.
  */
 const features = [
-  { part: "solver", script: "solver.worker", bytesMax: 150_000 },
-  { part: "language for the editor", script: "editor.worker", bytesMax: 152_000 },
-  { part: "editor", script: "open-editor", bytesMax: 115_000 },
-  { part: "names in the editor", script: "_astro/language-features.", bytesMax: 130_000 },
+  { part: "solver", script: "solver.worker", bytesMax: scriptBudgets.solver },
+  {
+    part: "language for the editor",
+    script: "editor.worker",
+    bytesMax: scriptBudgets.editorWorker,
+  },
+  { part: "editor", script: "open-editor", bytesMax: scriptBudgets.editor },
+  {
+    part: "names in the editor",
+    script: "_astro/language-features.",
+    bytesMax: scriptBudgets.languageFeatures,
+  },
   { part: "race", script: "play-race", bytesMax: 40_000 },
   { part: "database", script: "live-ledger.worker", folder: "database/", bytesMax: 10_000_000 },
 ];

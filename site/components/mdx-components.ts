@@ -1,11 +1,14 @@
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
+import BenchmarkChart from "./benchmark-chart.astro";
 import Command from "./command.astro";
 import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
+import EscrowStep from "./escrow-step.astro";
 import Excerpt from "./excerpt.astro";
 import Figure from "./figure.astro";
 import Fold from "./fold.astro";
+import Inconclusive from "./inconclusive.astro";
 import InterleavingWidget from "./interleaving-widget.astro";
 import JournalTable from "./journal-table.astro";
 import LegacyAnchors from "./legacy-anchors.astro";
@@ -39,13 +42,16 @@ import WriteRounds from "./write-rounds.astro";
 export const mdxComponents = {
   Attempt,
   BalanceTable,
+  BenchmarkChart,
   Command,
   Correction,
   EscrowBands,
+  EscrowStep,
   Excerpt,
   Figure,
   Fold,
   Formerly: LegacyAnchors,
+  Inconclusive,
   InterleaveHere: InterleavingWidget,
   JournalTable,
   Origins,

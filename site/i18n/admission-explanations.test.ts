@@ -45,7 +45,7 @@ test.for(["en", "ja"] as const)(
       .explainVerdict(t4, admission)
       .map(toPlainText)
       .join(" ");
-    expect(text.match(/at most 70|70 以下/g)).toHaveLength(1);
+    expect(text.match(/at most 70|70以下/g)).toHaveLength(1);
   },
 );
 

@@ -14,6 +14,7 @@ import { setContent } from "./widget/elements.ts";
  */
 defineWidget("no-lock", (host) => {
   const transfers: readonly Transfer[] = JSON.parse(host.dataset["transfers"] ?? "[]");
+  const figure = host.closest("figure") ?? host;
   let figureState: EscrowFigureState = {
     language: pageLanguage,
     accounts: JSON.parse(host.dataset["accounts"] ?? "[]"),
@@ -29,6 +30,10 @@ defineWidget("no-lock", (host) => {
     );
     figureState = { ...figureState, transfers: updatedTransfers, forced: undefined };
     draw(host, figureState);
+    const isEdited = updatedTransfers.some((it, index) => it.amount !== transfers[index]?.amount);
+    showCaption(figure, isEdited);
+    // If the link's code cannot be loaded, the link opens the workbench with its sample.
+    void linkToWorkbench(figure, () => figureState.transfers).catch(() => undefined);
   });
   host.addEventListener("click", ({ target }) => {
     const button = target instanceof Element ? target.closest("button") : null;
@@ -39,6 +44,22 @@ defineWidget("no-lock", (host) => {
     host.querySelector<HTMLElement>(`[data-force="${id}"]`)?.focus();
   });
 });
+
+/** The caption may credit the solver only while the amounts are the published ones. */
+function showCaption(figure: HTMLElement, isEdited: boolean): void {
+  figure.classList.toggle("edited", isEdited);
+  queryRequired(figure, "[data-caption=published]").hidden = isEdited;
+  queryRequired(figure, "[data-caption=edited]").hidden = !isEdited;
+}
+
+/** Points the caption's link at the workbench, with the current transfers as its batch. */
+async function linkToWorkbench(figure: HTMLElement, getTransfers: () => readonly Transfer[]) {
+  const { encodeTransfers } = await import("./workbench/transfers-link.ts");
+  const transfers = getTransfers();
+  const fragment = await encodeTransfers(transfers);
+  const link = queryRequired<HTMLAnchorElement>(figure, "[data-caption=edited] a");
+  if (transfers === getTransfers()) link.hash = fragment ?? "";
+}
 
 function draw(host: HTMLElement, figureState: EscrowFigureState): void {
   setContent(queryRequired(host, "[data-part=picture]"), renderEscrowChart(figureState));

@@ -6,7 +6,12 @@ import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { getFigureAnchor } from "./benchmark-table.ts";
 import { renderInlineCode } from "./inline-code.ts";
 
-type RenderContext = { readonly language: Language; readonly messages: BenchmarkMessages };
+type RenderContext = {
+  readonly language: Language;
+  readonly messages: BenchmarkMessages;
+  /** The URL of the page with each result's details, if that is not the current page. */
+  readonly detailsUrl?: string;
+};
 
 /** `speedup` is how many times as fast as its baseline the program is. It is below one for a loss. */
 type ChartRow = { readonly figure: BenchmarkFigure; readonly speedup: number };
@@ -29,7 +34,7 @@ export function renderBenchmarkChart(
 function renderRow(
   { figure, speedup }: ChartRow,
   extent: number,
-  { language, messages }: RenderContext,
+  { language, messages, detailsUrl = "" }: RenderContext,
 ): Markup {
   const isWin = speedup >= 1;
   const length = (50 * Math.abs(Math.log(speedup))) / extent;
@@ -47,7 +52,7 @@ function renderRow(
     element(
       "span",
       {},
-      element("a", { href: `#${getFigureAnchor(figure.id)}` }, title),
+      element("a", { href: `${detailsUrl}#${getFigureAnchor(figure.id)}` }, title),
       element("span", { class: "beside" }, messages.baselinePrefix, baseline),
     ),
     element(

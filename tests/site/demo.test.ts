@@ -67,12 +67,36 @@ describe("the experiments that the admission demo suggests", () => {
   test("the sample batch gives the published bytes, and the Decide button keeps the focus", async () => {
     await openDemo();
     await submitBatch();
-    expect(await waitForStatus("good")).toContain("same bytes as published");
+    expect(await waitForStatus("good")).toContain("reproduced");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await results().getByText("claims hold").waitFor();
     const publishedTable = page.locator("article > .scroll .verdicts").first();
     const rows = (table: Locator) => table.locator("tbody tr").allTextContents();
     expect(await rows(results().locator(".verdicts"))).toEqual(await rows(publishedTable));
+  });
+
+  test("a result stops claiming to be reproduced as soon as a setting changes", async () => {
+    await openDemo();
+    await submitBatch();
+    await waitForStatus("good");
+    await selectGeneratedBatch();
+    expect(await waitForStatus("unknown")).not.toContain("reproduced");
+    expect(await page.getByRole("slider", { name: "hot-account share (D)" }).count()).toBe(1);
+  });
+
+  test("changing an amount in the opening figure replaces its caption with a link that decides the same batch", async () => {
+    await openDemo();
+    const caption = page.locator("figure:has(no-lock) figcaption");
+    const amount = page.locator('no-lock input[data-id="t4"]');
+    const readCaption = () => caption.locator("> span:visible").textContent();
+    const link = caption.locator('a[href*="#w1:batch="]');
+    expect(await readCaption()).not.toContain("You changed");
+    await amount.fill("70");
+    expect(await readCaption()).toContain("You changed an amount");
+    await link.click();
+    expect(await waitForStatus("edited")).toContain("6 admitted, 2 deferred");
+    await amount.fill("80");
+    expect(await readCaption()).not.toContain("You changed");
   });
 
   test("a batch generated while the editor is closed appears when the editor reopens", async () => {
@@ -141,7 +165,7 @@ describe("the experiments that the admission demo suggests", () => {
         "<- §accounts.write",
       );
       await button("reset").press("Enter");
-      expect(await waitForStatus("good")).toContain("same bytes as published");
+      expect(await waitForStatus("good")).toContain("reproduced");
       expect(await editorContent().textContent()).not.toContain("§");
     },
   );
@@ -350,7 +374,7 @@ describe("the admission demo's solver", () => {
     await workbench().scrollIntoViewIfNeeded();
     await expect.poll(() => workerRequests).not.toEqual([]);
     await submitBatch();
-    expect(await waitForStatus("good")).toContain("same bytes as published");
+    expect(await waitForStatus("good")).toContain("reproduced");
   });
 });
 
@@ -373,7 +397,9 @@ describe("a share link of the admission demo", () => {
     expect(await control("seed").inputValue()).toBe("5");
     expect(await control("hotShare").inputValue()).toBe("80");
     expect(await control("parity").isChecked()).toBe(true);
-    expect(new URL(link).hash).toBe("#w1:n=12&hot=80&seed=5&parity=1&bound=10&edit=drop-the-debit");
+    expect(new URL(link).hash).toBe(
+      "#w1:n=12&hot=80&seed=5&traffic=payments&parity=1&bound=10&edit=drop-the-debit",
+    );
   });
 
   const markup = "<img src=x onerror=alert(1)>";

@@ -23,6 +23,8 @@ export const messages = {
     `It happens in this order: ${order}. This transfer does need a lock.`,
   ],
   provenance: "The solver computed these verdicts when this site was built.",
+  edited: "You changed an amount, so a simplified copy of the solver’s rule decides in this page.",
+  openInWorkbench: "Run the real solver on these amounts",
   run: "View the run",
 };
 

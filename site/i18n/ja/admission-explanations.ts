@@ -12,6 +12,14 @@ import {
 import { type RichText, strong } from "../rich-text.ts";
 import { toJapaneseName } from "./model-names.ts";
 
+const reasonNames: Readonly<Record<string, string>> = {
+  "unclassified write": "未分類の書き込み",
+  "no implementing write": "書き込みのない操作",
+  "unknown key": "未知のキー",
+  "search bound exhausted": "探索の上限",
+  "model drift": "モデルのずれ",
+};
+
 /** Explains why an operation was not admitted. Returns nothing for an admitted one. */
 export function explainVerdict(operation: AdmissionOperation): readonly RichText[] {
   switch (operation.verdict) {
@@ -23,36 +31,40 @@ export function explainVerdict(operation: AdmissionOperation): readonly RichText
           "bound" in trace ? explainBound(trace) : explainProperty(trace),
         ),
         ...describeRange(operation),
-        ...(operation.fitsAfterWrite === true ? [["今回の書き込みが済めば入る。"]] : []),
+        ...(operation.fitsAfterWrite === true
+          ? [["この操作だけなら、次のバッチで受理できます。"]]
+          : []),
       ];
     case "refused":
-      return [[strong(operation.rule), "。残高にかかわらず、この業務のルールで拒否される。"]];
+      return [[strong(operation.rule), "：残高にかかわらず、このルールによって却下されます。"]];
     case "inconclusive":
-      return [[strong(operation.reason), `。${explainInconclusive(operation)}`]];
+      return [
+        [
+          strong(reasonNames[operation.reason] ?? operation.reason),
+          `：${explainInconclusive(operation)}`,
+        ],
+      ];
   }
 }
 
 function explainBound(trace: BoundWhyTrace): readonly RichText[] {
   const isFloor = trace.heldBy.side === "debits";
+  const [bound, verb] = isFloor ? ["下限", "出金"] : ["上限", "入金"];
   return [
     [
-      "口座 ",
-      strong(trace.key),
-      " の ",
+      `口座${trace.key}の${bound}は${trace.limit}です（`,
       strong(toJapaneseName(trace.bound)),
-      isFloor
-        ? `（${trace.limit} 以上）。残高 ${trace.initial} のうち${describeReservations(trace)}、まだ出せるのは ${trace.headroom}。`
-        : `（${trace.limit} 以下）。残高 ${trace.initial} に${describeReservations(trace)}、まだ入るのは ${trace.headroom}。`,
-      `必要なのは ${trace.need} で、`,
-      strong(`${trace.shortfall} ${isFloor ? "足りない" : "あふれる"}`),
+      `）。${describeReservations(trace)}、${verb}できるのは${trace.headroom}までです。`,
+      `${trace.need}を${verb}すると、`,
+      strong(isFloor ? `${trace.shortfall}不足します` : `上限を${trace.shortfall}超えます`),
       "。",
     ],
     [
-      describeCulprits("explain", trace.smallest.ids, trace.heldBy.ids),
+      describeSmallestCause(trace.smallest.ids, trace.heldBy.ids),
       trace.repair === null
-        ? "ほかの操作を外しても空きはできない。"
-        : describeCulprits("without", trace.repair.ids),
-      `${isFloor ? "出す" : "入れる"}のが ${trace.admissibleIf.amountAtMost} 以下${describeInitialBalance(trace)}なら通る。`,
+        ? "ほかの操作を外しても受理できません。"
+        : describeRepair(trace.repair.ids, "受理できます"),
+      `${verb}額が${trace.admissibleIf.amountAtMost}以下${describeInitialBalance(trace)}なら、${bound}に収まります。`,
     ],
   ];
 }
@@ -62,15 +74,15 @@ function explainProperty(trace: PropertyWhyTrace): readonly RichText[] {
     [
       strong(toJapaneseName(trace.property)),
       trace.with.length === 0
-        ? "。この操作だけで破れる。"
-        : `。${joinIds(trace.with)} と合わせて、どの順に並べても、途中のどこかで破れる。`,
-      describeCulprits("explain", trace.smallest?.ids, trace.with),
-      describeRepair(trace.repair?.ids),
+        ? "：この操作だけで違反します。"
+        : `：${joinIds(trace.with)}と合わせると、どの順序でも途中で違反します。`,
+      describeSmallestCause(trace.smallest?.ids, trace.with),
+      describeRepair(trace.repair?.ids, "安全な順序があります"),
     ],
   ];
 }
 
-const changeVerbs = { takes: "出す", adds: "入れる", moves: "動かす" } as const;
+const changeVerbs = { takes: "出金する", adds: "入金する", moves: "振り替える" } as const;
 
 function describeRange({
   admittedIff: range,
@@ -79,17 +91,17 @@ function describeRange({
   if (range === undefined) return [];
   const { amountAtLeast, amountAtMost, given } = range;
   const { verb, preposition, key } = describeEffects(effects);
-  const where = key === undefined ? "" : `${key} ${preposition === "from" ? "から" : "に"}`;
+  const where = key === undefined ? "" : `${key}${preposition === "from" ? "から" : "に"}`;
   const change = `${where}${changeVerbs[verb]}`;
   const rest = given === "the batch" ? "" : "ほかの受理を変えなければ、";
   const isAny = formatRangeLimits(range)?.length === 0;
   const lowerBound =
-    amountAtLeast === null || BigInt(amountAtLeast) <= 0n ? [] : [`${amountAtLeast} 以上`];
-  const bounds = [...lowerBound, ...(amountAtMost === null ? [] : [`${amountAtMost} 以下`])];
+    amountAtLeast === null || BigInt(amountAtLeast) <= 0n ? [] : [`${amountAtLeast}以上`];
+  const bounds = [...lowerBound, ...(amountAtMost === null ? [] : [`${amountAtMost}以下`])];
   const condition = isAny
     ? `${change}額がいくらでも`
-    : `${change}額が ${bounds.join("かつ ")}のときに限り`;
-  return [[`${rest}${condition}受理される。`]];
+    : `${change}額が${bounds.join("")}の場合に限り`;
+  return [[`${rest}${condition}受理できます。`]];
 }
 
 function explainInconclusive({
@@ -98,17 +110,17 @@ function explainInconclusive({
 }: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>): string {
   switch (reason) {
     case "unclassified write":
-      return `ハンドラー ${about.operation} は状態を書き換えうるのに、仕様にその行がない。この状態については判定できない。`;
+      return `ハンドラー${about.operation}は状態に書き込めますが、仕様で宣言されていません。`;
     case "no implementing write":
-      return `仕様には ${about.operation} の行があるのに、ハンドラーは何も書かない。`;
+      return `仕様は${about.operation}を宣言していますが、そのハンドラーは状態に書き込みません。`;
     case "unknown key":
-      return `キー ${joinIds(about.keys ?? [])} は存在しない。`;
+      return `キー${joinIds(about.keys ?? [])}が存在しません。`;
     case "search bound exhausted":
-      return `${about.size} 件をまとめて探索する必要があるが、探索の上限は ${about.bound}。`;
+      return `${about.size}件をまとめて探索する必要がありますが、上限は${about.bound}件です。`;
     case "model drift":
-      return "ハンドラーの動きが仕様と違う。";
+      return "ハンドラーの動きが仕様と一致しません。";
     default:
-      return `何も実行しないうちから、${about.key} で破れている。`;
+      return `バッチの実行前から、${about.key}が不変条件に違反しています。`;
   }
 }
 
@@ -132,24 +144,26 @@ export function describeReplay({
   if (drift !== null) {
     const { order, step, id, operation, key, expected, got, position } = drift;
     const location =
-      position === null ? "" : `${position.path}:${position.line}:${position.column} を参照。`;
+      position === null
+        ? ""
+        : `${position.path}:${position.line}:${position.column}を参照してください。`;
     return [
-      strong("model drift"),
-      id === null ? "。最初の操作より前に、" : `。「${orderNames[order]}」の ${step} ステップ目、`,
-      ...(id === null ? [] : [strong(id), `（${operation}）のあとで、`]),
+      strong("モデルのずれ"),
+      id === null ? "：最初の操作の前に、" : `：「${orderNames[order]}」の${step}ステップ目、`,
+      ...(id === null ? [] : [strong(id), `（${operation}）の後で、`]),
       strong(key),
-      expected === null ? " は存在しないはずが、" : ` は ${expected} のはずが、`,
-      got === null ? "なくなっていた。" : `${got} だった。`,
+      expected === null ? "は存在しないはずですが、" : `は${expected}のはずですが、`,
+      got === null ? "存在しませんでした。" : `${got}でした。`,
       location,
     ];
   }
-  if (status === "not run") return ["リプレイしていない。"];
+  if (status === "not run") return ["リプレイは実行していません。"];
   const parts =
     subsets.groups === 0
       ? ""
-      : `に加え、${subsets.of} 組のうち ${subsets.groups} 組をすべての部分集合から ${subsets.steps} ステップ`;
+      : `と、${subsets.of}組のうち${subsets.groups}組のすべての部分集合（${subsets.steps}ステップ）`;
   return [
-    `ハンドラーで ${orders} 通りの順、${steps} ステップ${parts}をリプレイし、どの残高も仕様と一致した。`,
+    `${orders}通りの順序（${steps}ステップ）${parts}をハンドラーでリプレイし、すべての残高が仕様と一致しました。`,
   ];
 }
 
@@ -157,48 +171,46 @@ export function describeReplay({
 export function describeIndependence({ keys }: Pick<Admission, "keys">): readonly RichText[] {
   return findOrderDependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
     const bounds = [
-      ...(initialAtLeast === null ? [] : [`${initialAtLeast} 以上`]),
-      ...(initialAtMost === null ? [] : [`${initialAtMost} 以下`]),
+      ...(initialAtLeast === null ? [] : [`${initialAtLeast}以上`]),
+      ...(initialAtMost === null ? [] : [`${initialAtMost}以下`]),
     ];
     return [
-      `バッチの全件を、どの順でも ${key} の限度の内で書けるのは、${key} が ${bounds.join("かつ ")}で始まるときに限る。実際の始まりは ${initial}。`,
+      `全件を受理するには、${key}の初期残高が${bounds.join("")}である必要があります（現在は${initial}）。`,
     ];
   });
 }
 
-function describeReservations({ heldBy }: BoundWhyTrace): string {
-  if (heldBy.upTo === 0) return "、まだ誰も押さえておらず";
-  const holders = heldBy.ids === undefined ? `ほかの ${heldBy.upTo} 件` : joinIds(heldBy.ids);
+function describeReservations({ heldBy, initial }: BoundWhyTrace): string {
+  if (heldBy.upTo === 0) return `残高は${initial}のため`;
+  const holders = heldBy.ids === undefined ? `ほかの${heldBy.upTo}件` : joinIds(heldBy.ids);
   return heldBy.side === "debits"
-    ? ` ${heldBy.total} は ${holders} が押さえていて`
-    : ` ${holders} の ${heldBy.total} が入りうるので`;
+    ? `残高${initial}のうち${heldBy.total}を${holders}が予約しているため`
+    : `残高${initial}に加えて${heldBy.total}の入金を${holders}が予約しているため`;
 }
 
-function describeCulprits(
-  part: "explain" | "without",
+/** Names the operations that suffice to cause a deferral, unless they are all of those already named. */
+function describeSmallestCause(
   ids: readonly string[] | undefined,
-  all?: readonly string[],
+  all: readonly string[] | undefined,
 ): string {
-  if (ids === undefined || ids.length === 0) return "";
-  if (part === "without") return `${joinIds(ids)} がなければ通る。`;
-  if (all !== undefined && all.length === ids.length) return "";
-  return `${joinIds(ids)} だけで説明がつく。`;
+  if (ids === undefined || ids.length === 0 || all?.length === ids.length) return "";
+  return `${joinIds(ids)}だけでも見送りになります。`;
 }
 
-function describeRepair(ids: readonly string[] | undefined): string {
-  return ids === undefined || ids.length === 0 ? "" : `${joinIds(ids)} がなければ並べ方がある。`;
+function describeRepair(ids: readonly string[] | undefined, outcome: string): string {
+  return ids === undefined || ids.length === 0 ? "" : `${joinIds(ids)}を外せば${outcome}。`;
 }
 
 function describeInitialBalance({ admissibleIf }: BoundWhyTrace): string {
   if (admissibleIf.depositAtLeast !== undefined) {
-    return `か、始めの残高があと ${admissibleIf.depositAtLeast} 多い`;
+    return `の場合か、初期残高があと${admissibleIf.depositAtLeast}多い場合`;
   }
   if (admissibleIf.withdrawalAtLeast !== undefined) {
-    return `か、始めの残高があと ${admissibleIf.withdrawalAtLeast} 少ない`;
+    return `の場合か、初期残高があと${admissibleIf.withdrawalAtLeast}少ない場合`;
   }
   return "";
 }
 
 function joinIds(ids: readonly string[]): string {
-  return ids.join("、");
+  return ids.join(ids.length === 2 ? "と" : "、");
 }

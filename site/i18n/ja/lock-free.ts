@@ -5,7 +5,7 @@ export const messages: LockFreeMessages = {
   transfer: "振替",
   amount: "金額",
   amountLabel: (id) => `${id}の金額`,
-  anyOrder: "順不同で可",
+  anyOrder: "任意の順序",
   force: "強制実行",
   forceLabel: (id) => `${id}：強制実行`,
   undo: "取り消す",
@@ -23,5 +23,7 @@ export const messages: LockFreeMessages = {
     `${order}の順に実行した場合です。ロックは、この順序を防ぐためにあります。`,
   ],
   provenance: "サイトのビルド時に、ソルバーが同じ判定をしました。",
+  edited: "金額を変更したため、ソルバーの規則を簡略化したコードが、このページ内で判定しています。",
+  openInWorkbench: "この金額を実際のソルバーで判定する",
   run: "実行記録",
 };

@@ -1,6 +1,7 @@
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
+import { parseTrafficPattern } from "./generate-batch.ts";
 import { updateGeneratorFields } from "./generator-fields.ts";
 import { parseIntegerInRange, settingRanges, type WorkbenchSettings } from "./settings.ts";
 
@@ -22,27 +23,25 @@ const numericFieldNames = [...generatorFieldNames, "searchBound"] as const;
 export function bindControls(host: HTMLElement): WorkbenchControls {
   const input = (name: string): HTMLInputElement => queryRequired(host, `input[name="${name}"]`);
   const parityCheckbox = input("parity");
+  const trafficSelect = queryRequired<HTMLSelectElement>(host, 'select[name="traffic"]');
   const batchRadio = (value: string) =>
     queryRequired<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
   const updateGeneratorDisplay = () => {
     updateGeneratorFields(host);
     setContent(queryRequired(host, "output"), `${input("hotShare").value} %`);
   };
-  const findInvalidField = () =>
-    numericFieldNames.find(
-      (fieldName) =>
-        input(fieldName).matches(":enabled") &&
-        parseIntegerInRange(input(fieldName).value, settingRanges[fieldName]) === undefined,
-    );
+  const findInvalidField = () => numericFieldNames.find((name) => isInvalid(input(name), name));
   updateGeneratorDisplay();
   return {
     read: () => {
-      if (findInvalidField() !== undefined) return undefined;
+      const traffic = parseTrafficPattern(trafficSelect.value);
+      if (traffic === undefined || findInvalidField() !== undefined) return undefined;
       const value = (name: string) => Number(input(name).value);
       const generatorParams = {
         count: value("count"),
         hotShare: value("hotShare"),
         seed: value("seed"),
+        traffic,
       };
       return {
         generatorParams: batchRadio("generated").checked ? generatorParams : undefined,
@@ -62,6 +61,7 @@ export function bindControls(host: HTMLElement): WorkbenchControls {
       for (const name of generatorFieldNames) {
         if (generatorParams !== undefined) input(name).value = String(generatorParams[name]);
       }
+      if (generatorParams !== undefined) trafficSelect.value = generatorParams.traffic;
       parityCheckbox.checked = usesParityPolicy;
       input("searchBound").value = String(searchBound);
       updateGeneratorDisplay();
@@ -75,9 +75,16 @@ export function bindControls(host: HTMLElement): WorkbenchControls {
         listener();
       };
       for (const name of generatorFieldNames) input(name).addEventListener("input", onChange);
+      trafficSelect.addEventListener("input", onChange);
       for (const value of ["sample", "generated"]) {
         batchRadio(value).addEventListener("change", onChange);
       }
     },
   };
+}
+
+function isInvalid(field: HTMLInputElement, name: keyof typeof settingRanges): boolean {
+  return (
+    field.matches(":enabled") && parseIntegerInRange(field.value, settingRanges[name]) === undefined
+  );
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { compressText } from "../editing/compress-text.ts";
 import { fragmentLengthMax, sharedTextLengthMax } from "../editing/fragment-fields.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
+import { trafficPatterns } from "./generate-batch.ts";
 import { preparedEdits } from "./prepared-edits.ts";
 import {
   type SharedWorkbenchState,
@@ -25,7 +26,7 @@ test("encodes the default workbench state as the format prefix alone, and decode
     shared: {
       ...defaultState,
       settings: {
-        generatorParams: { count: 24, hotShare: 100, seed: 7 },
+        generatorParams: { count: 24, hotShare: 100, seed: 7, traffic: "random" },
         parity: true,
         searchBound: 8,
       },
@@ -46,6 +47,7 @@ const generatorParamsArbitrary = fc.record({
   count: integerInRange(settingRanges.count),
   hotShare: integerInRange(settingRanges.hotShare),
   seed: integerInRange(settingRanges.seed),
+  traffic: fc.constantFrom(...trafficPatterns),
 });
 
 const sharedState = fc.record({
@@ -101,6 +103,7 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
     ["w1:n=1e3", "malformed"],
     ["w1:n=24&n=25", "malformed"],
     ["w1:hot=101", "malformed"],
+    ["w1:traffic=other", "malformed"],
     ["w1:seed=4294967296", "malformed"],
     ["w1:seed=-1", "malformed"],
     ["w1:parity=0", "malformed"],

@@ -5,6 +5,7 @@ import {
   parseFragmentFields,
   sharedTextLengthMax,
 } from "../editing/fragment-fields.ts";
+import { parseTrafficPattern, type TrafficPattern } from "./generate-batch.ts";
 import { isPreparedEdit } from "./prepared-edits.ts";
 import {
   defaultGeneratorParams,
@@ -19,11 +20,13 @@ import {
 
 /**
  * The workbench state as a URL fragment, without the `#`:
- * `w1:n=24&hot=100&seed=7&parity=1&bound=8&edit=credit-twice&spec=…`. Fields with their published value are omitted.
- * Edited texts are deflated and encoded as base64url.
+ * `w1:n=24&hot=100&seed=7&traffic=payments&parity=1&bound=8&edit=credit-twice&spec=…`. Fields with their published
+ * value are omitted. Edited texts are deflated and encoded as base64url.
  */
 
 const formatPrefix = "w1:";
+/** The traffic pattern of a link that names none. Links from releases up to 0.3.0 depend on it. */
+const impliedTraffic: TrafficPattern = "random";
 
 export type DecodedWorkbenchLink =
   /** The fragment is empty or does not belong to this widget. */
@@ -40,8 +43,9 @@ export async function encodeFragment({
   const { generatorParams, parity, searchBound } = settings;
   const fields: (readonly [string, string])[] = [];
   if (generatorParams !== undefined && !texts.has("batch")) {
-    const { count, hotShare, seed } = generatorParams;
+    const { count, hotShare, seed, traffic } = generatorParams;
     fields.push(["n", `${count}`], ["hot", `${hotShare}`], ["seed", `${seed}`]);
+    if (traffic !== impliedTraffic) fields.push(["traffic", traffic]);
   }
   if (parity) fields.push(["parity", "1"]);
   if (searchBound !== defaultSearchBound) fields.push(["bound", `${searchBound}`]);
@@ -67,6 +71,7 @@ const knownFields: ReadonlySet<string> = new Set([
   "n",
   "hot",
   "seed",
+  "traffic",
   "parity",
   "bound",
   "edit",
@@ -107,9 +112,11 @@ function parseSettings(fields: ReadonlyMap<string, string>): WorkbenchSettings |
   const searchBound = readInteger("bound", settingRanges.searchBound, defaultSearchBound);
   if (count === undefined || hotShare === undefined || seed === undefined) return undefined;
   if (searchBound === undefined || (parity !== undefined && parity !== "1")) return undefined;
-  const isGenerated = ["n", "hot", "seed"].some((name) => fields.has(name));
+  const traffic = parseTrafficPattern(fields.get("traffic") ?? impliedTraffic);
+  if (traffic === undefined) return undefined;
+  const isGenerated = ["n", "hot", "seed", "traffic"].some((name) => fields.has(name));
   return {
-    generatorParams: isGenerated ? { count, hotShare, seed } : undefined,
+    generatorParams: isGenerated ? { count, hotShare, seed, traffic } : undefined,
     parity: parity === "1",
     searchBound,
   };

@@ -4,13 +4,14 @@ import { decodeBatch } from "@receipts/formats/solver/batch.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { admit } from "yichus";
-import { countMax, generateBatch, seedMax } from "./generate-batch.ts";
+import { countMax, generateBatch, seedMax, trafficPatterns } from "./generate-batch.ts";
 import { defaultGeneratorParams } from "./settings.ts";
 
 const generatorParamsArbitrary = fc.record({
   count: fc.integer({ min: 0, max: 60 }),
   hotShare: fc.integer({ min: 0, max: 100 }),
   seed: fc.integer({ min: 0, max: seedMax }),
+  traffic: fc.constantFrom(...trafficPatterns),
 });
 
 const getTransferLines = (text: string) =>
@@ -63,7 +64,7 @@ test("raising the transfer count or the share of the most contended account leav
 
 test("generateBatch routes none, about half or all of the transfers through the most contended account when its share is 0, 50 or 100 percent", () => {
   const generateWithHotShare = (hotShare: number) =>
-    getTransferLines(generateBatch({ count: 200, hotShare, seed: 3 }));
+    getTransferLines(generateBatch({ ...defaultGeneratorParams, count: 200, hotShare, seed: 3 }));
   expect(generateWithHotShare(0).filter(touchesHotAccount)).toEqual([]);
   expect(generateWithHotShare(100).every(touchesHotAccount)).toBe(true);
   const hotTransferCount = generateWithHotShare(50).filter(touchesHotAccount).length;
@@ -73,7 +74,7 @@ test("generateBatch routes none, about half or all of the transfers through the 
 
 test("generateBatch produces the same transfers as before for a fixed seed, so that share links stay valid", () => {
   expect(
-    getTransferLines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map(
+    getTransferLines(generateBatch({ count: 3, hotShare: 50, seed: 1, traffic: "random" })).map(
       (entry) => JSON.parse(entry).input,
     ),
   ).toMatchInlineSnapshot(`
@@ -95,27 +96,39 @@ test("generateBatch produces the same transfers as before for a fixed seed, so t
       },
     ]
   `);
-  expect(generateBatch({ count: countMax, hotShare: 50, seed: 1 }).length).toBeLessThan(1_000_000);
+  expect(generateBatch({ ...defaultGeneratorParams, count: countMax }).length).toBeLessThan(
+    1_000_000,
+  );
 });
 
-test("routing more transfers through one account never reduces how many are deferred because of that account's limits", async () => {
-  const demo = new URL("../../../content/demos/admission/", import.meta.url);
-  const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
-    (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),
-  );
-  const deferredCounts: number[] = [];
-  for (let hotShare = 0; hotShare <= 100; hotShare += 5) {
-    const batch = {
-      path: "batch.json",
-      text: generateBatch({ ...defaultGeneratorParams, hotShare }),
-    };
-    const result = await admit({ sources, batch });
+const demo = new URL("../../../content/demos/admission/", import.meta.url);
+const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
+  (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),
+);
+
+async function countDeferrals(hotShare: number, seeds: readonly number[]): Promise<number> {
+  let count = 0;
+  for (const seed of seeds) {
+    const text = generateBatch({ ...defaultGeneratorParams, hotShare, seed });
+    const result = await admit({ sources, batch: { path: "batch.json", text } });
     if (!result.ok) throw new Error(result.printed);
     const { operations } = decodeAdmission(result.document);
-    const reasons = operations.flatMap((entry) => (entry.verdict === "deferred" ? entry.why : []));
-    deferredCounts.push(reasons.filter((reason) => "key" in reason && reason.key === "D").length);
+    count += operations.filter(({ verdict }) => verdict === "deferred").length;
   }
-  expect(deferredCounts).toEqual(deferredCounts.toSorted((a, b) => a - b));
-  expect(deferredCounts[0]).toBe(0);
-  expect(deferredCounts.at(-1)).toBeGreaterThan(5);
-});
+  return count;
+}
+
+test.for([
+  { name: "the default seed", seeds: [defaultGeneratorParams.seed] },
+  { name: "other seeds together", seeds: [2, 3, 4, 5] },
+])(
+  "each quarter that is added to the hot-account share defers at least two more transfers, for $name",
+  async ({ seeds }) => {
+    let previous = await countDeferrals(0, seeds);
+    for (const hotShare of [25, 50, 75, 100]) {
+      const count = await countDeferrals(hotShare, seeds);
+      expect(count, `${hotShare} %`).toBeGreaterThanOrEqual(previous + 2);
+      previous = count;
+    }
+  },
+);

@@ -1,7 +1,7 @@
 import { admissionMessages } from "../../i18n/messages/admission.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { createVerdictBadge } from "../../markup/markup.ts";
-import { renderRichText } from "../../views/rich-text.ts";
+import { renderInconclusiveReason } from "../../views/admission-outcome.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import {
@@ -30,6 +30,7 @@ export async function runAdmission(
   signal: AbortSignal,
 ) {
   const { status, results, panel, runner, plan, editedTexts } = state;
+  state.lastRun.inputs = snapshotInputs(state);
   try {
     showStatus(status, messages.fetching);
     const texts = await state.loadPublishedTexts();
@@ -51,12 +52,14 @@ export async function runAdmission(
       return true;
     }
     const { view, bytes } = decision;
+    const published = settings.parity ? plan.parity : plan.limits;
     showStatus(
       status,
       `${messages.counts(view.counts)} ${messages.elapsed(milliseconds.toFixed(0))}`,
-      await renderComparison(bytes, changes, settings.parity ? plan.parity : plan.limits),
-      describeInconclusive(view),
+      element("span", "comparison", await renderComparison(bytes, changes, published)),
+      renderInconclusiveReason(view.admission, admissionText),
     );
+    markOutdatedResult(state);
     const file = new Blob([bytes], { type: "application/json" });
     const downloadLine = line(downloadLink(messages.save, "admission.json", file));
     setContent(results, createDriftButton(state, view), renderResult(decision), downloadLine);
@@ -80,23 +83,23 @@ async function showCertificate({ runner, results }: WorkbenchState): Promise<voi
   setContent(container, certificate && renderCertificate(certificate));
 }
 
-/**
- * Explains why a result is inconclusive. Describes the model drift (a handler's effect that differs from the
- * specification) if there is any, and otherwise why the first inconclusive operation could not be decided.
- */
-function describeInconclusive({ admission }: AdmissionView): Content {
-  const { replay, operations } = admission;
-  const first = operations.find(({ verdict }) => verdict === "inconclusive");
-  if (first === undefined) return undefined;
-  const reason =
-    replay.drift === null
-      ? admissionText.explainVerdict(first, admission).flat()
-      : admissionText.replay(replay);
-  return [
-    createVerdictBadge("inconclusive", admissionText.verdicts.inconclusive),
-    " ",
-    renderRichText(reason),
-  ];
+/** Returns a value that changes whenever the reader changes a setting or a text. */
+function snapshotInputs({ controls, editedTexts }: WorkbenchState): string {
+  return JSON.stringify([controls.read(), [...editedTexts]]);
+}
+
+/** Replaces the comparison with the published result by a notice, if the inputs have changed since the last run. */
+export function markOutdatedResult(state: WorkbenchState): void {
+  const comparison = state.status.querySelector(".comparison");
+  if (comparison === null || snapshotInputs(state) === state.lastRun.inputs) return;
+  comparison.replaceWith(
+    element(
+      "span",
+      "",
+      createVerdictBadge("unknown", messages.outdatedBadge),
+      ` ${messages.outdatedText}`,
+    ),
+  );
 }
 
 /**

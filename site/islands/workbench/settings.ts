@@ -28,7 +28,12 @@ export const defaultSearchBound = 8;
 /** The solver rejects a larger search bound. */
 const searchBoundMax = 20;
 
-export const defaultGeneratorParams: BatchGeneratorParams = { count: 24, hotShare: 50, seed: 1 };
+export const defaultGeneratorParams: BatchGeneratorParams = {
+  count: 24,
+  hotShare: 50,
+  seed: 1,
+  traffic: "payments",
+};
 
 /** The allowed integer range of each control and share link field. */
 export const settingRanges = {

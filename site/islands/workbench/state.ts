@@ -25,6 +25,8 @@ export type WorkbenchState = {
   /** The worker that checks what the reader types. */
   readonly checker: EditorWorker;
   readonly editedTexts: Map<WorkbenchTab, string>;
+  /** A snapshot of the settings and edits with which the last run started. */
+  readonly lastRun: { inputs: string };
   readonly loadPublishedTexts: () => Promise<TabTexts>;
   readonly getButton: (name: string) => HTMLButtonElement;
 };
@@ -76,6 +78,7 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
     runner: createEditorWorker(),
     checker,
     editedTexts,
+    lastRun: { inputs: "" },
     loadPublishedTexts: lazy(async () => {
       texts = await fetchTexts(plan);
       return texts;

@@ -26,7 +26,11 @@ defineWidget("admission-workbench", (host) => {
   // Enable the generator's fields immediately, so that the next Tab key press reaches them even if the workbench has
   // not loaded yet.
   host.addEventListener("change", () => updateGeneratorFields(host), { signal });
-  if (/^#w\d+:/.test(location.hash)) void load();
+  const loadForShareLink = () => {
+    if (/^#w\d+:/.test(location.hash)) void load();
+  };
+  addEventListener("hashchange", loadForShareLink, { signal });
+  loadForShareLink();
 });
 
 /** Dispatches an event again if it arrived before the workbench had attached its listeners. */

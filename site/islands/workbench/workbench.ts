@@ -9,7 +9,7 @@ import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { bindTask } from "../widget/task.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
 import { applyPreparedEdit, preparedEdits } from "./prepared-edits.ts";
-import { runAdmission } from "./run.ts";
+import { markOutdatedResult, runAdmission } from "./run.ts";
 import type { SharedWorkbenchState, WorkbenchTab } from "./settings.ts";
 import { createWorkbenchState, type WorkbenchState } from "./state.ts";
 import { buildInputs, findPreparedEdit } from "./texts.ts";
@@ -25,7 +25,11 @@ export function mountWorkbench(host: HTMLElement): void {
     const findings = panel.isOpen() ? await checkInputs(state, state.checker) : undefined;
     if (findings !== undefined) panel.showDiagnostics(findings);
   });
-  const state = createWorkbenchState(host, check);
+  const onEdit = (): void => {
+    markOutdatedResult(state);
+    check();
+  };
+  const state = createWorkbenchState(host, onEdit);
   const { controls, panel, status, getButton, editedTexts } = state;
   const reportFailure = (error: unknown) =>
     showStatus(status, formatFailure(toTaskFailure(error), messages));
@@ -39,12 +43,9 @@ export function mountWorkbench(host: HTMLElement): void {
   controls.onBatchChange(() => {
     editedTexts.delete("batch");
     refresh(state, ["batch"]);
-    check();
   });
-  host.addEventListener("change", () => {
-    refresh(state, []);
-    check();
-  });
+  for (const type of ["input", "change"]) host.addEventListener(type, onEdit);
+  host.addEventListener("change", () => refresh(state, []));
   onPress("editor", () => showEditor(state, !panel.isOpen()).then(check));
   onPress("copy", async () => {
     showStatus(
@@ -71,20 +72,22 @@ export function mountWorkbench(host: HTMLElement): void {
     refresh(state, changedTabs);
     await run();
   });
-  const followLink = async (): Promise<void> => {
-    const decoded = await decodeFragment(location.hash.slice(1));
-    if (decoded.tag === "none") return;
-    if (decoded.tag === "rejected")
-      return showStatus(status, messages.shareLinkErrors[decoded.error]);
-    await restore(state, decoded.shared);
-    host.scrollIntoView({ block: "start" });
-    await run();
-  };
-  const handleHashChange = () => followLink().catch(reportFailure);
+  const handleHashChange = () => followLink(state, host, run).catch(reportFailure);
   addEventListener("hashchange", handleHashChange);
   refresh(state, []);
   // Ignore warm-up errors. The same error recurs in the first real run, which reports it.
   void handleHashChange().then(() => warmUp(state).catch(() => undefined));
+}
+
+/** Restores and runs the state in the URL, if it has one. */
+async function followLink(state: WorkbenchState, host: HTMLElement, run: () => Promise<unknown>) {
+  const decoded = await decodeFragment(location.hash.slice(1));
+  if (decoded.tag === "none") return;
+  if (decoded.tag === "rejected")
+    return showStatus(state.status, messages.shareLinkErrors[decoded.error]);
+  await restore(state, decoded.shared);
+  host.scrollIntoView({ block: "start" });
+  await run();
 }
 
 /** Warms up the solver. A run that the reader starts in the meantime waits for at most one warm-up call. */

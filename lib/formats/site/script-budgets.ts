@@ -1,0 +1,10 @@
+/**
+ * The size budgets of scripts that load on demand, in gzipped bytes. The build enforces them, and pages state them
+ * before a download starts.
+ */
+export const scriptBudgets = {
+  solver: 150_000,
+  editorWorker: 152_000,
+  editor: 115_000,
+  languageFeatures: 130_000,
+} as const;
