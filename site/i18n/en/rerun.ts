@@ -16,7 +16,7 @@ const stages: Readonly<Record<string, string>> = {
 };
 
 export const messages = {
-  run: "Run it here",
+  runWithSolver: (kilobytes: number) => `Run it here (downloads yichus, up to ${kilobytes} kB)`,
   runWithDatabase: (size: string) => `Run it here (downloads PostgreSQL, ${size})`,
   runAgain: "Run it again",
   running: "Running the same program in this browser…",

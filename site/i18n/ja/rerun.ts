@@ -1,7 +1,7 @@
 import type { RerunMessages } from "../en/rerun.ts";
 
 export const messages: RerunMessages = {
-  run: "ここで実行する",
+  runWithSolver: (kilobytes) => `ここで実行する（yichus 最大${kilobytes} kBをダウンロード）`,
   runWithDatabase: (size) => `ここで実行する（PostgreSQL ${size}をダウンロード）`,
   runAgain: "もう一度実行する",
   running: "同じプログラムをこのブラウザーで実行しています…",

@@ -1,4 +1,5 @@
 import { databaseFiles } from "receipts:database-files";
+import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
 import { rerunMessages } from "../../i18n/messages/rerun.ts";
 import { formatMegabytes, getDownloadSize } from "../database/files.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
@@ -26,7 +27,7 @@ defineWidget("rerun-here", (host) => {
   const startLabel =
     plan.worker === "ledger"
       ? messages.runWithDatabase(formatMegabytes(getDownloadSize(databaseFiles)))
-      : messages.run;
+      : messages.runWithSolver(scriptBudgets.solver / 1000);
   const { startButton, stopButton } = createTask(startLabel, async (signal) => {
     const result = await rerun(plan, { limitMilliseconds, onStage, signal });
     const lines = describeRerunResult(plan, result).map(({ verdict, label, content }) =>

@@ -90,19 +90,6 @@ function renderAccountRow(
   const y = row * rowHeight + 32;
   const isLimitViolated = balance < account.minBalance || balance > (maxBalance ?? axisMax * 9);
   const deferredTransfer = decisions.find(({ violation }) => violation?.account === name);
-  const renderLimit = (value: number, text: string, anchor: string) => [
-    element("path", { class: "limit", d: `M${toX(value)} ${y - 15}v30` }),
-    element(
-      "text",
-      {
-        class: "soft",
-        x: toX(value) + (anchor === "start" ? 4 : -4),
-        y: y - 12,
-        "text-anchor": anchor,
-      },
-      text,
-    ),
-  ];
   const overrun = deferredTransfer?.violation;
   return element(
     "g",
@@ -125,10 +112,10 @@ function renderAccountRow(
               ? `M${toX(low)} ${y}H${toX(account.minBalance - overrun.overshoot)}`
               : `M${toX(high)} ${y}H${toX((maxBalance ?? 0) + overrun.overshoot)}`,
         }),
-    renderLimit(account.minBalance, messages.floorLabel, "start"),
+    renderLimit(account.minBalance, messages.floorLabel, { y, balance }),
     maxBalance === undefined
       ? undefined
-      : renderLimit(maxBalance, messages.capLabel(maxBalance), "start"),
+      : renderLimit(maxBalance, messages.capLabel(maxBalance), { y, balance }),
     element("circle", {
       class: isLimitViolated ? "now bad" : "now",
       cx: toX(balance),
@@ -146,6 +133,20 @@ function renderAccountRow(
       String(balance).replace("-", "\u2212"),
     ),
   );
+}
+
+/** Renders a limit's line. Omits its label if the balance's label is so close that the two would read as one number. */
+function renderLimit(
+  limit: number,
+  label: string,
+  { y, balance }: { readonly y: number; readonly balance: number },
+): Markup {
+  return [
+    element("path", { class: "limit", d: `M${toX(limit)} ${y - 15}v30` }),
+    Math.abs(balance - limit) < 20
+      ? undefined
+      : element("text", { class: "soft", x: toX(limit) + 4, y: y - 12 }, label),
+  ];
 }
 
 function toX(value: number): number {
