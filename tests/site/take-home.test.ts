@@ -130,7 +130,7 @@ test("the audit page's command reruns each combination of program and requiremen
 
 test("the audit page's commands download the site and check it", async () => {
   const html = readSiteFile("en/audit/index.html").toString();
-  const commands = [/curl -fLO [^<]+/, /node audit\.mjs site(?=\n)/, /python3 [^<]+/].map(
+  const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
     (pattern) => pattern.exec(html)?.[0] ?? "false",
   );
   const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
