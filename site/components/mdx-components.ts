@@ -14,9 +14,11 @@ import JournalTable from "./journal-table.astro";
 import LegacyAnchors from "./legacy-anchors.astro";
 import LiveLedger from "./live-ledger.astro";
 import Origins from "./origins.astro";
+import OutputExcerpt from "./output-excerpt.astro";
 import PrintedLines from "./printed-lines.astro";
 import Race from "./race.astro";
 import RaceCase from "./race-case.astro";
+import RaceExample from "./race-example.astro";
 import RaceQuickStart from "./race-quick-start.astro";
 import RaceTable from "./race-table.astro";
 import RebuildReport from "./rebuild-report.astro";
@@ -55,11 +57,13 @@ export const mdxComponents = {
   InterleaveHere: InterleavingWidget,
   JournalTable,
   Origins,
+  OutputExcerpt,
   LedgerLive: LiveLedger,
   PrintedLines,
   RebuildReport,
   Race,
   RaceCase,
+  RaceExample,
   RaceTable,
   RaceYourself: RaceQuickStart,
   Receipt,

@@ -2,10 +2,12 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
 import { artifactLink, runLink } from "../i18n/links.ts";
+import { listStatementTemplates } from "../views/race/parameters.ts";
 import type { RaceView } from "../views/race/race-view.ts";
 import { createRaceView } from "../views/race/site-race.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
+import { readRepositoryFile } from "./repository.ts";
 import { getRun } from "./runs.ts";
 
 const schema = "yichus.race/1";
@@ -16,6 +18,8 @@ export type RecordedRace = {
   readonly view: RaceView;
   /** The URL from which the output can be fetched. */
   readonly artifact: string;
+  /** The statements of the run's SQL file that have parameters. */
+  readonly templates: readonly string[];
 };
 
 /**
@@ -32,9 +36,13 @@ export function loadRace(id: string, language: Language, location?: string): Rec
   }
   const outputName = run.products.find((it) => it.schema === schema)?.name ?? "";
   const documentUrl = runLink(language, run.id, outputName);
+  const templates = run.materials
+    .filter(({ name }) => name.endsWith(".sql"))
+    .flatMap(({ name }) => listStatementTemplates(readRepositoryFile(name) ?? ""));
   return {
     run,
-    view: createRaceView(race, { language, run: run.id, document: documentUrl }),
+    templates,
+    view: createRaceView(race, { language, run: run.id, document: documentUrl, templates }),
     artifact: artifactLink(run.id, outputName),
   };
 }

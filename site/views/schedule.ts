@@ -51,7 +51,7 @@ export function renderHandlerLink(
     : element("a", { href: location.href, "data-line": location.line }, name);
 }
 
-/** Renders a schedule (one interleaving of steps) as a diagram with a lane for each operation, and as a table. */
+/** Renders a schedule (one interleaving of steps) as a diagram with a lane for each operation, and as a folded table. */
 export function renderSchedule(view: ScheduleViewOptions): MarkupElement {
   const { schedule, messages, name, controls } = view;
   return element(
@@ -68,9 +68,14 @@ export function renderSchedule(view: ScheduleViewOptions): MarkupElement {
     ),
     controls,
     renderLanes(view),
-    scrollable(messages.table, [
-      renderStepTable(view, computeLanes(view).states, describeSteps(view)),
-    ]),
+    element(
+      "details",
+      { class: "fold" },
+      element("summary", {}, messages.table),
+      scrollable(messages.table, [
+        renderStepTable(view, computeLanes(view).states, describeSteps(view)),
+      ]),
+    ),
   );
 }
 

@@ -29,6 +29,13 @@ async function open(
   return page;
 }
 
+async function openAllFolds(page: Page): Promise<Page> {
+  await page.locator(".fold").evaluateAll((folds) => {
+    for (const fold of folds) fold.setAttribute("open", "");
+  });
+  return page;
+}
+
 const getStepControls = (figure: Locator) => ({
   slider: figure.locator("schedule-scrub input"),
   status: figure.locator("schedule-scrub [role=status]"),
@@ -36,7 +43,7 @@ const getStepControls = (figure: Locator) => ({
 });
 
 test("without JavaScript, every schedule is shown as a diagram and a table", async () => {
-  const page = await open("ja", { javaScriptEnabled: false });
+  const page = await openAllFolds(await open("ja", { javaScriptEnabled: false }));
   const figures = page.locator("figure.schedule");
   expect(await figures.count()).toBe(scheduleCount);
   for (const figure of await figures.all()) {
@@ -54,7 +61,7 @@ test("without JavaScript, every schedule is shown as a diagram and a table", asy
 });
 
 test("every schedule can be stepped through by keyboard, and each step is announced and highlighted", async () => {
-  const page = await open("en");
+  const page = await openAllFolds(await open("en"));
   const figures = await page.locator("//figure[contains(@class, 'schedule')]").all();
   expect(figures).toHaveLength(scheduleCount);
   for (const figure of figures) {
@@ -97,7 +104,7 @@ function paste(target: Element, text: string): void {
   );
 }
 
-/** Returns keyboard helpers for the interactive scenario editor at the end of the page, which the site calls the lab. */
+/** Returns keyboard helpers for the interactive scenario editor, which the site calls the lab. */
 function getLab(page: Page) {
   // Use XPath, because a CSS selector checks each of the page's thousands of elements for a shadow tree.
   const workbench = page.locator("//interleave-here");
@@ -146,6 +153,8 @@ test("the scenario editor reproduces the published result, and runs edits that f
   expect(accountSource).toContain(steps);
   const inTransaction = `  transaction((\n${steps.replace(/^/gm, "  ").trimEnd()}\n  ))\n`;
   await write("account.bosatsu", accountSource.replace(steps, inTransaction));
+  await status.getByText("from before this edit").waitFor();
+  expect(await status.textContent()).not.toContain("reproduced");
   await run("Every property holds.");
   expect(await status.textContent()).toContain("edited");
 
@@ -278,7 +287,7 @@ test("the keyboard reaches every control of the interleavings demo in document o
 const singleConnectionScheduleCount = 5;
 
 test("a schedule runs on PostgreSQL in the browser, and is shown beside the model's and the server's results", async () => {
-  const page = await open("en");
+  const page = await openAllFolds(await open("en"));
   const databaseRequests = recordRequests(page, /\/database\//);
   expect(await page.locator("schedule-in-tab").count()).toBe(singleConnectionScheduleCount);
   const notice = page.getByText("needs two connections, and PGlite has only one");
@@ -312,10 +321,10 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
   const twoTransactions = await runSchedule("correction-in-two");
   expect(databaseRequests).toHaveLength(3);
   expect(twoTransactions.statusText).toContain(`after all ${twoTransactions.steps} steps`);
-  expect(twoTransactions.cells).toEqual(twoTransactions.cells.map(() => "same"));
+  expect(twoTransactions.cells).toEqual(twoTransactions.cells.map(() => "matches the model"));
   const oneTransaction = await runSchedule("correction-in-one");
   expect(oneTransaction.statusText).toContain(`after 2 of ${oneTransaction.steps} steps`);
-  expect(oneTransaction.cells).toEqual(["–", "same", "same"]);
+  expect(oneTransaction.cells).toEqual(["–", "matches the model", "matches the model"]);
   await runSchedule("check-then-act");
   // All schedules share one database.
   expect(databaseRequests).toHaveLength(3);
@@ -375,6 +384,7 @@ test("a run in the scenario editor that never finishes can be cancelled", async 
 
 test("the interleaving widgets have no axe violations in either colour scheme", async () => {
   const page = await open("en", { fragment: "#schedule-interleaving-overtaking:4" });
+  await page.locator("#schedule-interleaving-overtaking summary").press("Enter");
   await page.locator("button.edit").press("Enter");
   await page.locator("interleave-here .cm-content").waitFor();
   // pages.test.ts checks the rest of the page.

@@ -57,6 +57,9 @@ describe("the last-ticket race widget", () => {
     await button("go 0").focus();
     await page.keyboard.press("Enter");
     await expect.poll(() => boxes.allTextContents()).toEqual(["Ana: sees 1"]);
+    expect(await button("go 0").locator("code").textContent()).toBe(
+      "update products set stock = :stock - 1 where id = 1 and :stock > 0",
+    );
     expect(await button("go 0").evaluate((element) => element === document.activeElement)).toBe(
       true,
     );
@@ -192,7 +195,7 @@ describe("the last-ticket race widget", () => {
 describe("the race of the Node application", () => {
   test("fails in as many interleavings as the SQL file, and can be played", async () => {
     const { race, button, status } = getRaceWidget(
-      await open("en/demos/races/"),
+      await open("en/demos/races/#race-shop-last-ticket"),
       "shop/last-ticket",
     );
     expect(await race.locator("[data-part=fact]").textContent()).toContain(
@@ -203,10 +206,10 @@ describe("the race of the Node application", () => {
   });
 
   test.for(["en", "ja"])(
-    "in %s, the page ends with the command of the application's run",
+    "in %s, the page shows the command of the application's run",
     async (language) => {
       const page = await open(`${language}/demos/races/`);
-      const command = await page.locator("h2:last-of-type ~ :last-child").textContent();
+      const command = await page.locator("pre.typed", { hasText: "--serve" }).textContent();
       const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
       const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
       const run = runs.find(({ id }) => id === "race/shop/last-ticket");
@@ -232,6 +235,13 @@ describe("a share link of a race", () => {
     expect(await restoredWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
   });
 
+  test("opens the fold around its race", async () => {
+    const page = await open("en/demos/races/#r1:run=race/voucher&level=read-committed&turns=01");
+    const { race, boxes } = getRaceWidget(page, "voucher");
+    await expect.poll(() => boxes.count()).toBe(2);
+    expect(await race.isVisible()).toBe(true);
+  });
+
   test.each(["turns=00000000000", "turns=!", "level=nothing&turns=0"])(
     "with the invalid fields %s shows an error",
     async (fields) => {
@@ -245,7 +255,7 @@ describe("a share link of a race", () => {
 });
 
 test("a race with many interleavings has a slider that works by keyboard", async () => {
-  const page = await open("en/demos/races/");
+  const page = await open("en/demos/races/#race-outbox");
   const { race, status } = getRaceWidget(page, "outbox");
   const slider = race.locator("input[type=range]");
   await slider.press("End");
@@ -259,7 +269,7 @@ test("a race with many interleavings has a slider that works by keyboard", async
 test("a cell of the anomaly table opens that anomaly at that isolation level", async () => {
   const page = await open("en/demos/anomalies/");
   const cells = page.locator(".race-table td a");
-  expect(await cells.count()).toBe(30);
+  expect(await cells.count()).toBe(33);
   const cell = page.locator('.race-table a[data-race="race/g2"][data-level="1"]');
   await cell.press("Enter");
   const { race } = getRaceWidget(page, "g2");
@@ -292,7 +302,7 @@ test("without JavaScript, the simplest failing interleaving is shown complete an
 });
 
 test("a played race has no axe violations in either colour scheme", async () => {
-  const page = await open("en/demos/races/");
+  const page = await open("en/demos/races/#race-transfer");
   const { button, boxes } = getRaceWidget(page, "transfer");
   await button("clearest").press("Enter");
   await expect.poll(() => boxes.count()).toBeGreaterThan(0);

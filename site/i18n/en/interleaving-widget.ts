@@ -17,6 +17,7 @@ export const messages = {
   outputDiffers: "The sources are unchanged, but the output differs from the published result.",
   edited: "edited",
   editedDetail: "You edited the sources, so there is no published result to compare with.",
+  outdated: "The result below is from before this edit. Run the checker again.",
   reproduced: "reproduced",
   different: "different",
   violated: (properties: readonly string[]) => `Violated: ${properties.join("; ")}.`,

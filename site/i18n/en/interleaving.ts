@@ -54,7 +54,7 @@ export const messages = {
   reaches: (property: string) => `reaches “${property}”`,
   separator: "; ",
   server: "PostgreSQL",
-  matchesModel: "same",
+  matchesModel: "matches the model",
   differingValue: (cell: string, value: string) => `${cell}: ${value}`,
   differs: "differs",
   compared: (cells: readonly string[]) =>

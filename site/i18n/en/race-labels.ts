@@ -33,7 +33,7 @@ const lastTicket: RaceLabels = {
 
 const watchedValues: readonly WatchedColumn[] = [{ column: "test.value", label: "values" }];
 
-/** The ten isolation anomalies of the Hermitage test suite, keyed by the names that Hermitage uses. */
+/** The isolation anomalies, keyed by their names in the literature. */
 const anomalies: Readonly<Record<string, RaceLabels>> = {
   g0: {
     failurePhrase: { one: "mixes the two writes", many: "mix the two writes" },
@@ -71,6 +71,12 @@ const anomalies: Readonly<Record<string, RaceLabels>> = {
     successVerdict: "Both queries saw the same rows.",
     watchedColumns: watchedValues,
   },
+  p2: {
+    failurePhrase: { one: "reads two different values", many: "read two different values" },
+    failureVerdict: "The second read returned a different value.",
+    successVerdict: "Both reads returned the same value.",
+    watchedColumns: watchedValues,
+  },
   p4: {
     failurePhrase: { one: "loses an update", many: "lose an update" },
     failureVerdict: "An update is lost.",
@@ -102,6 +108,7 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
   ...ledgerRaceLabels,
   "last-ticket": lastTicket,
   "last-ticket-for-update": lastTicket,
+  "last-ticket-conditional": lastTicket,
   doctors: {
     statements: [
       { prefix: "select", next: "checks", done: "sees # other", noRows: "sees nobody" },

@@ -3,9 +3,9 @@ import { toJapaneseName } from "./model-names.ts";
 
 export const messages: InterleavingWidgetMessages = {
   demo: "シナリオ",
-  edit: "ソースを取得する",
+  edit: "ソースを編集する",
   run: "ここで実行する",
-  reset: "公開中のものに戻す",
+  reset: "公開ファイルに戻す",
   fetching: "ソースを取得しています…",
   ready: "好きなように書き換えて、実行してください。",
   fetchFailed: (reason) => `ソースを取得できませんでした：${reason}`,
@@ -15,11 +15,11 @@ export const messages: InterleavingWidgetMessages = {
     `${seconds} 秒以内に答えが出ませんでした。操作やステップを減らすと、インターリービングも減ります。`,
   broken: (reason) => `このブラウザーではチェッカーを実行できませんでした：${reason}`,
   invalidInput: "プログラムかシナリオに誤りがあり、何も調べていません。",
-  outputMatches: "このブラウザーが書いたバイト列は、公開中のものと一致しました。",
-  outputDiffers:
-    "何も書き換えていないのに、このブラウザーは公開中のものと違うバイト列を書きました。",
+  outputMatches: "出力は、公開中の結果とバイト単位で一致しました。",
+  outputDiffers: "ソースは同じですが、出力が公開中の結果と一致しません。",
   edited: "編集済み",
   editedDetail: "書き換えたものの結果なので、公開中の結果とは比べていません。",
+  outdated: "下の結果は、この編集より前のものです。もう一度実行してください。",
   reproduced: "再現",
   different: "不一致",
   violated: (properties) =>

@@ -4,7 +4,7 @@ import { toJapaneseName } from "./model-names.ts";
 export const messages: InterleavingMessages = {
   translateName: toJapaneseName,
   verdicts: { holds: "成立", violated: "破れる", inconclusive: "判定できず" },
-  properties: "性質と、それが破れる（または起こる）インターリービングの数",
+  properties: "性質と、それが破れる（または起こる）実行順序の数",
   property: "性質",
   expectation: ({ expect, moment }) => {
     if (expect === "sometimes") return "どこかで一度は起こること";
@@ -13,12 +13,12 @@ export const messages: InterleavingMessages = {
   verdict: "判定",
   countSummary: ({ expect }, count, all) =>
     expect === "always"
-      ? `${all} 通りのうち ${count} 通りで破れる`
-      : `${all} 通りのうち ${count} 通りで起こる`,
+      ? `${all}通りのうち${count}通りで破れる`
+      : `${all}通りのうち${count}通りで起こる`,
   notCounted: "数えていません",
-  interleavings: "インターリービング",
+  interleavings: "実行順序",
   explored: (all, states, steps) =>
-    `${all} 通りのインターリービングをすべて調べました。状態は${states}個、ステップは${steps}個です。`,
+    `${all}通りの実行順序をすべて調べました。状態は${states}個、ステップは${steps}個です。`,
   stoppedAt: (bound) => `${bound} ステップで探索を打ち切ったので、すべては分かりません。`,
   notExplored: "最初のステップより前に性質が破れていたため、調べていません。",
   shows: {
@@ -35,7 +35,7 @@ export const messages: InterleavingMessages = {
     removes: (cell, items) => `${cell}から${items}を削除`,
     waits: "待つ",
   },
-  table: "同じ実行順序を表で：各ステップと、その後のセルの値",
+  table: "同じ実行順序の表（各ステップの後の状態）",
   step: "ステップ",
   before: "開始前",
   action: "起こること",
@@ -50,13 +50,13 @@ export const messages: InterleavingMessages = {
   reaches: (property) => `「${toJapaneseName(property)}」が起こる`,
   separator: "、",
   server: "PostgreSQL",
-  matchesModel: "同じ",
+  matchesModel: "モデルと一致",
   differingValue: (cell, value) => `${cell}：${value}`,
-  differs: "違う",
+  differs: "モデルと不一致",
   compared: (cells) =>
     `PostgreSQLでも、操作ごとに接続を1つ使い、同じ順序を1ステップずつ実行しました。ステップのたびに、テーブル（${cells.join("、")}）をモデルと比べました。`,
-  serverRun: "PostgreSQL での実行",
-  runOnPglite: (size) => `このタブの PostgreSQL でも実行する（${size}、読み込みは一度だけ）`,
+  serverRun: "PostgreSQLでの実行",
+  runOnPglite: (size) => `このタブのPostgreSQLでも実行する（${size}、読み込みは一度だけ）`,
   pgliteName: "PGlite",
   pgliteMatches: (seen, all) =>
     seen === all
@@ -66,8 +66,7 @@ export const messages: InterleavingMessages = {
     `このタブの PostgreSQL（PGlite）は、モデルとは違う動きをしました：${detail}`,
   needsTwoConnections: ({ step, operation, openOperation }) =>
     `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${toJapaneseName(openOperation)}」のトランザクションが終わる前に「${toJapaneseName(operation)}」が始まります。`,
-  withoutServer:
-    "この実行順序はデータベースでは実行していません。シナリオに SQL 文がないためです。",
+  withoutServer: "この実行順序はデータベースでは実行していません。シナリオにSQL文がないためです。",
   previous: "戻る",
   next: "進む",
   slider: "実行順序のステップ",

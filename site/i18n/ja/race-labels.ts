@@ -29,7 +29,7 @@ const lastTicket: RaceLabels = {
 
 const values: readonly WatchedColumn[] = [{ column: "test.value", label: "値" }];
 
-/** The ten anomalies of the Hermitage test suite, under its names for them. */
+/** The isolation anomalies, keyed by their names in the literature. */
 const anomalies: Readonly<Record<string, RaceLabels>> = {
   g0: {
     failurePhrase: { one: "2つの書き込みが混ざる", many: "2つの書き込みが混ざります" },
@@ -67,6 +67,12 @@ const anomalies: Readonly<Record<string, RaceLabels>> = {
     successVerdict: "2回の検索結果は同じです。",
     watchedColumns: values,
   },
+  p2: {
+    failurePhrase: { one: "2回目に読む値が変わる", many: "2回目に読む値が変わります" },
+    failureVerdict: "2回目は違う値を読みました。",
+    successVerdict: "2回とも同じ値を読みました。",
+    watchedColumns: values,
+  },
   p4: {
     failurePhrase: { one: "加算が1回消える", many: "加算が1回消えます" },
     failureVerdict: "加算が1回消えました。",
@@ -98,6 +104,7 @@ export const messages: Readonly<Record<string, RaceLabels>> = {
   ...ledgerRaceLabels,
   "last-ticket": lastTicket,
   "last-ticket-for-update": lastTicket,
+  "last-ticket-conditional": lastTicket,
   doctors: {
     statements: [
       { prefix: "select", next: "確認", done: "ほかに#人", noRows: "ほかに0人" },

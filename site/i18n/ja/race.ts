@@ -28,7 +28,7 @@ export const messages: RaceMessages = {
     `${all}通りの実行順序です。${canFail ? "赤い順序は失敗します。" : "失敗する順序はありません。"}動かしてみてください。`,
   interleavingLabel: (number, ending) => `順序${number}：${ending}`,
   notTried: "未確認",
-  log: "実行した文と応答",
+  log: "実行したSQL文と応答",
   nothingSent: "まだ何も実行していません。",
   provenance:
     "シミュレーションではありません。サイトのビルド時にPostgreSQLで実行し、その応答を表示しています。",
@@ -36,7 +36,7 @@ export const messages: RaceMessages = {
   noneFails: (all, fails) => [all, `通りの実行順序のうち、${fails}ものはありません。`],
   findPassing: (passing) => `残りの${passing}通りを探してください。`,
   someAborted: (orders) => `そのうち${orders}通りでは、代わりに一方がエラーになります。`,
-  instructions: (names) => `${names.join("か")}を押すと、文を1つ実行します。`,
+  instructions: (names) => `${names.join("か")}を押すと、SQL文を1つ実行します。`,
   someRemainingFail: (broken, all, { many }) =>
     `この先の${all}通りのうち、${broken}通りで${many}。`,
   tooLate: "もう手遅れです。",
@@ -67,6 +67,7 @@ export const messages: RaceMessages = {
     statementLabel("", "実行"),
   ],
   table: "異常が起こる実行順序の数です。押すと、その場で試せます。",
+  snapshotIsolation: "スナップショット分離",
   anomaly: "異常",
   never: "なし",
   failureCount: (broken, all) => `${broken}/${all}通り`,

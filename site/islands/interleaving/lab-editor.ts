@@ -12,6 +12,7 @@ import { type DemoDrafts, getDraftText, isScenario } from "./demo.ts";
 export function createLabEditor(
   drafts: DemoDrafts,
   worker: EditorWorker,
+  onEdit: () => void,
 ): { readonly host: HTMLElement; readonly panel: EditorPanel<string> } {
   const names = [...drafts.published.keys()];
   const host = element("div", { class: "editor-panel", id: "lab" });
@@ -35,6 +36,7 @@ export function createLabEditor(
     onEdit: (name, text) => {
       if (text === drafts.published.get(name)) drafts.edited.delete(name);
       else drafts.edited.set(name, text);
+      onEdit();
       check();
     },
     sources: { worker, getPrograms: () => [getSources()] },

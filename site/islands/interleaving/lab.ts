@@ -6,7 +6,14 @@ import type { EditorPanel } from "../editing/editor-panel.ts";
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { button, buttonRow, element, setContent, showStatus } from "../widget/elements.ts";
+import {
+  button,
+  buttonRow,
+  element,
+  setContent,
+  showStatus,
+  verdictLine,
+} from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { createTask, type Task } from "../widget/task.ts";
 import { type DemoDrafts, fetchDrafts, type InterleavingDemo } from "./demo.ts";
@@ -79,8 +86,16 @@ export function mountLab(page: LabPage): Lab {
   return { openSelectedDemo, followLink: () => followLink(lab) };
 }
 
-function discardEdits({ currentDemo, status }: LabState): void {
+/** Replaces the verdict on the result that is shown, which no longer belongs to the sources. */
+function markOutdated({ result, status, task }: LabState): void {
+  const isMarked = status.textContent?.includes(messages.outdated) === true;
+  if (isMarked || task.isRunning() || !result.hasChildNodes()) return;
+  setContent(status, verdictLine("unknown", messages.edited, messages.outdated));
+}
+
+function discardEdits({ currentDemo, status, result }: LabState): void {
   if (currentDemo === undefined) return;
+  setContent(result);
   const { drafts, panel } = currentDemo;
   drafts.edited.clear();
   panel.refresh(drafts.published.keys());
@@ -114,7 +129,7 @@ async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, st
     // The reader has chosen another demo meanwhile.
     if (demoSelect.value !== id) return false;
     for (const [name, text] of texts) drafts.edited.set(name, text);
-    const { host, panel } = createLabEditor(drafts, lab.worker);
+    const { host, panel } = createLabEditor(drafts, lab.worker, () => markOutdated(lab));
     setContent(fields, host);
     await panel.open();
     lab.currentDemo = { demo, drafts, panel, step: 0 };

@@ -1,6 +1,7 @@
 import { interleavingMessages } from "../../i18n/messages/interleaving.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, setContent } from "../widget/elements.ts";
+import { openFolds } from "../widget/folds.ts";
 import { scheduleRedrawnEvent, showStepEvent, stepChangedEvent } from "./events.ts";
 import { formatStepFragment, parseStepFragment } from "./step-fragment.ts";
 
@@ -16,6 +17,7 @@ defineWidget("schedule-scrub", (host) => {
     const target = parseStepFragment(location.hash);
     if (target?.schedule !== figure.id) return;
     show(target.step);
+    openFolds(figure);
     figure.scrollIntoView({ block: "start" });
   };
   window.addEventListener("hashchange", followHash);

@@ -1,4 +1,5 @@
 import { defineWidget, queryRequired } from "../widget/define.ts";
+import { openFolds } from "../widget/folds.ts";
 import { lazy, preload } from "../widget/load.ts";
 import { listenToControls } from "./control-events.ts";
 
@@ -29,6 +30,7 @@ defineWidget("race-here", (host) => {
     const ownRuns = [...host.querySelectorAll("input")].map(({ dataset }) => dataset["run"]);
     if (run !== undefined && ownRuns.includes(run)) {
       showCase(host);
+      openFolds(host);
       dispatch("follow");
     }
     const target = findFragmentTarget(location.hash);

@@ -18,13 +18,14 @@ export async function loadRaceVariants(
   language: Language,
 ): Promise<readonly RaceVariant[]> {
   const races = new Map<string, Promise<Race>>();
+  const templates: readonly string[] = JSON.parse(host.dataset["templates"] ?? "[]");
   const radios = [...host.querySelectorAll<HTMLInputElement>("input[type=radio]")];
   return Promise.all(
     radios.map(async (radio) => {
       const { run = "", artifact = "", document: documentUrl = "", level } = radio.dataset;
       const race = races.get(artifact) ?? fetchText(artifact).then(decodeRace);
       races.set(artifact, race);
-      const view = createRaceView(await race, { language, run, document: documentUrl });
+      const view = createRaceView(await race, { language, run, document: documentUrl, templates });
       return { radio, run, view, level: Number(level) };
     }),
   );

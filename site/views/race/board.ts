@@ -83,7 +83,7 @@ function renderParticipant(
       name,
       `${messages.nameSeparator}${getStatementLabel(view, statement).next}`,
       " ",
-      element("code", {}, statement.text),
+      element("code", {}, view.formatSql?.(statement.text) ?? statement.text),
     ];
     return mode === "interactive"
       ? element("button", { type: "button", class: "go", "data-does": command }, content)

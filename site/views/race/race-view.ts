@@ -24,6 +24,8 @@ export type RaceView = {
   readonly remainingCounts: readonly InterleavingCounts[];
   /** The URL of the result on the run's page. Append a JSON pointer to link to a value. */
   readonly documentUrl: string;
+  /** Formats a statement for the button that runs it. By default, it is shown as it was sent. */
+  readonly formatSql?: (text: string) => string;
 };
 
 /** The reader's selections: the isolation level, the steps so far, and the interleavings already tried. */

@@ -3,6 +3,7 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { countInterleavings } from "@receipts/formats/solver/race-graph.ts";
 import { raceMessages } from "../../i18n/messages/race.ts";
 import { getRaceLabels } from "../../i18n/messages/race-labels.ts";
+import { showParameters } from "./parameters.ts";
 import { findChangingColumns, type RaceView } from "./race-view.ts";
 
 export type RaceViewOptions = {
@@ -10,12 +11,14 @@ export type RaceViewOptions = {
   readonly run: string;
   /** The URL of the race's result on the run's page. */
   readonly document: string;
+  /** The statements of the race's SQL file that have parameters. */
+  readonly templates?: readonly string[];
 };
 
 /** Prepares a race for a page of the site, with the page's language and the race's own labels. */
 export function createRaceView(
   race: Race,
-  { language, run, document: documentUrl }: RaceViewOptions,
+  { language, run, document: documentUrl, templates = [] }: RaceViewOptions,
 ): RaceView {
   const messages = raceMessages[language];
   const rule = race.rules.map(({ name }) => name).join("; ");
@@ -32,5 +35,6 @@ export function createRaceView(
     watchedColumns: labels.watchedColumns ?? findChangingColumns(race),
     remainingCounts: countInterleavings(race),
     documentUrl,
+    formatSql: (text) => showParameters(text, templates),
   };
 }

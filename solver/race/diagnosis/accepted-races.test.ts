@@ -19,6 +19,7 @@ const pageAnomalies: Readonly<Record<string, Anomaly | undefined>> = {
   g1b: undefined,
   g1c: undefined,
   otv: undefined,
+  p2: undefined,
   pmp: undefined,
   p4: "lost update",
   "g-single": "read skew",
