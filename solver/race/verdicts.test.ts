@@ -202,7 +202,7 @@ test("the report of a long interleaving shows the conflicting statements and the
     rule: "select n = 2 from t where id = 1",
   });
   expect(text.slice(text.indexOf("The simplest"))).toMatchInlineSnapshot(`
-    "The simplest interleaving that breaks "it is right" at read committed:
+    "The simplest interleaving that fails at read committed (rule failed: it is right):
 
         ana                                                  ben
         ───                                                  ───

@@ -76,7 +76,7 @@ test("two buyers without a row lock both buy the last ticket, and the error mess
     Result: products.stock = -1. Every serial order gives 0.
     The race fails when ben runs between ana's steps 1 and 8.
 
-    The simplest interleaving that breaks "orders for one ticket: expected 2 to be less than or equal to 1" at read committed:
+    The simplest interleaving that fails at read committed (rule failed: orders for one ticket: expected 2 to be less than or equal to 1):
 
        ana                                                  ben
        ───                                                  ───

@@ -183,7 +183,7 @@ function renderFailure(
   const initial = getCommittedTables(race, race.initial);
   return [
     renderDiagnosis(diagnosis, width, sources),
-    `The simplest interleaving that ${describeFailure(race, outcome)} at ${pass.level}:\n`,
+    `The simplest interleaving that ${describeFailure(race, outcome, pass.level)}:\n`,
     renderLanes(entries, race.transactions, width),
     foldingHint,
     `Final state:\n${renderFinalState(initial, steps.at(-1)?.committed ?? [])}`,
@@ -192,11 +192,11 @@ function renderFailure(
     .join("\n");
 }
 
-function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome): string {
+function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome, level: string): string {
   const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
-  if (namedRules.length > 0)
-    return `breaks ${namedRules.map((rule) => `"${getRuleName(rule)}"`).join(" and ")}`;
-  return ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error";
+  const failures = namedRules.map((rule) => `rule failed: ${getRuleName(rule)}`);
+  if (failures.length > 0) return `fails at ${level} (${failures.join("; ")})`;
+  return `${ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error"} at ${level}`;
 }
 
 /**
