@@ -81,12 +81,16 @@ export function toMarkdownVersion(page: DocsPage): string {
 
 /**
  * Creates a function that maps a page's path to the absolute URL of its Markdown version. For an untranslated page,
- * that is the English version.
+ * that is the English version. A page outside the documentation has none, and maps to itself.
  */
 export function createMarkdownUrlResolver(language: Language): (path: string) => string {
   const languageByPath = new Map(getDocsPages(language).map((page) => [page.path, page.language]));
   return (path) =>
-    toAbsoluteUrl(getMarkdownVersionPath(languageByPath.get(path) ?? language, path));
+    toAbsoluteUrl(
+      /^(docs|notes)\b/.test(path)
+        ? getMarkdownVersionPath(languageByPath.get(path) ?? language, path)
+        : `${language}/${path}/`,
+    );
 }
 
 function prepareMarkdown(

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { base, listContentPages } from "../support/built-site.ts";
+import { createSharedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
+
+const site = setUpSite({ rendersFrames: false });
+const openFreshTab = createSharedTab(site);
+
+const articles = listContentPages()
+  .map(({ url }) => url.slice(base.length))
+  .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
+
+/** The two pages that each explain a whole system may be longer. */
+const getHeightMax = (path: string) =>
+  /\/(blog\/the-append-only-ledger|demos\/admission)\//.test(path) ? 14_000 : 9000;
+
+test("there are articles and demos in both languages", () => {
+  expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));
+});
+
+test.for(articles)("/%s stays within its length as it loads at 1280 pixels", async (path) => {
+  const page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
+  await page.goto(site.url(path));
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  expect(height).toBeLessThanOrEqual(getHeightMax(path));
+});
