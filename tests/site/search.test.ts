@@ -45,7 +45,7 @@ const japaneseCases: readonly SearchCase[] = [
   ["インストール", "docs/install/"],
   ["デッドロック", "demos/races/", "docs/race/verdicts/"],
   ["デプロイ", "docs/deploying/"],
-  ["競合状態", "docs/race/"],
+  ["競合状態", "docs/race/", "demos/races/"],
   ["ウォーターマークより下", watermarkPost],
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
