@@ -33,6 +33,8 @@ const packageConfigs = {
       "docs/connection-urls.md",
       "docs/admit/services.md",
       "docs/admit/rules.md",
+      "docs/admit/writes.md",
+      "docs/admit/recipes.md",
       "docs/admit/batches.md",
       "docs/admit/tables.md",
       "docs/admit/commands.md",

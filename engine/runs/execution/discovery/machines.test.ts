@@ -1,5 +1,5 @@
 import fs from "node:fs";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { publish } from "../../../commands/publish.ts";
 import { rerunProject } from "../../../commands/rerun.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
@@ -141,7 +141,8 @@ describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (mac
   test("restores a file although the command exceeds its time limit", async () => {
     newProjectOn(machine, files);
     const script = `echo new > ${inRoot("a.txt")}; sleep 600`;
-    await expect(added("demo/a", script, { timeout: 1 })).rejects.toThrow("time limit");
+    const seconds = 1;
+    await expect(added("demo/a", script, { timeout: seconds })).rejects.toThrow("time limit");
     expect(read("a.txt")).toBe("mine\n");
   });
 
@@ -160,7 +161,7 @@ describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (mac
     newProjectOn(machine, files);
     const script = `touch ${inRoot("../started")}; until test -e ${inRoot("../edited")}; do sleep 0.05; done`;
     const adding = addOutput("demo/a", script);
-    await vi.waitFor(() => read("../started"), { timeout: 60_000 });
+    await expect.poll(() => read("../started")).toBe("");
     runInProject("echo edited > a.txt; touch ../edited");
     expect(await adding).toContain(
       "a.txt changed while the command ran, and was left as it is now",
