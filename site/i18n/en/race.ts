@@ -102,7 +102,7 @@ export const messages = {
   ] as readonly StatementLabels[],
   table: "Number of interleavings that show each anomaly. Select a cell to replay it.",
   /** The usual name of PostgreSQL's `repeatable read`. */
-  snapshotIsolation: "snapshot isolation",
+  snapshotIsolation: "(snapshot isolation)",
   anomaly: "Anomaly",
   never: "never",
   failureCount: (failing: string, all: string) => `${failing} of ${all}`,

@@ -67,7 +67,7 @@ export const messages: RaceMessages = {
     statementLabel("", "実行"),
   ],
   table: "異常が起こる実行順序の数です。押すと、その場で試せます。",
-  snapshotIsolation: "スナップショット分離",
+  snapshotIsolation: "（スナップショット分離）",
   anomaly: "異常",
   never: "なし",
   failureCount: (broken, all) => `${broken}/${all}通り`,
