@@ -228,6 +228,7 @@ describe("every page", () => {
   test("shows its results and no buttons without JavaScript", async () => {
     const page = await openIsolatedTab(site, { javaScriptEnabled: false });
     await page.goto(site.url("en/demos/admission/"));
+    await page.getByText("The verdicts with the parity invariant").click();
     for (const rule of ["non-negative", "credit-cap", "d-stays-even"]) {
       const reason = page.locator(".verdicts .why b", { hasText: rule });
       expect(await reason.first().isVisible(), rule).toBe(true);

@@ -1,6 +1,8 @@
 export const messages = {
   demo: "Scenario",
   edit: "Edit the sources",
+  downloadSize: (kilobytes: number) =>
+    `This downloads the editor and the checker, up to ${kilobytes} kB compressed.`,
   run: "Run it here",
   reset: "Reset to the published files",
   fetching: "Fetching the sources…",

@@ -4,6 +4,8 @@ import { toJapaneseName } from "./model-names.ts";
 export const messages: InterleavingWidgetMessages = {
   demo: "シナリオ",
   edit: "ソースを編集する",
+  downloadSize: (kilobytes) =>
+    `エディターとチェッカーを読み込みます（圧縮後、最大${kilobytes} kB）。`,
   run: "ここで実行する",
   reset: "公開ファイルに戻す",
   fetching: "ソースを取得しています…",

@@ -1,3 +1,4 @@
+import { scriptBudgets } from "@receipts/formats/site/script-budgets.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { interleavingWidgetMessages } from "../../i18n/messages/interleaving-widget.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
@@ -34,9 +35,12 @@ defineWidget("interleave-here", (host) => {
     if (/^#i\d+:/.test(location.hash)) void runLabAction("followLink");
   };
   const editButton = button(messages.edit, "edit", () => runLabAction("openSelectedDemo"));
+  const { editor, editorWorker, languageFeatures } = scriptBudgets;
+  const kilobytes = (editor + editorWorker + languageFeatures) / 1000;
   setContent(
     host,
     buttonRow(element("label", "", `${messages.demo} `, demoSelect), editButton),
+    element("p", "soft", messages.downloadSize(kilobytes)),
     container,
   );
   addEventListener("hashchange", followHash);

@@ -93,7 +93,8 @@ describe.for(machines)("with $name", (machine) => {
   test("a run ends with its command, whose exit code counts, and its background process is stopped", async () => {
     newProjectOn(machine, {});
     const script = "(sleep 600; :) & echo 1; exit 3";
-    const output = await addOutput("demo/a", script, { exit: 3, timeout: 60 });
+    const seconds = 60;
+    const output = await addOutput("demo/a", script, { exit: 3, timeout: seconds });
     expect(read(".receipts/artifacts/demo/a/stdout.txt")).toBe("1\n");
     // Without a tracer, the sandbox ends them unseen.
     if (machine.tracer || !machine.sandbox) expect(output).toContain("left background processes");
