@@ -6,6 +6,7 @@ import {
 } from "@receipts/formats/solver/admission.ts";
 import { streamAdmissionJson } from "@receipts/formats/solver/encode-admission.ts";
 import { expect, test } from "vitest";
+import { reasonNames } from "../../site/i18n/ja/admission-explanations.ts";
 import { toJapaneseName } from "../../site/i18n/ja/model-names.ts";
 import { type AdmissionMessages, admissionMessages } from "../../site/i18n/messages/admission.ts";
 import type { RichText } from "../../site/i18n/rich-text.ts";
@@ -146,7 +147,11 @@ test.each(explanations)(
       const numbers = collectNumbers([operation, admission.replay.drift]);
       for (const [messages, translate] of [
         [en, String],
-        [ja, toJapaneseName],
+        [
+          ja,
+          (fact: string) =>
+            Object.hasOwn(reasonNames, fact) ? `${reasonNames[fact]}` : toJapaneseName(fact),
+        ],
       ] as const) {
         const text = toPlainText(messages.explainVerdict(operation, admission));
         const facts = listFacts(operation).map(translate);

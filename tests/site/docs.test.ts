@@ -151,7 +151,7 @@ describe("the documentation in a browser", () => {
 
   test("the copy button of a transcript copies the command without its output", async () => {
     const page = await openFreshTab();
-    await page.goto(site.url("en/demos/admission/"));
+    await page.goto(site.url("en/blog/admission-without-locks/"));
     const transcript = page.locator(".transcript:visible").first();
     await transcript.getByRole("button", { name: "Copy" }).press("Enter");
     await transcript.getByText("Copied").waitFor();

@@ -83,8 +83,10 @@ describe.each(feeds)("the feed %s/%s", (language, name) => {
       const paragraphs = [...article.matchAll(/<p>([^<&]{40,})/g)].map(([, text = ""]) => text);
       expect(paragraphs.length).toBeGreaterThan(3);
       expect(html).toContain(paragraphs.at(-1));
-      // No MDX source may remain: imports, components or expressions.
-      expect(html).not.toMatch(/^\s*import |<[A-Z]\w+[\s/>]|\{[\w.]+\}/m);
+      // No MDX source may remain outside code blocks: imports, components or expressions.
+      expect(html.replaceAll(/<pre>.*?<\/pre>/gs, "")).not.toMatch(
+        /^\s*import |<[A-Z]\w+[\s/>]|\{[\w.]+\}/m,
+      );
       for (const href of extractUrls(html)) {
         expect(href, link).toMatch(/^(https?|mailto|data):/);
         const url = new URL(href);

@@ -12,7 +12,8 @@ import {
 import { type RichText, strong } from "../rich-text.ts";
 import { toJapaneseName } from "./model-names.ts";
 
-const reasonNames: Readonly<Record<string, string>> = {
+/** The Japanese names of the reasons for an inconclusive verdict. */
+export const reasonNames: Readonly<Record<string, string>> = {
   "unclassified write": "未分類の書き込み",
   "no implementing write": "書き込みのない操作",
   "unknown key": "未知のキー",
