@@ -20,10 +20,13 @@ function randomBelow(limit: number): number {
 
 const [initialBalance, cap, existingKeyCount] = [100, 250, 8];
 
+/** The table starts with two more keys, which only the opening transfers use. */
+const initialKeyCount = existingKeyCount + 2;
+
 /** Only admission enforces the bounds. A check that always passes counts the violations, as a trigger would rule out guarded writes. */
 const schema = `
 create table accounts (account text primary key, balance bigint not null, lock_version int not null default 0);
-insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${existingKeyCount - 1}) as g;
+insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${initialKeyCount - 1}) as g;
 create table plain_transfers (source text, target text, amount int);
 create table history (position serial, id text, account text, delta bigint, before bigint, after bigint);
 create table outbox (id text);
@@ -38,11 +41,20 @@ const writes = [
 const limits = { floor: { atLeast: 0 }, cap: { atMost: cap } };
 
 /** Most transfers contend for the existing keys. The others create new keys throughout the run. */
-const operations = Array.from({ length: 360 }, (_, index) => {
+const contendedTransfers = Array.from({ length: 360 }, (_, index) => {
   const pickKey = () =>
     randomBelow(5) > 0 ? `k${randomBelow(existingKeyCount)}` : `new${Math.floor(index / 30)}`;
   return transfer(`t${index}`, pickKey(), pickKey(), 1 + randomBelow(60));
 });
+
+/** Each worker starts with transfers of its own that always fit, so that guarded writes commit under any timing. */
+const openingTransfers = [0, 1, 2].map((worker) =>
+  [0, 1, 2, 3].map((index) =>
+    transfer(`o${worker}-${index}`, `k${existingKeyCount}`, `k${existingKeyCount + 1}`, 1),
+  ),
+);
+
+const operations = [...openingTransfers.flat(), ...contendedTransfers];
 
 /**
  * Starts a proxy to the server that drops the connection in some batches: before the write, before COMMIT or after
@@ -245,10 +257,13 @@ test.for([
     };
     const sqlWriter = await db.connect();
     const { onVerdict, finish } = createSqlWriters(sqlWriter, await db.connect());
-    // Each operation belongs to two of the three workers, and a restarted worker submits everything again.
-    const services = [0, 1, 2].map(async (worker) => {
+    // Each contended transfer belongs to two of the three workers, and a restarted worker submits everything again.
+    const services = openingTransfers.map(async (opening, worker) => {
       const job = join(directory, `${worker}.json`);
-      const assigned = operations.filter((_, index) => index % 3 !== worker);
+      const assigned = [
+        ...opening,
+        ...contendedTransfers.filter((_, index) => index % 3 !== worker),
+      ];
       writeFileSync(job, JSON.stringify({ options, operations: assigned, hasOutbox: hasWrites }));
       return [
         ...(await runWorker(job, onVerdict, 30 + randomBelow(90))),
@@ -275,7 +290,7 @@ test.for([
 
     const plainRows = (await sqlWriter.query("table plain_transfers")).rows;
     const expected = new Map(
-      Array.from({ length: existingKeyCount }, (_, index) => [`k${index}`, initialBalance]),
+      Array.from({ length: initialKeyCount }, (_, index) => [`k${index}`, initialBalance]),
     );
     const applied = operations.filter(({ id }) => recorded.has(id)).map(({ input }) => input);
     for (const { source, target, amount } of [...applied, ...plainRows]) {
@@ -285,7 +300,7 @@ test.for([
     const rows = await db.sql("select account, balance::int from accounts");
     expect(Object.fromEntries(rows)).toEqual(Object.fromEntries(expected));
     expect(await db.sql("select sum(balance)::int from accounts")).toEqual([
-      [existingKeyCount * initialBalance],
+      [initialKeyCount * initialBalance],
     ]);
     expect(await db.sql("select is_called from violations")).toEqual([[false]]);
 
