@@ -138,6 +138,6 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await click("button.theme");
     await page.locator("#query").fill("まずロック");
     await click(".search-results a");
-    await waitForElement("html[data-theme=light] article");
+    await waitForElement("html[data-theme=dark] article");
   });
 });

@@ -106,6 +106,7 @@ function findOverlappingReceipts(): readonly string[] {
 function findOverlappingHeadings(): readonly string[] {
   let end = Number.NEGATIVE_INFINITY;
   return [...document.querySelectorAll(".prose > :is(p, h2)")].flatMap((block) => {
+    if (!block.checkVisibility()) return [];
     const { top, bottom } = block.getBoundingClientRect();
     const overlaps = block.matches("h2") && top < end - 1;
     end = bottom;
@@ -145,6 +146,8 @@ function findClippedTexts(): readonly string[] {
     const clipEdges = getClipEdges(parent);
     if (clipEdges === undefined) continue;
     range.selectNodeContents(node);
+    // Trailing spaces may be clipped, as the padding of a trace is.
+    range.setEnd(node, node.nodeValue?.trimEnd().length ?? 0);
     for (const { left, right, width } of range.getClientRects()) {
       const isClipped = left < clipEdges[0] - 1 || right > clipEdges[1] + 1;
       if (width > 0 && isClipped) problems.push(`“${node.nodeValue?.trim().slice(0, 40)}” is cut`);
