@@ -76,7 +76,23 @@ export const mkdocsAndJupyter: TestProgram = {
   neededOnlyBy: ["tests/packages/receipts-recipes.test.ts"],
 };
 
-/** The third-party programs that the tests use, with their Debian packages. */
+/** The programs that decide how the build executes its runs, so they must not appear while it is running. */
+const buildPrograms: readonly TestProgram[] = [
+  {
+    name: "bubblewrap",
+    packages: ["bubblewrap"],
+    isInstalled: () => spawnSync("bwrap", ["--version"]).status === 0,
+    testedFeature: "the sandbox of runs",
+  },
+  {
+    name: "strace",
+    packages: ["strace"],
+    isInstalled: () => spawnSync("strace", ["--version"]).status === 0,
+    testedFeature: "the observation of commands",
+  },
+];
+
+/** The other third-party programs that the tests use, with their Debian packages. */
 const programs: readonly TestProgram[] = [
   psql,
   curl,
@@ -102,18 +118,6 @@ const programs: readonly TestProgram[] = [
     packages: ["beancount"],
     isInstalled: () => spawnSync("bean-check", ["--version"]).status === 0,
     testedFeature: "evenly's Beancount export",
-  },
-  {
-    name: "bubblewrap",
-    packages: ["bubblewrap"],
-    isInstalled: () => spawnSync("bwrap", ["--version"]).status === 0,
-    testedFeature: "the sandbox of runs",
-  },
-  {
-    name: "strace",
-    packages: ["strace"],
-    isInstalled: () => spawnSync("strace", ["--version"]).status === 0,
-    testedFeature: "the observation of commands",
   },
   {
     name: "Debian's pandas, matplotlib and venv",
@@ -147,16 +151,25 @@ const programs: readonly TestProgram[] = [
   },
 ];
 
-/**
- * Installs any of these programs that are missing, and nginx, on Debian and Ubuntu. Reports those that could not be
- * installed.
- */
+/** Installs the missing programs that the build uses, on Debian and Ubuntu. */
+export function installBuildPrograms(): Promise<void> {
+  return installMissing(buildPrograms);
+}
+
+/** Installs the other missing programs that the tests use, on Debian and Ubuntu. */
 export async function installTestPrograms(
   willRun: (nightlyFile: string) => boolean,
 ): Promise<void> {
-  const missing = programs.filter(
-    ({ isInstalled, neededOnlyBy }) => (neededOnlyBy?.some(willRun) ?? true) && !isInstalled(),
-  );
+  await installMissing(programs.filter(({ neededOnlyBy }) => neededOnlyBy?.some(willRun) ?? true));
+  if (findNginx() !== undefined) return;
+  printLine("Unpacking nginx into build/debian to test the site on it.");
+  await unpackPackages(unpackedNginx, ["nginx", "nginx-common"]);
+  if (findNginx() === undefined) printLine("nginx was not found, so the site is not tested on it.");
+}
+
+/** Installs those of the programs that are missing, and reports those that could not be installed. */
+async function installMissing(wanted: readonly TestProgram[]): Promise<void> {
+  const missing = wanted.filter(({ isInstalled }) => !isInstalled());
   const groups = missing.map(({ packages }) => packages);
   if (missing.length > 0) printLine(`Installing test dependencies: ${groups.flat().join(", ")}.`);
   await installPackages(groups);
@@ -165,10 +178,6 @@ export async function installTestPrograms(
   for (const each of missing.filter(({ isInstalled }) => !isInstalled())) {
     printLine(`${each.name} was not found, so ${each.testedFeature} is not tested.`);
   }
-  if (findNginx() !== undefined) return;
-  printLine("Unpacking nginx into build/debian to test the site on it.");
-  await unpackPackages(unpackedNginx, ["nginx", "nginx-common"]);
-  if (findNginx() === undefined) printLine("nginx was not found, so the site is not tested on it.");
 }
 
 /** Returns whether Debian's Python has these packages. Finding them is much faster than importing them. */

@@ -9,7 +9,7 @@ import { chromium, findBrowser } from "./browser.ts";
 import { inRoot } from "./paths.ts";
 import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { testEnvironment } from "./test-environment.ts";
+import { getTestEnvironment } from "./test-environment.ts";
 import { listTestFiles, needsBuiltSite } from "./test-files.ts";
 
 await runAsScript(
@@ -62,7 +62,7 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
   const status = await runVitest(
     // Vitest matches a relative path against the middle of other paths too.
     [...runnableFiles.map((file) => inRoot(file)), ...(title === undefined ? [] : ["-t", title])],
-    paths.length === 0 && process.env["TEST_ALL"] === undefined,
+    paths.length === 0,
   );
   const omittedCount = selected.size - runnableFiles.length;
   if (omittedCount > 0)
@@ -80,7 +80,7 @@ function toFilter(pathArgument: string): string {
   return existsSync(file) ? path.relative(inRoot(), file).replaceAll(path.sep, "/") : pathArgument;
 }
 
-async function runVitest(args: readonly string[], withoutNightly: boolean): Promise<number> {
+async function runVitest(args: readonly string[], isFullRun: boolean): Promise<number> {
   const postgres = await findOrInstallPostgres();
   // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
   // is on PATH.
@@ -90,11 +90,10 @@ async function runVitest(args: readonly string[], withoutNightly: boolean): Prom
     stdio: "inherit",
     env: {
       ...process.env,
-      ...testEnvironment,
+      ...getTestEnvironment(isFullRun),
       // A test that reads the site by mistake must not pass against an earlier build.
       RECEIPTS_DIST: "build/site-is-not-built",
       CHROME_PATH: findBrowser(chromium),
-      TEST_WITHOUT_NIGHTLY: withoutNightly ? "1" : "",
     },
   });
   killOnExit(child, "TERM");

@@ -11,8 +11,9 @@ import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { findCloneProblem } from "./git-checks.ts";
 import { inRoot } from "./paths.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { testEnvironment } from "./test-environment.ts";
-import { installTestPrograms } from "./test-programs.ts";
+import { type FileDurations, formatSlowestFiles } from "./test-durations.ts";
+import { getTestEnvironment } from "./test-environment.ts";
+import { installBuildPrograms, installTestPrograms } from "./test-programs.ts";
 import {
   forbidsSkips,
   getBubblewrapHint,
@@ -28,15 +29,15 @@ import {
 const siteDirectory = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
 
-const environment = { ...testEnvironment, RECEIPTS_DIST: siteDirectory };
-
 type ProcessResult = { readonly status: number; readonly output: string };
 
 /** The result of a Vitest process. `report` is undefined if the process crashed. */
-type RunnerResult = ProcessResult & { readonly report: VitestReport | undefined };
+type RunnerResult = ProcessResult & {
+  readonly report: VitestReport | undefined;
+  readonly durations: FileDurations;
+};
 
 type RunOptions = {
-  readonly env?: Readonly<Record<string, string>>;
   /** Collects the output for the caller, since two programs would garble each other's output on a terminal. */
   readonly captureOutput?: boolean;
   readonly signal?: AbortSignal;
@@ -60,7 +61,8 @@ async function testEverything(args: readonly string[]): Promise<number> {
   // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
   // is on PATH.
   process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
-  // The build needs none of the other programs that the tests install.
+  Object.assign(process.env, getTestEnvironment(isFullRun), { RECEIPTS_DIST: siteDirectory });
+  await installBuildPrograms();
   const pendingBuild = run(["scripts/build.ts", "--elsewhere", "--out", siteDirectory]);
   await installTestPrograms(
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
@@ -73,12 +75,9 @@ async function testEverything(args: readonly string[]): Promise<number> {
     printError("test: the site could not be built, so the tests were stopped.");
     return buildResult.status;
   }
-  const env = {
-    CHROME_PATH: requireChromium(),
-    FIREFOX_PATH: findBrowser(firefox) ?? "",
-    TEST_WITHOUT_NIGHTLY: isFullRun && process.env["TEST_ALL"] === undefined ? "1" : "",
-  };
-  const mainRunner = runTests("test-report", isFullRun ? ["--project=others"] : args, { env });
+  process.env["CHROME_PATH"] = requireChromium();
+  process.env["FIREFOX_PATH"] = findBrowser(firefox) ?? "";
+  const mainRunner = runTests("test", isFullRun ? ["--project=others"] : args);
   return printSummary(
     await Promise.all([...earlyRunners, mainRunner]),
     forbidsSkips(process.env, args),
@@ -89,30 +88,43 @@ async function testEverything(args: readonly string[]): Promise<number> {
 function runProgramTests(signal: AbortSignal): Promise<RunnerResult> {
   const workers = Math.ceil(availableParallelism() / 2);
   const args = ["--project=!others", `--maxWorkers=${workers}`];
-  return runTests("programs-test-report", args, { captureOutput: true, signal });
+  return runTests("programs-test", args, { captureOutput: true, signal });
 }
 
-/** Runs the test runner, which writes its report to `build/<name>.json`. */
+/** Runs the test runner, which writes `build/<name>-report.json` and `build/<name>-durations.json`. */
 async function runTests(
   name: string,
   args: readonly string[],
-  options: RunOptions,
+  options: RunOptions = {},
 ): Promise<RunnerResult> {
-  const file = inRoot("build", `${name}.json`);
-  await rm(file, { force: true });
-  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+  const reportFile = inRoot("build", `${name}-report.json`);
+  const durationsFile = inRoot("build", `${name}-durations.json`);
+  for (const file of [reportFile, durationsFile]) await rm(file, { force: true });
+  const reporters = [
+    "--reporter=default",
+    "--reporter=json",
+    `--outputFile.json=${reportFile}`,
+    "--reporter=./scripts/test-durations.ts",
+    `--outputFile.durations=${durationsFile}`,
+  ];
   const result = await run([vitest, "run", ...reporters, ...args], options);
-  const text = await readFile(file, "utf8").catch(() => undefined);
-  return { ...result, report: text === undefined ? text : reportSchema.parse(JSON.parse(text)) };
+  const text = await readFile(reportFile, "utf8").catch(() => undefined);
+  return {
+    ...result,
+    report: text === undefined ? text : reportSchema.parse(JSON.parse(text)),
+    durations: JSON.parse(await readFile(durationsFile, "utf8").catch(() => "{}")),
+  };
 }
 
-/** Prints the collected output, the failed tests and the totals of all runners. Returns the exit code. */
+/** Prints the collected output, the slowest files, the failed tests and the totals of all runners. Returns the exit code. */
 function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): number {
   for (const { output, report, status } of runners) {
     if (output !== "") printLine(output);
     if (report === undefined)
       printError(`test: a test runner exited with code ${status} and wrote no report.`);
   }
+  const durations = Object.assign({}, ...runners.map((runner) => runner.durations));
+  for (const line of formatSlowestFiles(durations)) printLine(line);
   const reports = runners.flatMap(({ report }) => report ?? []);
   const machine = detectMachine();
   const { failures, unlistedSkips, line } = summarizeTests(
@@ -133,11 +145,10 @@ function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): num
 
 function run(
   args: readonly string[],
-  { env = {}, captureOutput = false, signal }: RunOptions = {},
+  { captureOutput = false, signal }: RunOptions = {},
 ): Promise<ProcessResult> {
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    env: { ...process.env, ...environment, ...env },
     stdio: captureOutput ? ["ignore", "pipe", "pipe"] : "inherit",
   });
   killOnExit(child, "TERM");
