@@ -6,18 +6,17 @@ import { dirname, join } from "node:path";
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { findInstallation } from "./installations.ts";
-import { createServerDirectory, initializeCluster, launchServer } from "./temporary-server.ts";
+import { createServerDirectory, launchEmptyServer, launchServer } from "./temporary-server.ts";
 
 const installation = findInstallation() ?? expect.fail("PostgreSQL was not found");
 const directory = createServerDirectory("private-server-");
-await initializeCluster(installation, directory);
 
 const portFinder = createServer().listen(0, "127.0.0.1");
 await once(portFinder, "listening");
 const { port } = portFinder.address() as AddressInfo;
 await once(portFinder.close(), "close");
 
-const server = await launchServer(installation, directory, {
+const server = await launchEmptyServer(installation, directory, {
   listen_addresses: "127.0.0.1",
   port: String(port),
 });

@@ -1,10 +1,20 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { chmodSync, chownSync, mkdtempSync, rmSync } from "node:fs";
+import {
+  accessSync,
+  chmodSync,
+  chownSync,
+  constants,
+  mkdtempSync,
+  rmSync,
+  statfsSync,
+  statSync,
+} from "node:fs";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
+import { type ClusterKey, restoreCluster, saveCluster } from "./cluster-cache.ts";
 import type { Installation } from "./installations.ts";
 
 /** A temporary directory for a cluster and its socket. Only this user and the server can enter it. */
@@ -44,6 +54,9 @@ const defaultSettings = { listen_addresses: "", fsync: "off", full_page_writes: 
  */
 const serverGroupId = 65_530;
 
+/** The free space that `/dev/shm` must have for servers to use it. */
+const freeBytesMin = 2 ** 31;
+
 /** Cached, because spawning is slow in a process with a large heap. */
 let nobodyUserId: number | undefined;
 
@@ -68,6 +81,45 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
   chownSync(path, 0, serverGroupId);
   chmodSync(path, 0o770);
   return { ...directory, spawnOptions: { uid: nobodyUserId, gid: serverGroupId, cwd: path, env } };
+}
+
+/** Prefers a file system in memory unless TMPDIR is set, because a server creates thousands of files. */
+export function findFastTemporaryDirectory(): string {
+  const sharedMemoryDirectory = "/dev/shm";
+  if (process.env["TMPDIR"] !== undefined) return tmpdir();
+  try {
+    accessSync(sharedMemoryDirectory, constants.W_OK);
+    const { bavail, bsize } = statfsSync(sharedMemoryDirectory);
+    return bavail * bsize >= freeBytesMin ? sharedMemoryDirectory : tmpdir();
+  } catch {
+    return tmpdir();
+  }
+}
+
+/**
+ * Starts a server on an empty cluster. The cluster comes from this user's cache, because initdb takes longer than most
+ * races. Its copies share a system identifier. Rejects with the error output of initdb or the server.
+ */
+export async function launchEmptyServer(
+  installation: Installation,
+  directory: ServerDirectory,
+  settings: Readonly<Record<string, string>>,
+): Promise<ServerProcess> {
+  const key = getClusterKey(installation);
+  try {
+    restoreCluster(key, directory.dataDirectory, directory.spawnOptions);
+    return await launchServer(installation, directory, settings);
+  } catch {
+    // Even an intact cluster may not start, because initdb chooses settings that suit the machine.
+    rmSync(directory.dataDirectory, { recursive: true, force: true });
+  }
+  await initializeCluster(installation, directory);
+  try {
+    saveCluster(key, directory.dataDirectory);
+  } catch {
+    // The next server runs initdb again.
+  }
+  return launchServer(installation, directory, settings);
 }
 
 /** Creates an empty cluster in `directory.dataDirectory`. Rejects with the error output of initdb. */
@@ -113,6 +165,14 @@ export async function launchServer(
     await exited;
   };
   return { child, log: child.stderr, stop };
+}
+
+function getClusterKey({ name, initdb }: Installation): ClusterKey {
+  const { size, mtimeMs } = statSync(initdb);
+  return {
+    name: `${name.toLowerCase().replace(/[^\w.]+/g, "-")}.cluster`,
+    inputs: JSON.stringify([initdb, size, mtimeMs, initdbArguments]),
+  };
 }
 
 /** Spawns a program in its own process group, so that Ctrl-C reaches only this process. */

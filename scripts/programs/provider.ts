@@ -1,6 +1,5 @@
 import path from "node:path";
 import type { NodeProgram, RunProvider } from "receipts/runs/programs/index.ts";
-import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundleDirectory, getReadableDirectories, isProgram } from "./bundle.ts";
 import { writeBundle } from "./bundle-cache.ts";
@@ -21,7 +20,7 @@ export const runtimeProvider: RunProvider = {
     return new Map(await Promise.all(entries));
   },
   requirements: () => ({
-    ...openRequirements(listInstallations, { useClusterCache: true }),
+    ...openRequirements(),
     withoutBubblewrap: getUnsandboxedEnvironment,
   }),
 };

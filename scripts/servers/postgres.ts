@@ -1,14 +1,15 @@
 import { type ChildProcess, spawnSync } from "node:child_process";
-import { accessSync, closeSync, constants, openSync, readFileSync, statfsSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { findInstallations, type Installation } from "@receipts/postgres/installations.ts";
 import {
   createServerDirectory,
+  findFastTemporaryDirectory,
   initializeCluster,
+  launchEmptyServer,
   launchServer,
   type ServerDirectory,
 } from "@receipts/postgres/temporary-server.ts";
-import { getCachedCluster } from "./cluster-cache.ts";
 
 export type PostgresServer = {
   /** The directory of the server's Unix socket. */
@@ -41,7 +42,7 @@ export async function listInstallations(): Promise<readonly Installation[]> {
   return cachedInstallations;
 }
 
-/** Creates an empty cluster for servers to copy, which is faster than running initdb for each. */
+/** Creates an empty cluster that has a system identifier of its own. */
 export async function createCluster(installation: Installation): Promise<ServerDirectory> {
   const directory = createServerDirectory("evenly-pg-");
   await initializeCluster(installation, directory);
@@ -55,10 +56,10 @@ export async function startServer(
 ): Promise<PostgresServer> {
   const defaultParent = settings["fsync"] === "on" ? tmpdir() : findFastTemporaryDirectory();
   const directory = createServerDirectory("evenly-pg-", parent ?? defaultParent);
-  if (cluster === undefined) await extractCachedCluster(installation, directory);
-  else runAsServerUser(directory, "cp", ["-R", cluster.dataDirectory, directory.dataDirectory]);
+  if (cluster !== undefined) copyCluster(cluster, directory);
+  const launch = cluster === undefined ? launchEmptyServer : launchServer;
   const allSettings = { timezone: "Asia/Tokyo", max_connections: "60", ...settings };
-  let server = await launchServer(installation, directory, allSettings);
+  let server = await launch(installation, directory, allSettings);
   return {
     directory: directory.path,
     url: (user = "postgres", database = "postgres") =>
@@ -73,46 +74,13 @@ export async function startServer(
   };
 }
 
-/** The free space that `/dev/shm` must have for servers to use it. */
-const freeBytesMin = 2 ** 31;
-
-/** Prefers a file system in memory unless TMPDIR is set, because a server creates thousands of files. */
-function findFastTemporaryDirectory(): string {
-  const sharedMemoryDirectory = "/dev/shm";
-  if (process.env["TMPDIR"] !== undefined) return tmpdir();
-  try {
-    accessSync(sharedMemoryDirectory, constants.W_OK);
-    const { bavail, bsize } = statfsSync(sharedMemoryDirectory);
-    return bavail * bsize >= freeBytesMin ? sharedMemoryDirectory : tmpdir();
-  } catch {
-    return tmpdir();
-  }
-}
-
-async function extractCachedCluster(installation: Installation, directory: ServerDirectory) {
-  // The server's user may not be allowed to open the archive, but can read an inherited descriptor.
-  const archive = openSync(
-    await getCachedCluster(installation, () => createCluster(installation)),
-    "r",
+function copyCluster({ dataDirectory }: ServerDirectory, target: ServerDirectory): void {
+  const { status, stderr, error } = spawnSync(
+    "cp",
+    ["-R", dataDirectory, target.dataDirectory],
+    target.spawnOptions,
   );
-  try {
-    runAsServerUser(directory, "sh", ["-c", "mkdir data && tar -C data -x"], archive);
-  } finally {
-    closeSync(archive);
-  }
-}
-
-function runAsServerUser(
-  { spawnOptions }: ServerDirectory,
-  program: string,
-  args: readonly string[],
-  input?: number,
-): void {
-  const { status, stderr, error } = spawnSync(program, args, {
-    ...spawnOptions,
-    stdio: [input, "ignore", "pipe"],
-  });
-  if (status !== 0) throw new Error(`${program}: ${error ?? stderr}`);
+  if (status !== 0) throw new Error(`cp: ${error ?? stderr}`);
 }
 
 /**

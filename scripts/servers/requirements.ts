@@ -9,41 +9,27 @@ import {
   postgresServer,
 } from "@receipts/formats/site/run-requirements.ts";
 import { formatNotFoundMessage, type Installation } from "@receipts/postgres/installations.ts";
-import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { type Requirements, UnavailableError } from "receipts/runs/requirements.ts";
 import { readPackageFiles } from "./npm-packages.ts";
-import { createCluster, listInstallations, startServer } from "./postgres.ts";
+import { listInstallations, startServer } from "./postgres.ts";
 
 type RequirementsOptions = {
-  /** Whether to use the empty cluster that a checkout caches between runs. */
-  readonly useClusterCache?: boolean;
   /** The directory that npm packages are copied from. The default is the checkout's `node_modules`. */
   readonly modules?: string;
 };
 
 /**
  * Creates the provider of what a run lists under `requires` in the manifest: a PostgreSQL server, PostgreSQL's
- * programs, or npm packages. Each server starts from a copy of one empty cluster, which is created on first use.
+ * programs, or npm packages.
  */
 export function openRequirements(
   findInstallations: typeof listInstallations = listInstallations,
-  {
-    useClusterCache = false,
-    modules = path.join(import.meta.dirname, "../../node_modules"),
-  }: RequirementsOptions = {},
+  { modules = path.join(import.meta.dirname, "../../node_modules") }: RequirementsOptions = {},
 ): Requirements {
-  let cluster: ServerDirectory | undefined;
-  let pendingCluster: Promise<ServerDirectory> | undefined;
   const findPreferredInstallation = async (): Promise<Installation> => {
     const [installation] = await findInstallations();
     if (installation === undefined) throw new UnavailableError(formatNotFoundMessage());
     return installation;
-  };
-  const startRunServer = async (installation: Installation) => {
-    if (useClusterCache) return startServer(installation);
-    pendingCluster ??= createCluster(installation);
-    cluster = await pendingCluster;
-    return startServer(installation, { cluster });
   };
   return {
     async provide({ requires }, work) {
@@ -55,7 +41,7 @@ export function openRequirements(
         : undefined;
       const files = readPackageFiles(getNpmRequirements({ requires }), modules);
       const server = requires.includes(postgresServer)
-        ? await startRunServer(await findPreferredInstallation())
+        ? await startServer(await findPreferredInstallation())
         : undefined;
       let packages: string | undefined;
       try {
@@ -70,7 +56,7 @@ export function openRequirements(
         await server?.stop();
       }
     },
-    close: () => cluster?.remove(),
+    close: () => undefined,
   };
 }
 

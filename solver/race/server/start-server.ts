@@ -6,8 +6,8 @@ import {
 } from "@receipts/postgres/installations.ts";
 import {
   createServerDirectory,
-  initializeCluster,
-  launchServer,
+  findFastTemporaryDirectory,
+  launchEmptyServer,
 } from "@receipts/postgres/temporary-server.ts";
 import { RaceProblem } from "../problem.ts";
 import { logSettings, readLog } from "./server-log.ts";
@@ -38,7 +38,7 @@ const settings: Readonly<Record<string, string>> = {
 /** Starts a server in a new directory in `parent`. Throws a `RaceProblem` if PostgreSQL is missing or cannot start. */
 export async function startServer(
   installation: Installation | undefined = findInstallation(),
-  parent?: string,
+  parent = findFastTemporaryDirectory(),
 ): Promise<RaceServer> {
   if (process.platform === "win32") {
     throw new RaceProblem("A race needs Linux or macOS: on Windows, run it in WSL.");
@@ -46,8 +46,7 @@ export async function startServer(
   if (installation === undefined) throw new RaceProblem(formatNotFoundMessage());
   const directory = createServerDirectory("yichus-race-", parent);
   try {
-    await initializeCluster(installation, directory);
-    const server = await launchServer(installation, directory, settings);
+    const server = await launchEmptyServer(installation, directory, settings);
     readLog(directory.path, server.log);
     return { directory: directory.path, stop: () => server.stop("SIGQUIT").then(directory.remove) };
   } catch (error) {
