@@ -186,7 +186,7 @@ async function build(options: BuildOptions): Promise<number> {
     since: deployChanges,
     builders,
     retained: retainedAssets,
-    own: await collectSiteExtras(downloads, packages),
+    own: await collectSiteExtras(downloads),
   });
   await writeAttestInputs(directory, rerun, getWorkflowLogUrl());
   const problems = checkSite(directory, base, rerun.after.runs);

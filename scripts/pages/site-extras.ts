@@ -1,10 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
-import { getProgramPath } from "@receipts/formats/site/downloads.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
 import type { ProjectFiles } from "receipts/publish/index.ts";
-import type { NpmPackage } from "../pack/npm-package.ts";
 import { inRoot } from "../paths.ts";
 
 /** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
@@ -16,7 +14,6 @@ const formerVersions = ["0.1.0", "0.4.0"];
  */
 export async function collectSiteExtras(
   downloads: ReadonlyMap<string, Buffer>,
-  packages: readonly NpmPackage[] = [],
 ): Promise<ProjectFiles> {
   const pythonCheckerFile = "second_opinion.py";
   const schemas = [...renderJsonSchemas(documentSchemas)].map(
@@ -26,8 +23,9 @@ export async function collectSiteExtras(
     async ([formerPath, currentPath]) =>
       [`sources/${formerPath}`, await readFile(inRoot(currentPath))] as const,
   );
+  const packages = [...downloads].filter(([name]) => name.startsWith("programs/"));
   const formerDownloads = formerVersions.flatMap((version) =>
-    packages.map(({ name, bytes }) => [getProgramPath(name, version), bytes] as const),
+    packages.map(([name, bytes]) => [name.replace(/\d+\.\d+\.\d+/, version), bytes] as const),
   );
   return {
     name: "Receipts",
