@@ -7,7 +7,7 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["daabe73", "ebc0129", "e06da01"])(
+test.each(["daabe73", "ebc0129", "e06da01", "27229b4"])(
   "every page and file of release %s keeps its URL",
   (commit) => {
     const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
@@ -22,14 +22,15 @@ test.each(["daabe73", "ebc0129", "e06da01"])(
   },
 );
 
-test.each(["yichus", "evenly", "receipts", "receipts-astro"])(
-  "programs/%s-0.1.0.tgz is the current package, and stays in the checksum list",
-  (name) => {
-    const { version } = JSON.parse(readFileSync("package.json", "utf8"));
-    const released = `programs/${name}-0.1.0.tgz`;
-    expect(readSiteFile(released).equals(readSiteFile(`programs/${name}-${version}.tgz`))).toBe(
-      true,
-    );
-    expect(readSiteFile("SHA256SUMS").toString()).toContain(`  ${released}\n`);
-  },
-);
+test.each([
+  ...["yichus", "evenly", "receipts", "receipts-astro"].flatMap((name) => [
+    `programs/${name}-0.1.0.tgz`,
+    `programs/${name}-0.4.0.tgz`,
+  ]),
+  "programs/bosatsu-0.4.0.vsix",
+])("%s is the current package, and stays in the checksum list", (released) => {
+  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+  const current = released.replace(/\d+\.\d+\.\d+/, version);
+  expect(readSiteFile(released).equals(readSiteFile(current))).toBe(true);
+  expect(readSiteFile("SHA256SUMS").toString()).toContain(`  ${released}\n`);
+});

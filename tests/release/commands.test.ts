@@ -40,6 +40,11 @@ const yichusLines = [
   "race a.sql --report r.html --strict --first --logs audit",
   "race --setup s --serve s --call a=/buy --header h:v --rule r --restart --no-sandbox",
   "lsp --stdio --clientProcessId 1",
+  // Since 27229b4.
+  "admit rules.json --batch b.csv --database d --table t --version-column v --no-version-column",
+  "race a.sql --steps 50 --preemptions 0 --ignore-order rows --suggest --full-trace",
+  "race a.sql --replay rc-a1b4a3-fa5-bfda45-0a7818",
+  "race --setup s --serve s --prepare p --call a=/buy",
 ];
 
 const [storageFlags, outputFlags] = ["--database d --data f", "--format json --result r"];
@@ -88,6 +93,9 @@ const evenlyLines = [
   "export --group Flat --to table --names",
   `import table.csv --group Flat ${storageFlags} --own --as A=Ann --drop-missing --payments Zahlung`,
   "import table.csv --group Flat --encoding windows-1250",
+  // Since 27229b4.
+  `forgive Ann Bea 10 EUR --force ${entryFlags}`,
+  "import table.csv --group Flat --currency EUR",
 ];
 
 const digest = "0".repeat(64);
@@ -109,6 +117,9 @@ const receiptsLines = [
   "status",
   "publish public --allow-unavailable",
   "pull-request --allow-unavailable",
+  // Since 27229b4.
+  "accept cities/total --publish p --withhold w --tracked-outputs ignore",
+  "audit public --rerun --allow-partial",
 ];
 
 const commandLines = [
@@ -129,11 +140,9 @@ function readFlags(fixture: string) {
   });
 }
 
-const releasedCommands = readFlags("flags.txt");
-const laterReleasedCommands = readFlags("e06da01/flags.txt");
-const programCommands = [...releasedCommands, ...laterReleasedCommands].filter(
-  ({ command }) => !command.startsWith("npm "),
-);
+const programCommands = ["flags.txt", "e06da01/flags.txt", "27229b4/flags.txt"]
+  .flatMap(readFlags)
+  .filter(({ command }) => !command.startsWith("npm "));
 const commands = [
   ...new Map(
     programCommands.map((releasedCommand) => [releasedCommand.command, releasedCommand]),
@@ -158,21 +167,16 @@ test.each(commandsWithFlags)(
   },
 );
 
-test("every released npm script exists", () => {
+test.each([
+  ["ebc0129", "flags.txt", 20],
+  ["e06da01", "e06da01/flags.txt", 20],
+  ["27229b4", "27229b4/flags.txt", 1],
+])("every npm script of release %s exists", (_, fixture, count) => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const released = releasedCommands.flatMap(
+  const released = readFlags(fixture).flatMap(
     ({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? [],
   );
-  expect(released).toHaveLength(20);
-  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
-});
-
-test("every npm script of release e06da01 exists", () => {
-  const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const released = laterReleasedCommands.flatMap(
-    ({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? [],
-  );
-  expect(released).toHaveLength(20);
+  expect(released).toHaveLength(count);
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
 });
 

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { copyOfFixture, fixturePath, fixtureText } from "./fixture-files.ts";
+import { copyOfFixture, fixturePath, fixtureText, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 
 const { run } = installedPackages("receipts");
@@ -23,16 +23,6 @@ function openProject() {
     return stdout;
   };
   return { project, published: path.join(directory, "published"), receipts };
-}
-
-/** Reads every file below a directory, by relative path. */
-function readTree(directory: string): Readonly<Record<string, string>> {
-  const files = readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name));
-  return Object.fromEntries(
-    files.map((file) => [path.relative(directory, file), readFileSync(file, "utf8")]),
-  );
 }
 
 describe("a project created by release e06da01", () => {

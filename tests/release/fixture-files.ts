@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
@@ -32,4 +32,14 @@ export function copyOfFixture(name: string): string {
   const directory = scratchDirectory();
   cpSync(fixturePath(name), directory, { recursive: true });
   return directory;
+}
+
+/** Reads every file below a directory, by relative path. */
+export function readTree(directory: string): Readonly<Record<string, string>> {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name));
+  return Object.fromEntries(
+    files.map((file) => [path.relative(directory, file), readFileSync(file, "utf8")]),
+  );
 }

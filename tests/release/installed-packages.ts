@@ -1,9 +1,14 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, beforeAll } from "vitest";
-import { type PackageName, type ProgramName, packers } from "./support.ts";
+import { beforeAll } from "vitest";
+import {
+  createTemporaryDirectory,
+  getPackage,
+  type PackageName,
+  type ProgramName,
+} from "./support.ts";
 
 /** The exit code and output of a process that has ended. */
 export type Ended = {
@@ -20,18 +25,18 @@ export type Installed = {
   readonly run: (name: ProgramName, args: readonly string[], cwd?: string) => Ended;
 };
 
-/**
- * Registers hooks that pack the current sources and unpack them into an empty project, for the calling test file or
- * `describe` block.
- */
+/** The projects of this process, by the names of their packages. Test files share them, so no test may write there. */
+const projects = new Map<string, Promise<string>>();
+
+/** Registers a hook that packs the current sources and unpacks them into an empty project. */
 export function installedPackages(...names: readonly PackageName[]): Installed {
   let project = "";
   const directoryOf = (name: PackageName) => path.join(project, "node_modules", name);
   beforeAll(async () => {
-    project = realpathSync(mkdtempSync(path.join(tmpdir(), "release-installed-")));
-    for (const name of names) unpackPackage((await packers[name]()).bytes, directoryOf(name));
+    const pendingProject = projects.get(names.join()) ?? createProject(names);
+    projects.set(names.join(), pendingProject);
+    project = await pendingProject;
   });
-  afterAll(() => rmSync(project, { recursive: true, force: true }));
   return {
     directoryOf,
     run: (name, args, cwd = project) => {
@@ -57,4 +62,12 @@ export function runNode(
   const options = { cwd, env: { ...env, ...extraEnv }, encoding: "utf8" } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return { status, stdout, stderr };
+}
+
+async function createProject(names: readonly PackageName[]): Promise<string> {
+  const project = realpathSync(createTemporaryDirectory(path.join(tmpdir(), "release-installed-")));
+  for (const name of names) {
+    unpackPackage((await getPackage(name)).bytes, path.join(project, "node_modules", name));
+  }
+  return project;
 }

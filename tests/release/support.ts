@@ -4,9 +4,6 @@ import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import type { Program } from "../../lib/command-line/command-table.ts";
 import { parseArguments } from "../../lib/command-line/parse-arguments.ts";
-import { buildAstroPackage } from "../../scripts/pack/astro-package.ts";
-import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
-import { getProgramPackage } from "../../scripts/pack/program-package.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import { shellProgram } from "../../solver/shell-commands.ts";
@@ -14,20 +11,13 @@ import { shellProgram } from "../../solver/shell-commands.ts";
 // The only file in this directory that imports from the rest of the repository. When code moves, change this file
 // and leave the tests as they are.
 
+export { createTemporaryDirectory } from "../../lib/disk/cleanup-on-exit.ts";
+export { getPackage, type PackageName } from "../packages/packed.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";
 export { setUpSite } from "../site/support/site-fixture.ts";
 export { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 
-/** For each package name, a function that packs the current sources as `npm run pack` does. */
-export const packers = {
-  yichus: () => getProgramPackage("yichus"),
-  evenly: () => getProgramPackage("evenly"),
-  receipts: buildEnginePackage,
-  "@receipts/astro": buildAstroPackage,
-};
-
-export type PackageName = keyof typeof packers;
-export type ProgramName = Exclude<PackageName, "@receipts/astro">;
+export type ProgramName = "yichus" | "evenly" | "receipts";
 
 /** Parses a command line without running it. Returns undefined if the program would run it. */
 export function usageError([name, ...args]: readonly string[]): string | undefined {

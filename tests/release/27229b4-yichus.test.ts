@@ -1,0 +1,98 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { copyOfFixture, fixtureDump, fixtureLines } from "./fixture-files.ts";
+import { installedPackages } from "./installed-packages.ts";
+import { startPostgres } from "./support.ts";
+
+const { run } = installedPackages("yichus");
+
+/** Copies a fixture. `yichus` runs a command in the copy and checks its exit code. */
+function openFixture(name: string) {
+  const directory = copyOfFixture(`27229b4/yichus/${name}`);
+  return {
+    readText: (file: string) => readFileSync(path.join(directory, file), "utf8"),
+    yichus: (line: string, expectedStatus = 0) => {
+      const { status, stdout, stderr } = run("yichus", line.split(" "), directory);
+      expect(status, `yichus ${line}: ${stdout}${stderr}`).toBe(expectedStatus);
+      return { stdout, stderr };
+    },
+  };
+}
+
+describe("batches committed by release 27229b4 at two scales", () => {
+  test("are not applied again, keep their ids reserved, and let a new batch commit", async () => {
+    const { url, psql, stop } = await startPostgres();
+    onTestFinished(stop);
+    psql(fixtureDump("27229b4/yichus/database/balances.sql"));
+    const { yichus, readText } = openFixture("database");
+    const table =
+      "--table balances --key-column account,currency --balance-column balance --scale 3";
+    const admit = (batch: string, status = 0) =>
+      yichus(`admit rules.json --batch ${batch} --database ${url} ${table} --format json`, status);
+    const readRows = () =>
+      psql(`select concat_ws(' ', account, currency, balance, lock_version) from balances
+          order by account collate "C", currency;
+        select count(*) || ' postings' from postings`);
+    const storedRows = readRows();
+
+    expect(JSON.parse(admit("applied.jsonl").stdout).database.alreadyApplied).toEqual([
+      "grant",
+      "お礼",
+      "repair",
+      "wages",
+      "interest",
+      "tip",
+    ]);
+    expect(readRows()).toBe(storedRows);
+
+    // The amount has the same digits as the applied one, at another scale.
+    expect(admit("conflict.jsonl", 2).stderr).toContain("wages");
+    expect(readRows()).toBe(storedRows);
+
+    admit("batch-3.jsonl");
+    expect(readRows()).toBe(readText("expected-rows-3.txt"));
+  });
+
+  test("have a result that verifies and explains the same shortfall", () => {
+    const { yichus } = openFixture("database");
+    yichus("verify-certificate result-1.json");
+    expect(yichus("explain result-1.json too-much").stdout).toMatch(/(?<![\d.])0\.25\b/);
+  });
+});
+
+test("a queue written by release 27229b4 is carried into the next batch, and gives the expected state and queue", () => {
+  const { yichus, readText } = openFixture("carry");
+  yichus(
+    "admit rules.json --batch batch-2.jsonl --state state-1.csv --next-state state-2.csv --carry queue.json",
+  );
+  expect(readText("state-2.csv")).toBe(readText("expected-state-2.csv"));
+  expect(JSON.parse(readText("queue.json")).operations).toMatchObject([{ id: "cart-3" }]);
+});
+
+describe("a race of release 27229b4", () => {
+  test.each([
+    ["race", "deposit.sql --expect result.json"],
+    ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
+    ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
+    // Without the flag, the race needs a machine on which bubblewrap works.
+    ["application", "shop.json --no-sandbox --expect result.json"],
+  ])("gives its stored result: %s/%s", (name, args) => {
+    openFixture(name).yichus(`race ${args}`);
+  });
+
+  test("has a diagnosis that names the same lines", () => {
+    const { yichus, readText } = openFixture("race");
+    const listLines = (report: string) => report.match(/(?<=deposit\.sql:)\d+/g);
+    expect(listLines(readText("report.txt"))).toEqual(["9", "17", "10"]);
+    expect(listLines(yichus("race deposit.sql", 1).stdout)).toEqual(["9", "17", "10"]);
+  });
+
+  // A schedule that no longer fits exits with code 2.
+  test.each(fixtureLines("27229b4/yichus/race/schedules.txt"))(
+    "still fails with its stored schedule: %s",
+    (args) => {
+      openFixture("race").yichus(`race ${args}`, 1);
+    },
+  );
+});
