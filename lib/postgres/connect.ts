@@ -1,6 +1,6 @@
 import pg from "pg";
 import { type AuthenticationPolicy, enforceAuthentication } from "./authentication.ts";
-import { planConnection } from "./connection-plan.ts";
+import { planConnection, type SchemaListener } from "./connection-plan.ts";
 
 /** A `pg.Client` that is bound to one server. The URL's settings override the options of its constructor. */
 export type ClientClass = new (options?: pg.ClientConfig) => pg.Client;
@@ -18,8 +18,13 @@ class SessionTypeError extends Error {}
 export async function connectAsPsql<Connection>(
   url: string,
   open: (Client: ClientClass) => Promise<Connection>,
+  onUnselectedSchema?: SchemaListener,
 ): Promise<Connection> {
-  const { hosts, authentication, sessionType } = planConnection(url, process.env);
+  const { hosts, authentication, sessionType } = planConnection(
+    url,
+    process.env,
+    onUnselectedSchema,
+  );
   const errors: unknown[] = [];
   for (const type of sessionType === "prefer-standby" ? ["standby", "any"] : [sessionType]) {
     for (const configs of hosts) {

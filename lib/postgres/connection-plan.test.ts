@@ -49,6 +49,10 @@ test.each([
     `${baseUrl}?schema=public&pgbouncer=true&connection_limit=1&supa=base-pooler.x`,
     { database: "shop" },
   ],
+  [
+    `${baseUrl}?pool_max_conns=10&pool_size=5&prepareThreshold=0&idle_timeout=20&statement-cache-capacity=0`,
+    { database: "shop" },
+  ],
   [`${baseUrl}?schema=app&options=-csearch_path%3Dapp`, { options: "-csearch_path=app" }],
 ])("accepts the URL %j, written for another PostgreSQL client", (url, config) => {
   expect(getFirstConfig(url)).toMatchObject(config);
@@ -68,6 +72,9 @@ test.each<[string, string, Environment?]>([
   ["?constructor=1", "constructor in the URL is not a known"],
   ["?sslmode=required", "sslmode in the URL has an unsupported value. Use disable, allow"],
   ["?schema=app", "options=-csearch_path%3DNAME"],
+  ["?currentSchema=app", "currentSchema in the URL has an unsupported value"],
+  ["?search_path=app", "search_path in the URL has an unsupported value"],
+  ["?targetServerType=primary", "targetServerType in the URL is not a known"],
   ["?gssencmode=require", "gssencmode in the URL"],
   ["", "PGGSSENCMODE", { PGGSSENCMODE: "require" }],
   ["", "PGSSLCRLDIR", { PGSSLCRLDIR: "/lists" }],

@@ -5,9 +5,12 @@ import { join } from "node:path";
 import type pg from "pg";
 import { type AuthenticationPolicy, parseAuthenticationPolicy } from "./authentication.ts";
 import {
+  type ConnectionSetting,
   type ConnectionSettings,
   ConnectionSettingsError,
   createUnsupportedError,
+  listUnselectedSchemas,
+  searchPathHint,
 } from "./parameters.ts";
 import { type Environment, readPassword, resolveHomePath, resolveSettings } from "./settings.ts";
 import { listTlsOptions } from "./tls-options.ts";
@@ -19,6 +22,12 @@ export type ConnectionPlan = {
   /** The value of `target_session_attrs`. */
   readonly sessionType: string;
 };
+
+/**
+ * Receives each parameter that names a schema but has no effect, such as Prisma's `schema`. Without this callback such
+ * a parameter is refused. With it, the program must check that its names resolve to that schema anyway.
+ */
+export type SchemaListener = (setting: ConnectionSetting) => void;
 
 type Endpoint = {
   /** The host name for TLS and the password file, or a socket directory. */
@@ -32,8 +41,16 @@ type Endpoint = {
 const socketDirectories = ["/var/run/postgresql", "/tmp"];
 
 /** Translates a URL and the environment into driver configurations. Throws a `ConnectionSettingsError`. */
-export function planConnection(url: string, environment: Environment): ConnectionPlan {
+export function planConnection(
+  url: string,
+  environment: Environment,
+  onUnselectedSchema?: SchemaListener,
+): ConnectionPlan {
   const settings = resolveSettings(url, environment);
+  for (const setting of listUnselectedSchemas(settings)) {
+    if (onUnselectedSchema === undefined) throw createUnsupportedError(setting, searchPathHint);
+    onUnselectedSchema(setting);
+  }
   const get = (name: string) => settings.get(name)?.value || undefined;
   const user = get("user") ?? findDefaultUser(environment, get("dbname") !== undefined);
   const database = get("dbname") ?? user;

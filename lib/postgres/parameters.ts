@@ -30,7 +30,6 @@ const unsupportedAuthRule = {
   values: [""],
   fix: "Remove it, and use a password or a client certificate",
 };
-const searchPathHint = "Remove it, and select the schema with options=-csearch_path%3DNAME";
 
 /** The parameters of libpq in PostgreSQL 18, followed by those of other clients. */
 const rules: Readonly<Record<string, ParameterRule>> = {
@@ -104,8 +103,8 @@ const rules: Readonly<Record<string, ParameterRule>> = {
   schema: {},
   sslaccept: { values: ["strict", "accept_invalid_certs"] },
   sslidentity: { values: [""], fix: "Convert the file to PEM, and use sslcert and sslkey" },
-  currentSchema: { values: ["public"], fix: searchPathHint },
-  search_path: { values: ["public"], fix: searchPathHint },
+  currentSchema: {},
+  search_path: {},
 };
 
 /** Parameters that neither select nor secure a connection, and have no effect here. */
@@ -128,6 +127,21 @@ const ignoredParameters = [
   ...["max_connection_lifetime", "max_idle_connection_lifetime"],
   // Supabase, Rails and Doctrine
   ...["supa", "workaround", "pool", "reconnect", "prepared_statements", "serverVersion", "charset"],
+  ...["checkout_timeout", "reaping_frequency", "statement_limit"],
+  // pgx and lib/pq
+  ...["pool_max_conns", "pool_min_conns", "pool_min_idle_conns", "pool_health_check_period"],
+  ...["pool_max_conn_lifetime", "pool_max_conn_lifetime_jitter", "pool_max_conn_idle_time"],
+  ...["default_query_exec_mode", "statement_cache_capacity", "description_cache_capacity"],
+  ...["binary_parameters", "disable_prepared_binary_result"],
+  // Postgres.js
+  ...["idle_timeout", "max_lifetime", "max_pipeline", "keep_alive", "prepare", "fetch_types"],
+  // JDBC
+  ...["ApplicationName", "connectTimeout", "loginTimeout", "socketTimeout", "tcpKeepAlive"],
+  ...["prepareThreshold", "preparedStatementCacheQueries", "preparedStatementCacheSizeMiB"],
+  ...["defaultRowFetchSize", "preferQueryMode", "reWriteBatchedInserts"],
+  // Ecto, SQLAlchemy and SQLx
+  ...["pool_size", "timeout", "idle_interval", "prepared_statement_cache_size"],
+  "statement-cache-capacity",
 ];
 
 /** The name of each parameter that has an environment variable, with that variable. */
@@ -159,14 +173,19 @@ export function assertSupported(name: string, setting: ConnectionSetting): void 
   }
 }
 
-/** Throws if Prisma's `schema` names a schema that the session would not use. */
-export function assertSchemaSelected(settings: ConnectionSettings): void {
-  const schema = settings.get("schema");
+/** Lists the parameters by which other clients would select a schema that `options` does not select. */
+export function listUnselectedSchemas(settings: ConnectionSettings): readonly ConnectionSetting[] {
   const options = settings.get("options")?.value ?? "";
   const selectedSchema = [...options.matchAll(/search_path="?([^\s,"]+)/g)].at(-1)?.[1] ?? "public";
-  if (schema?.value && schema.value !== selectedSchema)
-    throw createUnsupportedError(schema, searchPathHint);
+  return ["schema", "currentSchema", "search_path"].flatMap((name) => {
+    const setting = settings.get(name);
+    const accepted = name === "schema" ? ["", selectedSchema] : ["", selectedSchema, "public"];
+    return setting === undefined || accepted.includes(setting.value) ? [] : setting;
+  });
 }
+
+/** The fix for a parameter that `listUnselectedSchemas` returns. */
+export const searchPathHint = "Remove it, and select the schema with options=-csearch_path%3DNAME";
 
 /** Returns the error for a setting that cannot be applied. */
 export function createUnsupportedError(

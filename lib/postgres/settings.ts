@@ -2,7 +2,6 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import {
-  assertSchemaSelected,
   assertSupported,
   type ConnectionSetting,
   type ConnectionSettings,
@@ -26,7 +25,6 @@ export function resolveSettings(url: string, environment: Environment): Connecti
   const fromService = service === undefined ? [] : readService(service, environment);
   const settings = new Map([...fromEnvironment, ...fromService, ...fromUrl]);
   for (const [name, setting] of settings) assertSupported(name, setting);
-  assertSchemaSelected(settings);
   return settings;
 }
 

@@ -204,6 +204,71 @@ describe("yichus admit --database", () => {
   });
 });
 
+describe("a schema in the URL, as Prisma writes it", () => {
+  /** Creates the schema ROLE_app, whose tables have namesakes on the search path. */
+  async function createAppSchema(parameter = "schema") {
+    const db = await createDatabase(`${accountsTableSql}; create table history (id text)`);
+    const app = `${db.role}_app`;
+    await admin.query(`create schema ${app} authorization ${db.role}`);
+    await db.sql(`set search_path = ${app}; ${accountsTableSql}; create table history (id text);
+      create function is_open() returns boolean language plpgsql as 'begin return exists (table history); end';
+      reset search_path`);
+    const flags = { database: `${db.url}&${parameter}=${app}`, table: `${app}.accounts` };
+    return { db, app, flags };
+  }
+
+  test.for(["schema", "currentSchema", "search_path"])(
+    "is accepted as %s if every name resolves to that schema",
+    async (parameter) => {
+      const { db, app, flags } = await createAppSchema(parameter);
+      const rules = createRulesFile({
+        conditions: { open: { sql: "note <> 'closed'" } },
+        writes: [`insert into "${app}".history select operation_id from admitted where leg = 1`],
+      });
+      const run = await db.admit(
+        { ...batch, "rules.json": rules.text },
+        { ...flags, "ids-table": "ids" },
+      );
+      expect(run).toMatchObject({ exitCode: 0, stderr: expect.not.stringContaining("Warning") });
+      expect(await db.sql(`select id from ${app}.history join ${app}.ids using (id)`)).toEqual([
+        ["rent"],
+      ]);
+      expect(await db.readBalances()).toEqual(initialBalances);
+    },
+  );
+
+  test("is refused before anything is written if a name could resolve to another schema", async () => {
+    const { db, app, flags } = await createAppSchema();
+    const withCondition = (sql: string) => ({ conditions: { open: { sql } } });
+    for (const [rules, overrides, problem] of [
+      [{}, { table: "accounts" }, `the table "${db.role}"."accounts" is in another schema`],
+      [{}, { "ids-table": `${db.role}.ids` }, "the ids table is in another schema"],
+      [{ writes: ["insert into HISTORY select operation_id from admitted"] }, {}, '"history" in'],
+      [withCondition('not exists (table "history")'), {}, '"history" in'],
+      [withCondition(`${app}.is_open()`), {}, '"is_open" in'],
+    ] as const) {
+      const files = { ...batch, "rules.json": createRulesFile(rules).text };
+      expect(await db.admit(files, { ...flags, ...overrides })).toMatchObject({
+        exitCode: 2,
+        stderr: expect.stringContaining(
+          `schema in the URL does not set the search path, and ${problem}`,
+        ),
+      });
+    }
+    await expect(db.open({ ...flags, write: () => undefined })).rejects.toThrow("write callback");
+    expect(await db.sql("select from pg_tables where tableowner = user")).toHaveLength(4);
+  });
+
+  test("gives a warning if the table has a trigger", async () => {
+    const { db, app, flags } = await createAppSchema();
+    await db.sql(createTriggerSql("return new").replace("on accounts", `on ${app}.accounts`));
+    expect(await db.admit(batch, flags)).toMatchObject({
+      exitCode: 0,
+      stderr: expect.stringContaining("Warning: schema in the URL does not set the search path"),
+    });
+  });
+});
+
 const uuid = "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11";
 
 test.for([

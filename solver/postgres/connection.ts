@@ -1,4 +1,5 @@
 import { type ClientClass, connectAsPsql, isDirectConnection } from "@receipts/postgres/connect.ts";
+import type { SchemaListener } from "@receipts/postgres/connection-plan.ts";
 import { ConnectionSettingsError } from "@receipts/postgres/parameters.ts";
 import type pg from "pg";
 import { AdmissionError } from "./error.ts";
@@ -15,7 +16,10 @@ export type DatabaseConnection = {
   readonly disconnect: () => Promise<void>;
 };
 
-export function createLazyConnection(url: string): DatabaseConnection {
+export function createLazyConnection(
+  url: string,
+  onUnselectedSchema?: SchemaListener,
+): DatabaseConnection {
   if (!/^postgres(?:ql)?:\/\//.test(url)) {
     // The message omits the URL, because it may contain a password.
     const example = "postgres:///shop or postgres://user@host/shop";
@@ -24,10 +28,12 @@ export function createLazyConnection(url: string): DatabaseConnection {
   let current: OpenClient | undefined;
   return {
     getSession: async () => {
-      current ??= await connectAsPsql(url, openClient).catch((error: unknown) => {
-        if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
-        throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
-      });
+      current ??= await connectAsPsql(url, openClient, onUnselectedSchema).catch(
+        (error: unknown) => {
+          if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
+          throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
+        },
+      );
       return current.session;
     },
     queryAsUser: async (text, values = []) => {

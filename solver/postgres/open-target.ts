@@ -1,3 +1,4 @@
+import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
 import { findAmountFieldsByOperation } from "../admission/layout/amounts.ts";
 import type { InputFormat } from "./applied-inputs.ts";
 import type { CommitTarget } from "./commit-batch.ts";
@@ -13,6 +14,7 @@ import { asAdmissionError } from "./solver-errors.ts";
 import { inspectTable, type TableOptions } from "./table.ts";
 import { listNetChangeObservers, readTableFacts } from "./table-facts.ts";
 import type { AdmitterOptions } from "./types.ts";
+import { checkUrlSchema } from "./url-schema.ts";
 import { prepareUserWrites } from "./user-writes.ts";
 import { chooseVersionColumn } from "./version-column.ts";
 
@@ -24,9 +26,16 @@ type TargetOptions = TableOptions &
 
 /** Connects to the database and checks the tables. The caller must disconnect the returned target's connection. */
 export async function openTarget(model: TableModel, options: TargetOptions): Promise<CommitTarget> {
-  const connection = createLazyConnection(options.database);
+  const urlSchemas = new Map<string, ConnectionSetting>();
+  const connection = createLazyConnection(options.database, (each) =>
+    urlSchemas.set(each.label, each),
+  );
   try {
-    return { ...(await inspectTarget(await connection.getSession(), model, options)), connection };
+    const session = await connection.getSession();
+    return {
+      ...(await inspectTarget(session, model, options, [...urlSchemas.values()])),
+      connection,
+    };
   } catch (error) {
     await connection.disconnect();
     if (!(error instanceof QueryFailure)) throw asAdmissionError(error, model, "setup");
@@ -40,12 +49,16 @@ export async function inspectTarget(
   session: QuerySession,
   model: TableModel,
   options: Omit<TargetOptions, "database">,
+  urlSchemas: readonly ConnectionSetting[] = [],
 ): Promise<Omit<CommitTarget, "connection">> {
   const { searchBound, mode, replay, isDryRun, failsOnIdConflict, lockWaitMs } = options;
   const { rules, specification } = model.program;
   const createsRows = specification.defaultBalance !== undefined;
   const writeAccess = createsRows ? "create" : "update";
   const inspected = await inspectTable(session, options, isDryRun ? "read" : writeAccess, rules);
+  const facts = await readTableFacts(session, inspected);
+  for (const setting of urlSchemas)
+    await checkUrlSchema(session, setting, { ...options, table: inspected, facts, rules });
   const versionColumn = await chooseVersionColumn(session, inspected, options);
   const table = { ...inspected, versionColumn };
   for (const warning of await checkNamedKeys(session, table, model.program)) {
@@ -53,7 +66,6 @@ export async function inspectTarget(
   }
   const statements = await prepareUserWrites(session, table, isDryRun ? [] : (rules?.writes ?? []));
   const hasUserWrites = statements.length > 0 || options.write !== undefined;
-  const facts = await readTableFacts(session, table);
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
   return {
     ...{ model, table, facts, ids, searchBound, mode, replay },

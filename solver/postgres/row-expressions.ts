@@ -139,7 +139,7 @@ async function checkExpressions(
 /** An expression of the rules. `test` follows it to make a condition. */
 type Check = { readonly subject: string; readonly sql: string; readonly test: string };
 
-function listChecks(rules: Rules | undefined): readonly Check[] {
+export function listChecks(rules: Rules | undefined): readonly Check[] {
   const checks = [];
   for (const { name, limit, except } of rules?.bounds ?? []) {
     const subject = `The limit ${quoteInput(name)}`;
