@@ -58,6 +58,9 @@ const databaseFlags = {
     description: "the column to increment with every change (default: lock_version)",
   },
   noVersionColumn: { description: "increment no version column, and do not warn about one" },
+  abortOnFailure: {
+    description: "write nothing and exit with code 2 if the database rejects an operation",
+  },
   dryRun: { description: "with --database, decide without writing to the database or the queue" },
 } as const;
 
@@ -96,7 +99,8 @@ It also rejects any balances but those after the previous write, unless you pass
 With --database, --table, --key-column and --balance-column, the balances come from a PostgreSQL table, and the
 admitted operations are committed to it in one transaction. Every operation needs an id. Applied ids are recorded
 in a table that is created on first use, so the command is safe to retry and to run concurrently. The URL means
-what it means to psql. An operation that the database rejects is named and left out, and the exit code is 1.
+what it means to psql. An operation that the database rejects is named and left out, and the exit code is 1,
+unless you pass --abort-on-failure.
 
 Examples:
   yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
@@ -127,6 +131,7 @@ the handlers drift from the specification; 2 could not run, and no result was wr
   run: async (args, context) =>
     (args.database ?? args.table ?? args.idsTable ?? args.versionColumn) === undefined &&
     !args.dryRun &&
+    !args.abortOnFailure &&
     !args.noVersionColumn
       ? (await import("./tasks/admit.ts")).admitBatch({ ...args, tables }, context)
       : (await import("./postgres/command.ts")).admitToDatabase({ ...args, tables }, context),

@@ -29,6 +29,7 @@ type DatabaseFlags = AdmitFlags & {
   readonly idsTable: string | undefined;
   readonly versionColumn: string | undefined;
   readonly noVersionColumn: boolean;
+  readonly abortOnFailure: boolean;
   readonly dryRun: boolean;
 };
 
@@ -49,7 +50,10 @@ export async function admitToDatabase(
     const files = readBatchFiles(model, inputs, flags);
     const settings = { isDryRun: flags.dryRun, failsOnIdConflict: true, onNotice };
     target = await openTarget(model, { ...flags, ...tableOptions, ...settings });
-    const outcome = await commitWithoutFaults(target, [...files.operations.keys()], files.queued);
+    const outcome = await commitWithoutFaults(target, [...files.operations.keys()], {
+      queued: files.queued,
+      abortOnFailure: flags.abortOnFailure,
+    });
     reportFailures(outcome, files, context);
     await writeOutputs({ flags, inputs, files, target, outcome }, context);
     return isClean(outcome.batchDecision) && outcome.failures.size === 0 ? 0 : 1;
@@ -66,7 +70,7 @@ function requireTableOptions(flags: DatabaseFlags) {
   const { database, table, keyColumn, balanceColumn } = flags;
   if (database === undefined) {
     throw new CannotRunError(
-      "--table, --ids-table, --version-column, --no-version-column and --dry-run need --database.",
+      "--table, --ids-table, --version-column, --no-version-column, --abort-on-failure and --dry-run need --database.",
     );
   }
   if (table === undefined || keyColumn === undefined || balanceColumn === undefined) {

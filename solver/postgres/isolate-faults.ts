@@ -10,20 +10,26 @@ export type IsolatedOutcome = CommitOutcome & {
   readonly failures: ReadonlyMap<BatchEntry, AdmissionError>;
 };
 
-type Search = {
-  readonly target: CommitTarget;
+type IsolationOptions = {
+  /** The operations from earlier runs. */
   readonly queued: ReadonlySet<BatchEntry>;
+  /** Whether to commit nothing if an operation fails. */
+  readonly abortOnFailure: boolean;
+};
+
+type Search = Pick<IsolationOptions, "queued"> & {
+  readonly target: CommitTarget;
   readonly failures: Map<BatchEntry, AdmissionError>;
 };
 
 /**
  * Commits a batch in one transaction, without the operations that make it fail. They are found in trial transactions,
- * which are rolled back. Rejects if every operation fails. `queued` are the operations from earlier runs.
+ * which are rolled back. Rejects if every operation fails.
  */
 export async function commitWithoutFaults(
   target: CommitTarget,
   entries: readonly BatchEntry[],
-  queued: ReadonlySet<BatchEntry>,
+  { queued, abortOnFailure }: IsolationOptions,
 ): Promise<IsolatedOutcome> {
   const search: Search = { target, queued, failures: new Map() };
   const { failures } = search;
@@ -40,6 +46,8 @@ export async function commitWithoutFaults(
     } catch (error) {
       if (!isOperationFault(error) || remaining.length === 0) throw error;
       await findFaults(search, remaining, error);
+      if (abortOnFailure)
+        throw joinFailures(failures, "\nNothing was written, because of --abort-on-failure.");
     }
   }
 }

@@ -146,6 +146,20 @@ describe("the command", () => {
     expect(await verifyCertificate(result)).toMatchObject({ ok: true });
   });
 
+  test("with --abort-on-failure, writes nothing and exits with 2 if an operation fails, but not if one is deferred", async () => {
+    const db = await createDatabase(
+      `${accountsTableSql}; alter table accounts add check (balance >= 35)`,
+    );
+    const flags = { "abort-on-failure": true, result: "out.json", carry: "queue.json" } as const;
+    const run = await db.admit(toBatch("a,ann,bo,1", "bad,cy,ann,6", "b,ann,bo,1"), flags);
+    expect(run).toMatchObject({ exitCode: 2, stdout: "", files: [] });
+    expect(run.stderr.match(/Operation "\w+"/g)).toEqual(['Operation "bad"']);
+    expect(await db.readBalances()).toEqual({ ann: "200", bo: "60", cy: "40" });
+    expect(await db.sql("table yichus_applied_accounts_balance")).toEqual([]);
+    expect((await db.admit(toBatch("a,ann,bo,1", "large,cy,bo,99"), flags)).exitCode).toBe(0);
+    expect(await db.readBalances()).toMatchObject({ ann: "199" });
+  });
+
   test("keeps queued operations that fail in the queue, and commits the new batch", async () => {
     const db = await createDatabase(
       `${accountsTableSql}; alter table accounts add check (balance <= 240)`,
