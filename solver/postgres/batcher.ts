@@ -1,6 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { CommitTarget } from "./commit-batch.ts";
 import { AdmissionError } from "./error.ts";
+import { createFundingWaits, takeReleased } from "./funding-waits.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import {
   createLockWaits,
@@ -26,21 +27,17 @@ export function createBatcher(
   target: CommitTarget,
   { batchMax, queueMax }: BatcherLimits,
 ): Batcher {
-  const queue = createCommitQueue(target, batchMax);
-  let unsettledCount = 0;
+  const unsettled = new Set<Submission>();
+  const queue = createCommitQueue(target, batchMax, unsettled);
   let closing: Promise<void> | undefined;
-  const onSettled = (): void => {
-    unsettledCount -= 1;
-  };
   return {
     enqueue: (request) => {
       if (closing !== undefined) throw new AdmissionError("closed", "The admitter is closed.");
-      if (unsettledCount >= queueMax) {
+      if (unsettled.size >= queueMax) {
         const message = `${queueMax} operations already await a verdict; submit this one later, or raise queueMax.`;
         throw new AdmissionError("queue full", message);
       }
-      unsettledCount += 1;
-      queue.push(createSubmission(request, onSettled));
+      queue.push(createSubmission(request, unsettled));
     },
     close: () => {
       closing ??= queue.drained().then(target.connection.disconnect);
@@ -49,9 +46,14 @@ export function createBatcher(
   };
 }
 
-function createCommitQueue(target: CommitTarget, batchMax: number) {
+function createCommitQueue(
+  target: CommitTarget,
+  batchMax: number,
+  unsettled: ReadonlySet<Submission>,
+) {
   const split = createBatchSplitter(target, batchMax);
   const waits = createLockWaits(target);
+  const fundingWaits = createFundingWaits(target.model.program, unsettled);
   const admitterTarget = { ...target, guardedWriter: createGuardedWriter(target) };
   let queue: Submission[] = [];
   let draining: Promise<void> | undefined;
@@ -63,7 +65,7 @@ function createCommitQueue(target: CommitTarget, batchMax: number) {
     const { batch, rest } = split(submissions);
     putFirst(rest);
     const startedAt = performance.now();
-    const { retried, timedOut } = await settleBatch(admitterTarget, batch);
+    const { retried, timedOut } = await settleBatch(admitterTarget, batch, fundingWaits);
     for (const part of timedOut.toReversed()) putFirst(await setAside(waits, part, startedAt));
     putFirst(retried);
   };
@@ -84,6 +86,7 @@ function createCommitQueue(target: CommitTarget, batchMax: number) {
     for (;;) {
       // Lets callers that have just received a verdict join this batch.
       await setImmediate();
+      putFirst(takeReleased(fundingWaits));
       if (hasLockWaits(waits)) await commitAroundLocks();
       else if (queue.length > 0) await commitNext(queue.splice(0));
       else break;
@@ -101,9 +104,9 @@ function createCommitQueue(target: CommitTarget, batchMax: number) {
 }
 
 /**
- * Returns a function that takes the next batch from the queue. An operation that repeats an id stays queued until the
- * first submission of that id has its verdict. A batch has at most `searchBound` operations that touch the keys of a
- * property.
+ * Returns a function that takes the next batch from the queue, in arrival order. An operation that repeats an id stays
+ * queued until the first submission of that id has its verdict. A batch has at most `searchBound` operations that touch
+ * the keys of a property.
  */
 function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
   const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
@@ -112,7 +115,7 @@ function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: num
     const rest: Submission[] = [];
     const ids = new Set<string>();
     let searchedCount = 0;
-    for (const submission of queue) {
+    for (const submission of queue.toSorted((left, right) => left.arrival - right.arrival)) {
       if (submission.isSettled) continue;
       const { request, footprint } = submission.entry;
       const isFull =

@@ -1,6 +1,7 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { verifyCertificate } from "../index.ts";
+import { getTemplateFiles } from "../init/templates.ts";
 import {
   accountsTableSql,
   collectOutcomes,
@@ -8,7 +9,12 @@ import {
   startTestServer,
   transfer,
 } from "./database.testing.ts";
-import type { AdmittedOperation, TransactionClient, WriteCallback } from "./index.ts";
+import type {
+  AdmittedOperation,
+  AdmitterOptions,
+  TransactionClient,
+  WriteCallback,
+} from "./index.ts";
 
 const { admin, createDatabase } = await startTestServer();
 
@@ -91,6 +97,79 @@ describe("an operation that waits for a lock", () => {
     expect([await aborted, await late]).toEqual([["aborted"], ["aborted"]]);
     await next;
     expect(await db.sql("select id from yichus_applied_accounts_balance")).toEqual([["c"]]);
+  });
+});
+
+describe("an operation that would be deferred after overtaking a blocked one", () => {
+  /** Opens an admitter on a table whose row `cy` is locked. */
+  async function openWithLock(options: Partial<AdmitterOptions> = {}) {
+    const db = await createDatabase(
+      `${accountsTableSql}; insert into accounts values ('dee', 0), ('eve', 0), ('fay', 0)`,
+    );
+    const { submit } = await db.open(options);
+    const other = await db.connect();
+    await other.query("begin; select from accounts where account = 'cy' for update");
+    return { db, submit, release: () => other.query("commit") };
+  }
+
+  test("waits only if earlier operations could make it fit, directly or in a chain", async () => {
+    const { db, submit, release } = await openWithLock();
+    const tooEarly = submit(transfer("too early", "dee", "ann", 1));
+    const funded = [transfer("fund", "cy", "dee", 30), transfer("pay", "dee", "eve", 20)].map(
+      submit,
+    );
+    const unfunded = [
+      transfer("too large", "dee", "ann", 31),
+      transfer("unrelated", "bo", "ann", 61),
+    ];
+    expect(await collectOutcomes([tooEarly, ...unfunded.map(submit)])).toEqual(
+      Array(3).fill("deferred"),
+    );
+    funded.push(submit(transfer("chained", "eve", "fay", 20)));
+    const outbid = submit(transfer("outbid", "dee", "ann", 20));
+    expect(await submit(pay("overtakes"))).toMatchObject({ verdict: "admitted" });
+    await release();
+    expect(await collectOutcomes([...funded, outbid])).toEqual([
+      ...Array(3).fill("admitted"),
+      "deferred",
+    ]);
+    expect(await db.readBalances()).toMatchObject({ cy: "10", dee: "10", eve: "0", fay: "20" });
+  });
+
+  const withLimit = (limit: object) => createRulesFile({ limits: { limit } });
+  const propertySpec = (getTemplateFiles("transfer").get("transfer.bosatsu") ?? "")
+    .replace("Spec, Operation", "Spec, KeyProperty, Operation")
+    .replace(
+      "  bounds: [",
+      `  properties: [KeyProperty("either", ["dee", "bo"], all -> all matches [0, _] | [_, 0])],\n  bounds: [`,
+    );
+
+  test.for([
+    ["an upper bound", withLimit({ atMost: 60, key: "bo" })],
+    ["a bounded sum", withLimit({ atMost: 60, sumOf: ["bo", "dee"] }), "dee"],
+    ["a property", { path: "a.bosatsu", text: propertySpec }, "dee"],
+  ] as const)("waits for an operation that makes room under %s", async ([, source, target]) => {
+    const { submit, release } = await openWithLock({ sources: [source] });
+    const operations = [
+      transfer("room", "bo", "cy", 60),
+      transfer("fill", "ann", target ?? "bo", 5),
+    ];
+    const outcomes = collectOutcomes(operations.map(submit));
+    await submit(transfer("overtakes", "ann", "eve", 1));
+    await release();
+    expect(await outcomes).toEqual(["admitted", "admitted"]);
+  });
+
+  test("is deferred as soon as the blocked operation is aborted", async () => {
+    const { submit } = await openWithLock();
+    const controller = new AbortController();
+    const outcomes = collectOutcomes([
+      submit(transfer("fund", "cy", "dee", 30), { signal: controller.signal }),
+      submit(transfer("pay", "dee", "eve", 20)),
+    ]);
+    await submit(pay("overtakes"));
+    controller.abort();
+    expect(await outcomes).toEqual(["aborted", "deferred"]);
   });
 });
 

@@ -2,13 +2,14 @@ import { onTestFinished } from "vitest";
 import { convertRuleSources } from "../declared/convert-rules.ts";
 import { compileModel } from "./compile-model.ts";
 import { createRulesFile } from "./database.testing.ts";
+import { createFundingWaits } from "./funding-waits.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import type { AdmitterOptions, Operation } from "./index.ts";
 import { openTarget } from "./open-target.ts";
 import { createOperationReader } from "./read-operation.ts";
 import type { QuerySession } from "./session.ts";
 import { type AdmitterTarget, settleBatch } from "./settle-batch.ts";
-import { createSubmission } from "./submission.ts";
+import { createSubmission, type Submission } from "./submission.ts";
 
 // Helpers that run one batch at a time, and show whether it took the guarded write or the transaction.
 
@@ -34,6 +35,7 @@ export async function settle(
 ): Promise<readonly string[]> {
   const read = createOperationReader(target.model, { scale: target.table.scale });
   const outcomes = operations.map(() => "still queued");
+  const unsettled = new Set<Submission>();
   const submissions = operations.map((operation, index) =>
     createSubmission(
       {
@@ -46,10 +48,10 @@ export async function settle(
         },
         signal: undefined,
       },
-      () => undefined,
+      unsettled,
     ),
   );
-  await settleBatch(target, submissions);
+  await settleBatch(target, submissions, createFundingWaits(target.model.program, unsettled));
   return outcomes;
 }
 

@@ -8,16 +8,11 @@ import { add, type Int, subtract } from "../bosatsu/evaluate/int.ts";
  * within the bounds when applied to the balances after this write, either alone or after the retryable operations
  * before it.
  */
-export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet<number> {
+export function findRetryable(batchDecision: BatchDecision): ReadonlySet<number> {
+  const { problem, decision } = batchDecision;
   const retryable = new Set<number>();
   if (!decision.admitted.includes(false)) return retryable;
-  const { reserved } = decision;
-  const balancesAfterWrite = problem.keys.map(({ initial }, key) =>
-    add(
-      subtract(initial, getReserved(reserved, "debits", key)),
-      getReserved(reserved, "credits", key),
-    ),
-  );
+  const balancesAfterWrite = listBalancesAfterWrite(batchDecision);
   const runningBalances = [...balancesAfterWrite];
   for (const [index, operation] of problem.operations.entries()) {
     if (decision.admitted[index] === true || decision.reasons[index] !== undefined) continue;
@@ -28,6 +23,18 @@ export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet
     } else if (fitsWithin(problem, balancesAfterWrite, operation)) retryable.add(index);
   }
   return retryable;
+}
+
+export function listBalancesAfterWrite({
+  problem,
+  decision: { reserved },
+}: BatchDecision): readonly Int[] {
+  return problem.keys.map(({ initial }, key) =>
+    add(
+      subtract(initial, getReserved(reserved, "debits", key)),
+      getReserved(reserved, "credits", key),
+    ),
+  );
 }
 
 function fitsWithin(

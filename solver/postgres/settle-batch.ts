@@ -1,5 +1,6 @@
 import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { AdmissionError, LockTimeoutError } from "./error.ts";
+import { type FundingWaits, holdFundable } from "./funding-waits.ts";
 import { attemptGuardedWrite, type GuardedWriter } from "./guarded-write.ts";
 import { findRetryable } from "./retry-deferred.ts";
 import { asAdmissionError } from "./solver-errors.ts";
@@ -26,6 +27,7 @@ const allSettled: Unsettled = { retried: [], timedOut: [] };
 export async function settleBatch(
   target: AdmitterTarget,
   submissions: readonly Submission[],
+  fundingWaits: FundingWaits,
 ): Promise<Unsettled> {
   let batch = submissions.filter(({ isSettled }) => !isSettled);
   if (batch.length === 0) return allSettled;
@@ -49,7 +51,10 @@ export async function settleBatch(
     const isInDoubt = attempt === "in doubt";
     for (const submission of batch) submission.mayCommit = isInDoubt;
     const outcome = await commitBatch(target, listEntries(), { selectEntries, isInDoubt });
-    return { retried: deliverVerdicts(batch, outcome, target.table.scale), timedOut: [] };
+    return {
+      retried: deliverVerdicts(batch, outcome, target.table.scale, fundingWaits),
+      timedOut: [],
+    };
   } catch (thrown) {
     error = asAdmissionError(thrown, target.model, "operation");
   }
@@ -63,25 +68,28 @@ export async function settleBatch(
   const faulty = batch.find(({ entry }) => entry.request.id === id);
   if (faulty !== undefined) {
     faulty.reject(error);
-    return settleBatch(target, batch);
+    return settleBatch(target, batch, fundingWaits);
   }
-  const first = await settleBatch(target, batch.slice(0, batch.length >> 1));
-  const second = await settleBatch(target, batch.slice(batch.length >> 1));
+  const first = await settleBatch(target, batch.slice(0, batch.length >> 1), fundingWaits);
+  const second = await settleBatch(target, batch.slice(batch.length >> 1), fundingWaits);
   return {
     retried: [...first.retried, ...second.retried],
     timedOut: [...first.timedOut, ...second.timedOut],
   };
 }
 
-/** Resolves the submissions, except the deferred ones that are worth retrying, which it returns. */
+/** Resolves the submissions, except the deferred ones that are held, or are worth retrying. Returns the latter. */
 function deliverVerdicts(
   batch: readonly Submission[],
-  { alreadyApplied, idConflicts, batchDecision, isCommitted }: CommitOutcome,
+  outcome: CommitOutcome,
   scale: number,
+  fundingWaits: FundingWaits,
 ): readonly Submission[] {
+  const { alreadyApplied, idConflicts, batchDecision, isCommitted } = outcome;
   const getVerdict = createVerdictLookup(batchDecision, scale);
   // Deferred operations are retried only after a commit, because otherwise the next batch would see the same balances.
   const retryIndexes = isCommitted ? findRetryable(batchDecision) : new Set<number>();
+  holdFundable(fundingWaits, batch, outcome, retryIndexes);
   const retried: Submission[] = [];
   let index = 0;
   for (const submission of batch) {
@@ -94,7 +102,7 @@ function deliverVerdicts(
       resolve({ id, verdict: "refused", reasons: [conflictMessage] });
     else {
       if (retryIndexes.has(index)) retried.push(submission);
-      else resolve(getVerdict(index));
+      else if (!fundingWaits.held.has(submission)) resolve(getVerdict(index));
       index += 1;
     }
   }

@@ -5,6 +5,8 @@ import type { Verdict } from "./types.ts";
 /** An operation whose caller awaits a verdict. */
 export type Submission = {
   readonly entry: BatchEntry;
+  /** Grows with each submission. */
+  readonly arrival: number;
   /** Only the first call of `resolve` or `reject` has an effect. */
   readonly resolve: (verdict: Verdict) => void;
   readonly reject: (error: unknown) => void;
@@ -20,19 +22,22 @@ export type SubmissionRequest = Pick<Submission, "entry" | "resolve" | "reject">
   readonly signal: AbortSignal | undefined;
 };
 
-/** Creates a submission, which is rejected as soon as its signal aborts. `onSettled` is called once. */
+let submissionCount = 0;
+
+/** Creates a submission, which is in `unsettled` until it has an outcome, and is rejected as soon as its signal aborts. */
 export function createSubmission(
   { entry, resolve, reject, signal }: SubmissionRequest,
-  onSettled: () => void,
+  unsettled: Set<Submission>,
 ): Submission {
   const settle = (): void => {
-    if (submission.isSettled) return;
     submission.isSettled = true;
     unwatch?.();
-    onSettled();
+    unsettled.delete(submission);
   };
+  submissionCount += 1;
   const submission: Submission = {
     entry,
+    arrival: submissionCount,
     resolve: (verdict) => {
       settle();
       resolve(verdict);
@@ -46,6 +51,7 @@ export function createSubmission(
     mayCommit: false,
     blockedSince: undefined,
   };
+  unsettled.add(submission);
   const unwatch = signal && watchSignal(signal, submission);
   if (signal?.aborted) abort(submission, signal);
   return submission;
