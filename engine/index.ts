@@ -1,3 +1,4 @@
+import { checkOptions } from "@receipts/formats/options.ts";
 import { formatOutputWarnings } from "./accept/warnings.ts";
 import { checkMarkedFiles } from "./markdown/marked-files.ts";
 import { openProject } from "./project.ts";
@@ -45,17 +46,16 @@ export type NotGood = ResultMismatchError;
  * Executes the runs whose inputs, program or tools have changed, and writes `artifacts/`. Executes every run with
  * `all`, in CI and in a deploy. Throws `ResultMismatchError` if a result differs from the accepted one.
  */
-export async function refresh({
-  all = false,
-  tell = () => undefined,
-  log = tell,
-}: {
+export async function refresh(options: {
   readonly all?: boolean;
   /** Receives each line of the report. */
   readonly log?: (line: string) => void;
   /** @deprecated Use `log`. */
   readonly tell?: (line: string) => void;
 }): Promise<Rerun> {
+  const problem = checkOptions("receipts refresh", options, { all: true, log: true, tell: true });
+  if (problem !== undefined) throw new TypeError(problem.message);
+  const { all = false, tell = () => undefined, log = tell } = options;
   const { comparisons, ...rerun } = await rerunAll({
     provider: await loadProjectProvider(),
     reuse: !all && mayReuse(process.env),
@@ -93,8 +93,11 @@ export function mayReuse(environment: NodeJS.ProcessEnv): boolean {
 export async function publishInto(
   directory: string,
   rerun: Rerun,
-  { startedOn }: { readonly startedOn: Date },
+  options: { readonly startedOn: Date },
 ): Promise<Published> {
+  const problem = checkOptions("receipts publishInto", options, { startedOn: true });
+  if (problem !== undefined) throw new TypeError(problem.message);
+  const { startedOn } = options;
   const since = await compareWithPreviousDeploy(undefined, rerun);
   const comparisons = rerun.judged.map(({ row, ...outcome }) => ({ run: row, ...outcome }));
   const builders = describeThisBuilder({ before: rerun.before, comparisons });

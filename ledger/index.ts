@@ -1,4 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
+import { checkKeys } from "./api/options.ts";
 import {
   apiFailure,
   type OperationResult,
@@ -93,6 +94,8 @@ export function record(
   batch: EventBatch,
 ): Promise<Result<readonly RecordOutcome[]>> {
   return withLedgerDatabase(ledger, async (database) => {
+    const misspelled = checkKeys("record", batch, { groups: true, events: true });
+    if (misspelled !== undefined) return misspelled;
     // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = batch;
     const text = JSON.stringify({ schema: "evenly.events/2", groups, events }, bigintReplacer);
@@ -114,11 +117,11 @@ export function record(
  *
  *     await deliver(ledger, { at: new Date().toISOString(), seed: crypto.randomUUID() });
  */
-export function deliver(
-  ledger: Ledger,
-  { at, seed }: TimestampAndSeed,
-): Promise<Result<DeliverResult>> {
+export function deliver(ledger: Ledger, options: TimestampAndSeed): Promise<Result<DeliverResult>> {
+  const { at, seed } = options;
   return withLedgerDatabase(ledger, async (database) => {
+    const misspelled = checkKeys("deliver", options, { at: true, seed: true });
+    if (misspelled !== undefined) return misspelled;
     const timestamp = Date.parse(at);
     if (Number.isNaN(timestamp))
       return apiFailure(
@@ -136,10 +139,10 @@ export function deliver(
     // Each event has its own ids, so that a retry with the same seed cannot repeat those of delivered events.
     const getIdsAndClock = ({ id }: { readonly id: string }) =>
       createIdsAndClock(() => timestamp, seededBits(`${seed}/${id}`));
-    const options = { idsAndClock, getIdsAndClock };
+    const relayOptions = { idsAndClock, getIdsAndClock };
     const totals = { applied: 0, known: 0, waiting: 0, parked: 0 };
     for (;;) {
-      const { read, applied, known, waiting, parked } = await relayRound(database, options);
+      const { read, applied, known, waiting, parked } = await relayRound(database, relayOptions);
       totals.applied += applied;
       totals.known += known;
       totals.parked += parked;
@@ -157,9 +160,12 @@ export function deliver(
  */
 export function balances(
   ledger: Ledger,
-  { asOf }: { readonly asOf?: string } = {},
+  options: { readonly asOf?: string } = {},
 ): Promise<Result<readonly Balance[]>> {
+  const { asOf } = options;
   return withLedgerDatabase(ledger, async (database) => {
+    const misspelled = checkKeys("balances", options, { asOf: true });
+    if (misspelled !== undefined) return misspelled;
     const { groups } = await readBalances(database, { asOf: asOf ?? null, recordedUntil: null });
     return success(
       groups.flatMap(({ group, name: groupName, balances: groupBalances }) =>

@@ -1,3 +1,4 @@
+import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import { success } from "@receipts/formats/result.ts";
 import { boundDefault, searchBoundDefault } from "./limits.ts";
 
@@ -71,8 +72,11 @@ export type CheckResult = { readonly ok: boolean; readonly problems: readonly Pr
  */
 export async function check(
   sources: readonly Source[],
-  { lints = "error" }: Pick<EvaluationOptions, "lints"> = {},
+  options: Pick<EvaluationOptions, "lints"> = {},
 ): Promise<CheckResult> {
+  const problem = checkOptions("yichus check", options, { lints: true });
+  if (problem !== undefined) return createFailure("UnknownOption", problem.message);
+  const { lints = "error" } = options;
   const [{ compile }, { getCompilerDiagnostics }] = await Promise.all([
     import("./bosatsu/compile.ts"),
     import("./program/diagnostics.ts"),
@@ -103,8 +107,11 @@ export type EvaluationResult =
 export async function evaluate(
   sources: readonly Source[],
   value: string,
-  { lints = "error", stepsMax }: Pick<EvaluationOptions, "lints" | "stepsMax"> = {},
+  options: Pick<EvaluationOptions, "lints" | "stepsMax"> = {},
 ): Promise<EvaluationResult> {
+  const problem = checkOptions("yichus evaluate", options, { lints: true, stepsMax: true });
+  if (problem !== undefined) return createFailure("UnknownOption", problem.message);
+  const { lints = "error", stepsMax } = options;
   const { evaluateSources } = await import("./tasks/evaluate-sources.ts");
   return evaluateSources(sources, value, { lints, stepsMax });
 }
@@ -185,39 +192,28 @@ export type Admission = {
  *     const result = await admit({ sources, batch: [{ id: "t1", operation: "transfer", input }] });
  *     if (result.ok) console.log(result.admitted, result.decisions);
  */
-export async function admit({
-  sources,
-  batch,
-  carried,
-  state,
-  nextState: nextStatePath,
-  acceptState,
-  layout,
-  explain = true,
-  ...options
-}: Batch): Promise<Admission | FailureResult> {
+export async function admit(options: Batch): Promise<Admission | FailureResult> {
+  const problem = checkOptions("yichus admit", options, batchOptions);
+  if (problem !== undefined) return createFailure("UnknownOption", problem.message);
+  const { sources, batch, carried, state, acceptState, layout, explain = true, ...rest } = options;
   const [admitModule, { encodeAdmission }, messages] = await Promise.all([
     import("./admission/admit.ts"),
     import("@receipts/formats/solver/encode-admission.ts"),
     explain ? import("@receipts/formats/solver/admission-messages.ts") : undefined,
   ]);
-  const resolvedOptions = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
+  const resolvedOptions = { lints: "error", searchBound: searchBoundDefault, ...rest } as const;
   const programSources = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
     ? await (await import("./admission/tables.ts")).tables.convertRuleSources(sources, {
         scale: layout?.scale,
       })
     : success({ sources });
-  if (!programSources.ok) {
-    const { createErrorDiagnostics } = await import("./program/rendered-diagnostics.ts");
-    const { diagnostics, problems } = createErrorDiagnostics("UnfitProgram", programSources.error);
-    return { ok: false, problems: diagnostics, printed: problems };
-  }
+  if (!programSources.ok) return createFailure("UnfitProgram", programSources.error);
   const outcome = await admitModule.admit({
     ...programSources.value,
     batch: toJsonSource(batch, "batch.json"),
     carried,
     state,
-    nextState: nextStatePath,
+    nextState: options.nextState,
     acceptState,
     layout,
     tables: () => import("./admission/tables.ts"),
@@ -242,6 +238,17 @@ export async function admit({
     ...report,
   };
 }
+
+// biome-ignore format: related options share a line
+const batchOptions: OptionTable<Batch> = {
+  sources: true, batch: true, carried: true, state: true, nextState: true, acceptState: true,
+  layout: {
+    keyColumn: true, balanceColumn: true, ignoreColumn: true,
+    scale: true, amountField: true, decimalMark: true,
+  },
+  mode: true, replay: true, searchBound: true, explain: true,
+  lints: true, stepsMax: true, cancelled: true, onStage: true,
+};
 
 /** The options of `interleave`. */
 export type Scenario = EvaluationOptions & {
@@ -285,14 +292,10 @@ export type Interleavings = {
  *     const result = await interleave({ sources, scenario: { operations } });
  *     if (result.ok) console.log(result.properties);
  */
-export async function interleave({
-  sources,
-  scenario,
-  replay,
-  lints = "error",
-  bound = boundDefault,
-  ...limits
-}: Scenario): Promise<Interleavings | FailureResult> {
+export async function interleave(options: Scenario): Promise<Interleavings | FailureResult> {
+  const problem = checkOptions("yichus interleave", options, scenarioOptions);
+  if (problem !== undefined) return createFailure("UnknownOption", problem.message);
+  const { sources, scenario, replay, lints = "error", bound = boundDefault, ...limits } = options;
   const { runInterleavingCheck } = await import("./interleaving/run-check.ts");
   const scenarioData = "text" in scenario ? scenario : { schema: "yichus.scenario/1", ...scenario };
   const { interleaving, result, diagnostics, problems } = await runInterleavingCheck({
@@ -315,6 +318,12 @@ export async function interleave({
     ...report,
   };
 }
+
+// biome-ignore format: related options share a line
+const scenarioOptions: OptionTable<Scenario> = {
+  sources: true, scenario: true, replay: true, bound: true,
+  lints: true, stepsMax: true, cancelled: true, onStage: true,
+};
 
 /** The result of `verifyCertificate`. */
 export type Certificate =
@@ -392,6 +401,12 @@ export type Refused = FailureResult;
 
 /** @deprecated Use {@link SourceLocation}. */
 export type TextPlace = SourceLocation;
+
+async function createFailure(code: string, message: string): Promise<FailureResult> {
+  const { createErrorDiagnostics } = await import("./program/rendered-diagnostics.ts");
+  const { diagnostics, problems } = createErrorDiagnostics(code, message);
+  return { ok: false, problems: diagnostics, printed: problems };
+}
 
 /** Encodes data as a JSON file; a file is returned unchanged. */
 function toJsonSource(data: object, path: string): Source {

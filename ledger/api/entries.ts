@@ -29,6 +29,7 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
+import { checkKeys, inputFields, type WriteInputs, writeOptions } from "./options.ts";
 import { type OperationResult, withLedgerDatabase } from "./result.ts";
 
 // The library functions behind the everyday commands. They accept names and amounts as users type them. Each writes
@@ -160,7 +161,10 @@ export function log(
   ledger: Ledger,
   filter: { readonly group?: string } = {},
 ): Promise<Result<readonly Log[]>> {
-  return withLedgerDatabase(ledger, (database) => readLog(database, filter));
+  return withLedgerDatabase(
+    ledger,
+    async (database) => checkKeys("log", filter, { group: true }) ?? readLog(database, filter),
+  );
 }
 
 /**
@@ -172,7 +176,11 @@ export function why(
   ledger: Ledger,
   query: WhyQuery,
 ): Promise<Result<readonly BalanceExplanation[]>> {
-  return withLedgerDatabase(ledger, (database) => explainBalance(database, query));
+  return withLedgerDatabase(
+    ledger,
+    async (database) =>
+      checkKeys("why", query, { group: true, member: true }) ?? explainBalance(database, query),
+  );
 }
 
 type Operation<Input> = (
@@ -182,13 +190,17 @@ type Operation<Input> = (
 ) => Promise<OperationResult<WriteResult>>;
 
 /** Runs an operation once per seed. The call's name is stored in ledgers, so it must not change. */
-function write<Input extends object>(
+function write<Name extends keyof WriteInputs>(
   ledger: Ledger,
-  operation: Operation<Input>,
-  call: { readonly name: string; readonly input: Input },
+  operation: Operation<WriteInputs[Name]>,
+  call: { readonly name: Name; readonly input: WriteInputs[Name] },
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return withLedgerDatabase(ledger, (database) =>
-    operation(database, call.input, { ...options, call }),
+  return withLedgerDatabase(
+    ledger,
+    async (database) =>
+      checkKeys(call.name, call.input, inputFields[call.name]) ??
+      checkKeys(call.name, options, writeOptions) ??
+      operation(database, call.input, { ...options, call }),
   );
 }

@@ -10,6 +10,7 @@ import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
+import { checkKeys } from "./options.ts";
 import {
   apiFailure,
   catchServerErrors,
@@ -28,7 +29,7 @@ import {
  */
 export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
   const isNew = "memory" in location;
-  const opened = await openDatabase(location, isNew ? "create" : "read");
+  const opened = await openDatabase("open", location, isNew ? "create" : "read");
   if (!opened.ok) return toPublicResult(opened);
   const database = opened.value;
   const setupResult = isNew
@@ -65,7 +66,7 @@ export async function join(client: Client): Promise<Ledger> {
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
 export async function migrate(location: LedgerLocation): Promise<Result<readonly string[]>> {
-  const opened = await openDatabase(location, "create");
+  const opened = await openDatabase("migrate", location, "create");
   if (!opened.ok) return toPublicResult(opened);
   try {
     return toPublicResult(await runMigrations(opened.value, location));
@@ -75,9 +76,12 @@ export async function migrate(location: LedgerLocation): Promise<Result<readonly
 }
 
 async function openDatabase(
+  caller: string,
   location: LedgerLocation,
   mode: "read" | "create",
 ): Promise<OperationResult<Database>> {
+  const misspelled = checkKeys(caller, location, { server: true, folder: true, memory: true });
+  if (misspelled !== undefined) return misspelled;
   if ("memory" in location) {
     const { openPglite } = await import("../store/pglite.ts");
     return success(await openPglite());

@@ -3,6 +3,7 @@ import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
 import { isEventRow } from "../delivery/relay.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
+import { checkKeys } from "./options.ts";
 import { apiFailure, withLedgerDatabase } from "./result.ts";
 
 /**
@@ -15,10 +16,13 @@ import { apiFailure, withLedgerDatabase } from "./result.ts";
  */
 export function consume(
   ledger: Ledger,
-  { consumer, size = 100 }: { readonly consumer: string; readonly size?: number },
+  options: { readonly consumer: string; readonly size?: number },
   handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
+  const { consumer, size = 100 } = options;
   return withLedgerDatabase(ledger, async (database) => {
+    const misspelled = checkKeys("consume", options, { consumer: true, size: true });
+    if (misspelled !== undefined) return misspelled;
     if (consumer === "ledger") {
       return apiFailure(
         "consumer",

@@ -1,10 +1,12 @@
+import { checkOptions } from "@receipts/formats/options.ts";
 import { convertRuleSources } from "../declared/convert-rules.ts";
 import type { Operation } from "../index.ts";
-import { searchBoundDefault, searchBoundMax } from "../limits.ts";
+import { searchBoundDefault } from "../limits.ts";
 import { createBatcher } from "./batcher.ts";
 import { compileModel } from "./compile-model.ts";
 import { AdmissionError, nameOperation } from "./error.ts";
 import { openTarget } from "./open-target.ts";
+import { admitterOptions, operationFields } from "./options.ts";
 import { createOperationReader } from "./read-operation.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { Admitter, AdmitterOptions, SubmitOptions } from "./types.ts";
@@ -39,13 +41,14 @@ const lockWaitMsMax = 200;
  *     await admitter.close();
  */
 export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> {
-  checkOptions(options);
+  const onNotice = options?.onNotice ?? printNotice;
+  const problem = checkOptions("openAdmitter", options, admitterOptions, onNotice);
+  if (problem !== undefined) throw new AdmissionError("setup", problem.message);
   const {
     batchMax = batchMaxDefault,
     queueMax = queueMaxDefault,
     searchBound = searchBoundDefault,
     lints = "error",
-    onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
   } = options;
   const programSources = await convertRuleSources(options.sources, {
     scale: options.scale,
@@ -77,6 +80,8 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     submit: (operation: Operation, submitOptions?: SubmitOptions) =>
       new Promise((resolve, reject) => {
         try {
+          const misspelled = checkOptions("submit", operation, operationFields, onNotice);
+          if (misspelled !== undefined) throw new AdmissionError("operation", misspelled.message);
           enqueue({
             entry: readOperation(operation),
             resolve,
@@ -92,6 +97,10 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
   };
 }
 
+function printNotice(message: string): void {
+  process.stderr.write(`yichus: ${message}\n`);
+}
+
 function getSignal(options: SubmitOptions | undefined): AbortSignal | undefined {
   // `Array.prototype.map` passes an index.
   if (typeof options !== "object" || options === null) return undefined;
@@ -103,34 +112,4 @@ function getSignal(options: SubmitOptions | undefined): AbortSignal | undefined 
     "operation",
     "The options of submit must be { signal }, such as { signal: AbortSignal.timeout(1000) }.",
   );
-}
-
-const optionRanges = [
-  ["scale", 0, 18],
-  ["batchMax", 1, 1_000_000],
-  ["queueMax", 1, 10_000_000],
-  ["searchBound", 0, searchBoundMax],
-] as const;
-
-function checkOptions(options: AdmitterOptions): void {
-  const createOptionError = (name: string, expected: string) =>
-    new AdmissionError("setup", `The option ${name} must be ${expected}.`);
-  if (!Array.isArray(options?.sources))
-    throw createOptionError("sources", "an array of { path, text }");
-  for (const name of ["database", "table", "balanceColumn"] as const) {
-    if (typeof options[name] !== "string") throw createOptionError(name, "a string");
-  }
-  const keyColumns = [options.keyColumn].flat();
-  if (keyColumns.length === 0 || keyColumns.some((name) => typeof name !== "string"))
-    throw createOptionError("keyColumn", "a string or a non-empty array of strings");
-  const { versionColumn = false, write } = options;
-  if (versionColumn !== false && typeof versionColumn !== "string")
-    throw createOptionError("versionColumn", "a string or false");
-  if (write !== undefined && typeof write !== "function")
-    throw createOptionError("write", "a function");
-  for (const [name, min, max] of optionRanges) {
-    const value = options[name] ?? min;
-    if (Number.isInteger(value) && value >= min && value <= max) continue;
-    throw createOptionError(name, `an integer from ${min} to ${max}`);
-  }
 }

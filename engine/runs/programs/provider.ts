@@ -2,8 +2,10 @@ import { existsSync, readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import { sha256 } from "../../bytes.ts";
 import { inRoot } from "../../project.ts";
+import { UnusableFileError } from "../../unusable-file.ts";
 import { createEmptyRequirements, type Requirements, UnavailableError } from "../requirements.ts";
 import { findProgram, type Program } from "./program.ts";
 import { checkTools } from "./tools.ts";
@@ -71,8 +73,47 @@ export async function loadProjectProvider(): Promise<RunProvider> {
   const names = ["receipts.config.ts", "receipts.config.mjs", "receipts.config.js"];
   const file = names.map((name) => inRoot(name)).find(existsSync);
   if (file === undefined) return emptyProvider;
-  const config: { readonly provided?: Partial<RunProvider> } = await import(
+  const exported: ProjectConfig & { readonly default?: ProjectConfig } = await import(
     pathToFileURL(file).href
   );
-  return { ...emptyProvider, ...config.provided };
+  // Node repeats the exports of a CommonJS file as its default export.
+  const isCommonJs = exported.provided && exported.default?.provided === exported.provided;
+  const name = path.basename(file);
+  const { provided } = checkConfig<ProjectConfig>(name, isCommonJs ? exported.default : exported, {
+    provided: { programs: true, requirements: true },
+  });
+  return withChecks(name, { ...emptyProvider, ...provided });
+}
+
+type ProjectConfig = { readonly provided?: Partial<RunProvider> };
+
+/** Returns a provider that checks the keys of the objects that the configuration file `name` returns. */
+function withChecks(name: string, provider: RunProvider): RunProvider {
+  return {
+    async programs(names) {
+      const programs = await provider.programs(names);
+      for (const [, each] of programs) {
+        const program = { kind: true, module: true, reads: true, file: true } as const;
+        checkConfig(`${name}: programs()`, each, { program, identity: true });
+      }
+      return programs;
+    },
+    requirements: () =>
+      checkConfig(`${name}: requirements()`, provider.requirements(), {
+        provide: true,
+        withoutBubblewrap: true,
+        close: true,
+      }),
+  };
+}
+
+/** Returns an object of the project's configuration. Throws `UnusableFileError` if it has a misspelled key. */
+function checkConfig<Config>(
+  subject: string,
+  config: Config,
+  table: NoInfer<OptionTable<Config>>,
+): Config {
+  const problem = checkOptions(subject, config, table);
+  if (problem !== undefined) throw new UnusableFileError(problem.message);
+  return config;
 }

@@ -1,3 +1,4 @@
+import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import type { AstroConfig } from "astro";
 import type { Messages } from "../language/english.ts";
 import { builtInMessages, isComplete, messageKeys } from "../language/messages.ts";
@@ -30,7 +31,7 @@ export type Settings = {
  * `messages` option. Throws on an invalid option.
  */
 export function resolveSettings(
-  { path = "receipts", languages, words = {}, messages = words }: Options,
+  options: Options,
   config: Pick<AstroConfig, "base" | "build" | "i18n" | "site" | "trailingSlash">,
   {
     root,
@@ -42,6 +43,9 @@ export function resolveSettings(
     readonly warn: (message: string) => void;
   },
 ): Settings {
+  const { path = "receipts", languages, words = {}, messages = words } = options;
+  const problem = checkOptions("receipts()", options, createOptionTable(options), warn);
+  if (problem !== undefined) throw new Error(problem.message);
   const trimmedPath = path.replace(/^\/+|\/+$/g, "");
   if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmedPath)) {
     throw new Error(
@@ -60,6 +64,22 @@ export function resolveSettings(
     messagesByLanguage: Object.fromEntries(
       resolvedLanguages.map(({ code }) => [code, resolveMessages(code, messages, warn)]),
     ),
+  };
+}
+
+/** Returns the table of the options, with the message keys under each language that they name. */
+function createOptionTable({ messages, words }: Options): OptionTable<Options> {
+  const keys = Object.fromEntries(messageKeys.map((key) => [key, true]));
+  const byLanguage = (overrides: object | undefined) =>
+    Object.fromEntries(
+      Object.keys(overrides ?? {}).map((code) => [code, keys as OptionTable<Messages>]),
+    );
+  return {
+    path: true,
+    languages: true,
+    messages: byLanguage(messages),
+    words: byLanguage(words),
+    layout: true,
   };
 }
 

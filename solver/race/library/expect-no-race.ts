@@ -21,6 +21,7 @@ import { suggestForCalls } from "../suggest/suggest-for-calls.ts";
 import { currentCall } from "./current-call.ts";
 import { getExpectedErrorsHint } from "./expected-errors.ts";
 import { createFailureError } from "./failure-error.ts";
+import { checkRaceOptions } from "./options.ts";
 import { raceCalls } from "./race-calls.ts";
 import { openRaceDatabase } from "./race-database.ts";
 import type { RaceDatabase, RaceOptions, RaceSummary } from "./types.ts";
@@ -35,6 +36,7 @@ let server: Promise<RaceServer> | undefined;
  * breaks the rule. The message has the counts, a diagnosis and the simplest failing interleaving.
  */
 export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
+  checkRaceOptions(options);
   server ??= startServer();
   const { directory } = await server;
   if (options.replay !== undefined) return replayCalls(directory, options, reportWidth);

@@ -27,7 +27,6 @@ import {
   createListenError,
 } from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
-import { readSearchOptions } from "./search-options.ts";
 import { getUnexploredNotes } from "./unexplored-notes.ts";
 import { createWaitDetector } from "./wait-detector.ts";
 
@@ -37,7 +36,8 @@ export async function raceCalls(
   options: RaceCallsOptions,
   labels?: RaceLabels,
 ): Promise<CallsRaceResult> {
-  const request = { ...options, mode: { ...readSearchOptions(options), ...options.mode } };
+  const { preemptions: preemptionsMax, ignoreOrder: ignoredOrders = [] } = options;
+  const request = { ...options, mode: { preemptionsMax, ignoredOrders, ...options.mode } };
   const participantCount = Object.keys(request.calls).length;
   if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
   const driver = loadApplicationDriver();
