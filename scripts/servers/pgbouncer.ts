@@ -14,23 +14,23 @@ export function findPgbouncer(): string | undefined {
 }
 
 export type Pooler = {
-  /** Returns the connection URL for a user of the server. No password is required. */
-  readonly url: (user?: string, database?: string) => string;
+  /** Returns the connection URL. No password is required. */
+  readonly url: (database?: string) => string;
   readonly stop: () => Promise<void>;
 };
 
 /**
  * Starts PgBouncer in front of a server, in transaction mode with otherwise default settings, on a socket in its own
- * directory. `connections` is the pool size per user.
+ * directory. `connections` is the pool size, and `user` is the role that may connect.
  */
 export async function startPooler(
   program: string,
   server: PostgresServer,
-  { connections }: { readonly connections: number },
+  { connections, user = "postgres" }: { readonly connections: number; readonly user?: string },
 ): Promise<Pooler> {
   const { path: directory, spawnOptions: options } = createServerDirectory("evenly-pooler-");
   const users = join(directory, "users");
-  writeFileSync(users, '"postgres" ""\n"shop" ""\n');
+  writeFileSync(users, `"${user}" ""\n`);
   const configFile = join(directory, "pgbouncer.ini");
   writeFileSync(
     configFile,
@@ -56,8 +56,7 @@ default_pool_size = ${connections}
     });
   });
   return {
-    url: (user = "postgres", database = "postgres") =>
-      `postgresql://${user}@/${database}?host=${directory}&port=6432`,
+    url: (database = "postgres") => `postgresql://${user}@/${database}?host=${directory}&port=6432`,
     stop: async () => {
       pooler.kill("SIGINT");
       await exited;

@@ -3,15 +3,9 @@ import { describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { verifyCertificate } from "../index.ts";
 import { getTemplateFiles } from "../init/templates.ts";
-import {
-  accountsTableSql,
-  createRulesFile,
-  openTestDatabase,
-  startTestServer,
-  transfer,
-} from "./database.testing.ts";
+import { accountsTableSql, createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 
-const { server, admin, createDatabase } = await startTestServer();
+const { server, admin, createDatabase } = await useTestServer();
 
 const createCsvBatch = (...rows: readonly string[]) => ({
   "batch.csv": ["id,source,target,amount", ...rows, ""].join("\n"),
@@ -87,7 +81,7 @@ describe("yichus admit --database", () => {
     const other = await db.connect();
     await other.query("begin; update accounts set balance = balance + 1000");
     const running = db.admit(batch);
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     await other.query("commit");
     await running;
     expect(await db.readBalances()).toEqual({ ann: "970", bo: "1210", cy: "1120" });
@@ -182,16 +176,14 @@ describe("yichus admit --database", () => {
 
   const pgbouncer = findPgbouncer();
   test.skipIf(pgbouncer === undefined)("commits concurrent batches behind PgBouncer", async () => {
-    const pooler = await startPooler(pgbouncer ?? "", server, { connections: 2 });
+    const db = await createDatabase();
+    const pooler = await startPooler(pgbouncer ?? "", server, { connections: 2, user: db.role });
     try {
-      await admin.query("create role shop login; create schema authorization shop");
-      const db = openTestDatabase(server.url("shop"));
-      await db.sql(accountsTableSql);
       const runs = await Promise.all(
         ["a", "b", "c", "a"].map((id) =>
           db.admit(
             { ...createCsvBatch(`${id},ann,dee,10`), ...withNewKeys },
-            { database: pooler.url("shop") },
+            { database: pooler.url() },
           ),
         ),
       );
@@ -297,7 +289,7 @@ test.for([
 );
 
 test("with a case-insensitive key column, a key matches a row only if it has the stored spelling", async () => {
-  await admin.query("create extension citext");
+  await admin.query("create extension if not exists citext");
   const db = await createDatabase(accountsTableSql.replace("text primary", "citext primary"));
   const run = await db.admit(createCsvBatch("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
   expect(run.stdout).toContain("b is inconclusive: there is no key Ann; the state has ann.");

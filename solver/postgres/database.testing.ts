@@ -1,7 +1,11 @@
 import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import pg from "pg";
-import { afterAll, onTestFinished } from "vitest";
-import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import { afterAll, expect, onTestFinished } from "vitest";
+import {
+  listInstallations,
+  type PostgresServer,
+  startServer,
+} from "../../scripts/servers/postgres.ts";
 import { shellProgram } from "../shell-commands.ts";
 import { AdmissionError, type AdmitterOptions, openAdmitter, type Verdict } from "./index.ts";
 
@@ -32,28 +36,41 @@ export const accountsTableSql = `
 create table accounts (account text primary key, balance bigint not null, note text default 'kept');
 insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
 
-/** Starts a server for a test file. Each call to `createDatabase` creates a schema and a role that owns it. */
-export async function startTestServer() {
-  const [installation] = await listInstallations();
-  if (installation === undefined) throw new Error("These tests need PostgreSQL.");
-  const server = await startServer(installation, { settings: { deadlock_timeout: "50ms" } });
+let sharedServer: Promise<PostgresServer> | undefined;
+let roleCount = 0;
+
+/**
+ * Connects a test file to the server that this process shares, and that stops when the process ends. Each call to
+ * `createDatabase` creates a schema and a role that owns it.
+ */
+export async function useTestServer() {
+  sharedServer ??= startSharedServer();
+  const server = await sharedServer;
   const admin = new pg.Client(server.url());
   await admin.connect();
-  afterAll(() => admin.end().then(server.stop));
-  let count = 0;
+  afterAll(() => admin.end());
   const createDatabase = async (setup = accountsTableSql) => {
-    count += 1;
-    const role = `shop${count}`;
+    roleCount += 1;
+    const role = `shop${roleCount}`;
     await admin.query(`create role ${role} login; create schema authorization ${role}`);
     const db = openTestDatabase(server.url(role));
     await db.sql(setup);
     return { ...db, role };
   };
-  return { server, installation, admin, createDatabase };
+  return { server, admin, createDatabase };
 }
 
+async function startSharedServer(): Promise<PostgresServer> {
+  const [installation] = await listInstallations();
+  if (installation === undefined) throw new Error("These tests need PostgreSQL.");
+  // Autovacuum would take transaction ids, which a test counts.
+  return startServer(installation, { settings: { deadlock_timeout: "50ms", autovacuum: "off" } });
+}
+
+const blockedSessionsSql = `select from pg_locks join pg_stat_activity using (pid) where not granted and usename = user`;
+
 /** Returns test helpers for a database. Connections close when the test ends. */
-export function openTestDatabase(url: string) {
+function openTestDatabase(url: string) {
   const connect = async (): Promise<pg.Client> => {
     const client = new pg.Client(url);
     await client.connect();
@@ -75,8 +92,9 @@ export function openTestDatabase(url: string) {
     connect,
     readBalances: async () =>
       Object.fromEntries(await sql("select account::text, balance::text from accounts")),
-    /** Returns whether any session is waiting for a lock. */
-    isBlocked: async () => (await sql("select from pg_locks where not granted")).length > 0,
+    /** Waits until this many of the role's sessions wait for a lock. */
+    waitUntilBlocked: (count = 1) =>
+      expect.poll(() => sql(blockedSessionsSql), { interval: 5 }).toHaveLength(count),
     open: async (options: Partial<AdmitterOptions> = {}) => {
       const defaults = { ...tableOptions, sources: [createRulesFile()], onNotice: () => undefined };
       const admitter = await openAdmitter({ ...defaults, ...options });

@@ -3,9 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { openTestDatabase, startTestServer } from "./database.testing.ts";
+import { nightly } from "../../tests/support/nightly.ts";
+import { useTestServer } from "./database.testing.ts";
 
-const { server, createDatabase } = await startTestServer();
+const { createDatabase } = await useTestServer();
 
 function readCodeBlock(page: string, language: string): string {
   const text = readFileSync(`docs/admit/${page}.md`, "utf8");
@@ -25,14 +26,14 @@ function createProject(): string {
 
 test("the five-line PostgreSQL quick start in the docs commits a batch, and the docs' service example then runs on the same database", async () => {
   const cwd = createProject();
-  const db = openTestDatabase(server.url());
-  await db.sql(readCodeBlock("postgresql", "sql"));
+  const db = await createDatabase(readCodeBlock("postgresql", "sql"));
   const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
   const env = { ...process.env, PATH, DATABASE_URL: db.url };
   const script = readCodeBlock("postgresql", "sh");
   expect(script.trimEnd().split("\n")).toHaveLength(5);
   const run = spawnSync("sh", ["-ec", `exec 2>&1\n${script}`], { cwd, env, encoding: "utf8" });
-  expect(run).toMatchObject({ status: 0, stdout: readCodeBlock("postgresql", "text") });
+  const stdout = readCodeBlock("postgresql", "text").replaceAll('"public"', `"${db.role}"`);
+  expect(run).toMatchObject({ status: 0, stdout });
   writeFileSync(join(cwd, "service.mts"), readCodeBlock("services", "ts"));
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
@@ -41,8 +42,7 @@ test("the five-line PostgreSQL quick start in the docs commits a batch, and the 
 
 test.for([
   "Wallet with a version column and history",
-  "Inventory with a cart",
-  "Multi-currency ledger with a fee",
+  ...nightly("Inventory with a cart", "Multi-currency ledger with a fee"),
 ])("the recipe %s prints the verdicts and leaves the rows that the docs show", async (title) => {
   const sections = readFileSync("docs/admit/recipes.md", "utf8").split("\n## ");
   const section = sections.find((each) => each.startsWith(title)) ?? "";

@@ -3,11 +3,11 @@ import {
   accountsTableSql,
   collectOutcomes,
   createRulesFile,
-  startTestServer,
   transfer,
+  useTestServer,
 } from "./database.testing.ts";
 
-const { admin, createDatabase } = await startTestServer();
+const { admin, createDatabase } = await useTestServer();
 
 const toBatch = (...rows: readonly string[]) => ({
   "batch.csv": ["id,source,target,amount", ...rows, ""].join("\n"),

@@ -7,9 +7,11 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { createRulesFile, startTestServer, transfer } from "./database.testing.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { createRulesFile, transfer, useTestServer } from "./database.testing.ts";
+import { runJob } from "./fault-worker.testing.ts";
 
-const { server, createDatabase } = await startTestServer();
+const { server, createDatabase } = await useTestServer();
 
 let seed = Number(process.env["TEST_SEED"] ?? 1) + 1000;
 
@@ -108,13 +110,29 @@ function createGuardedFaults() {
   const counts = { sent: 0, committed: 0, lostStatements: 0, lostReplies: 0 };
   return {
     counts,
-    dropsStatement: () => [5, 25].includes(++counts.sent) && ++counts.lostStatements > 0,
-    dropsReply: () => [2, 8, 14].includes(++counts.committed) && ++counts.lostReplies > 0,
+    dropsStatement: () =>
+      [5, ...nightly(25)].includes(++counts.sent) && ++counts.lostStatements > 0,
+    dropsReply: () =>
+      [2, ...nightly(8, 14)].includes(++counts.committed) && ++counts.lostReplies > 0,
   };
 }
 
-/** Runs a worker, and kills it with SIGKILL after `killAfter` verdicts. Returns the verdicts that it printed. */
-async function runWorker(job: string, onVerdict: () => void, killAfter = -1): Promise<string[]> {
+/** Runs a worker in this process, and returns its verdicts. */
+async function runWorker(job: string, onVerdict: () => void): Promise<string[]> {
+  const lines: string[] = [];
+  await runJob(job, (line) => {
+    lines.push(line);
+    onVerdict();
+  });
+  return lines;
+}
+
+/** Starts a worker process, and kills it with SIGKILL after `killAfter` verdicts. Returns the verdicts that it printed. */
+async function runKilledWorker(
+  job: string,
+  onVerdict: () => void,
+  killAfter: number,
+): Promise<string[]> {
   const script = join(import.meta.dirname, "fault-worker.testing.ts");
   const worker = spawn(process.execPath, [script, job], { stdio: ["ignore", "pipe", "inherit"] });
   onTestFinished(() => void worker.kill("SIGKILL"));
@@ -257,18 +275,23 @@ test.for([
     };
     const sqlWriter = await db.connect();
     const { onVerdict, finish } = createSqlWriters(sqlWriter, await db.connect());
+    // Small batches need fewer transfers to meet each fault.
+    const transfers = contendedTransfers.slice(0, hasWrites || includesNightly ? undefined : 120);
+    // The others start once the process runs, so that they overlap with it.
+    const { promise: started, resolve: onStart } = Promise.withResolvers<void>();
     // Each contended transfer belongs to two of the three workers, and a restarted worker submits everything again.
     const services = openingTransfers.map(async (opening, worker) => {
       const job = join(directory, `${worker}.json`);
-      const assigned = [
-        ...opening,
-        ...contendedTransfers.filter((_, index) => index % 3 !== worker),
-      ];
+      const assigned = [...opening, ...transfers.filter((_, index) => index % 3 !== worker)];
       writeFileSync(job, JSON.stringify({ options, operations: assigned, hasOutbox: hasWrites }));
-      return [
-        ...(await runWorker(job, onVerdict, 30 + randomBelow(90))),
-        ...(await runWorker(job, onVerdict)),
-      ];
+      if (worker > 0 && !includesNightly) return started.then(() => runWorker(job, onVerdict));
+      const onProcessVerdict = (): void => {
+        onStart();
+        onVerdict();
+      };
+      const killAfter = 30 + randomBelow(transfers.length / 4);
+      const beforeKill = await runKilledWorker(job, onProcessVerdict, killAfter);
+      return [...beforeKill, ...(await runWorker(job, onVerdict))];
     });
     const verdicts = (await Promise.all(services)).flat().map((line) => line.split(":"));
     const staleVersions = await finish();

@@ -1,12 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { assertAsyncProperty } from "../property.testing.ts";
-import { startTestServer } from "./database.testing.ts";
+import { useTestServer } from "./database.testing.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import { openObservedTarget, settle } from "./paths.testing.ts";
 
-const { admin, createDatabase } = await startTestServer();
-await admin.query("create extension citext");
+const { admin, createDatabase } = await useTestServer();
+await admin.query("create extension if not exists citext");
 
 /** Values are mostly ordinary, so that many batches have exactly one reason not to fit. */
 function mostly<Value>(ordinary: fc.Arbitrary<Value>, ...rare: readonly Value[]) {
@@ -127,9 +128,11 @@ test.for(variants)(
         if (paths[0] === "statement") counts[paths.length === 1 ? "committed" : "declined"] += 1;
       }),
       {
-        numRuns: 210,
+        numRuns: includesNightly ? 210 : 45,
         assertCoverage: () =>
-          expect(Math.min(counts.committed, counts.declined)).toBeGreaterThan(5),
+          expect(Math.min(counts.committed, counts.declined)).toBeGreaterThan(
+            includesNightly ? 5 : 1,
+          ),
       },
     );
   },

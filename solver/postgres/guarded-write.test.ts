@@ -4,18 +4,14 @@ import {
   accountsTableSql,
   collectOutcomes,
   createRulesFile,
-  openTestDatabase,
-  startTestServer,
   transfer,
+  useTestServer,
 } from "./database.testing.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import { openObservedTarget, settle } from "./paths.testing.ts";
 import { QueryFailure, type SqlStatement } from "./session.ts";
 
-const { server, admin, createDatabase } = await startTestServer();
-// Autovacuum would take transaction ids, which a test counts.
-await admin.query("alter system set autovacuum = off");
-await admin.query("select pg_reload_conf()");
+const { server, admin, createDatabase } = await useTestServer();
 
 const idsTable = "yichus_applied_accounts_balance";
 const pay = (id: string, amount = 50) => [transfer(id, "ann", "bo", amount)];
@@ -46,7 +42,7 @@ test.for<[string, string, string, string]>([
   const other = await db.connect();
   await other.query(`begin; ${change}`);
   const outcomes = settle(target, pay("a"));
-  await expect.poll(db.isBlocked).toBe(true);
+  await db.waitUntilBlocked();
   await other.query("commit");
   expect(await outcomes).toEqual(startsWith(verdict));
   expect(await db.readBalances()).toMatchObject({ bo: balance });
@@ -60,7 +56,7 @@ test("after a wait, a constraint sees only the balance that the guarded write st
   const other = await db.connect();
   await other.query("begin; update accounts set balance = 300 where account = 'ann'");
   const outcomes = settle(target, pay("a", 250));
-  await expect.poll(db.isBlocked).toBe(true);
+  await db.waitUntilBlocked();
   await other.query("commit");
   expect(await outcomes).toEqual(["admitted"]);
   expect(await db.readBalances()).toMatchObject({ ann: "50" });
@@ -76,7 +72,7 @@ test("a guarded write locks its rows in key order, and leaves other rows free", 
   const other = await db.connect();
   await other.query("begin; select from accounts where account = 'bo' for update");
   const outcomes = settle(target, [transfer("a", "cy", "bo", 1), transfer("b", "bo", "ann", 1)]);
-  await expect.poll(db.isBlocked).toBe(true);
+  await db.waitUntilBlocked();
   expect(await db.sql("select account from accounts for update skip locked")).toEqual([["cy"]]);
   await other.query("commit");
   expect(await outcomes).toEqual(["admitted", "admitted"]);
@@ -111,7 +107,7 @@ describe("code that is added to the tables after the start", () => {
     const other = await db.connect();
     await other.query(`begin; lock table accounts; ${change}`);
     const outcomes = settle(target, pay("b"));
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     await other.query("commit");
     expect(await outcomes).toEqual(startsWith("AdmissionError"));
     await settle(target, pay("c"));
@@ -258,12 +254,10 @@ const pgbouncer = findPgbouncer();
 test.skipIf(pgbouncer === undefined)(
   "guarded writes share one server connection behind PgBouncer, and leave no setting on it",
   async () => {
-    await admin.query("create role shop login; create schema authorization shop");
-    const db = openTestDatabase(server.url("shop"));
-    await db.sql(accountsTableSql);
-    const pooler = await startPooler(pgbouncer ?? "", server, { connections: 1 });
+    const db = await createDatabase();
+    const pooler = await startPooler(pgbouncer ?? "", server, { connections: 1, user: db.role });
     try {
-      const database = pooler.url("shop");
+      const database = pooler.url();
       const admitters = [await db.open({ database }), await db.open({ database })];
       const submitted = admitters.map(({ submit }, index) =>
         submit(transfer(`t${index}`, "ann", "bo", 5)),

@@ -4,12 +4,12 @@ import {
   accountsTableSql,
   collectOutcomes,
   createRulesFile,
-  startTestServer,
   transfer,
+  useTestServer,
 } from "./database.testing.ts";
 import type { Operation } from "./index.ts";
 
-const { admin, createDatabase } = await startTestServer();
+const { admin, createDatabase } = await useTestServer();
 
 /** Selects the ids that each transaction applied. */
 const idsByTransactionSql = `select string_agg(id, ' ' order by id) from yichus_applied_accounts_balance
@@ -22,7 +22,7 @@ describe("submit", () => {
     const other = await db.connect();
     await other.query("begin; select from accounts for update");
     const first = submit(transfer("a", "ann", "bo", 1));
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     const later = ["b", "c"].map((id) => submit(transfer(id, "ann", "bo", 1)));
     expect(await Promise.race([first, "pending"])).toBe("pending");
     await other.query("commit");
@@ -160,7 +160,7 @@ describe("submit", () => {
     await other.query("begin; update accounts set balance = 0 where account = 'cy'");
     expect(await submit(transfer("a", "ann", "dee", 1))).toMatchObject({ verdict: "admitted" });
     const submitted = submit(transfer("b", "bo", "ann", 20));
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     await other.query("commit");
     expect(await submitted).toMatchObject({ verdict: "deferred" });
   });
@@ -175,7 +175,7 @@ describe("submit", () => {
     const submitted = admitters.map(({ submit }, index) =>
       submit(transfer(`t${index}`, index === 0 ? "ann" : "bo", "dee", 10)),
     );
-    await expect.poll(() => db.sql("select from pg_locks where not granted")).toHaveLength(2);
+    await db.waitUntilBlocked(2);
     await other.query("commit");
     expect(await collectOutcomes(submitted)).toEqual(["admitted", "admitted"]);
     expect(await db.readBalances()).toEqual({ ann: "190", bo: "50", cy: "40", dee: "25" });
@@ -188,7 +188,7 @@ describe("submit", () => {
     const other = await db.connect();
     await other.query("begin; insert into accounts values ('dee', 60)");
     const submitted = submit(transfer("a", "ann", "cy", 1));
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     await other.query("commit");
     expect(await submitted).toMatchObject({ verdict: "deferred" });
   });

@@ -6,8 +6,8 @@ import {
   accountsTableSql,
   collectOutcomes,
   createRulesFile,
-  startTestServer,
   transfer,
+  useTestServer,
 } from "./database.testing.ts";
 import type {
   AdmittedOperation,
@@ -16,7 +16,7 @@ import type {
   WriteCallback,
 } from "./index.ts";
 
-const { admin, createDatabase } = await startTestServer();
+const { admin, createDatabase } = await useTestServer();
 
 const pay = (id: string, source = "ann") => transfer(id, source, "bo", 1);
 const toBatch = (...rows: readonly string[]) => ({
@@ -89,7 +89,7 @@ describe("an operation that waits for a lock", () => {
     await other.query("begin; select from accounts for update");
     const controller = new AbortController();
     const aborted = collectOutcomes([submit(pay("a"), { signal: controller.signal })]);
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     controller.abort();
     const late = collectOutcomes([submit(pay("b"), { signal: controller.signal })]);
     const next = submit(pay("c"));

@@ -1,5 +1,6 @@
 import type pg from "pg";
 import { expect, test } from "vitest";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { expectNoRace } from "../race/library/expect-no-race.ts";
 import type { CommitTarget } from "./commit-batch.ts";
 import { accountsTableSql, transfer } from "./database.testing.ts";
@@ -70,41 +71,45 @@ const contendingBatches = {
   ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
 };
 
-test.for([
-  ["two transactions", []],
-  ["two guarded writes", ["ana", "ben"]],
-] as const)("%s that share a balance and an operation id are serializable", async ([, guarded]) => {
-  const { orders } = await raceBatches(contendingBatches, { guarded });
-  expect(Number(orders)).toBeGreaterThan(guarded.length === 0 ? 2 : 1);
+test.for([["two transactions", []], ...nightly(["two guarded writes", ["ana", "ben"]])] as const)(
+  "%s that share a balance and an operation id are serializable",
+  async ([, guarded]) => {
+    const { orders } = await raceBatches(contendingBatches, { guarded });
+    expect(Number(orders)).toBeGreaterThan(guarded.length === 0 ? 2 : 1);
+  },
+);
+
+const competingDebits = {
+  ana: [transfer("a", "ann", "bo", 150)],
+  ben: [transfer("b", "ann", "cy", 150)],
+};
+
+test("a guarded write beside a transaction is serializable", async () => {
+  const { orders } = await raceBatches(competingDebits, { guarded: ["ana"] });
+  expect(Number(orders)).toBeGreaterThan(2);
 });
 
-test("a guarded write beside a transaction is serializable only because it tests the newest rows", async () => {
-  const batches = {
-    ana: [transfer("a", "ann", "bo", 150)],
-    ben: [transfer("b", "ann", "cy", 150)],
-  };
-  const guarded = ["ana"];
-  expect(Number((await raceBatches(batches, { guarded })).orders)).toBeGreaterThan(2);
-  const editSql = (sql: string) => sql.replace(" for no key update of a", "");
-  await expect(raceBatches(batches, { guarded, editSql })).rejects.toThrow(/ana and ben fail/);
-});
+if (includesNightly) {
+  test("a guarded write that does not test the newest rows is not serializable", async () => {
+    const editSql = (sql: string) => sql.replace(" for no key update of a", "");
+    const race = raceBatches(competingDebits, { guarded: ["ana"], editSql });
+    await expect(race).rejects.toThrow(/ana and ben fail/);
+  });
 
-test("two concurrent batches that debit different keys of one bounded sum are serializable only with the row locks", async () => {
-  const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
-  const operations = { spend: { takes: ["source"], amount: "amount" } };
-  const spend = (source: string) => [
-    { id: source, operation: "spend", input: { source, amount: 60 } },
-  ];
-  const batches = { ana: spend("ann"), ben: spend("bo") };
-  const rules = { limits, operations };
-  await raceBatches(batches, { rules, guarded: ["ana", "ben"] });
-  const editSql = (sql: string) => sql.replace(" for no key update", "");
-  const raceWithoutLocks = raceBatches(batches, { rules, editSql });
-  await expect(raceWithoutLocks).rejects.toThrow(/interleavings of ana and ben fail/);
-});
+  test("two concurrent batches that debit different keys of one bounded sum are serializable only with the row locks", async () => {
+    const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
+    const operations = { spend: { takes: ["source"], amount: "amount" } };
+    const spend = (source: string) => [
+      { id: source, operation: "spend", input: { source, amount: 60 } },
+    ];
+    const batches = { ana: spend("ann"), ben: spend("bo") };
+    const rules = { limits, operations };
+    await raceBatches(batches, { rules, guarded: ["ana", "ben"] });
+    const editSql = (sql: string) => sql.replace(" for no key update", "");
+    const raceWithoutLocks = raceBatches(batches, { rules, editSql });
+    await expect(raceWithoutLocks).rejects.toThrow(/interleavings of ana and ben fail/);
+  });
 
-// The restart after a conflict multiplies the interleavings, so this race is run by the nightly workflow.
-if (process.env["TEST_ALL"] !== undefined) {
   test("two concurrent batches that create different keys of one bounded sum are serializable", async () => {
     const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
     const batches = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { collectOutcomes, createRulesFile, startTestServer, transfer } from "./database.testing.ts";
+import { collectOutcomes, createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 
-const { createDatabase } = await startTestServer();
+const { createDatabase } = await useTestServer();
 
 const holdsSql = `
 create table accounts (
@@ -26,7 +26,7 @@ describe("a SQL expression", () => {
       await writer.query("insert into holds values ('ann', 80)");
       const submitted = [transfer("t1", "ann", "cy", 50), transfer("t2", "bo", "cy", 50)];
       const outcomes = collectOutcomes(submitted.map((each) => admitter.submit(each)));
-      await expect.poll(db.isBlocked, { interval: 5 }).toBe(true);
+      await db.waitUntilBlocked();
       await writer.query("commit");
       expect(await outcomes).toEqual(["deferred", "admitted"]);
     },

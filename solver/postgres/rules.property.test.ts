@@ -1,11 +1,12 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { verifyCertificate } from "../certificate/certificate.ts";
 import { assertAsyncProperty } from "../property.testing.ts";
-import { createRulesFile, startTestServer } from "./database.testing.ts";
+import { createRulesFile, useTestServer } from "./database.testing.ts";
 
-const { createDatabase } = await startTestServer();
+const { createDatabase } = await useTestServer();
 
 const rulesFile = createRulesFile({
   operations: {
@@ -151,6 +152,6 @@ test("property: a committed batch keeps each row's limits in every order, and ap
         if (result.keys.some(isImproved)) seen.add("partial top-up");
       },
     ),
-    { numRuns: 60, assertCoverage: () => expect(seen.size).toBe(5) },
+    { numRuns: includesNightly ? 60 : 24, assertCoverage: () => expect(seen.size).toBe(5) },
   );
 });

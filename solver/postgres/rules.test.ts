@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { verifyCertificate } from "../certificate/certificate.ts";
 import { getTemplateFiles } from "../init/templates.ts";
-import { createRulesFile, startTestServer, transfer } from "./database.testing.ts";
+import { createRulesFile, transfer, useTestServer } from "./database.testing.ts";
 
-const { createDatabase } = await startTestServer();
+const { createDatabase } = await useTestServer();
 
 const walletsSql = `
 create table accounts (
@@ -107,7 +107,7 @@ describe("limits and conditions from the row", () => {
     const writer = await db.connect();
     await writer.query("begin; update accounts set credit = 1 where account = 'ann'");
     const pending = admitter.submit(transfer("t", "ann", "bo", 5));
-    await expect.poll(db.isBlocked).toBe(true);
+    await db.waitUntilBlocked();
     await writer.query("commit");
     expect((await pending).reasons[0]).toContain("ann at least -1)");
   });
