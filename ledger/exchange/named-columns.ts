@@ -19,6 +19,8 @@ export type ColumnNames = {
   readonly date: string;
   /** The required columns that hold numbers. The file's decimal mark is inferred from them. */
   readonly numbers: readonly string[];
+  /** Whether the app is known to write numbers with a decimal point and without thousands separators, in any language. */
+  readonly writesDecimalPoint?: boolean;
   /** The other required columns. */
   readonly required: readonly string[];
   readonly optional: readonly string[];
@@ -62,7 +64,9 @@ export function parseRows<Value>(
   if (order === "both") return failure(toMixedDayOrderProblem(days));
   // A spreadsheet leaves a list such as 1.50;2.50 as it is, so lists say nothing about the other cells.
   const numbers = columns.numbers.flatMap(getColumn).filter((text) => !text.includes(";"));
-  const inferredMark = inferDecimalMark(numbers);
+  const isAsExported =
+    columns.writesDecimalPoint === true && table.separator === "," && numbers.every(isPlainNumber);
+  const inferredMark = isAsExported ? "." : inferDecimalMark(numbers);
   const fileMark = inferredMark === "both" ? undefined : inferredMark;
   const expected = table.heading.length;
   const results = table.rows.map(({ row, cells }): Result<Value, RowProblem> => {
@@ -108,6 +112,11 @@ export function parseBillNumber(
   const [integerPart = "", fraction = ""] = plain.split(".");
   const digits = Number(billDigits);
   return success(BigInt(integerPart + fraction.slice(0, digits).padEnd(digits, "0")));
+}
+
+/** Returns false for a number that a person or a spreadsheet wrote, such as 1,234 or 1.200: the apps write 1.2. */
+function isPlainNumber(text: string): boolean {
+  return /^-?\d*(\.\d{0,2}[1-9])?$/.test(text);
 }
 
 function findColumns(

@@ -109,6 +109,26 @@ Tea,8,2026-10-13,Ann,1,"Ann,Bea"`;
   expect(summarize(text, "EUR")).toEqual(["2026-10-13 Tea: Ann 8.00 for Ann 2.00, Bea 6.00"]);
 });
 
+test("a MoneyBuster export, which has a comma after each ower, is read like Cospend's", () => {
+  const text = `what,amount,date,timestamp,payer_name,payer_weight,payer_active,owers,repeat,categoryid,paymentmode
+"deleteMeIfYouWant",1.0,1970-01-01,666,"Bea",3.0,1,"Bea,",n,0,n
+"Tea",8.0,2026-10-13,1791914400,"Ann",1.0,1,"Ann,Bea,",n,0,n`;
+  expect(summarize(text, "EUR")).toEqual(["2026-10-13 Tea: Ann 8.00 for Ann 2.00, Bea 6.00"]);
+});
+
+const threeDecimals =
+  "what,amount,date,payer_name,payer_weight,owers\nGas,12.346,2026-10-13,Ann,1,Bea";
+
+test.each([
+  ["Cospend", threeDecimals],
+  [
+    "Settle Up",
+    `${settleUp.split("\n")[0]}\nAnn,12.346,EUR,Bea,12.346,Gas,,2026-10-13,,,,expense,`,
+  ],
+])("a %s amount with three decimals is not read as thousands", (_, text) => {
+  expect(summarize(text, "EUR")).toEqual(["2026-10-13 Gas: Ann 12.35 for Bea 12.35"]);
+});
+
 test("the rounding of many bills is cancelled out, so that the balances are those of the app", async () => {
   const bill = 'Tea,Expense,0.10,XXX,2026-10-13,Ann,1.0,"Ann, Bea, Carl"\n';
   const text = `${ihatemoney.split("\n")[0]}\n${bill.repeat(30)}`;
@@ -156,6 +176,9 @@ const rejections: readonly (readonly [string, string, string, ...string[]])[] = 
   ["two weights for one payer", ihatemoney.replace("Ann,1.0", "Ann,3.0"), 'row 3: "Ann" has a different weight'],
   ["a bill without owers", ihatemoney.replace("1.0,Ann\n", "1.0,\n"), "row 2: a person who shares the cost is missing"],
   ["an ambiguous amount", 'what,amount,date,payer_name,payer_weight,owers\nTea,1.200,2026-10-13,Ann,1,Bea', '"1.200" is ambiguous'],
+  ["three decimals in a file that a spreadsheet saved", threeDecimals.replaceAll(",", ";"), '"12.346" is ambiguous'],
+  ["three digits after a comma", threeDecimals.replace("12.346", '"12,346"'), '"12,346" is ambiguous'],
+  ["an empty name between two owers", ihatemoney.replace("Ann, Bea", "Ann,, Bea"), "row 3: a person who shares the cost is missing"],
   ["an unknown Spliit Cloud flag", spliitCloud.replace("Yes", "Partly"), 'row 5: "Partly" is not a known value of "Is Settlement"'],
 ];
 

@@ -7,12 +7,13 @@ import type { ImportHints, ParsedExport } from "./read-splitwise.ts";
 import { normalizeLabel } from "./splitwise-labels.ts";
 
 // IHateMoney (github.com/spiral-project/ihatemoney, `get_pretty_bills` and `full_balance`) divides each bill among its
-// owers by their weights, but exports a weight only for the payer. Cospend's table of bills extends the same layout.
+// owers by their weights, but exports a weight only for the payer. Cospend and MoneyBuster extend the same layout.
 
 const columns = {
   app: "IHateMoney or Cospend",
   date: "date",
   numbers: ["amount", "payer_weight"],
+  writesDecimalPoint: true,
   required: ["what", "payer_name", "owers"],
   optional: [
     ...["bill_type", "currency", "categoryid", "deleted", "timestamp", "payer_active", "comment"],
@@ -108,7 +109,9 @@ function parseBillRow(cells: RowCells, defaultCurrency = noCurrency): BillRow {
     payer: getText("payer_name"),
     // Cospend counts a weight of 0 as 1, and IHateMoney does not allow it.
     payerWeight: payerWeight || defaultWeight,
+    // MoneyBuster writes a comma after every name.
     owers: getText("owers")
+      .replace(/,$/, "")
       .split(",")
       .map((name) => name.trim()),
   };

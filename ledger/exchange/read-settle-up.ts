@@ -15,6 +15,7 @@ const columns = {
   app: "Settle Up",
   date: "Date & time",
   numbers: ["Amount", "Split amounts", "Converted amount"],
+  writesDecimalPoint: true,
   required: ["Who paid", "For whom", "Currency", "Purpose", "Type"],
   optional: ["Category", "Timezone", "Exchange rate", "Receipt"],
 };
