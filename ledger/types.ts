@@ -196,8 +196,9 @@ export type RebuildResult = {
 };
 
 /**
- * The timestamp, seed and options of a write. A call that repeats the seed and the input of a successful call writes
- * nothing and returns that call's result. With other input, it fails with the code `told_differently`.
+ * The timestamp, seed and options of a write. A call that repeats the function, the seed and the input of a successful
+ * call writes nothing and returns that call's result. With other input, it fails with the code `told_differently`.
+ * Different functions can share a seed.
  */
 export type WriteOptions = TimestampAndSeed & {
   /** If true, the call returns what would be written, and writes nothing. */

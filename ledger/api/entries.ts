@@ -189,7 +189,7 @@ type Operation<Input> = (
   options: CallOptions,
 ) => Promise<OperationResult<WriteResult>>;
 
-/** Runs an operation once per seed. The call's name is stored in ledgers, so it must not change. */
+/** Runs an operation once per seed and function. The call's name is stored in ledgers, so it must not change. */
 function write<Name extends keyof WriteInputs>(
   ledger: Ledger,
   operation: Operation<WriteInputs[Name]>,

@@ -1,6 +1,9 @@
+import { success } from "@receipts/formats/result.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
 import { addExpense } from "../operations/add.ts";
+import { identifyCall, writeCallResult } from "../operations/call-records.ts";
+import * as operations from "../operations/people.ts";
 import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
 import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
 import { withLedgerDatabase } from "./result.ts";
@@ -15,6 +18,7 @@ afterAll(() => ledger.close());
 
 const at = "2026-03-01T23:59:59.000Z";
 const afterMidnight = "2026-03-02T00:00:01.000Z";
+const refusal = { ok: false, problem: { code: "told_differently", place: "seed" } };
 const toner = { title: "Toner", amount: "30 EUR", paid: "Ann", for: "Ann,Bea" };
 
 /** Creates a group in which Bea owes Ann 15 EUR, and Cal and Dan owe nothing. */
@@ -24,8 +28,10 @@ async function createGroup(group: string): Promise<void> {
   orThrow(await add(ledger, { group, ...toner }, { at, seed: `${group}: toner` }));
 }
 
-function countRows(): Promise<unknown> {
-  const sql = `select (select count(*) from outbox) as events, (select count(*) from members) as members`;
+/** Returns the number of events, and the names of all members. */
+function readState(): Promise<unknown> {
+  const sql = `select (select count(*) from outbox where event_type <> 'call.completed') as events,
+    (select string_agg(name, ',' order by name) from members) as members`;
   return withLedgerDatabase(ledger, async (database) => ({
     ok: true,
     value: await database.transaction("snapshot", (session) => session.query(sql)),
@@ -68,13 +74,10 @@ describe("retrying a library call", () => {
       await createGroup(group);
       const first = orThrow(await call({ group, ...input }, at));
       orThrow(await addPeople(ledger, { group, members: ["Zoe"] }, { at, seed: `${group}: Zoe` }));
-      const rows = await countRows();
+      const state = await readState();
       expect(orThrow(await call({ ...input, group }, afterMidnight))).toEqual(first);
-      const refusal = { ok: false, problem: { code: "told_differently", place: "seed" } };
       expect(await call({ group, ...input, ...change }, at)).toMatchObject(refusal);
-      const payment = { group, from: "Ann", to: "Bea", amount: "1" };
-      expect(await pay(ledger, payment, { at, seed: name })).toMatchObject(refusal);
-      expect(await countRows()).toEqual(rows);
+      expect(await readState()).toEqual(state);
     },
   );
 
@@ -89,15 +92,79 @@ describe("retrying a library call", () => {
     expect(orThrow(await add(ledger, input, options)).text).toContain("30.00 EUR");
   });
 
-  test("a seed that an earlier release used for another function gives a problem", async () => {
-    await createGroup("Older");
-    const options = { at, seed: "older" };
-    await withLedgerDatabase(ledger, (database) =>
-      addExpense(database, { group: "Older", ...toner }, options),
+  test("all functions can share a seed and a timestamp, and each recognizes its own retry", async () => {
+    const group = "Shared";
+    await createGroup(group);
+    const options = { at, seed: "request" };
+    const call = ([name, input]: readonly [string, object]) =>
+      (Reflect.get(evenly, name) as Write)(ledger, { group, ...input } as never, options);
+    const requests = [
+      ["addPeople", { members: ["Eve"] }],
+      ["rename", { member: "Cal", to: "Kit" }],
+      ["undo", {}],
+      ["pay", { from: "Bea", to: "Ann", amount: "5" }],
+      ["edit", { entry: "2", amount: "6" }],
+      ["remove", { entry: "4" }],
+      ["add", { title: "Tea", amount: "8", paid: "Ann", for: "Cal" }],
+      ["forgive", { creditor: "Ann", debtor: "Bea", amount: "15" }],
+      ["settle", {}],
+      ["leave", { member: "Cal" }],
+    ] as const;
+    expect(requests.map(([name]) => name).sort()).toEqual(Object.keys(calls).sort());
+    const results: WriteResult[] = [];
+    for (const request of requests) results.push(orThrow(await call(request)));
+    const state = await readState();
+    for (const request of requests) expect(orThrow(await call(request))).toEqual(results.shift());
+    expect(await readState()).toEqual(state);
+    expect(orThrow(await evenly.log(ledger, { group }))[0]?.entries[0]?.number).toBe(8);
+  });
+
+  test("a record that release 0.4.0 stored under the seed alone answers only its own function", async () => {
+    const group = "Recorded";
+    await createGroup(group);
+    const [input, options] = [
+      { group, ...toner },
+      { at, seed: "recorded" },
+    ];
+    const result = { group, text: "The first result", entries: [], warnings: [], guesses: [] };
+    const call = await identifyCall({ name: "add", input }, options.seed);
+    // The SHA-256 digest of "recorded\ncall", as a UUID.
+    const record = { ...call, id: "4efabd60-9f77-87bc-9007-5551638fab1b", result };
+    await withLedgerDatabase(ledger, async (database) =>
+      success(
+        await database.transaction("append", (session) => writeCallResult(session, record, at)),
+      ),
     );
-    expect(
-      await pay(ledger, { group: "Older", from: "Bea", to: "Ann", amount: "1" }, options),
-    ).toMatchObject({ problem: { code: "told_differently" } });
+    orThrow(await pay(ledger, { group, from: "Bea", to: "Ann", amount: "1" }, options));
+    expect(orThrow(await add(ledger, input, options))).toEqual(result);
+    expect(await add(ledger, { ...input, amount: "1" }, options)).toMatchObject(refusal);
+  });
+
+  test("calls of release 0.3.0, which have no record, write nothing again after later changes", async () => {
+    const group = "Older";
+    await createGroup(group);
+    const options = { at, seed: "older" };
+    const [people, renaming, entry] = [
+      { group, members: ["Eve"] },
+      { group, member: "Cal", to: "Cal Moe" },
+      { group, ...toner },
+    ];
+    await withLedgerDatabase(ledger, async (database) => {
+      await operations.addPeople(database, people, options);
+      await operations.rename(database, renaming, options);
+      return addExpense(database, entry, options);
+    });
+    const later = { at, seed: "later" };
+    orThrow(await evenly.leave(ledger, { group, member: "Eve" }, later));
+    orThrow(await evenly.rename(ledger, { group, member: "Cal", to: "Cal Rao" }, later));
+    orThrow(await pay(ledger, { group, from: "Bea", to: "Ann", amount: "1" }, options));
+    const state = await readState();
+    expect(await add(ledger, { ...entry, amount: "1" }, options)).toMatchObject({ ok: false });
+    expect(await evenly.rename(ledger, { ...renaming, to: "Kit" }, options)).toMatchObject(refusal);
+    orThrow(await addPeople(ledger, people, options));
+    orThrow(await evenly.rename(ledger, renaming, options));
+    orThrow(await add(ledger, entry, options));
+    expect(await readState()).toEqual(state);
   });
 
   test("record and deliver write each event once, and deliver accepts a repeated seed", async () => {

@@ -8,8 +8,9 @@ import { getText } from "../store/row.ts";
 import type { WriteResult } from "../types.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
-// A library call stores its result under its seed, in the transaction that it writes in. A retry returns that result
-// instead of running again, because the date, the members and the balances may have changed in between.
+// A library call stores its result under its seed and its function's name, in the transaction that it writes in. A
+// retry returns that result instead of running again, because the date, the members and the balances may have changed
+// in between.
 
 /** A call of a library function that writes. */
 export type Call = { readonly name: string; readonly input: object };
@@ -17,50 +18,56 @@ export type Call = { readonly name: string; readonly input: object };
 /** A call with the key and the digest under which it is stored. */
 export type IdentifiedCall = {
   readonly id: string;
+  /** The key of release 0.4.0, which derived it from the seed alone. Its record may be that of another function. */
+  readonly formerId: string;
   readonly name: string;
   readonly digest: string;
 };
 
-type CallRecord = IdentifiedCall & { readonly result: WriteResult };
+type CallRecord = Omit<IdentifiedCall, "formerId"> & { readonly result: WriteResult };
 
 /** A seed is unique in the whole ledger, so its record belongs to no group. */
 const noGroup = "00000000-0000-0000-0000-000000000000";
 
-/** Derives a call's key from its seed, and digests its input regardless of the order of the fields. */
+/** Derives a call's keys, and digests its input regardless of the order of the fields. */
 export async function identifyCall({ name, input }: Call, seed: string): Promise<IdentifiedCall> {
   const text = JSON.stringify([name, input], (_key, value: unknown) =>
     typeof value !== "object" || value === null || Array.isArray(value)
       ? value
       : Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))),
   );
-  return { id: await createSeededIdSource(seed)("call"), name, digest: await sha256OfText(text) };
+  const newId = createSeededIdSource(seed);
+  const [id, formerId] = [await newId(`call ${name}`), await newId("call")];
+  return { id, formerId, name, digest: await sha256OfText(text) };
 }
 
-/** Returns the result of an earlier call with this seed, a failure if that call was different, or undefined. */
+/** Returns the result of this function's earlier call with this seed, a failure if its input differed, or undefined. */
 export async function readCallResult(
   session: Session,
   call: IdentifiedCall,
 ): Promise<OperationResult<WriteResult> | undefined> {
-  const [row] = await session.query(
-    "select payload ->> 'call' as call from outbox where event_id = $1::uuid",
-    [call.id],
+  const rows = await session.query(
+    "select payload ->> 'call' as call from outbox where event_id in ($1::uuid, $2::uuid)",
+    [call.id, call.formerId],
   );
-  if (row === undefined) return undefined;
-  const { name, digest, result }: CallRecord = JSON.parse(getText(row, "call"), (key, value) =>
-    key === "minor" ? BigInt(value) : value,
+  const records = rows.map(
+    (row): CallRecord =>
+      JSON.parse(getText(row, "call"), (key, value) => (key === "minor" ? BigInt(value) : value)),
   );
-  if (digest === call.digest) return success(result);
-  return reusedSeedFailure(name === call.name ? `\`${name}\` with other input` : `\`${name}\``);
+  const record = records.find(({ name }) => name === call.name);
+  if (record === undefined) return undefined;
+  if (record.digest === call.digest) return success(record.result);
+  return reusedSeedFailure(`\`${call.name}\` with other input`);
 }
 
-/** Stores a call's result. Returns false if a concurrent call with the same seed was faster. */
+/** Stores a call's result. Returns false if a concurrent call with the same key was faster. */
 export async function writeCallResult(
   session: Session,
-  record: CallRecord,
+  { id, name, digest, result }: CallRecord,
   at: string,
 ): Promise<boolean> {
   // The record is stored as a string, because jsonb rejects some characters that the input may contain.
-  const call = JSON.stringify(record, (_key, value: unknown) =>
+  const call = JSON.stringify({ id, name, digest, result }, (_key, value: unknown) =>
     typeof value === "bigint" ? value.toString() : value,
   );
   // The row is marked as delivered, so that it never counts as a pending event.
@@ -73,7 +80,7 @@ export async function writeCallResult(
      )
      insert into deliveries select event_id, group_id, $5::timestamptz from stored
      returning event_id::text`,
-    [record.id, noGroup, CALL_RECORD_TYPE, call, new Date(at).toISOString()],
+    [id, noGroup, CALL_RECORD_TYPE, call, new Date(at).toISOString()],
   );
   return rows.length > 0;
 }

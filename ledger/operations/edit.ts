@@ -145,7 +145,7 @@ async function replaceTransfer(
   const date = parseDateInput(changes.date ?? event.date, context);
   if (!date.ok) return date;
   const replacement = { ...event, amount: amount.value, date: date.value };
-  const reversal = buildReversal(event, await context.createEventHeader("correction"));
+  const reversal = buildReversal(event, await context.createEventHeader("replacement"));
   return success([
     reversal,
     copyWithNewIds(

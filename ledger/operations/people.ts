@@ -48,10 +48,13 @@ export function addPeople(
     };
     const memberNames = parseMemberNames(members);
     if (!memberNames.ok) return memberNames;
-    const added = await Promise.all(
-      memberNames.value
-        .filter((each) => !targetGroup.members.some((other) => isSameName(other.name, each)))
-        .map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
+    const named = await Promise.all(
+      memberNames.value.map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
+    );
+    // A member with such an id was added by this very call, in a release that kept no call records.
+    const pending = named.filter(({ id }) => targetGroup.members.every((each) => each.id !== id));
+    const added = pending.filter(
+      (each) => !targetGroup.members.some((other) => isSameName(other.name, each.name)),
     );
     if (targetGroup.members.length + added.length === 0) {
       return apiFailure("nobody", "no members specified: a group needs at least one");
@@ -64,8 +67,7 @@ export function addPeople(
       { isNew, at: writeOptions.at },
     );
     const returning = targetGroup.members.filter(
-      (each) =>
-        each.left !== undefined && memberNames.value.some((name) => isSameName(name, each.name)),
+      (each) => each.left !== undefined && pending.some(({ name }) => isSameName(name, each.name)),
     );
     for (const { id: member } of returning) {
       await writeMembership(session, { group: targetGroup.id, member, at: writeOptions.at }, null);

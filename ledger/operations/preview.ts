@@ -2,6 +2,7 @@ import { failure, success } from "@receipts/formats/result.ts";
 import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";
+import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
 import type { Problem, WriteOptions, WriteResult } from "../types.ts";
 import {
@@ -54,6 +55,9 @@ export async function runWrite(
       "seed",
     );
   const call = options.call && (await identifyCall(options.call, seed));
+  // A call with the same key may have committed while this one waited for the group's lock, or for a derived id.
+  const readConcurrentResult = async () =>
+    call && database.transaction(mode, (session) => readCallResult(session, call));
   const outcome = await tryTransaction<WriteResult, Problem | PreviewRollback>(
     database,
     mode,
@@ -67,13 +71,15 @@ export async function runWrite(
       const isFirst = await writeCallResult(session, { ...call, result: written.value }, at);
       return isFirst ? written : reusedSeedFailure();
     },
-  ).catch(toReusedSeedFailure);
+  ).catch(async (error: unknown) => {
+    const isDuplicate = getSqlState(error) === SQL_STATE.unique;
+    const result = isDuplicate ? await readConcurrentResult() : undefined;
+    if (result === undefined) throw error;
+    return result;
+  });
   if (outcome.ok) return outcome;
   if ("writeResult" in outcome.error) return success(outcome.error.writeResult);
-  // A call with the same seed may have committed while this one waited for the group's lock.
-  const concurrentResult =
-    call && (await database.transaction(mode, (session) => readCallResult(session, call)));
-  return concurrentResult ?? failure(outcome.error);
+  return (await readConcurrentResult()) ?? failure(outcome.error);
 }
 
 async function collectGuesses(
@@ -89,14 +95,4 @@ async function collectGuesses(
     ...summary.value,
     guesses: [...guesses].map(([typed, name]) => ({ typed, name })),
   });
-}
-
-/**
- * Converts a duplicate journal id to a failure, and throws any other error. Journal ids derive from the seed, which a
- * concurrent call may have used, or a release that kept no call records.
- */
-function toReusedSeedFailure(error: unknown): OperationResult<never> {
-  if (error instanceof Error && "constraint" in error && error.constraint === "journals_pkey")
-    return reusedSeedFailure();
-  throw error;
 }

@@ -24,7 +24,7 @@ import { buildGroupLog, formatLogEntry } from "./log-entries.ts";
 import type { AmountContext } from "./parse-amount.ts";
 import { getLocalDay } from "./parse-date.ts";
 import type { MemberFinder } from "./portions.ts";
-import { runWrite, type WriteSummary } from "./preview.ts";
+import { type CallOptions, runWrite, type WriteSummary } from "./preview.ts";
 import { formatRejection } from "./rejection-messages.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 import { checkActiveMembership, checkWriteOff, getFormerMemberWarnings } from "./validation.ts";
@@ -33,9 +33,12 @@ import { checkActiveMembership, checkWriteOff, getFormerMemberWarnings } from ".
 export type WriteContext = {
   readonly session: Session;
   readonly group: GroupWithMembers;
-  readonly writeOptions: WriteOptions;
+  readonly writeOptions: CallOptions;
   readonly findMember: MemberFinder;
-  /** Returns the common event fields. `purpose` distinguishes the events of one call. */
+  /**
+   * Returns the common event fields. `purpose` distinguishes the events of one seed, so no two functions may use the
+   * same one. Retries of calls from release 0.3.0 are recognized only by these ids.
+   */
   readonly createEventHeader: (purpose: string) => Promise<Pick<Event, "id" | "at" | "group">>;
   /** Derives an id from the seed, so that a retry gets the same one. */
   readonly newId: (purpose: string) => Promise<string>;
@@ -144,12 +147,14 @@ type ProgressListener = (count: number) => void;
 type AppliedWrite = { readonly snapshot: SnapshotGroup; readonly isRetry: boolean };
 
 async function applyEvents(
-  { session, group, writeOptions: { at, seed } }: WriteContext,
+  { session, group, writeOptions: { at, seed, call } }: WriteContext,
   events: readonly Event[],
   progress: ProgressListener = () => undefined,
 ): Promise<OperationResult<AppliedWrite>> {
   const timestamp = Date.parse(at);
-  const idsAndClock = createIdsAndClock(() => timestamp, seededBits(seed));
+  // Functions that share a seed and a timestamp must not share journal ids.
+  const random = seededBits(call === undefined ? seed : `${seed}/${call.name}`);
+  const idsAndClock = createIdsAndClock(() => timestamp, random);
   const appended = await applyAndCollectJournals(withinTransaction(session), events, {
     group,
     idsAndClock,

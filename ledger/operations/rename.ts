@@ -1,6 +1,9 @@
 import { success } from "@receipts/formats/result.ts";
 import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
+import type { Session } from "../store/database.ts";
+import { getText } from "../store/row.ts";
+import { reusedSeedFailure } from "./call-records.ts";
 import { isSameName, type NamedEntity } from "./find-name.ts";
 import { findGroupIgnoringCase } from "./groups.ts";
 import { writeNote } from "./notes.ts";
@@ -14,12 +17,14 @@ export async function setGroupName(
   { session, group, createEventHeader }: WriteContext,
   to: string,
 ): Promise<OperationResult<string>> {
+  const header = await createEventHeader("rename");
+  const earlier = await findEarlierRename(session, header.id, to);
+  if (earlier !== undefined) return earlier;
   const sameName = await findGroupIgnoringCase(session, to);
   if (!sameName.ok) return sameName;
   if (sameName.value !== undefined && sameName.value.id !== group.id)
     return nameTakenFailure(to, "this ledger");
   await session.query("update groups set name = $2 where group_id = $1::uuid", [group.id, to]);
-  const header = await createEventHeader("rename");
   await writeNote(session, { type: "group.renamed", ...header, from: group.name, to });
   return success(header.id);
 }
@@ -33,6 +38,9 @@ export async function setMemberName(
   { id: member, name: from }: NamedEntity,
   to: string,
 ): Promise<OperationResult<string>> {
+  const header = await createEventHeader(`rename ${member}`);
+  const earlier = await findEarlierRename(session, header.id, to);
+  if (earlier !== undefined) return earlier;
   const update = "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid";
   // A member whose addition was undone cannot be deleted, so it is renamed to free the name.
   for (const { id, name, isRemoved } of group.members) {
@@ -40,7 +48,6 @@ export async function setMemberName(
     await session.query(update, [group.id, id, `${[...name].slice(0, 190).join("")} (removed)`]);
   }
   await session.query(update, [group.id, member, to]);
-  const header = await createEventHeader(`rename ${member}`);
   await writeNote(session, { type: "member.renamed", ...header, member, from, to });
   return success(header.id);
 }
@@ -58,6 +65,20 @@ export async function renameMember(
   return sameName === undefined
     ? setMemberName(context, member, to)
     : nameTakenFailure(sameName.name, name);
+}
+
+/** Returns the outcome of a rename whose note exists, as after a call of release 0.3.0 with the same seed. */
+async function findEarlierRename(
+  session: Session,
+  id: string,
+  to: string,
+): Promise<OperationResult<string> | undefined> {
+  const [row] = await session.query(
+    "select payload ->> 'to' as name from outbox where event_id = $1::uuid",
+    [id],
+  );
+  if (row === undefined) return undefined;
+  return getText(row, "name") === to ? success(id) : reusedSeedFailure();
 }
 
 function nameTakenFailure(name: string, scope: string): OperationResult<never> {

@@ -65,6 +65,10 @@ async function undoNote(
     success(
       await writeMembership(session, { group: group.id, member, at: writeOptions.at }, absence),
     );
+  const renaming: WriteContext = {
+    ...context,
+    createEventHeader: () => context.createEventHeader(`undo ${note.id}`),
+  };
   switch (note.type) {
     case "member.added":
       return setMembership(note.member, { date: today, removed: true });
@@ -73,9 +77,9 @@ async function undoNote(
     case "member.returned":
       return setMembership(note.member, findPreviousAbsence(history, note) ?? { date: today });
     case "member.renamed":
-      return setMemberName(context, { id: note.member, name: note.to }, note.from);
+      return setMemberName(renaming, { id: note.member, name: note.to }, note.from);
     case "group.renamed":
-      return setGroupName(context, note.from);
+      return setGroupName(renaming, note.from);
     default:
       return success(undefined);
   }

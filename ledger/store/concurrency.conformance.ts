@@ -1,5 +1,7 @@
 import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { add, addPeople, pay } from "../api/entries.ts";
+import { registerDatabase } from "../api/result.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
@@ -42,6 +44,34 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       expect(journals.filter(({ replayed }) => !replayed)).toHaveLength(1);
       expect(new Set(journals.map(({ journal }) => journal)).size).toBe(1);
       expect((await verifyLedger(ledger)).scanned.journals).toBe(1);
+    });
+
+    test("concurrent library calls with one seed write once per function, and other input is refused", async () => {
+      const database = await ledgers.fresh();
+      const ledger = { close: database.close };
+      registerDatabase(ledger, database);
+      const at = "2026-10-03T09:00:00.000Z";
+      const groups = ["Flat", "Trip"];
+      for (const group of groups)
+        await addPeople(ledger, { group, members: ["Ann", "Bea"] }, { at, seed: group });
+      const options = { at, seed: "request" };
+      const payment = { group: "Flat", from: "Bea", to: "Ann", amount: "1 EUR" };
+      const keys = { title: "Keys", amount: "10 EUR", paid: "Ann" };
+      const [expenses, payments] = await Promise.all([
+        Promise.all(
+          [...groups, ...groups].map((group) => add(ledger, { group, ...keys }, options)),
+        ),
+        Promise.all(range(3).map(() => pay(ledger, payment, options))),
+      ]);
+      expect(expenses.map((it) => (it.ok ? "ok" : it.problem.code)).sort()).toEqual([
+        "ok",
+        "ok",
+        "told_differently",
+        "told_differently",
+      ]);
+      expect(payments[0]).toMatchObject({ ok: true });
+      expect(payments).toEqual(range(3).map(() => payments[0]));
+      expect((await verifyLedger(database)).scanned.journals).toBe(2);
     });
 
     test("fifty clients that record the same expense under different event ids record it once", async () => {
