@@ -148,7 +148,7 @@ async function importLocked(
     stored: storedEntries,
   });
   if (!plan.ok) return failure({ code: "undecided", changes: plan.error, members });
-  const { events, rowByEventId } = plan.value;
+  const { events, rowByEventId, repeatedDays } = plan.value;
   const declared = await declareGroups(withinTransaction(session), [group]);
   if (!declared.ok) return declared;
   const joining = findJoiningMembers(existingGroup.members, { file, group, events });
@@ -166,7 +166,7 @@ async function importLocked(
   }
   if (events.length > 0) {
     const header = await context.createEventHeader("import");
-    const note = { ...header, source: file.source, firstDay: getFirstDay(file) };
+    const note = { ...header, source: file.source, firstDay: getFirstDay(file), repeatedDays };
     await writeNote(session, { type: "file.imported", ...note });
   }
   return success({

@@ -14,11 +14,13 @@ const ledgers = reuseLedgers(createTestLedgers(() => engine, "older"));
 
 /** Creates a ledger and imports the given files. */
 async function createLedger(...files: readonly string[]) {
-  const shell = createTestShell(await ledgers.fresh());
+  const ledger = await ledgers.fresh();
+  const shell = createTestShell(ledger);
   const importCsv = (csv: string, flags = "") =>
     shell.run(`import a.csv --own --group Flat ${flags}`, { csv });
-  for (const csv of files) expect(await importCsv(csv)).toMatchObject({ status: 0 });
-  return { ...shell, importCsv };
+  for (const csv of files)
+    expect(await importCsv(csv, "--changed add")).toMatchObject({ status: 0 });
+  return { ...shell, ledger, importCsv };
 }
 
 const file = (...rows: readonly string[]) =>
@@ -158,6 +160,76 @@ describe("importing one file per period", () => {
     );
     await importCsv(file(bread), "--drop-missing");
     expect(await balances()).toEqual(breadBalances);
+  });
+});
+
+describe.each([
+  ["this release", undefined],
+  ["release 0.4.0", "{repeatedDays}"],
+  ["release 0.3.0", "{repeatedDays,firstDay}"],
+])("--drop-missing after imports by %s", (_, newerFields) => {
+  /** Imports files, and leaves their notes as that release wrote them. */
+  async function createOlderLedger(...files: readonly string[]) {
+    const shell = await createLedger(...files);
+    if (newerFields === undefined) return shell;
+    await shell.ledger.transaction("owner", (session) =>
+      session.script(`alter table outbox disable trigger outbox_append_only;
+        update outbox set payload = payload - '${newerFields}'::text[] where event_type = 'file.imported'`),
+    );
+    return shell;
+  }
+  const [rent, power] = [row("09-01", "Rent", 400), row("09-30", "Power", 20)];
+  const [nextRent, water] = [row("10-01", "Rent", 400), row("10-05", "Water", 15)];
+  const [september, october] = [file(rent, power, total(420)), file(nextRent, water, total(415))];
+  const lateWater = file(row("09-30", "Taxi", -5), water);
+
+  // biome-ignore format: one case per line
+  test.each([
+    ["the next period", [september], october, "835.00"],
+    ["the previous period", [october], september, "835.00"],
+    ["the earlier period again", [september, october], september, "835.00"],
+    ["the later period again, after the earlier one", [october, september], october, "835.00"],
+    ["the earlier period again, without totals", [september, october], file(rent, power), "835.00"],
+    ["the earlier period again, which loses only the later rows within its dates", [september, lateWater], september, "435.00"],
+    ["the next period, where each has one recurring row", [file(rent, total(400))], file(nextRent, total(400)), "800.00"],
+    ["a period without its first row", [september, october], file(water, total(15)), "435.00"],
+    ["a period without its last row", [september, october], file(rent, total(400)), "815.00"],
+  ])("keeps the other period and exits with 0 for the file of %s", async (_, files, csv, annBalance) => {
+    const { importCsv, balances } = await createOlderLedger(...files);
+    expect(await importCsv(csv, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await balances()).toContain(`Ann ${annBalance} EUR`);
+  });
+
+  test("reverses the newest row of a growing file, or lists it if the ledger does not show that the file grew", async () => {
+    const { importCsv } = await createOlderLedger(file(rent), file(rent, water));
+    expect((await importCsv(file(rent, total(400)), "--drop-missing")).out).toContain(
+      newerFields?.includes("firstDay") ? "`evenly delete 2`" : "Water, 30.00 EUR (reversed)",
+    );
+  });
+});
+
+describe("importing a file with totals that lacks an older entry", () => {
+  test("lists it with its delete command and exits with 0 if it came from an unrelated file", async () => {
+    const { importCsv } = await createLedger(file(deposit, row("03-02", "Keys", 5)));
+    expect(await importCsv(file(bread, total(-2)))).toMatchObject({
+      status: 0,
+      out: expect.stringMatching(/another period's file: .* Deposit, .*`evenly delete 1`/),
+    });
+  });
+
+  test("reverses it if a later version of the file added it", async () => {
+    const { importCsv, balances } = await createLedger(file(bread), file(deposit, bread));
+    expect(await importCsv(file(bread, total(-2)), "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await balances()).toEqual(breadBalances);
+  });
+
+  test.each([
+    ["a related file only repeated it", [file(deposit), file(deposit, bread)]],
+    ["its file has only a similar row", [file(deposit, row("03-05", "Bread", -3))]],
+  ])("keeps it and exits with 1 if %s", async (_, files) => {
+    const { importCsv, balances } = await createLedger(...files);
+    expect(await importCsv(file(bread, total(-2)), "--drop-missing")).toMatchObject({ status: 1 });
+    expect(await balances()).toContain("Ann 448.00 EUR");
   });
 });
 

@@ -31,6 +31,8 @@ export type ImportPlan = {
   readonly rowByEventId: ReadonlyMap<string, number>;
   readonly added: number;
   readonly alreadyImported: number;
+  /** The first and last date of the rows that match an entry, or no dates if all rows are new. */
+  readonly repeatedDays: string[];
   readonly corrected: readonly RowChange[];
   /** Rows whose entries were edited or deleted in evenly. The import skips these rows, so that the edits are kept. */
   readonly overriddenRows: readonly { readonly row: number; readonly stored: StoredEntry }[];
@@ -43,6 +45,8 @@ export type ImportPlan = {
   readonly olderEntries: readonly StoredEntry[];
   /** Entries from the files of later periods. They are never dropped. */
   readonly laterEntries: readonly StoredEntry[];
+  /** Entries outside the file's dates that would be missing or older, had they not come from an unrelated file. */
+  readonly unrelatedEntries: readonly StoredEntry[];
   /**
    * Entries that no import added and that are absent from the file. They are listed only for a table that evenly
    * exported.
@@ -84,9 +88,10 @@ export async function planImport(
   const missing = unmatched.filter(isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
   const firstDay = getFirstDay(file);
-  const later = new Set(resolved.value.laterEntries);
+  const { laterEntries, unrelatedEntries } = resolved.value;
+  const ofOtherPeriods = new Set([...laterEntries, ...unrelatedEntries]);
   const earlierCorrections = otherEntries
-    .filter((each) => isRoundingCorrection(each) && !later.has(each))
+    .filter((each) => isRoundingCorrection(each) && !ofOtherPeriods.has(each))
     .filter((each) => isExpected(each) || (each.current?.day ?? "") >= firstDay)
     .flatMap(({ current }) => current ?? []);
   const roundingEntries = buildRoundingEntries(
@@ -98,19 +103,22 @@ export async function planImport(
   const rounding: EntryContent[] = [];
   for (const row of roundingRows.ok ? roundingRows.value : [])
     rounding.push(await writer.write(row));
-  const older = new Set(olderEntries);
+  const listed = new Set([...olderEntries, ...unrelatedEntries]);
+  const matchedDays = [...matches.keys()].map(({ content }) => content.day).sort();
   return success({
     events: writer.events,
     rowByEventId: writer.rowByEventId,
     added: rows.length - matches.size,
     alreadyImported: matches.size - corrected.length,
+    repeatedDays: [...matchedDays.slice(0, 1), ...matchedDays.slice(-1)],
     corrected,
     overriddenRows: findOverridden(matches),
     missing,
     olderEntries,
-    laterEntries: resolved.value.laterEntries,
+    laterEntries,
+    unrelatedEntries,
     unlistedEntries:
-      file.source === "table" ? unmatched.filter((it) => !isExpected(it) && !older.has(it)) : [],
+      file.source === "table" ? unmatched.filter((it) => !isExpected(it) && !listed.has(it)) : [],
     roundingEntries: rounding,
   });
 }

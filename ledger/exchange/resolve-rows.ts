@@ -1,9 +1,11 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import type { GroupHistory } from "../operations/history.ts";
 import type { EntryContent, NetAmount } from "./entry-content.ts";
 import type { FileColumns, FileRow } from "./file-rows.ts";
 import { matchKnownRows, matchSimilarRows, type RowMatch } from "./match-rows.ts";
 import { classifyOlderEntries, getFileDay, getNets, type OlderEntries } from "./older-entries.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
+import { type FileRelations, relateFiles } from "./related-files.ts";
 import type { FileCoverage } from "./similar-entries.ts";
 import type { StoredEntry } from "./stored-entries.ts";
 
@@ -28,6 +30,7 @@ export type ImportPlanOptions = {
 
 type ResolveContext = ImportPlanOptions & {
   readonly columns: FileColumns;
+  readonly history: GroupHistory;
   readonly stored: readonly StoredEntry[];
   /** The entries that each row id refers to. */
   readonly entriesById: ReadonlyMap<string, readonly StoredEntry[]>;
@@ -44,6 +47,8 @@ export type ResolvedRows = {
   readonly olderEntries: readonly StoredEntry[];
   /** The entries from the files of later periods, which the import must not change. */
   readonly laterEntries: readonly StoredEntry[];
+  /** The entries that the file lacks, but that came from a file that shares no row with it. */
+  readonly unrelatedEntries: readonly StoredEntry[];
 };
 
 /** Decides which entry each row is. Fails with the changes that still need a decision. */
@@ -52,40 +57,57 @@ export function resolveRows(
   rows: readonly FileRow[],
   context: ResolveContext,
 ): Result<ResolvedRows, readonly RowChange[]> {
-  const { isOlder, isLater, ...coverage } = getCoverage(file);
   const matches = matchKnownRows(rows, context.stored, context.entriesById);
   const getUnmatched = () => {
     const matched = new Set([...matches.values()].map(({ stored }) => stored));
     return context.stored.filter((each) => each.current !== undefined && !matched.has(each));
   };
   const getNewRows = () => rows.filter((row) => !matches.has(row));
-  const candidates = getUnmatched().filter((each) => !(hasTotals(file) && isOlder(each)));
+  const { isOlder, isLater, ...byDate } = getCoverage(file);
+  const files = relateFiles(getSortedDays(file), { ...context, rows, matches });
+  const coverage: FileCoverage = {
+    isExpected: (each) => byDate.isExpected(each) && !files.isProtected(each),
+    isCovered: (each) =>
+      byDate.isCovered(each) && !(context.dropMissing && files.isProtected(each)),
+  };
+  const candidates = getUnmatched().filter(
+    (each) => !(hasTotals(file) && (isOlder(each) || files.isProtected(each))),
+  );
   for (const pair of matchSimilarRows(getNewRows(), candidates, coverage)) matches.set(...pair);
-  const firstRound = resolveChanges(file, matches, { ...context, ...coverage });
+  const firstRound = resolveChanges(file, matches, { ...context, ...coverage, ...files });
   if (!firstRound.ok) return firstRound;
-  const kept = getUnmatched().filter((each) => !coverage.isExpected(each));
+  const kept = getUnmatched().filter((each) => !byDate.isExpected(each));
   const { stale, unexplained } = reconcile(file, matches.size > 0, {
     older: kept.filter(isOlder),
     extra: [...kept.filter((each) => !isOlder(each)).flatMap(getNets), ...getOwnEdits(matches)],
     members: context.columns.members,
   });
-  const staleEntries = new Set(stale);
-  const isExpected = (stored: StoredEntry) =>
-    coverage.isExpected(stored) || staleEntries.has(stored);
-  // A file that shares no row with several older entries covers another period, and its similar rows are recurring
-  // expenses.
-  const redated = matches.size > 0 || stale.length === 1 ? stale : [];
-  for (const pair of matchSimilarRows(getNewRows(), redated, { isExpected, isCovered: isExpected }))
-    matches.set(...pair);
-  const corrected = resolveChanges(file, matches, { ...context, isExpected });
+  const absent = new Set([...stale, ...getUnmatched().filter(byDate.isExpected)]);
+  const isAbsent = (each: StoredEntry) => absent.has(each);
+  const isExpected = (each: StoredEntry) =>
+    (byDate.isExpected(each) || isAbsent(each)) && !files.isProtected(each);
+  // Rows that resemble another period's entries are recurring expenses. Only a file's sole entry may have been
+  // redated, and `--drop-missing` does not act on that guess.
+  const isSoleEntry = absent.size === 1 && matches.size === 0 && !context.dropMissing;
+  const redated = [...absent].filter((each) =>
+    files.isProtected(each) ? isSoleEntry : isOlder(each),
+  );
+  const redating = { isExpected: isAbsent, isCovered: isAbsent };
+  for (const pair of matchSimilarRows(getNewRows(), redated, redating)) matches.set(...pair);
+  const corrected = resolveChanges(file, matches, { ...context, ...files, isExpected });
   if (!corrected.ok) return corrected;
+  const unmatched = getUnmatched();
+  const disputed = new Set([...absent, ...unexplained]);
+  const spared = unmatched.filter((each) => disputed.has(each) && !isExpected(each));
+  const isReportedAsOlder = (each: StoredEntry) => isOlder(each) && files.wasListed(each);
   return success({
     matches,
     corrected: corrected.value,
-    unmatched: getUnmatched(),
+    unmatched,
     isExpected,
-    olderEntries: unexplained,
-    laterEntries: getUnmatched().filter(isLater),
+    olderEntries: spared.filter(isReportedAsOlder),
+    laterEntries: unmatched.filter(isLater),
+    unrelatedEntries: spared.filter((each) => !isReportedAsOlder(each)),
   });
 }
 
@@ -169,7 +191,12 @@ function getOwnEdits(matches: ReadonlyMap<FileRow, RowMatch>): readonly NetAmoun
 function resolveChanges(
   file: ParsedExport,
   matches: Map<FileRow, RowMatch>,
-  { decide, dropMissing, isExpected }: ImportPlanOptions & Pick<FileCoverage, "isExpected">,
+  {
+    decide,
+    dropMissing,
+    isExpected,
+    isProtected,
+  }: ImportPlanOptions & Pick<FileCoverage, "isExpected"> & FileRelations,
 ): Result<readonly RowChange[], readonly RowChange[]> {
   const coversAll = isTableWithoutIds(file);
   // Dropping the entry and adding the row has the same effect as correcting the entry.
@@ -177,7 +204,9 @@ function resolveChanges(
     stored,
     isMatchedById,
   }: Extract<RowMatch, { readonly kind: "changed" }>) =>
-    dropMissing && (isMatchedById || coversAll || isExpected(stored)) ? "update" : undefined;
+    dropMissing && (isMatchedById || (coversAll && !isProtected(stored)) || isExpected(stored))
+      ? "update"
+      : undefined;
   const updates: RowChange[] = [];
   const undecided: RowChange[] = [];
   for (const [fileRow, match] of matches) {

@@ -37,13 +37,7 @@ export async function readStoredEntries(
   history: GroupHistory,
   source: ParsedExport["source"],
 ): Promise<readonly StoredEntry[]> {
-  const imports = new Map(
-    history.steps.flatMap((step) =>
-      step.kind === "note" && step.note.type === "file.imported"
-        ? [[step.command, step.note] as const]
-        : [],
-    ),
-  );
+  const imports = getImportNotes(history);
   const stored: StoredEntry[] = [];
   for (const thread of history.threads) {
     const [first] = thread;
@@ -64,6 +58,17 @@ export async function readStoredEntries(
     stored.push({ thread, number, current, versions, isImported, fileFirstDay });
   }
   return stored;
+}
+
+/** Returns the note of each import, by its command. */
+export function getImportNotes({ steps }: GroupHistory) {
+  return new Map(
+    steps.flatMap((step) =>
+      step.kind === "note" && step.note.type === "file.imported"
+        ? [[step.command, step.note] as const]
+        : [],
+    ),
+  );
 }
 
 /**

@@ -26,12 +26,15 @@ const noteSchema = z.discriminatedUnion("type", [
   /**
    * Marks the other events of its transaction as imported. `source` is `table` for a table that evenly exported, and
    * `app` for another application's export. `firstDay` is the file's earliest date, which release 0.3.0 did not record.
+   * `repeatedDays` has the first and last date of the rows that the group already had, or is empty. Release 0.4.0 did
+   * not record it.
    */
   z.object({
     type: z.literal("file.imported"),
     ...commonFields,
     source: z.enum(["table", "app"]),
     firstDay: z.string().optional(),
+    repeatedDays: z.array(z.string()).optional(),
   }),
   /** `undone` lists the events that were undone, and `events` those that undid them. */
   z.object({

@@ -88,6 +88,9 @@ export function formatImportSummary(
     ...imported.olderEntries.map(
       (each) => `older than the file's first row: ${formatKeptEntry(each)}`,
     ),
+    ...imported.unrelatedEntries.map(
+      (each) => `from another period's file: ${formatKeptEntry(each)}`,
+    ),
     ...(dropMissing && imported.laterEntries.length > 0
       ? [
           `kept ${formatCount(imported.laterEntries.length, "entry", "entries")} from the files of later periods`,
