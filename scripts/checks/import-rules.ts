@@ -31,6 +31,20 @@ const deniedInSolverCore = [
   "**/main.ts",
   "**/index.ts",
 ];
+const deniedInWriter = [
+  "@receipts/disk/**",
+  shellModule,
+  ...programs,
+  ...outsideSolver,
+  ...denyDirectories("interleaving", "race"),
+];
+const deniedInWriterLayer = [
+  ...deniedInWriter,
+  "../*.ts",
+  "!../{connection,error,session,types}.ts",
+];
+const writerLayerMessage =
+  "The database writer's imports go one way: entry points, queue/, commit/, table/, the connection, and then admission.";
 const nonLocalImports = [...ourPackages, "node:*"];
 const phaseMessage =
   "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
@@ -58,7 +72,11 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/program/**", [...deniedInSolverCore, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
   ["solver/admission/**", [...deniedInSolverCore, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/interleaving/**", [...deniedInSolverCore, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/postgres/**", ["@receipts/disk/**", shellModule, ...programs, ...outsideSolver, ...denyDirectories("interleaving", "race")], "The database writer imports only admission and the modules below it."],
+  ["solver/postgres/**", deniedInWriter, "The database writer imports only admission and the modules below it."],
+  ["solver/postgres/queue/**", deniedInWriterLayer, writerLayerMessage],
+  ["solver/postgres/commit/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
+  ["solver/postgres/table/**", [...deniedInWriterLayer, "../queue/**", "../commit/**"], writerLayerMessage],
+  ["solver/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,commit,table}/**"], writerLayerMessage],
   ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...denyDirectories("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 
   ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],

@@ -7,7 +7,12 @@ import type { FileLayout } from "../admission/layout/layout.ts";
 import { readQueue } from "../admission/state/queue.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { createInputError, createPointerError, InputError } from "../program/input-error.ts";
-import { type BatchEntry, createBatchEntry, getStoredInput, type TableModel } from "./model.ts";
+import {
+  type BatchEntry,
+  createBatchEntry,
+  getStoredInput,
+  type TableModel,
+} from "./commit/model.ts";
 
 export type BatchFiles = {
   /** The queued operations followed by those of the batch, each in the form in which it is written to the next queue. */

@@ -15,13 +15,13 @@ import {
 } from "../tasks/admit.ts";
 import { reportErrors } from "../tasks/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
-import type { CommitOutcome, CommitTarget } from "./commit-batch.ts";
-import { compileModel } from "./compile-model.ts";
+import type { CommitOutcome, CommitTarget } from "./commit/commit-batch.ts";
+import { compileModel } from "./commit/compile-model.ts";
+import { commitWithoutFaults, type IsolatedOutcome } from "./commit/isolate-faults.ts";
+import type { TableModel } from "./commit/model.ts";
+import { openTarget } from "./commit/open-target.ts";
+import { asAdmissionError } from "./commit/solver-errors.ts";
 import { AdmissionError } from "./error.ts";
-import { commitWithoutFaults, type IsolatedOutcome } from "./isolate-faults.ts";
-import type { TableModel } from "./model.ts";
-import { openTarget } from "./open-target.ts";
-import { asAdmissionError } from "./solver-errors.ts";
 
 type DatabaseFlags = AdmitFlags & {
   readonly database: string | undefined;

@@ -2,13 +2,13 @@ import { checkOptions } from "@receipts/formats/options.ts";
 import { convertRuleSources } from "../declared/convert-rules.ts";
 import type { Operation } from "../index.ts";
 import { searchBoundDefault } from "../limits.ts";
-import { createBatcher } from "./batcher.ts";
-import { compileModel } from "./compile-model.ts";
+import { compileModel } from "./commit/compile-model.ts";
+import { openTarget } from "./commit/open-target.ts";
+import { asAdmissionError } from "./commit/solver-errors.ts";
 import { AdmissionError, nameOperation } from "./error.ts";
-import { openTarget } from "./open-target.ts";
 import { admitterOptions, operationFields } from "./options.ts";
-import { createOperationReader } from "./read-operation.ts";
-import { asAdmissionError } from "./solver-errors.ts";
+import { createBatcher } from "./queue/batcher.ts";
+import { createOperationReader } from "./queue/read-operation.ts";
 import type { Admitter, AdmitterOptions, SubmitOptions } from "./types.ts";
 
 // The public API of `yichus/postgres`.

@@ -1,0 +1,84 @@
+import { isDeepStrictEqual } from "node:util";
+import { type ExactJson, readExactJson } from "@receipts/formats/json/exact-json.ts";
+import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
+import { type AmountFields, mapAmounts } from "../../admission/layout/amounts.ts";
+import { createInputError, InputError } from "../../program/input-error.ts";
+import { formatUnits, parseUnits } from "../table/column-types.ts";
+import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
+
+// The ids table stores each amount in minor units of the scale that the table was first used with. A run with another
+// scale stores decimal numbers, which have a point. So every record can be read at any scale.
+
+export type InputFormat = {
+  readonly model: TableModel;
+  readonly scale: number;
+  /** The scale of the recorded amounts that have no decimal point. */
+  readonly recordedScale: number;
+  /** The amount fields of each operation. Empty if both scales are 0. */
+  readonly amountFields: ReadonlyMap<string, AmountFields>;
+};
+
+/** Returns the text that the ids table stores for an operation's input. */
+export function encodeAppliedInput(format: InputFormat, entry: BatchEntry): string {
+  const { model, scale, recordedScale } = format;
+  return scale === recordedScale ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
+}
+
+/** Returns an operation's input as JSON, with its amounts as decimal strings. */
+export function encodeDecimalInput(format: InputFormat, entry: BatchEntry): string {
+  const { model, scale, amountFields } = format;
+  const text = getStoredInput(model, entry);
+  const amounts = amountFields.get(entry.request.handler);
+  const json = amounts && readExactJson(text);
+  if (amounts === undefined || json?.ok !== true) return text;
+  const decimal = mapAmounts(json.value, amounts, (amount) => {
+    if (typeof amount !== "string") return amount;
+    return scale === 0 ? `${amount}.0` : formatScaledNumber(BigInt(amount), { scale });
+  });
+  return JSON.stringify(decimal, (_, value: unknown) => {
+    if (typeof value === "bigint") return Number(value);
+    return value instanceof Map ? Object.fromEntries(value) : value;
+  });
+}
+
+/** Returns whether a recorded input, read with today's rules and scale, is the input of this operation. */
+export function isSameInput(format: InputFormat, entry: BatchEntry, recorded: string): boolean {
+  const { model } = format;
+  if (recorded === encodeAppliedInput(format, entry)) return true;
+  const json = readExactJson(recorded);
+  const earlier = json.ok ? rereadInput(format, entry, json.value) : undefined;
+  if (!json.ok || earlier === undefined) return false;
+  const [left, right] = [JSON.parse(earlier), JSON.parse(getStoredInput(model, entry))];
+  if (model.isDeclared && json.value instanceof Map) {
+    // A note changes no balance, so a retry may fill in one that did not exist when it was applied.
+    for (const name of Object.keys(left))
+      if (!json.value.has(name) && left[name] === "") left[name] = right[name];
+  }
+  return isDeepStrictEqual(left, right);
+}
+
+/** Converts the amounts to today's scale and fills in new optional fields. Returns undefined if that is impossible. */
+function rereadInput(
+  { model, scale, recordedScale, amountFields }: InputFormat,
+  { request: { id, handler } }: BatchEntry,
+  recorded: ExactJson,
+): string | undefined {
+  const createError = () => createInputError("The recorded input does not fit the operation.");
+  const rescale = (amount: ExactJson): ExactJson => {
+    if (typeof amount !== "string") return amount;
+    const isUnits = /^-?\d+$/.test(amount);
+    const minorUnits = isUnits ? parseUnits(amount, 0) : undefined;
+    const decimal = minorUnits === undefined ? amount : formatUnits(minorUnits, recordedScale);
+    const units = parseUnits(decimal, scale);
+    if (units === undefined) throw createError();
+    return String(units);
+  };
+  try {
+    const input = mapAmounts(recorded, amountFields.get(handler) ?? new Set(), rescale);
+    const request = model.reader.read({ id, operation: handler, input }, createError);
+    return JSON.stringify(model.reader.inputToJson(request));
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,176 @@
+import { fromBigInt } from "../../bosatsu/evaluate/int.ts";
+import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../declared/rules.ts";
+import type { SqlStatement } from "../session.ts";
+import { canConflateKeys, formatUnits } from "../table/column-types.ts";
+import type { IdsTable } from "../table/ids-table.ts";
+import {
+  type AppliedOperations,
+  formatVersionIncrement,
+  quoteColumns,
+} from "../table/statements.ts";
+import type { BalanceTable } from "../table/table.ts";
+import type { KeyTotals } from "./key-totals.ts";
+
+// The SQL of a guarded write. The rules' own SQL appears only in the first `with` query, where no other query's name
+// can hide a table, and beside columns whose names start with `yichus_`.
+
+export type GuardedTables = {
+  readonly rules: Rules;
+  readonly table: BalanceTable;
+  readonly ids: IdsTable;
+  readonly lockWaitMs: number | undefined;
+};
+
+export type GuardedBatch = {
+  readonly totals: ReadonlyMap<string, KeyTotals>;
+  readonly applied: AppliedOperations;
+  /** The time on the server's clock after which the statement writes nothing, in milliseconds since 1970. */
+  readonly expiresAt: number;
+  /** Whether a row that another transaction has locked makes the batch not fit, instead of being waited for. */
+  readonly skipsLocked: boolean;
+};
+
+const serverTimeSql = "date_part('epoch', clock_timestamp()) * 1000";
+
+/**
+ * The condition that a write to the tables in `$1` runs no code of the user. Under read committed, a statement takes
+ * its snapshot after its table locks, so it sees every trigger that it would fire. Given a join instead of a subquery
+ * for each table, the planner reads all of `pg_class`, which takes a third of a small batch's time.
+ */
+const isPlainSql = `current_setting('transaction_isolation') = 'read committed' and not exists (
+    select from unnest((select $1::regclass[]::oid[])) as target (oid) where (select r.relhasrules or r.relrowsecurity or r.relhassubclass or r.relhastriggers and exists (
+      select from pg_trigger t
+      where t.tgrelid = r.oid and not t.tgisinternal and t.tgenabled <> 'D' and t.tgtype & 20 <> 0 offset 0)
+    from pg_class r where r.oid = target.oid))`;
+
+/** Selects whether the tables allow a guarded write, and the server's time. */
+export function probe({ table, ids }: GuardedTables): SqlStatement {
+  const text = `select (${isPlainSql})::text, (${serverTimeSql})::bigint::text`;
+  return { text, values: [[table.sql, ids.sql]] };
+}
+
+/**
+ * Returns a function that builds the statement for a batch. The statement locks the rows in key order, tests them, and
+ * writes everything or nothing. It selects whether it wrote.
+ */
+export function prepareGuardedStatement(
+  tables: GuardedTables,
+): (batch: GuardedBatch) => SqlStatement {
+  const { table, ids } = tables;
+  const { rowTest, keyLists } = buildRowTest(tables);
+  const waiting = { name: "guarded", text: formatStatement(tables, rowTest, "") };
+  const skipping = { name: "guarded skip", text: formatStatement(tables, rowTest, " skip locked") };
+  return ({ totals, applied, expiresAt, skipsLocked }) => {
+    const formatSide = (side: keyof KeyTotals): string => {
+      const amounts: string[] = [];
+      for (const { [side]: units } of totals.values())
+        amounts.push(units === undefined ? "NULL" : formatUnits(units, table.scale));
+      return `{${amounts.join()}}`;
+    };
+    const values = [
+      [table.sql, ids.sql],
+      ...[[...totals.keys()], formatSide("debits"), formatSide("credits")],
+      ...[applied.ids, applied.operations, applied.inputs],
+      ...[String(totals.size), String(expiresAt), ...keyLists],
+    ];
+    return { ...(skipsLocked ? skipping : waiting), values };
+  };
+}
+
+/** The number of parameters before the lists of keys that the bounds name. */
+const fixedParameterCount = 9;
+
+/**
+ * Formats the statement. These details matter:
+ *
+ * - After a wait, `locked` tests the newest version of the row, and `changed` adds to that balance. `a` there is
+ *   first the snapshot's older version, on which the server would evaluate the constraints.
+ * - `verdict` aggregates, so it has every lock before it reads the clock and before anything is written.
+ * - A statement-level trigger fires even if no row changes, so only an error undoes it. Plain SQL has no `raise`, so
+ *   a cast fails instead; `concat` keeps the planner from evaluating it.
+ * - The subqueries around arrays hide their lengths from the planner, which would otherwise plan every batch again.
+ */
+function formatStatement(
+  { table, ids, lockWaitMs }: GuardedTables,
+  rowTest: string,
+  waitPolicy: string,
+): string {
+  const { key, balance, amountArrayType: amounts } = quoteColumns(table);
+  const limitWait = `\n  where (select set_config('lock_timeout', '${lockWaitMs}', true)) is not null`;
+  return `
+with locked as materialized (
+  select yichus_key as key, yichus_position as position, a.${balance} as balance,
+    coalesce(yichus_credits, 0) - coalesce(yichus_debits, 0) as delta, (${rowTest}) is true as fits
+  from unnest((select $2::${key.arrayType}), (select $3::${amounts}), (select $4::${amounts}))
+    with ordinality as yichus_totals (yichus_key, yichus_debits, yichus_credits, yichus_position)
+  join ${table.sql} as a on ${key.equals("yichus_key")}${lockWaitMs === undefined ? "" : limitWait}
+  order by ${key.columns} for no key update of a${waitPolicy}),
+verdict as materialized (
+  select count(*) = $8::int and count(distinct position) = $8::int and bool_and(fits)
+      and ${serverTimeSql} < $9::float8 as fits,
+    count(*) filter (where delta <> 0) as change_count,
+    ${isPlainSql} as is_plain
+  from locked),
+recorded as (
+  insert into ${ids.sql} (id, operation, input)
+  select unnest($5::text[]), unnest($6::text[]), unnest($7::text[])
+  where (select fits and is_plain from verdict)),
+changed as (
+  update ${table.sql} as a set ${balance} = c.balance + c.delta${formatVersionIncrement(table)}
+  from locked as c
+  where ${key.equals("c.key")} and c.delta <> 0 and (select fits and is_plain from verdict)
+  returning a.${balance} = c.balance + c.delta as is_intended)
+select case when is_plain and (not fits or change_count = (select count(*) from changed where is_intended))
+  then fits else concat('yichus: the table has changed, so this batch runs as a transaction')::boolean end::text
+from verdict`;
+}
+
+/** Returns the condition under which the transaction would admit every operation on the row `a`. */
+function buildRowTest({ rules, table }: GuardedTables) {
+  const { key, balance } = quoteColumns(table);
+  const keyText = `yichus_key::text collate "C"`;
+  const keyLists: (readonly string[])[] = [];
+  const isAmong = (keys: readonly string[]): string =>
+    `${keyText} = any($${fixedParameterCount + keyLists.push(keys)}::text[])`;
+  const tests = [
+    table.balance.type === "numeric"
+      ? `a.${balance} = round(a.${balance}, ${table.scale}) and abs(a.${balance}) < 'Infinity'`
+      : `a.${balance} is not null`,
+  ];
+  if (table.keyColumns.some(canConflateKeys)) tests.push(`${key.text} collate "C" = ${keyText}`);
+  const rowBounds = rules.bounds.filter(isRowBound);
+  for (const bound of rules.bounds.filter(({ sumOf }) => sumOf === undefined)) {
+    const expressions = table.rowExpressions.bounds[rowBounds.indexOf(bound)];
+    const alternatives = [
+      formatBoundTest(table, bound, expressions?.limit),
+      `${bound.kind === "at_least" ? "yichus_debits" : "yichus_credits"} is null`,
+      ...(expressions === undefined ? [] : [expressions.isExempt]),
+      ...(bound.key === undefined ? [] : [`not ${isAmong([bound.key])}`]),
+      ...(Array.isArray(bound.except) ? [isAmong(bound.except)] : []),
+    ];
+    tests.push(`(${alternatives.join(" or ")})`);
+  }
+  const conditionTests = rules.conditions.map(({ on }, index) => {
+    const total = on === "takes" ? "yichus_debits" : "yichus_credits";
+    const condition = table.rowExpressions.conditions[index];
+    return on === undefined ? condition : `(${condition} or ${total} is null)`;
+  });
+  return { rowTest: [...tests, ...conditionTests].join("\n      and "), keyLists };
+}
+
+/** Formats the escrow test. `rowLimit` is in minor units, and fails the test if it is not a finite number. */
+function formatBoundTest(
+  table: BalanceTable,
+  { kind, limit }: RuleBound,
+  rowLimit: string | undefined,
+): string {
+  const { balance } = quoteColumns(table);
+  const [extreme, comparison] =
+    kind === "at_least"
+      ? [`a.${balance} - yichus_debits`, ">="]
+      : [`a.${balance} + yichus_credits`, "<="];
+  if (!isRowExpression(limit))
+    return `${extreme} ${comparison} ${formatUnits(fromBigInt(limit), table.scale)}`;
+  const finiteLimit = `nullif(nullif(nullif(${rowLimit}, 'NaN'), 'Infinity'), '-Infinity')`;
+  return `(${extreme}) * ${10n ** BigInt(table.scale)} ${comparison} ${finiteLimit}`;
+}

@@ -1,0 +1,157 @@
+import { setTimeout } from "node:timers/promises";
+import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
+import { encodeAppliedInput } from "./applied-inputs.ts";
+import type { CommitTarget } from "./commit-batch.ts";
+import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
+import { sumByKey } from "./key-totals.ts";
+import type { BatchEntry } from "./model.ts";
+
+// A guarded write commits a whole batch in one statement, in which the server tests the bounds. It succeeds only if
+// `commitBatch` would admit every operation, and leaves every other verdict to `commitBatch`.
+
+/** How long after it was sent a statement may still begin to write, in milliseconds. */
+const statementAgeMsMax = 1000;
+
+/** How long a reading of the server's clock and catalog is used, in milliseconds. */
+const probeIntervalMs = 10_000;
+
+/** Covers the drift between the two clocks within `probeIntervalMs`, in milliseconds. */
+const clockMarginMs = 50;
+
+/** The most batches that go straight to the transaction after a run of failed attempts. */
+const skippedBatchesMax = 63;
+
+export type GuardedWriter = {
+  readonly target: CommitTarget;
+  readonly tables: GuardedTables;
+  readonly buildStatement: ReturnType<typeof prepareGuardedStatement>;
+  /** The keys of the bounded sums, which the statement does not test. */
+  readonly summedKeys: ReadonlySet<string>;
+  lastProbe: Probe | undefined;
+  /** The number of batches to skip now, and after the next failure. */
+  skips: { readonly remaining: number; readonly next: number };
+};
+
+type Probe = {
+  readonly session: QuerySession;
+  readonly isPlain: boolean;
+  /** When the reply arrived, on the clock of `performance.now`. The server's clock then showed `serverTime` or later. */
+  readonly receivedAt: number;
+  readonly serverTime: number;
+};
+
+/** After `in doubt`, the statement has committed, holds its locks, or will never write. */
+export type GuardedOutcome = "committed" | "not written" | "in doubt";
+
+/** Returns undefined if the target's batches always need a transaction. */
+export function createGuardedWriter(target: CommitTarget): GuardedWriter | undefined {
+  const { model, table, ids, facts, userWrites, lockWaitMs, isDryRun } = target;
+  const { rules, handlers } = model.program;
+  if (rules === undefined || ids === undefined || userWrites !== undefined || isDryRun)
+    return undefined;
+  if (facts.triggers.length > 0 || facts.hasRowSecurity || ids.hasTriggers) return undefined;
+  if (table.rowExpressions.readsOtherRows) return undefined;
+  // Bosatsu sources beside the rules can add a handler, which makes every operation inconclusive.
+  if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
+  const tables = { rules, table, ids, lockWaitMs };
+  return {
+    ...{ target, tables, buildStatement: prepareGuardedStatement(tables) },
+    summedKeys: new Set(rules.bounds.flatMap(({ sumOf = [] }) => sumOf)),
+    lastProbe: undefined,
+    skips: { remaining: 0, next: 0 },
+  };
+}
+
+/**
+ * Tries to commit the operations that `selectEntries` returns, whose ids must be distinct. The statement cannot be
+ * recalled, so it does not wait for rows if an operation `isAbortable`. Rejects only with a `LockTimeoutError`.
+ */
+export async function attemptGuardedWrite(
+  writer: GuardedWriter,
+  selectEntries: () => readonly BatchEntry[],
+  isAbortable: boolean,
+): Promise<GuardedOutcome> {
+  const { remaining, next } = writer.skips;
+  if (remaining > 0) {
+    writer.skips = { remaining: remaining - 1, next };
+    return "not written";
+  }
+  const current = await refreshProbe(writer);
+  if (current?.isPlain !== true) return "not written";
+  const batch = summarizeBatch(writer, selectEntries());
+  if (batch === undefined) return "not written";
+  const expiry = performance.now() + statementAgeMsMax;
+  const expiresAt = current.serverTime + (expiry - current.receivedAt);
+  const statement = writer.buildStatement({ ...batch, expiresAt, skipsLocked: isAbortable });
+  const outcome = await sendStatement(writer, current.session, statement);
+  writer.skips =
+    outcome === "committed"
+      ? { remaining: 0, next: 0 }
+      : { remaining: next, next: Math.min(2 * next + 1, skippedBatchesMax) };
+  if (outcome === "in doubt") {
+    await writer.target.connection.disconnect();
+    // The statement may still be on its way, or wait for a lock. Until it expires, it could commit an operation that
+    // the transaction has reported as deferred.
+    await setTimeout(Math.max(0, expiry + clockMarginMs - performance.now()));
+  }
+  return outcome;
+}
+
+/** Returns a recent probe of the open connection, or undefined after an error, which the transaction then meets too. */
+async function refreshProbe(writer: GuardedWriter): Promise<Probe | undefined> {
+  const { target, tables, lastProbe } = writer;
+  try {
+    const session = await target.connection.getSession();
+    const age = performance.now() - (lastProbe?.receivedAt ?? 0);
+    if (lastProbe?.session === session && age < probeIntervalMs) return lastProbe;
+    const [rows] = await session(probe(tables));
+    const [isPlain, time] = rows?.[0] ?? [];
+    const clocks = { receivedAt: performance.now(), serverTime: Number(time) };
+    writer.lastProbe = { session, isPlain: isPlain === "true", ...clocks };
+    return writer.lastProbe;
+  } catch (error) {
+    if (error instanceof QueryFailure || error instanceof AdmissionError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the statement's data, or undefined if the statement could not admit the batch. */
+function summarizeBatch({ target, summedKeys }: GuardedWriter, entries: readonly BatchEntry[]) {
+  const { model, table, inputFormat } = target;
+  const totals = sumByKey(model.program, entries);
+  if (totals === undefined || totals.size === 0) return undefined;
+  for (const key of totals.keys())
+    if (summedKeys.has(key) || !table.canStore(key)) return undefined;
+  const applied = {
+    ids: entries.map(({ request }) => request.id),
+    operations: entries.map(({ request }) => request.handler),
+    inputs: entries.map((entry) => encodeAppliedInput(inputFormat, entry)),
+  };
+  return { totals, applied };
+}
+
+/**
+ * Matches the errors after which a statement has certainly been rolled back: those about its data, its privileges and
+ * the schema, conflicts and cancellations. Any other error may come from a pooler, or follow the commit.
+ */
+const rolledBackPattern = /^(?:(?:0A|2[1236F]|3[89F]|4[24]|5[45]|P0)...|25006|40001|40P01|57014)$/;
+
+async function sendStatement(
+  writer: GuardedWriter,
+  session: QuerySession,
+  statement: SqlStatement,
+): Promise<GuardedOutcome> {
+  try {
+    const [rows] = await session(statement);
+    return rows?.[0]?.[0] === "true" ? "committed" : "not written";
+  } catch (error) {
+    if (!(error instanceof QueryFailure)) throw error;
+    const { sqlState = "", message, cause } = error;
+    if (sqlState === "55P03")
+      throw new LockTimeoutError(`Nothing was written: ${message}.`, { cause });
+    // A known id is ordinary. Another error may mean that the table has changed.
+    if (sqlState !== "23505") writer.lastProbe = undefined;
+    return rolledBackPattern.test(sqlState) ? "not written" : "in doubt";
+  }
+}

@@ -1,0 +1,120 @@
+import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
+import { AdmissionError, IdConflictError, LockTimeoutError, nameOperation } from "../error.ts";
+import type { BatchEntry } from "./model.ts";
+
+/** The maximum number of a batch's own operations that are set aside. More than that points to a common cause. */
+const failedOperationsMax = 1000;
+
+export type IsolatedOutcome = CommitOutcome & {
+  /** The operations that were left out of the transaction, each with an error that names it. */
+  readonly failures: ReadonlyMap<BatchEntry, AdmissionError>;
+};
+
+type IsolationOptions = {
+  /** The operations from earlier runs. */
+  readonly queued: ReadonlySet<BatchEntry>;
+  /** Whether to commit nothing if an operation fails. */
+  readonly abortOnFailure: boolean;
+};
+
+type Search = Pick<IsolationOptions, "queued"> & {
+  readonly target: CommitTarget;
+  readonly failures: Map<BatchEntry, AdmissionError>;
+};
+
+/**
+ * Commits a batch in one transaction, without the operations that make it fail. They are found in trial transactions,
+ * which are rolled back. Rejects if every operation fails.
+ */
+export async function commitWithoutFaults(
+  target: CommitTarget,
+  entries: readonly BatchEntry[],
+  { queued, abortOnFailure }: IsolationOptions,
+): Promise<IsolatedOutcome> {
+  const search: Search = { target, queued, failures: new Map() };
+  const { failures } = search;
+  for (;;) {
+    const remaining = entries.filter((entry) => !failures.has(entry));
+    if (remaining.length === 0 && failures.size > 0) throw joinFailures(failures, "");
+    try {
+      const outcome = await commitBatch(target, remaining);
+      const inArrivalOrder = entries.flatMap((entry) => {
+        const error = failures.get(entry);
+        return error === undefined ? [] : [[entry, error] as const];
+      });
+      return { ...outcome, failures: new Map(inArrivalOrder) };
+    } catch (error) {
+      if (!isOperationFault(error) || remaining.length === 0) throw error;
+      await findFaults(search, remaining, error);
+      if (abortOnFailure)
+        throw joinFailures(failures, "\nNothing was written, because of --abort-on-failure.");
+    }
+  }
+}
+
+function isOperationFault(error: unknown): error is AdmissionError {
+  return (
+    error instanceof LockTimeoutError ||
+    (error instanceof AdmissionError && error.code === "operation")
+  );
+}
+
+/** Records at least one failure among operations that have failed together with `error`. */
+async function findFaults(
+  search: Search,
+  entries: readonly BatchEntry[],
+  error: AdmissionError,
+): Promise<void> {
+  const faulty =
+    entries.length === 1 ? entries[0] : entries.find(({ request }) => request.id === error.id);
+  if (faulty !== undefined) return recordFailure(search, faulty, error);
+  const countBefore = search.failures.size;
+  const middle = entries.length >> 1;
+  for (const half of [entries.slice(0, middle), entries.slice(middle)]) {
+    const halfError = await runTrial(search, half);
+    if (halfError !== undefined) await findFaults(search, half, halfError);
+  }
+  if (search.failures.size > countBefore) return;
+  // The operations fail only in combination. The one at fault ends the shortest prefix that fails.
+  let [passing, failing, lastError] = [middle, entries.length, error];
+  while (failing - passing > 1) {
+    const length = (passing + failing) >> 1;
+    const prefixError = await runTrial(search, entries.slice(0, length));
+    if (prefixError === undefined) passing = length;
+    else [failing, lastError] = [length, prefixError];
+  }
+  const last = entries[passing];
+  if (last !== undefined) recordFailure(search, last, lastError);
+}
+
+async function runTrial(
+  { target }: Search,
+  entries: readonly BatchEntry[],
+): Promise<AdmissionError | undefined> {
+  try {
+    await commitBatch(target, entries, { isTrial: true });
+    return undefined;
+  } catch (error) {
+    if (isOperationFault(error)) return error;
+    throw error;
+  }
+}
+
+function recordFailure(
+  { queued, failures }: Search,
+  entry: BatchEntry,
+  error: AdmissionError,
+): void {
+  // A reused id suggests the wrong batch file, so none of the file is applied.
+  if (error instanceof IdConflictError && !queued.has(entry)) throw error;
+  failures.set(entry, nameOperation(error, entry.request.id));
+  if (failures.size > failedOperationsMax + queued.size) {
+    const summary = `\nMore than ${failedOperationsMax} operations failed, so nothing was written.`;
+    throw joinFailures(failures, summary);
+  }
+}
+
+function joinFailures(failures: Search["failures"], summary: string): AdmissionError {
+  const messages = Array.from(failures.values(), ({ message }) => message);
+  return new AdmissionError("operation", `${messages.join("\n")}${summary}`);
+}

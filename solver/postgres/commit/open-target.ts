@@ -1,0 +1,89 @@
+import type { ConnectionSetting } from "@receipts/postgres/parameters.ts";
+import { findAmountFieldsByOperation } from "../../admission/layout/amounts.ts";
+import { createLazyConnection } from "../connection.ts";
+import { AdmissionError } from "../error.ts";
+import { QueryFailure, type QuerySession } from "../session.ts";
+import { type IdsOptions, openIdsTable } from "../table/ids-table.ts";
+import { checkNamedKeys } from "../table/named-keys.ts";
+import { readPaddedKeys } from "../table/padded-keys.ts";
+import { inspectTable, type TableOptions } from "../table/table.ts";
+import { listNetChangeObservers, readTableFacts } from "../table/table-facts.ts";
+import { checkUrlSchema } from "../table/url-schema.ts";
+import { chooseVersionColumn } from "../table/version-column.ts";
+import type { AdmitterOptions } from "../types.ts";
+import type { InputFormat } from "./applied-inputs.ts";
+import type { CommitTarget } from "./commit-batch.ts";
+import type { DecisionSettings } from "./decide-rows.ts";
+import type { TableModel } from "./model.ts";
+import { asAdmissionError } from "./solver-errors.ts";
+import { prepareUserWrites } from "./user-writes.ts";
+
+type TargetOptions = TableOptions &
+  IdsOptions &
+  DecisionSettings &
+  Pick<AdmitterOptions, "versionColumn" | "write" | "amountField"> &
+  Pick<CommitTarget, "failsOnIdConflict" | "lockWaitMs"> & { readonly database: string };
+
+/** Connects to the database and checks the tables. The caller must disconnect the returned target's connection. */
+export async function openTarget(model: TableModel, options: TargetOptions): Promise<CommitTarget> {
+  const urlSchemas = new Map<string, ConnectionSetting>();
+  const connection = createLazyConnection(options.database, (each) =>
+    urlSchemas.set(each.label, each),
+  );
+  try {
+    const session = await connection.getSession();
+    return {
+      ...(await inspectTarget(session, model, options, [...urlSchemas.values()])),
+      connection,
+    };
+  } catch (error) {
+    await connection.disconnect();
+    if (!(error instanceof QueryFailure)) throw asAdmissionError(error, model, "setup");
+    const { message, cause } = error;
+    throw new AdmissionError("database", `The database cannot be used: ${message}.`, { cause });
+  }
+}
+
+/** Checks the table before anything is written, and then opens the ids table. */
+export async function inspectTarget(
+  session: QuerySession,
+  model: TableModel,
+  options: Omit<TargetOptions, "database">,
+  urlSchemas: readonly ConnectionSetting[] = [],
+): Promise<Omit<CommitTarget, "connection">> {
+  const { searchBound, mode, replay, isDryRun, failsOnIdConflict, lockWaitMs } = options;
+  const { rules, specification } = model.program;
+  const createsRows = specification.defaultBalance !== undefined;
+  const writeAccess = createsRows ? "create" : "update";
+  const inspected = await inspectTable(session, options, isDryRun ? "read" : writeAccess, rules);
+  const facts = await readTableFacts(session, inspected);
+  for (const setting of urlSchemas)
+    await checkUrlSchema(session, setting, { ...options, table: inspected, facts, rules });
+  const versionColumn = await chooseVersionColumn(session, inspected, options);
+  const table = { ...inspected, versionColumn };
+  for (const warning of await checkNamedKeys(session, table, model.program)) {
+    options.onNotice(warning);
+  }
+  const statements = await prepareUserWrites(session, table, isDryRun ? [] : (rules?.writes ?? []));
+  const hasUserWrites = statements.length > 0 || options.write !== undefined;
+  const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
+  return {
+    ...{ model, table, facts, ids, searchBound, mode, replay },
+    ...{ isDryRun, failsOnIdConflict, lockWaitMs },
+    inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
+    userWrites: hasUserWrites ? { statements, callback: options.write } : undefined,
+    paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,
+  };
+}
+
+function createInputFormat(
+  model: TableModel,
+  { amountField }: Pick<TargetOptions, "amountField">,
+  scale: number,
+  recordedScale = scale,
+): InputFormat {
+  const layout = { scale: Math.max(scale, recordedScale), amountField };
+  const amountFields =
+    layout.scale === 0 ? new Map() : findAmountFieldsByOperation(model.program, layout);
+  return { model, scale, recordedScale, amountFields };
+}

@@ -1,0 +1,85 @@
+import { onTestFinished } from "vitest";
+import { convertRuleSources } from "../../declared/convert-rules.ts";
+import { createRulesFile } from "../database.testing.ts";
+import type { AdmitterOptions, Operation } from "../index.ts";
+import { createFundingWaits } from "../queue/funding-waits.ts";
+import { createOperationReader } from "../queue/read-operation.ts";
+import { type AdmitterTarget, settleBatch } from "../queue/settle-batch.ts";
+import { createSubmission, type Submission } from "../queue/submission.ts";
+import type { QuerySession } from "../session.ts";
+import { compileModel } from "./compile-model.ts";
+import { createGuardedWriter } from "./guarded-write.ts";
+import { openTarget } from "./open-target.ts";
+
+// Helpers that run one batch at a time, and show whether it took the guarded write or the transaction.
+
+export const targetSettings = {
+  ...{ table: "accounts", keyColumn: "account", balanceColumn: "balance" },
+  searchBound: 8,
+  mode: "greedy",
+  replay: "all",
+  ...{ isDryRun: false, failsOnIdConflict: false, onNotice: () => undefined },
+} as const;
+
+export async function compileRules(overrides: object, scale?: number) {
+  const options = { scale, hasDatabase: true };
+  const sources = await convertRuleSources([createRulesFile(overrides)], options);
+  if (!sources.ok) throw new Error(sources.error);
+  return compileModel(sources.value, "error", () => undefined);
+}
+
+/** Settles one batch, and returns each operation's verdict with its reasons, or its error. */
+export async function settle(
+  target: AdmitterTarget,
+  operations: readonly Operation[],
+): Promise<readonly string[]> {
+  const read = createOperationReader(target.model, { scale: target.table.scale });
+  const outcomes = operations.map(() => "still queued");
+  const unsettled = new Set<Submission>();
+  const submissions = operations.map((operation, index) =>
+    createSubmission(
+      {
+        entry: read(operation),
+        resolve: ({ verdict, reasons }) => {
+          outcomes[index] = [verdict, ...reasons].join(": ");
+        },
+        reject: (error) => {
+          outcomes[index] = String(error);
+        },
+        signal: undefined,
+      },
+      unsettled,
+    ),
+  );
+  await settleBatch(target, submissions, createFundingWaits(target.model.program, unsettled));
+  return outcomes;
+}
+
+type ObservedOptions = Partial<Pick<AdmitterOptions, "keyColumn" | "scale">> & {
+  readonly rules?: object;
+  /** Sends the guarded statements in place of the session. */
+  readonly intercept?: (session: QuerySession) => QuerySession;
+};
+
+/** Opens a target whose `paths` lists each guarded statement and each transaction that it starts. */
+export async function openObservedTarget(database: string, options: ObservedOptions = {}) {
+  const { rules = {}, intercept = (session) => session, ...tableOptions } = options;
+  const model = await compileRules(rules, options.scale);
+  const opened = await openTarget(model, { ...targetSettings, ...tableOptions, database });
+  onTestFinished(opened.connection.disconnect);
+  const paths: ("statement" | "transaction")[] = [];
+  const observers = new WeakMap<QuerySession, QuerySession>();
+  const getSession = async (): Promise<QuerySession> => {
+    const session = await opened.connection.getSession();
+    const observer: QuerySession = (...statements) => {
+      const isGuarded = statements[0]?.name === "guarded";
+      if (isGuarded) paths.push("statement");
+      if (statements[0]?.text.startsWith("begin")) paths.push("transaction");
+      return (isGuarded ? intercept(session) : session)(...statements);
+    };
+    if (!observers.has(session)) observers.set(session, observer);
+    return observers.get(session) ?? observer;
+  };
+  const target = { ...opened, connection: { ...opened.connection, getSession } };
+  return { target: { ...target, guardedWriter: createGuardedWriter(target) }, paths };
+}

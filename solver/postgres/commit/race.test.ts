@@ -1,0 +1,123 @@
+import type pg from "pg";
+import { expect, test } from "vitest";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
+import { expectNoRace } from "../../race/library/expect-no-race.ts";
+import { accountsTableSql, transfer } from "../database.testing.ts";
+import type { Operation } from "../index.ts";
+import { createSession, type QuerySession } from "../session.ts";
+import type { CommitTarget } from "./commit-batch.ts";
+import { createGuardedWriter } from "./guarded-write.ts";
+import { inspectTarget } from "./open-target.ts";
+import { compileRules, settle, targetSettings } from "./paths.testing.ts";
+
+type Batches = Readonly<Record<string, readonly Operation[]>>;
+
+type RaceOptions = {
+  readonly rules?: object;
+  /** The calls that try a guarded write before the transaction. */
+  readonly guarded?: readonly string[];
+  readonly editSql?: (sql: string) => string;
+};
+
+/** Runs the batches concurrently, in every interleaving. Each must have the same outcome as some serial order. */
+async function raceBatches(
+  batches: Batches,
+  { rules = {}, guarded = [], editSql = (sql) => sql }: RaceOptions = {},
+) {
+  const model = await compileRules(rules);
+  let tables: Omit<CommitTarget, "connection"> | undefined;
+  const schema = (pool: pg.Pool) =>
+    withSession(pool, async (session) => {
+      await session({ text: accountsTableSql });
+      tables = await inspectTarget(session, model, targetSettings);
+      // The timestamp would make every run's final state differ.
+      await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
+    });
+  const createCall = (name: string, batch: readonly Operation[]) => (pool: pg.Pool) =>
+    withSession(pool, async (unedited) => {
+      if (tables === undefined) throw new Error("the schema has not run");
+      const session: QuerySession = (...statements) =>
+        unedited(...statements.map((each) => ({ ...each, text: editSql(each.text) })));
+      const connection = {
+        getSession: async () => session,
+        queryAsUser: () => Promise.reject(new Error("these rules have no writes")),
+        disconnect: async () => undefined,
+      };
+      const target = { ...tables, connection };
+      const guardedWriter = guarded.includes(name) ? createGuardedWriter(target) : undefined;
+      // The race pauses its calls, so their statements must not expire.
+      const clocks = { receivedAt: performance.now(), serverTime: Number.POSITIVE_INFINITY };
+      if (guardedWriter) guardedWriter.lastProbe = { session, isPlain: true, ...clocks };
+      return settle({ ...target, guardedWriter }, batch);
+    });
+  const calls = Object.entries(batches).map(([name, batch]) => [name, createCall(name, batch)]);
+  return expectNoRace({ schema, calls: Object.fromEntries(calls) });
+}
+
+async function withSession<Result>(
+  pool: pg.Pool,
+  work: (session: QuerySession) => Promise<Result>,
+) {
+  const client = await pool.connect();
+  try {
+    return await work(createSession(client, false));
+  } finally {
+    client.release();
+  }
+}
+
+const contendingBatches = {
+  ana: [transfer("a", "ann", "bo", 150), transfer("both", "bo", "cy", 10)],
+  ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
+};
+
+test.for([["two transactions", []], ...nightly(["two guarded writes", ["ana", "ben"]])] as const)(
+  "%s that share a balance and an operation id are serializable",
+  async ([, guarded]) => {
+    const { orders } = await raceBatches(contendingBatches, { guarded });
+    expect(Number(orders)).toBeGreaterThan(guarded.length === 0 ? 2 : 1);
+  },
+);
+
+const competingDebits = {
+  ana: [transfer("a", "ann", "bo", 150)],
+  ben: [transfer("b", "ann", "cy", 150)],
+};
+
+test("a guarded write beside a transaction is serializable", async () => {
+  const { orders } = await raceBatches(competingDebits, { guarded: ["ana"] });
+  expect(Number(orders)).toBeGreaterThan(2);
+});
+
+if (includesNightly) {
+  test("a guarded write that does not test the newest rows is not serializable", async () => {
+    const editSql = (sql: string) => sql.replace(" for no key update of a", "");
+    const race = raceBatches(competingDebits, { guarded: ["ana"], editSql });
+    await expect(race).rejects.toThrow(/ana and ben fail/);
+  });
+
+  test("two concurrent batches that debit different keys of one bounded sum are serializable only with the row locks", async () => {
+    const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
+    const operations = { spend: { takes: ["source"], amount: "amount" } };
+    const spend = (source: string) => [
+      { id: source, operation: "spend", input: { source, amount: 60 } },
+    ];
+    const batches = { ana: spend("ann"), ben: spend("bo") };
+    const rules = { limits, operations };
+    await raceBatches(batches, { rules, guarded: ["ana", "ben"] });
+    const editSql = (sql: string) => sql.replace(" for no key update", "");
+    const raceWithoutLocks = raceBatches(batches, { rules, editSql });
+    await expect(raceWithoutLocks).rejects.toThrow(/interleavings of ana and ben fail/);
+  });
+
+  test("two concurrent batches that create different keys of one bounded sum are serializable", async () => {
+    const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
+    const batches = {
+      ana: [transfer("a", "ann", "dee", 40)],
+      ben: [transfer("b", "bo", "eve", 40)],
+    };
+    expect(
+      Number((await raceBatches(batches, { rules: { limits, newKeys: 0 } })).orders),
+    ).toBeGreaterThan(2);
+  });
+}

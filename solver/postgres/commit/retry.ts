@@ -1,0 +1,140 @@
+import { setTimeout } from "node:timers/promises";
+import type { DatabaseConnection } from "../connection.ts";
+import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { QueryFailure, type QuerySession } from "../session.ts";
+
+/** The maximum number of restarts caused by other writers. */
+const conflictsMax = 100;
+
+/** The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. */
+const reconnectsMax = 10;
+
+/** An error that makes `transact` roll back and run the transaction again. */
+export class TransactionConflict extends Error {}
+
+/**
+ * Runs `work` until it succeeds. `work` begins the transaction and calls `commit` or rolls back. It runs again
+ * after a conflict or a lost connection, even one during COMMIT, so it must be idempotent.
+ * `startsInDoubt` says that an earlier attempt at the same work may have committed.
+ */
+export async function transact<Result>(
+  connection: DatabaseConnection,
+  work: (session: QuerySession, commit: () => Promise<void>) => Promise<Result>,
+  startsInDoubt = false,
+): Promise<Result> {
+  let isInDoubt = startsInDoubt;
+  const createCommit = (session: QuerySession) => async () => {
+    await session({ text: "commit" }).catch((error: unknown) => {
+      isInDoubt ||= isConnectionLost(error);
+      throw error;
+    });
+  };
+  const failures = { conflicts: 0, connectionLosses: 0 };
+  for (;;) {
+    let session: QuerySession | undefined;
+    try {
+      session = await connection.getSession();
+      return await work(session, createCommit(session));
+    } catch (error) {
+      await rollBackOrDisconnect(connection, isUsableAfter(error) ? session : undefined);
+      if (!(await prepareRetry(error, failures, isInDoubt)))
+        throw isInDoubt ? createUnknownOutcomeError(error) : toReportedError(error);
+    }
+  }
+}
+
+async function rollBackOrDisconnect(
+  connection: DatabaseConnection,
+  session: QuerySession | undefined,
+): Promise<void> {
+  if (session === undefined) return connection.disconnect();
+  await session({ text: "rollback" }).catch(connection.disconnect);
+}
+
+/** Counts the failure, and returns whether to retry. Waits first if the connection was lost. */
+async function prepareRetry(
+  error: unknown,
+  failures: { conflicts: number; connectionLosses: number },
+  isInDoubt: boolean,
+): Promise<boolean> {
+  // A transaction in doubt may still hold its locks, and only a retry can tell its outcome.
+  if (isConflict(error) || (isInDoubt && isLockTimeout(error))) {
+    failures.conflicts += 1;
+    return failures.conflicts <= conflictsMax;
+  }
+  if (!isConnectionLost(error) || failures.connectionLosses === reconnectsMax) return false;
+  await setTimeout(5 * 2 ** failures.connectionLosses);
+  failures.connectionLosses += 1;
+  return true;
+}
+
+function hasSqlState(error: unknown, states: RegExp): boolean {
+  return error instanceof QueryFailure && states.test(error.sqlState ?? "");
+}
+
+/** Matches serialization failures and deadlocks. */
+function isConflict(error: unknown): boolean {
+  return error instanceof TransactionConflict || hasSqlState(error, /^(?:40001|40P01)$/);
+}
+
+/**
+ * Matches a missing reply, a connection exception, a server shutdown, an idle timeout and the error for too many
+ * connections.
+ */
+function isConnectionLost(error: unknown): boolean {
+  if (isRaised(error)) return false;
+  if (error instanceof QueryFailure && error.isInUserCode && error.isStatementError) return false;
+  return hasSqlState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
+}
+
+/** Matches the `raise` statement of PL/pgSQL, whose SQLSTATE can be anything. */
+function isRaised(error: unknown): boolean {
+  return error instanceof QueryFailure && error.routine === "exec_stmt_raise";
+}
+
+function isLockTimeout(error: unknown): boolean {
+  return hasSqlState(error, /^55P03$/) && !isRaised(error);
+}
+
+/** Matches the errors that would fail any operation. A trigger, a policy or a user's write can fail for just one. */
+function isServerOrSchemaError(error: unknown): boolean {
+  if (!(error instanceof QueryFailure) || isRaised(error)) return false;
+  // A full disk, an I/O error or corruption.
+  if (isConnectionLost(error) || hasSqlState(error, /^(?:53100|58...|XX00[12])$/)) return true;
+  if (error.isInUserCode) return false;
+  // A policy violation has the same SQLSTATE as a missing privilege on the table.
+  if (error.sqlState === "42501") return error.routine === "aclcheck_error";
+  return hasSqlState(error, /^(?:$|0[8A]|2[58]|3[DF]|4[02]|5[3578]|F0|XX)/);
+}
+
+/**
+ * Returns whether the connection can be reused after an error. It cannot after a server error: after a failover, for
+ * example, the old connection leads to a read-only server.
+ */
+function isUsableAfter(error: unknown): boolean {
+  return isConflict(error) || isLockTimeout(error) || !isServerOrSchemaError(error);
+}
+
+function toReportedError(error: unknown): unknown {
+  if (error instanceof TransactionConflict) {
+    return new AdmissionError(
+      "operation",
+      `Nothing was written after ${conflictsMax} retries: ${error.message}.`,
+    );
+  }
+  if (!(error instanceof QueryFailure)) return error;
+  const { message, cause } = error;
+  if (isLockTimeout(error))
+    return new LockTimeoutError(`Nothing was written: ${message}.`, { cause });
+  return isServerOrSchemaError(error)
+    ? new AdmissionError("database", `Nothing was written: ${message}.`, { cause })
+    : new AdmissionError("operation", `PostgreSQL rejected the write: ${message}.`, { cause });
+}
+
+function createUnknownOutcomeError(cause: unknown): AdmissionError {
+  return new AdmissionError(
+    "unknown outcome",
+    "The connection was lost during a commit, so the batch may or may not be applied. Submit it again: applied ids are skipped.",
+    { cause },
+  );
+}

@@ -1,0 +1,87 @@
+import type {
+  AdmissionProblem,
+  KeyLimit,
+  ProblemOperation,
+} from "../../admission/decide/question.ts";
+import type { OperationRequest } from "../../admission/program/build-problem.ts";
+import { listLegs } from "../../admission/program/legs.ts";
+import type { AdmissionProgram } from "../../admission/program/program.ts";
+import type { Int } from "../../bosatsu/evaluate/int.ts";
+import { isRowBound, type RowCondition, type RuleBound } from "../../declared/rules.ts";
+import type { QueryRows } from "../session.ts";
+import { parseUnits } from "../table/column-types.ts";
+
+/** A requirement that a row fails. It refuses the operations that take from the row, add to it, or either. */
+type RowFailure = Pick<RowCondition, "name" | "on">;
+
+type RowOutcome = {
+  readonly limits: readonly KeyLimit[];
+  readonly failures: readonly RowFailure[];
+};
+
+/** The key and the balance come before the values of `formatSelectItems`. */
+const leadingColumnCount = 2;
+
+/** Adds the bounds that the rows supply, and refuses the operations on rows that fail a condition. */
+export function applyRowRules(
+  program: AdmissionProgram,
+  problem: AdmissionProblem,
+  requests: readonly OperationRequest[],
+  rows: QueryRows,
+): AdmissionProblem {
+  const bounds = program.rules?.bounds.filter(isRowBound) ?? [];
+  const conditions = program.rules?.conditions ?? [];
+  if (bounds.length + conditions.length === 0) return problem;
+  const outcomes = new Map(rows.map((row) => [row[0], evaluateRow(row, bounds, conditions)]));
+  const keys = problem.keys.map((state) => {
+    if (state.sumOf !== undefined) return state;
+    const outcome = outcomes.get(state.key);
+    if (outcome === undefined) throw new Error(`the row of ${state.key} was not read`);
+    return { ...state, limits: [...state.limits, ...outcome.limits] };
+  });
+  const operations = problem.operations.map((operation, index): ProblemOperation => {
+    const request = requests[index];
+    const hasFailures = operation.footprint.some((key) => outcomes.get(key)?.failures.length);
+    if (request === undefined || operation.blockedBy !== undefined || !hasFailures)
+      return operation;
+    for (const { key, delta } of listLegs(program, request)) {
+      const failure = findFailure(outcomes.get(key), delta);
+      if (failure === undefined) continue;
+      const rule = `${failure.name} on ${key}`;
+      return { ...operation, effects: [], blockedBy: { reason: "refused", rule } };
+    }
+    return operation;
+  });
+  return { ...problem, keys, operations };
+}
+
+/** Returns the first requirement that refuses a leg with this change. */
+export function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | undefined {
+  return outcome?.failures.find(
+    ({ on }) => on === undefined || (on === "takes" ? delta < 0 : delta > 0),
+  );
+}
+
+export function evaluateRow(
+  row: QueryRows[number],
+  bounds: readonly RuleBound[],
+  conditions: readonly RowCondition[],
+): RowOutcome {
+  const key = row[0] ?? "";
+  const values = row.slice(leadingColumnCount);
+  const limits: KeyLimit[] = [];
+  const failures: RowFailure[] = conditions.filter(
+    (_, index) => values[2 * bounds.length + index] !== "true",
+  );
+  for (const [index, { name, kind, key: boundedKey = key, except }] of bounds.entries()) {
+    const isExempt =
+      values[2 * index + 1] === "true" || (Array.isArray(except) && except.includes(key));
+    if (isExempt || boundedKey !== key) continue;
+    const limit = parseUnits(values[2 * index] ?? "NULL", 0);
+    // A missing limit could mean "none" or "zero", so nothing may move the balance in its direction.
+    if (limit === undefined)
+      failures.push({ name: `${name} is a number`, on: kind === "at_least" ? "takes" : "adds" });
+    else limits.push({ name, kind, limit });
+  }
+  return { limits, failures };
+}

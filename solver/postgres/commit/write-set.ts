@@ -1,0 +1,66 @@
+import { getReserved } from "../../admission/decide/escrow.ts";
+import { add, subtract } from "../../bosatsu/evaluate/int.ts";
+import { formatUnits } from "../table/column-types.ts";
+import type { AppliedOperations, NewRows, RowChanges } from "../table/statements.ts";
+import { encodeAppliedInput, type InputFormat } from "./applied-inputs.ts";
+import type { DecidedRows, RowSnapshot } from "./decide-rows.ts";
+import type { BatchEntry } from "./model.ts";
+
+export type WriteSet = {
+  readonly applied: AppliedOperations;
+  readonly changes: RowChanges;
+  readonly created: NewRows;
+};
+
+/** Returns the changes that the admitted operations make to the tables, or undefined if no operation was admitted. */
+export function buildWriteSet(
+  { problem, decision }: DecidedRows,
+  entries: readonly BatchEntry[],
+  snapshot: RowSnapshot,
+  { inputFormat }: { readonly inputFormat: InputFormat },
+): WriteSet | undefined {
+  const { scale } = inputFormat;
+  const admitted = entries.filter((_, index) => decision.admitted[index]);
+  if (admitted.length === 0) return undefined;
+  const changes: RowChanges = { keys: [], deltas: [], balances: [] };
+  const created: NewRows = { keys: [], balances: [] };
+  let requiredKeys: ReadonlySet<string> | undefined;
+  for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
+    if (sumOf !== undefined) continue;
+    const delta = subtract(
+      getReserved(decision.reserved, "credits", index),
+      getReserved(decision.reserved, "debits", index),
+    );
+    const balance = formatUnits(add(initial, delta), scale);
+    if (!snapshot.rows.has(key)) {
+      requiredKeys ??= findRequiredKeys(admitted, snapshot);
+      if (!requiredKeys.has(key)) continue;
+      created.keys.push(key);
+      created.balances.push(balance);
+    } else if (delta !== 0) {
+      changes.keys.push(key);
+      changes.deltas.push(formatUnits(delta, scale));
+      changes.balances.push(balance);
+    }
+  }
+  const applied = {
+    ids: admitted.map(({ request }) => request.id),
+    operations: admitted.map(({ request }) => request.handler),
+    inputs: admitted.map((entry) => encodeAppliedInput(inputFormat, entry)),
+  };
+  return { applied, changes, created };
+}
+
+/**
+ * Returns the keys that the admitted operations touch, with all keys of their sums and properties. A missing row
+ * cannot be locked, so a row is created for each of these keys. Two batches that rely on the same default balance then
+ * conflict on the unique index.
+ */
+function findRequiredKeys(
+  admitted: readonly BatchEntry[],
+  { scope }: RowSnapshot,
+): ReadonlySet<string> {
+  const touched = new Set(admitted.flatMap(({ footprint }) => footprint));
+  const groups = scope.groups.filter((group) => group.some((key) => touched.has(key)));
+  return new Set([...touched, ...groups.flat()]);
+}

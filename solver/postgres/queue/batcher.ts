@@ -1,0 +1,133 @@
+import { setImmediate } from "node:timers/promises";
+import type { CommitTarget } from "../commit/commit-batch.ts";
+import { createGuardedWriter } from "../commit/guarded-write.ts";
+import { AdmissionError } from "../error.ts";
+import { createFundingWaits, takeReleased } from "./funding-waits.ts";
+import {
+  createLockWaits,
+  hasLockWaits,
+  probeIntervalMs,
+  selectUnblocked,
+  setAside,
+  takeRetry,
+} from "./lock-waits.ts";
+import { settleBatch } from "./settle-batch.ts";
+import { createSubmission, type Submission, type SubmissionRequest } from "./submission.ts";
+
+export type Batcher = {
+  /** Throws an `AdmissionError` if the queue is full or closed. */
+  readonly enqueue: (request: SubmissionRequest) => void;
+  readonly close: () => Promise<void>;
+};
+
+type BatcherLimits = { readonly batchMax: number; readonly queueMax: number };
+
+/** Creates a queue that commits one batch at a time. The operations that arrive during a commit form the next batch. */
+export function createBatcher(
+  target: CommitTarget,
+  { batchMax, queueMax }: BatcherLimits,
+): Batcher {
+  const unsettled = new Set<Submission>();
+  const queue = createCommitQueue(target, batchMax, unsettled);
+  let closing: Promise<void> | undefined;
+  return {
+    enqueue: (request) => {
+      if (closing !== undefined) throw new AdmissionError("closed", "The admitter is closed.");
+      if (unsettled.size >= queueMax) {
+        const message = `${queueMax} operations already await a verdict; submit this one later, or raise queueMax.`;
+        throw new AdmissionError("queue full", message);
+      }
+      queue.push(createSubmission(request, unsettled));
+    },
+    close: () => {
+      closing ??= queue.drained().then(target.connection.disconnect);
+      return closing;
+    },
+  };
+}
+
+function createCommitQueue(
+  target: CommitTarget,
+  batchMax: number,
+  unsettled: ReadonlySet<Submission>,
+) {
+  const split = createBatchSplitter(target, batchMax);
+  const waits = createLockWaits(target);
+  const fundingWaits = createFundingWaits(target.model.program, unsettled);
+  const admitterTarget = { ...target, guardedWriter: createGuardedWriter(target) };
+  let queue: Submission[] = [];
+  let draining: Promise<void> | undefined;
+  let wake: (() => void) | undefined;
+  const putFirst = (submissions: readonly Submission[]): void => {
+    if (submissions.length > 0) queue = [...submissions, ...queue];
+  };
+  const commitNext = async (submissions: readonly Submission[]): Promise<void> => {
+    const { batch, rest } = split(submissions);
+    putFirst(rest);
+    const startedAt = performance.now();
+    const { retried, timedOut } = await settleBatch(admitterTarget, batch, fundingWaits);
+    for (const part of timedOut.toReversed()) putFirst(await setAside(waits, part, startedAt));
+    putFirst(retried);
+  };
+  /** Alternates between the operations that can go ahead and those that were blocked. */
+  const commitAroundLocks = async (): Promise<void> => {
+    const unblocked = await selectUnblocked(waits, queue.splice(0));
+    await commitNext(unblocked);
+    const retry = takeRetry(waits);
+    await commitNext(retry);
+    if (unblocked.length + retry.length + queue.length > 0) return;
+    await new Promise<void>((resolve) => {
+      wake = resolve;
+      setTimeout(resolve, probeIntervalMs);
+    });
+    wake = undefined;
+  };
+  const drain = async (): Promise<void> => {
+    for (;;) {
+      // Lets callers that have just received a verdict join this batch.
+      await setImmediate();
+      putFirst(takeReleased(fundingWaits));
+      if (hasLockWaits(waits)) await commitAroundLocks();
+      else if (queue.length > 0) await commitNext(queue.splice(0));
+      else break;
+    }
+    draining = undefined;
+  };
+  return {
+    push: (submission: Submission): void => {
+      queue.push(submission);
+      wake?.();
+      draining ??= drain();
+    },
+    drained: () => Promise.resolve(draining),
+  };
+}
+
+/**
+ * Returns a function that takes the next batch from the queue, in arrival order. An operation that repeats an id stays
+ * queued until the first submission of that id has its verdict. A batch has at most `searchBound` operations that touch
+ * the keys of a property.
+ */
+function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
+  const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
+  return (queue: readonly Submission[]) => {
+    const batch: Submission[] = [];
+    const rest: Submission[] = [];
+    const ids = new Set<string>();
+    let searchedCount = 0;
+    for (const submission of queue.toSorted((left, right) => left.arrival - right.arrival)) {
+      if (submission.isSettled) continue;
+      const { request, footprint } = submission.entry;
+      const isFull =
+        batch.length === batchMax || (searchedCount > 0 && searchedCount >= searchBound);
+      if (isFull || ids.has(request.id)) {
+        rest.push(submission);
+        continue;
+      }
+      batch.push(submission);
+      ids.add(request.id);
+      if (footprint.some((key) => searchedKeys.has(key))) searchedCount += 1;
+    }
+    return { batch, rest };
+  };
+}

@@ -1,0 +1,159 @@
+import {
+  breaksLimit,
+  createReservations,
+  getReserved,
+  type Reservations,
+  reserveEffect,
+} from "../../admission/decide/escrow.ts";
+import type {
+  AdmissionProblem,
+  KeyEffect,
+  ProblemOperation,
+} from "../../admission/decide/question.ts";
+import { listLegs } from "../../admission/program/legs.ts";
+import type { AdmissionProgram } from "../../admission/program/program.ts";
+import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
+import type { CommitOutcome } from "../commit/commit-batch.ts";
+import type { BatchEntry } from "../commit/model.ts";
+import { listBalancesAfterWrite } from "./retry-deferred.ts";
+import type { Submission } from "./submission.ts";
+
+// An operation may overtake one that waits for a lock, but must not be deferred for that reason. An operation waits
+// only for earlier ones, so these waits form no cycle.
+
+/** The deferred operations that are held without a verdict, because an earlier operation could make them fit. */
+export type FundingWaits = {
+  readonly program: AdmissionProgram;
+  /** Every operation of the admitter that has no outcome yet, in arrival order. */
+  readonly unsettled: ReadonlySet<Submission>;
+  readonly held: Set<Submission>;
+  /** The operations whose outcomes may change the verdict of a held one. */
+  readonly awaited: Set<Submission>;
+};
+
+export function createFundingWaits(
+  program: AdmissionProgram,
+  unsettled: ReadonlySet<Submission>,
+): FundingWaits {
+  return { program, unsettled, held: new Set(), awaited: new Set() };
+}
+
+/** Holds each deferred operation of a batch that could fit after the operations that it has overtaken. */
+export function holdFundable(
+  { program, unsettled, held, awaited }: FundingWaits,
+  batch: readonly Submission[],
+  outcome: CommitOutcome,
+  retryIndexes: ReadonlySet<number>,
+): void {
+  const deferred = indexDeferred(outcome);
+  if (deferred.size === 0) return;
+  const earlier = listThrough(unsettled, batch.at(-1)?.arrival ?? 0);
+  const inBatch = new Set(batch);
+  if (earlier.every((submission) => inBatch.has(submission))) return;
+  const { problem } = outcome.batchDecision;
+  const listEffects = createEffectLister(program, problem);
+  const balances = listBalancesAfterWrite(outcome.batchDecision);
+  const pending = createReservations(problem.keys.length);
+  const funders: Submission[] = [];
+  const addPending = (submission: Submission): void => {
+    const effects = listEffects(submission);
+    for (const effect of effects) reserveEffect(pending, effect);
+    if (effects.length > 0) funders.push(submission);
+  };
+  for (const submission of earlier) {
+    const index = deferred.get(submission.entry) ?? -1;
+    const operation = problem.operations[index];
+    if (!inBatch.has(submission) || retryIndexes.has(index)) addPending(submission);
+    else if (operation !== undefined && couldFit(problem, balances, pending, operation)) {
+      held.add(submission);
+      for (const funder of funders.splice(0)) awaited.add(funder);
+      addPending(submission);
+    }
+  }
+}
+
+/** Removes and returns the held operations once an awaited one has an outcome, so that they are decided again. */
+export function takeReleased({ held, awaited }: FundingWaits): readonly Submission[] {
+  for (const submission of held) if (submission.isSettled) held.delete(submission);
+  if (![...awaited].some(({ isSettled }) => isSettled)) return [];
+  const released = [...held];
+  held.clear();
+  awaited.clear();
+  return released;
+}
+
+/** Returns the index of each deferred operation. After drift, none is deferred: all are inconclusive. */
+function indexDeferred({ newEntries, batchDecision }: CommitOutcome): Map<BatchEntry, number> {
+  const { decision, replay } = batchDecision;
+  const indexes = new Map<BatchEntry, number>();
+  if (replay.drift !== undefined) return indexes;
+  for (const [index, entry] of newEntries.entries())
+    if (!decision.admitted[index] && decision.reasons[index] === undefined)
+      indexes.set(entry, index);
+  return indexes;
+}
+
+function listThrough(unsettled: ReadonlySet<Submission>, arrival: number): readonly Submission[] {
+  const submissions: Submission[] = [];
+  for (const submission of unsettled) {
+    if (submission.arrival > arrival) break;
+    submissions.push(submission);
+  }
+  return submissions;
+}
+
+/** Returns a function that lists the net changes of any operation to the problem's keys and sums. */
+function createEffectLister(program: AdmissionProgram, { keys }: AdmissionProblem) {
+  const indexesByKey = new Map<string, readonly number[]>();
+  for (const [index, { sumOf = [index] }] of keys.entries()) {
+    for (const key of sumOf.flatMap((member) => keys[member]?.key ?? []))
+      indexesByKey.set(key, [...(indexesByKey.get(key) ?? []), index]);
+  }
+  return ({ entry }: Submission): readonly KeyEffect[] => {
+    if (!entry.footprint.some((key) => indexesByKey.has(key))) return [];
+    const deltas = new Map<number, Int>();
+    try {
+      for (const { key, delta } of listLegs(program, entry.request))
+        for (const index of indexesByKey.get(key) ?? [])
+          deltas.set(index, add(deltas.get(index) ?? 0, delta));
+    } catch {
+      // An amount cannot be evaluated. The operation's own batch meets the same error, and reports it.
+      return [];
+    }
+    return Array.from(deltas, ([key, delta]) => ({ key, delta })).filter(
+      ({ delta }) => delta !== 0,
+    );
+  };
+}
+
+/**
+ * Returns whether the operation fits in the best case: only those `pending` changes that give it headroom are
+ * committed, and a property holds if any of its keys changes.
+ */
+function couldFit(
+  { keys, properties }: AdmissionProblem,
+  balances: readonly Int[],
+  pending: Reservations,
+  { effects }: ProblemOperation,
+): boolean {
+  const getDelta = (key: number): Int => effects.find((effect) => effect.key === key)?.delta ?? 0;
+  const getBalanceAfter = (key: number): Int => add(balances[key] ?? 0, getDelta(key));
+  const isChanging = (key: number) => pending.debits[key] !== 0 || pending.credits[key] !== 0;
+  const touched = properties.filter((each) => each.keys.some((key) => getDelta(key) !== 0));
+  const fitsBounds = effects.every(({ key, delta }) => {
+    const best =
+      delta < 0
+        ? add(getBalanceAfter(key), getReserved(pending, "credits", key))
+        : subtract(getBalanceAfter(key), getReserved(pending, "debits", key));
+    return keys[key]?.limits.every((limit) => !breaksLimit(limit, delta, best));
+  });
+  // Without a change to wait for, nothing would release the operation.
+  const readKeys = [...effects.map(({ key }) => key), ...touched.flatMap((each) => each.keys)];
+  return (
+    fitsBounds &&
+    readKeys.some(isChanging) &&
+    touched.every(
+      (each) => each.keys.some(isChanging) || each.holds(each.keys.map(getBalanceAfter)),
+    )
+  );
+}

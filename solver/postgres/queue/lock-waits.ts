@@ -1,0 +1,115 @@
+import type { CommitTarget } from "../commit/commit-batch.ts";
+import { LockTimeoutError } from "../error.ts";
+import { findLockedKeys } from "./locked-keys.ts";
+import { computeScope } from "../commit/scope.ts";
+import type { Submission } from "./submission.ts";
+
+/** How often locked rows are checked, in milliseconds. */
+export const probeIntervalMs = 25;
+
+/** How often blocked operations wait for their locks again, so that a busy row cannot starve them, in milliseconds. */
+const retryIntervalMs = 1000;
+
+/** The operations that an admitter has set aside because of other transactions' locks. */
+export type LockWaits = {
+  readonly target: CommitTarget;
+  lockedKeys: ReadonlySet<string>;
+  /** The operations that need a row in `lockedKeys`. */
+  parked: readonly Submission[];
+  /** Halves of batches that waited for some other lock, such as one that a trigger takes. */
+  readonly suspects: (readonly Submission[])[];
+  /** The operations that waited for such a lock in a batch of their own. */
+  blocked: Submission[];
+  nextProbeAt: number;
+  nextRetryAt: number;
+};
+
+export function createLockWaits(target: CommitTarget): LockWaits {
+  const lists = { parked: [], suspects: [], blocked: [] };
+  return { target, lockedKeys: new Set(), ...lists, nextProbeAt: 0, nextRetryAt: 0 };
+}
+
+export function hasLockWaits({ parked, suspects, blocked }: LockWaits): boolean {
+  return parked.length + suspects.length + blocked.length > 0;
+}
+
+/** Sets aside the blocked operations of a batch that waited too long for a lock, and returns the others. */
+export async function setAside(
+  waits: LockWaits,
+  batch: readonly Submission[],
+  startedAt: number,
+): Promise<readonly Submission[]> {
+  const entries = batch.map(({ entry }) => entry);
+  const { keys } = computeScope(waits.target.model.program, entries);
+  const locked = await findLockedKeys(waits.target, keys);
+  waits.nextRetryAt = performance.now() + retryIntervalMs;
+  if (locked.size > 0) {
+    waits.lockedKeys = new Set([...waits.lockedKeys, ...locked]);
+    return park(waits, batch, startedAt);
+  }
+  const [first, second] = batch;
+  if (first !== undefined && second === undefined) {
+    // The lock may have been released just after the timeout, so the first retry is immediate.
+    if (first.blockedSince === undefined) waits.suspects.push(batch);
+    else waits.blocked.push(first);
+    first.blockedSince ??= startedAt;
+  } else waits.suspects.push(batch.slice(0, batch.length >> 1), batch.slice(batch.length >> 1));
+  return [];
+}
+
+/** Returns the operations of the queue, and the parked ones, that need no locked row. Parks the others. */
+export async function selectUnblocked(
+  waits: LockWaits,
+  queue: readonly Submission[],
+): Promise<readonly Submission[]> {
+  const now = performance.now();
+  let candidates = queue;
+  if (waits.lockedKeys.size > 0 && now >= waits.nextProbeAt) {
+    waits.lockedKeys = await findLockedKeys(waits.target, waits.lockedKeys);
+    waits.nextProbeAt = performance.now() + probeIntervalMs;
+    [candidates, waits.parked] = [[...waits.parked, ...queue], []];
+  }
+  const unblocked = park(waits, candidates, now);
+  const isWaiting = (submission: Submission): boolean => {
+    const { lockTimeoutMs } = waits.target.facts;
+    if (lockTimeoutMs > 0 && now - (submission.blockedSince ?? now) > lockTimeoutMs) {
+      const message = `Nothing was written: another transaction held a lock for longer than lock_timeout (${lockTimeoutMs} ms).`;
+      submission.reject(new LockTimeoutError(message));
+    }
+    return !submission.isSettled;
+  };
+  waits.parked = waits.parked.filter(isWaiting);
+  waits.blocked = waits.blocked.filter(isWaiting);
+  if (waits.parked.length === 0) waits.lockedKeys = new Set();
+  return unblocked;
+}
+
+/** Removes and returns the next operations that are due to wait for their locks again, if any. */
+export function takeRetry(waits: LockWaits): readonly Submission[] {
+  const suspects = waits.suspects.shift();
+  if (suspects !== undefined) return suspects;
+  if (performance.now() < waits.nextRetryAt) return [];
+  const { parked, blocked } = waits;
+  if (blocked.length > 0) return blocked.splice(0, 1);
+  waits.parked = [];
+  return parked;
+}
+
+function park(
+  waits: LockWaits,
+  submissions: readonly Submission[],
+  since: number,
+): readonly Submission[] {
+  const { target, lockedKeys } = waits;
+  if (lockedKeys.size === 0) return submissions;
+  const parked = [...waits.parked];
+  const unblocked: Submission[] = [];
+  for (const submission of submissions) {
+    const { keys } = computeScope(target.model.program, [submission.entry]);
+    const isBlocked = [...keys].some((key) => lockedKeys.has(key));
+    if (isBlocked) submission.blockedSince ??= since;
+    (isBlocked ? parked : unblocked).push(submission);
+  }
+  waits.parked = parked;
+  return unblocked;
+}

@@ -1,0 +1,110 @@
+import { type CommitOutcome, type CommitTarget, commitBatch } from "../commit/commit-batch.ts";
+import { AdmissionError, LockTimeoutError } from "../error.ts";
+import { type FundingWaits, holdFundable } from "./funding-waits.ts";
+import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
+import { findRetryable } from "./retry-deferred.ts";
+import { asAdmissionError } from "../commit/solver-errors.ts";
+import type { Submission } from "./submission.ts";
+import { createVerdictLookup } from "./verdicts.ts";
+
+/** The target of an admitter. Without a `guardedWriter`, every batch runs as a transaction. */
+export type AdmitterTarget = CommitTarget & { readonly guardedWriter: GuardedWriter | undefined };
+
+/** The operations of a batch that have no verdict yet. */
+export type Unsettled = {
+  /** The deferred operations that the next batch could admit. */
+  readonly retried: readonly Submission[];
+  /** The parts of the batch that waited too long for a lock. */
+  readonly timedOut: readonly (readonly Submission[])[];
+};
+
+const allSettled: Unsettled = { retried: [], timedOut: [] };
+
+/**
+ * Commits a batch and gives its operations their verdicts. If one operation makes it fail, commits each half
+ * separately, so that only the faulty operation fails.
+ */
+export async function settleBatch(
+  target: AdmitterTarget,
+  submissions: readonly Submission[],
+  fundingWaits: FundingWaits,
+): Promise<Unsettled> {
+  let batch = submissions.filter(({ isSettled }) => !isSettled);
+  if (batch.length === 0) return allSettled;
+  const listEntries = () => batch.map(({ entry }) => entry);
+  const selectEntries = () => {
+    batch = batch.filter(({ isSettled }) => !isSettled);
+    for (const submission of batch) submission.mayCommit = true;
+    return listEntries();
+  };
+  let error: unknown;
+  try {
+    const { guardedWriter } = target;
+    const isAbortable = batch.some((submission) => submission.isAbortable);
+    const attempt =
+      guardedWriter && (await attemptGuardedWrite(guardedWriter, selectEntries, isAbortable));
+    if (attempt === "committed") {
+      for (const { entry, resolve } of batch)
+        resolve({ id: entry.request.id, verdict: "admitted", reasons: [] });
+      return allSettled;
+    }
+    const isInDoubt = attempt === "in doubt";
+    for (const submission of batch) submission.mayCommit = isInDoubt;
+    const outcome = await commitBatch(target, listEntries(), { selectEntries, isInDoubt });
+    return {
+      retried: deliverVerdicts(batch, outcome, target.table.scale, fundingWaits),
+      timedOut: [],
+    };
+  } catch (thrown) {
+    error = asAdmissionError(thrown, target.model, "operation");
+  }
+  for (const submission of batch) submission.mayCommit = false;
+  if (error instanceof LockTimeoutError) return { retried: [], timedOut: [batch] };
+  if (!(error instanceof AdmissionError) || error.code !== "operation" || batch.length === 1) {
+    for (const submission of batch) submission.reject(error);
+    return allSettled;
+  }
+  const { id } = error;
+  const faulty = batch.find(({ entry }) => entry.request.id === id);
+  if (faulty !== undefined) {
+    faulty.reject(error);
+    return settleBatch(target, batch, fundingWaits);
+  }
+  const first = await settleBatch(target, batch.slice(0, batch.length >> 1), fundingWaits);
+  const second = await settleBatch(target, batch.slice(batch.length >> 1), fundingWaits);
+  return {
+    retried: [...first.retried, ...second.retried],
+    timedOut: [...first.timedOut, ...second.timedOut],
+  };
+}
+
+/** Resolves the submissions, except the deferred ones that are held, or are worth retrying. Returns the latter. */
+function deliverVerdicts(
+  batch: readonly Submission[],
+  outcome: CommitOutcome,
+  scale: number,
+  fundingWaits: FundingWaits,
+): readonly Submission[] {
+  const { alreadyApplied, idConflicts, batchDecision, isCommitted } = outcome;
+  const getVerdict = createVerdictLookup(batchDecision, scale);
+  // Deferred operations are retried only after a commit, because otherwise the next batch would see the same balances.
+  const retryIndexes = isCommitted ? findRetryable(batchDecision) : new Set<number>();
+  holdFundable(fundingWaits, batch, outcome, retryIndexes);
+  const retried: Submission[] = [];
+  let index = 0;
+  for (const submission of batch) {
+    const { entry, resolve } = submission;
+    const { id } = entry.request;
+    const conflictMessage = idConflicts.get(entry);
+    submission.mayCommit = false;
+    if (alreadyApplied.has(entry)) resolve({ id, verdict: "already applied", reasons: [] });
+    else if (conflictMessage !== undefined)
+      resolve({ id, verdict: "refused", reasons: [conflictMessage] });
+    else {
+      if (retryIndexes.has(index)) retried.push(submission);
+      else if (!fundingWaits.held.has(submission)) resolve(getVerdict(index));
+      index += 1;
+    }
+  }
+  return retried;
+}

@@ -1,0 +1,81 @@
+import type { BatchEntry } from "../commit/model.ts";
+import { AdmissionError, nameOperation } from "../error.ts";
+import type { Verdict } from "../types.ts";
+
+/** An operation whose caller awaits a verdict. */
+export type Submission = {
+  readonly entry: BatchEntry;
+  /** Grows with each submission. */
+  readonly arrival: number;
+  /** Only the first call of `resolve` or `reject` has an effect. */
+  readonly resolve: (verdict: Verdict) => void;
+  readonly reject: (error: unknown) => void;
+  readonly isAbortable: boolean;
+  isSettled: boolean;
+  /** Whether the operation is in a guarded write, or in a transaction that has its locks, and may be committed. */
+  mayCommit: boolean;
+  /** When it first waited too long for a lock, on the clock of `performance.now`. */
+  blockedSince: number | undefined;
+};
+
+export type SubmissionRequest = Pick<Submission, "entry" | "resolve" | "reject"> & {
+  readonly signal: AbortSignal | undefined;
+};
+
+let submissionCount = 0;
+
+/** Creates a submission, which is in `unsettled` until it has an outcome, and is rejected as soon as its signal aborts. */
+export function createSubmission(
+  { entry, resolve, reject, signal }: SubmissionRequest,
+  unsettled: Set<Submission>,
+): Submission {
+  const settle = (): void => {
+    submission.isSettled = true;
+    unwatch?.();
+    unsettled.delete(submission);
+  };
+  submissionCount += 1;
+  const submission: Submission = {
+    entry,
+    arrival: submissionCount,
+    resolve: (verdict) => {
+      settle();
+      resolve(verdict);
+    },
+    reject: (error) => {
+      settle();
+      reject(nameOperation(error, entry.request.id));
+    },
+    isAbortable: signal !== undefined,
+    isSettled: false,
+    mayCommit: false,
+    blockedSince: undefined,
+  };
+  unsettled.add(submission);
+  const unwatch = signal && watchSignal(signal, submission);
+  if (signal?.aborted) abort(submission, signal);
+  return submission;
+}
+
+/** Each signal has one listener, because Node warns about a leak when many operations share a signal. */
+const submissionsBySignal = new WeakMap<AbortSignal, Set<Submission>>();
+
+function watchSignal(signal: AbortSignal, submission: Submission): () => void {
+  const submissions = submissionsBySignal.get(signal) ?? new Set();
+  if (!submissionsBySignal.has(signal)) {
+    submissionsBySignal.set(signal, submissions);
+    const abortAll = (): void => {
+      for (const each of submissions) abort(each, signal);
+    };
+    signal.addEventListener("abort", abortAll, { once: true });
+  }
+  submissions.add(submission);
+  return () => void submissions.delete(submission);
+}
+
+function abort({ mayCommit, reject }: Submission, { reason: cause }: AbortSignal): void {
+  const message = mayCommit
+    ? "It was aborted while its batch was being written, so it may or may not be applied. Submit it again: applied ids are skipped."
+    : "It was aborted, and this submission wrote nothing.";
+  reject(new AdmissionError(mayCommit ? "unknown outcome" : "aborted", message, { cause }));
+}

@@ -1,0 +1,203 @@
+import { createHash } from "node:crypto";
+import { AdmissionError } from "../error.ts";
+import { QueryFailure, type QuerySession } from "../session.ts";
+import {
+  type CatalogRelation,
+  findRelation,
+  quoteIdentifier,
+  splitQualifiedName,
+} from "./catalog.ts";
+import { formatCommentSql, type IdsRecord, parseIdsComment } from "./ids-comment.ts";
+import { checkIdsPrivileges, revokeDefaultPrivileges } from "./ids-privileges.ts";
+import { type BalanceTable, requirePrivilege } from "./table.ts";
+import { formatNetChangeNotice } from "./table-facts.ts";
+
+/** The table that records each applied operation, in the transaction that applies it. */
+export type IdsTable = {
+  readonly name: string;
+  readonly sql: string;
+  /** The scale of the recorded amounts that have no decimal point. */
+  readonly scale: number;
+  readonly hasTriggers: boolean;
+};
+
+export type IdsOptions = {
+  readonly idsTable?: string | undefined;
+  readonly isDryRun: boolean;
+  readonly onNotice: (message: string) => void;
+};
+
+type IdsContext = IdsOptions & { readonly session: QuerySession; readonly table: BalanceTable };
+
+const definition = `(id text collate "C" primary key, operation text not null, input text not null, applied_at timestamptz not null default now())`;
+
+/**
+ * Returns the ids table, and creates it on first use. In a dry run, returns undefined if the table does not exist yet.
+ * Announces the `observers` of net changes that the table does not record as announced.
+ */
+export async function openIdsTable(
+  session: QuerySession,
+  table: BalanceTable,
+  options: IdsOptions,
+  observers: readonly string[] = [],
+): Promise<IdsTable | undefined> {
+  const context = { ...options, session, table };
+  const relation = await findOrCreate(context);
+  const stored = parseIdsComment(relation?.comment ?? null);
+  const unannounced = observers.filter((each) => stored?.announced.includes(each) !== true);
+  if (unannounced.length > 0) options.onNotice(formatNetChangeNotice(table, unannounced));
+  if (relation === undefined) return undefined;
+  const sql = quoteIdentifier(relation.schema, relation.name);
+  checkIdsTable(relation, sql, options.isDryRun);
+  const own = createRecord(table, relation.schema);
+  const record = { ...(stored ?? own), announced: [...(stored?.announced ?? []), ...unannounced] };
+  if (stored !== undefined && unannounced.length > 0 && !options.isDryRun)
+    await tryStatement(session, formatCommentSql(sql, record));
+  const warnings = [
+    stored === undefined
+      ? await adopt(context, relation, record)
+      : await checkRecordedTarget(context, relation, record),
+    await checkIdsPrivileges(session, sql),
+  ];
+  for (const warning of warnings) if (warning !== undefined) options.onNotice(warning);
+  return { name: relation.name, sql, scale: record.scale, hasTriggers: relation.hasTriggers };
+}
+
+async function findOrCreate(context: IdsContext): Promise<CatalogRelation | undefined> {
+  const { session, table, idsTable } = context;
+  if (idsTable !== undefined) {
+    const path = splitQualifiedName(idsTable);
+    return findOrCreateAt(context, path.length === 1 ? [table.schema, ...path] : path);
+  }
+  const uniquePath = [table.schema, getUniqueName(table.name, table.balance.name)];
+  const relation =
+    (await findRelation(session, uniquePath)) ??
+    (await findOrCreateAt(context, [table.schema, getDefaultName(table)]));
+  const stored = parseIdsComment(relation?.comment ?? null);
+  // `wallet.credits_balance` and `wallet_credits.balance` have the same default name.
+  const isTaken =
+    stored !== undefined &&
+    stored.table !== table.name &&
+    `${stored.table}_${stored.column}` === `${table.name}_${table.balance.name}`;
+  return isTaken ? findOrCreateAt(context, uniquePath) : relation;
+}
+
+async function findOrCreateAt(
+  { session, table, isDryRun, onNotice }: IdsContext,
+  path: readonly string[],
+): Promise<CatalogRelation | undefined> {
+  const existing = await findRelation(session, path);
+  if (existing !== undefined || isDryRun) return existing;
+  const sql = quoteIdentifier(...path);
+  const create = `create table ${sql} ${definition}; ${formatCommentSql(sql, createRecord(table, path[0]))}`;
+  const failure = await tryStatement(session, `begin; ${create}`);
+  if (failure === undefined) await revokeDefaultPrivileges(session, sql);
+  await session({ text: failure === undefined ? "commit" : "rollback" });
+  // If creation failed, another process may have won the race.
+  const relation = await findRelation(session, path);
+  if (relation === undefined) {
+    throw new AdmissionError(
+      "setup",
+      `The table of applied ids cannot be created (${failure}); the owner can run: ${create};`,
+    );
+  }
+  if (failure === undefined) onNotice(`Created the table ${sql} to record applied ids.`);
+  return relation;
+}
+
+function createRecord(table: BalanceTable, idsSchema: string | undefined): IdsRecord {
+  const schema = table.schema === idsSchema ? {} : { schema: table.schema };
+  const { name, balance, scale } = table;
+  return { ...schema, table: name, column: balance.name, scale, announced: [] };
+}
+
+/** PostgreSQL truncates longer identifiers, which could make two balance tables share one ids table. */
+const identifierBytesMax = 63;
+
+function getDefaultName({ name, balance }: BalanceTable): string {
+  const fullName = `yichus_applied_${name}_${balance.name}`;
+  return Buffer.byteLength(fullName) <= identifierBytesMax ? fullName : getHashedName(fullName);
+}
+
+function getUniqueName(table: string, column: string): string {
+  return getHashedName(JSON.stringify([table, column]));
+}
+
+function getHashedName(text: string): string {
+  return `yichus_applied_${createHash("sha256").update(text).digest("hex").slice(0, 16)}`;
+}
+
+/** Selects the other numeric columns of the schema whose ids table has the same default name. */
+const namesakesSql = `
+select c.relname::text, a.attname::text
+from pg_class c join pg_namespace n on n.oid = c.relnamespace
+join pg_attribute a on a.attrelid = c.oid join pg_type t on t.oid = a.atttypid
+where n.nspname = $1 and c.relkind in ('r', 'p') and t.typcategory = 'N' and c.relname <> $2
+  and starts_with($3, c.relname || '_') and c.relname || '_' || a.attname = $3 order by 1`;
+
+/** Records the target and the scale in an ids table that has no record. Returns a warning if the user has to do that. */
+async function adopt(
+  { session, table, idsTable, isDryRun }: IdsContext,
+  { schema, name, comment }: CatalogRelation,
+  record: IdsRecord,
+): Promise<string | undefined> {
+  const sql = quoteIdentifier(schema, name);
+  const statement = formatCommentSql(sql, record);
+  const values = [table.schema, table.name, `${table.name}_${table.balance.name}`];
+  const [namesakes] = idsTable === undefined ? await session({ text: namesakesSql, values }) : [];
+  const [otherTable, otherColumn] = namesakes?.[0] ?? [];
+  if (otherTable && otherColumn) {
+    const other = quoteIdentifier(otherTable, otherColumn);
+    const copy = quoteIdentifier(schema, getUniqueName(otherTable, otherColumn));
+    return `Warning: ${sql} is also the default ids table of ${other}, so an id that was applied there counts as applied here. If ${other} has used it, first run: create table ${copy} (like ${sql} including all); insert into ${copy} table ${sql}; To reserve it for ${table.sql}, run: ${statement};`;
+  }
+  if (isDryRun) return undefined;
+  if (comment === null && (await tryStatement(session, statement)) === undefined) return undefined;
+  return `Warning: ${sql} does not record its table and scale, so retries would not be recognized after a change of --scale. The owner can run: ${statement};`;
+}
+
+/** Returns a warning if the ids table belongs to another column. A column that no longer exists was renamed. */
+async function checkRecordedTarget(
+  { session, table }: IdsContext,
+  ids: CatalogRelation,
+  record: IdsRecord,
+): Promise<string | undefined> {
+  const path = [record.schema ?? ids.schema, record.table];
+  if (quoteIdentifier(...path) === table.sql && record.column === table.balance.name)
+    return undefined;
+  const other = await findRelation(session, path);
+  if (other?.columns.some(({ name }) => name === record.column) !== true) return undefined;
+  const sql = quoteIdentifier(ids.schema, ids.name);
+  const moved = { ...createRecord(table, ids.schema), scale: record.scale };
+  return `Warning: ${sql} has the applied ids of ${quoteIdentifier(...path, record.column)}, so an id that was applied there counts as applied here. Name another table with --ids-table, or, if the balances have moved to ${table.sql}, run: ${formatCommentSql(sql, moved)};`;
+}
+
+/** Returns the server's message if the statement fails. */
+async function tryStatement(session: QuerySession, text: string): Promise<string | undefined> {
+  try {
+    await session({ text });
+    return undefined;
+  } catch (error) {
+    if (error instanceof QueryFailure && error.sqlState !== undefined) return error.message;
+    throw error;
+  }
+}
+
+function checkIdsTable(
+  { isTable, columns }: CatalogRelation,
+  sql: string,
+  isDryRun: boolean,
+): void {
+  const requiredColumns = ["id", "operation", "input"].flatMap(
+    (columnName) => columns.find(({ name, type }) => name === columnName && type === "text") ?? [],
+  );
+  const [id] = requiredColumns;
+  if (!isTable || requiredColumns.length < 3 || id?.isUnique !== true || !id.isDeterministic) {
+    throw new AdmissionError(
+      "setup",
+      `${sql} exists but is not a table of applied ids; choose another name with --ids-table.`,
+    );
+  }
+  requirePrivilege("select", requiredColumns, sql);
+  if (!isDryRun) requirePrivilege("insert", requiredColumns, sql);
+}

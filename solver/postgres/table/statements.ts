@@ -1,0 +1,121 @@
+import type { SqlStatement } from "../session.ts";
+import { quoteIdentifier } from "./catalog.ts";
+import type { IdsTable } from "./ids-table.ts";
+import { formatSelectItems } from "./row-expressions.ts";
+import type { BalanceTable } from "./table.ts";
+
+// All the SQL of a batch's transaction. Names are quoted identifiers, and keys, ids and amounts are parameters.
+
+/**
+ * The base time for which a client may hold its locks without sending a statement, in milliseconds. `begin` adds one
+ * millisecond per operation.
+ */
+const idleMsMax = 60_000;
+
+/**
+ * Begins the transaction. Under read committed, a statement that waited for a lock sees what the lock's holder wrote.
+ * The timeout is set with `set local`, because a connection pooler does not preserve session settings.
+ */
+export function begin(operationCount: number, lockWaitMs?: number): SqlStatement {
+  const lockTimeout = lockWaitMs === undefined ? "" : `; set local lock_timeout = ${lockWaitMs}`;
+  const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operationCount}`;
+  return { text: `begin isolation level read committed; ${timeout}${lockTimeout}` };
+}
+
+export const beginDryRun: SqlStatement = {
+  text: "begin isolation level repeatable read read only",
+};
+
+/** Selects the key and balance of each existing row, and the values of the SQL expressions in the rules. */
+export function readRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
+  const { key, balance } = quoteColumns(table);
+  const text = `select ${key.text}, a.${balance}::text${formatSelectItems(table.rowExpressions)} from ${table.sql} as a where ${key.isAnyOf("$1")}`;
+  return { name: "read", text, values: [keys] };
+}
+
+/**
+ * Selects the rows as `readRows` does, and locks them in key order. This lock mode does not block foreign keys that
+ * refer to them.
+ */
+export function lockRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
+  const read = readRows(table, keys);
+  const text = `${read.text} order by ${table.key.columns} for no key update`;
+  return { ...read, name: "lock", text };
+}
+
+/**
+ * Selects the id, operation and input of each recorded id. It is not prepared, because a plan that was cached while
+ * the table was empty would scan it. The lateral join keeps the planner on the index.
+ */
+export function readIds({ sql }: IdsTable, ids: readonly string[]): SqlStatement {
+  const text = `
+select r.* from unnest($1::text[]) as wanted (id),
+lateral (select id, operation, input from ${sql} where id = wanted.id limit 1) as r`;
+  return { text, values: [ids] };
+}
+
+/** Rows to create: parallel lists of keys and balances. */
+export type NewRows = { readonly keys: string[]; readonly balances: string[] };
+
+/** Inserts rows in key order, and selects how many now have the intended key and balance. */
+export function createRows(table: BalanceTable, { keys, balances }: NewRows): SqlStatement {
+  const { key, balance, amountArrayType } = quoteColumns(table);
+  const text = `
+with wanted (key, balance) as (select * from unnest($1::${key.arrayType}, $2::${amountArrayType})),
+created as (
+  insert into ${table.sql} as a (${key.names}, ${balance})
+  select ${key.toValues("w.key")}, w.balance from wanted as w order by w.key
+  on conflict (${key.names}) do nothing returning ${key.columns}, a.${balance})
+select count(*)::text from created as a join wanted as w on ${key.equals("w.key")} and a.${balance} = w.balance`;
+  return { name: "create", text, values: [keys, balances] };
+}
+
+/** Changes to existing rows: parallel lists of keys, deltas and the balances that must result. */
+export type RowChanges = NewRows & { readonly deltas: string[] };
+
+/** The admitted operations, as parallel lists. */
+export type AppliedOperations = {
+  readonly ids: readonly string[];
+  readonly operations: readonly string[];
+  readonly inputs: readonly string[];
+};
+
+/**
+ * Records the ids, adds the deltas and increments the version column. Selects how many rows ended with the intended
+ * balance, and whether the table has user triggers, since one may have been added after the table was inspected.
+ */
+export function write(
+  table: BalanceTable,
+  ids: IdsTable,
+  changes: RowChanges,
+  applied: AppliedOperations,
+): SqlStatement {
+  const { key, balance, amountArrayType } = quoteColumns(table);
+  const text = `
+with recorded as (
+  insert into ${ids.sql} (id, operation, input) select * from unnest($1::text[], $2::text[], $3::text[])),
+changed as (
+  update ${table.sql} as a set ${balance} = a.${balance} + c.delta${formatVersionIncrement(table)}
+  from unnest($4::${key.arrayType}, $5::${amountArrayType}, $6::${amountArrayType}) as c (key, delta, balance)
+  where ${key.equals("c.key")} returning a.${balance} = c.balance as is_intended)
+select count(*)::text, exists (select from pg_trigger where tgrelid = $7::regclass and not tgisinternal)::text
+from changed where is_intended`;
+  const { keys, deltas, balances } = changes;
+  const values = [applied.ids, applied.operations, applied.inputs, keys, deltas, balances];
+  return { name: "write", text, values: [...values, table.sql] };
+}
+
+/** Returns the further item of a `set` list that increments the version column of the row `a`, if there is one. */
+export function formatVersionIncrement({ versionColumn }: BalanceTable): string {
+  const version = versionColumn && quoteIdentifier(versionColumn);
+  return version ? `, ${version} = coalesce(a.${version}, 0) + 1` : "";
+}
+
+export function quoteColumns({ key, balance }: BalanceTable) {
+  const amountArrayType = balance.type === "numeric" ? "numeric[]" : "bigint[]";
+  return {
+    key,
+    balance: quoteIdentifier(balance.name),
+    amountArrayType,
+  };
+}
