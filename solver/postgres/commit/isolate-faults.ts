@@ -1,5 +1,6 @@
-import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { AdmissionError, IdConflictError, LockTimeoutError, nameOperation } from "../error.ts";
+import { bisect } from "./bisect.ts";
+import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import type { BatchEntry } from "./model.ts";
 
 /** The maximum number of a batch's own operations that are set aside. More than that points to a common cause. */
@@ -65,18 +66,16 @@ async function findFaults(
   entries: readonly BatchEntry[],
   error: AdmissionError,
 ): Promise<void> {
-  const faulty =
-    entries.length === 1 ? entries[0] : entries.find(({ request }) => request.id === error.id);
+  const { faulty, halves } = bisect(entries, ({ request }) => request.id === error.id);
   if (faulty !== undefined) return recordFailure(search, faulty, error);
   const countBefore = search.failures.size;
-  const middle = entries.length >> 1;
-  for (const half of [entries.slice(0, middle), entries.slice(middle)]) {
+  for (const half of halves) {
     const halfError = await runTrial(search, half);
     if (halfError !== undefined) await findFaults(search, half, halfError);
   }
   if (search.failures.size > countBefore) return;
   // The operations fail only in combination. The one at fault ends the shortest prefix that fails.
-  let [passing, failing, lastError] = [middle, entries.length, error];
+  let [passing, failing, lastError] = [halves[0]?.length ?? 0, entries.length, error];
   while (failing - passing > 1) {
     const length = (passing + failing) >> 1;
     const prefixError = await runTrial(search, entries.slice(0, length));

@@ -1,7 +1,8 @@
+import { bisect } from "../commit/bisect.ts";
 import type { CommitTarget } from "../commit/commit-batch.ts";
+import { computeScope } from "../commit/scope.ts";
 import { LockTimeoutError } from "../error.ts";
 import { findLockedKeys } from "./locked-keys.ts";
-import { computeScope } from "../commit/scope.ts";
 import type { Submission } from "./submission.ts";
 
 /** How often locked rows are checked, in milliseconds. */
@@ -47,13 +48,14 @@ export async function setAside(
     waits.lockedKeys = new Set([...waits.lockedKeys, ...locked]);
     return park(waits, batch, startedAt);
   }
-  const [first, second] = batch;
-  if (first !== undefined && second === undefined) {
+  const { faulty, halves } = bisect(batch);
+  waits.suspects.push(...halves);
+  if (faulty !== undefined) {
     // The lock may have been released just after the timeout, so the first retry is immediate.
-    if (first.blockedSince === undefined) waits.suspects.push(batch);
-    else waits.blocked.push(first);
-    first.blockedSince ??= startedAt;
-  } else waits.suspects.push(batch.slice(0, batch.length >> 1), batch.slice(batch.length >> 1));
+    if (faulty.blockedSince === undefined) waits.suspects.push(batch);
+    else waits.blocked.push(faulty);
+    faulty.blockedSince ??= startedAt;
+  }
   return [];
 }
 

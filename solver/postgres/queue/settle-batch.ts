@@ -1,9 +1,10 @@
+import { bisect } from "../commit/bisect.ts";
 import { type CommitOutcome, type CommitTarget, commitBatch } from "../commit/commit-batch.ts";
+import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
+import { asAdmissionError } from "../commit/solver-errors.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
 import { type FundingWaits, holdFundable } from "./funding-waits.ts";
-import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
 import { findRetryable } from "./retry-deferred.ts";
-import { asAdmissionError } from "../commit/solver-errors.ts";
 import type { Submission } from "./submission.ts";
 import { createVerdictLookup } from "./verdicts.ts";
 
@@ -60,21 +61,28 @@ export async function settleBatch(
   }
   for (const submission of batch) submission.mayCommit = false;
   if (error instanceof LockTimeoutError) return { retried: [], timedOut: [batch] };
-  if (!(error instanceof AdmissionError) || error.code !== "operation" || batch.length === 1) {
+  if (!(error instanceof AdmissionError) || error.code !== "operation") {
     for (const submission of batch) submission.reject(error);
     return allSettled;
   }
-  const { id } = error;
-  const faulty = batch.find(({ entry }) => entry.request.id === id);
-  if (faulty !== undefined) {
-    faulty.reject(error);
-    return settleBatch(target, batch, fundingWaits);
-  }
-  const first = await settleBatch(target, batch.slice(0, batch.length >> 1), fundingWaits);
-  const second = await settleBatch(target, batch.slice(batch.length >> 1), fundingWaits);
+  return settleAroundFault(target, batch, fundingWaits, error);
+}
+
+/** Rejects the operation that made the batch fail and settles the others, or else settles each half. */
+async function settleAroundFault(
+  target: AdmitterTarget,
+  batch: readonly Submission[],
+  fundingWaits: FundingWaits,
+  error: AdmissionError,
+): Promise<Unsettled> {
+  const { faulty, halves } = bisect(batch, ({ entry }) => entry.request.id === error.id);
+  faulty?.reject(error);
+  const parts: Unsettled[] = [];
+  for (const part of faulty === undefined ? halves : [batch])
+    parts.push(await settleBatch(target, part, fundingWaits));
   return {
-    retried: [...first.retried, ...second.retried],
-    timedOut: [...first.timedOut, ...second.timedOut],
+    retried: parts.flatMap(({ retried }) => retried),
+    timedOut: parts.flatMap(({ timedOut }) => timedOut),
   };
 }
 
