@@ -6,17 +6,13 @@ import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
-/**
- * The baseline script, which only opens the database and runs one query. It sets the same V8 flags as the `evenly`
- * command, because it would otherwise spend most of its time optimizing WebAssembly.
- */
+/** The V8 flags of the `evenly` command. Without them, the baseline would spend most of its time optimizing WebAssembly. */
+const v8Flags = ["--no-wasm-tier-up", "--no-wasm-dynamic-tiering", "--wasm-lazy-validation"];
+
+/** The baseline script, which only opens the database and runs one query. */
 const baselineScript = `
   import { enableCompileCache } from "node:module";
-  import { setFlagsFromString } from "node:v8";
   enableCompileCache();
-  for (const flag of ["no-wasm-tier-up", "no-wasm-dynamic-tiering", "no-wasm-inlining", "wasm-lazy-validation"]) {
-    setFlagsFromString("--" + flag);
-  }
   const { PGlite } = await import("@electric-sql/pglite");
   const engine = await PGlite.create(process.argv[1]);
   const { rows } = await engine.query("select from journals limit 1");
@@ -52,7 +48,7 @@ export const addCommandBenchmark: BenchmarkDefinition = {
       timeNode(bundle, ...commandLine.split(" "), "--yes", "--data", directory);
     const measureRound = () => ({
       value: timeEvenly("add Dinner 90 EUR --paid Ann"),
-      reference: timeNode("--input-type=module", "--eval", baselineScript, directory),
+      reference: timeNode(...v8Flags, "--input-type=module", "--eval", baselineScript, directory),
     });
     try {
       timeEvenly("group add Flat Ann Bea Carl");

@@ -11,7 +11,8 @@ export function getEmptyClusterTar(): Promise<Buffer> {
     // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
     const env = { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] };
     const options = { env, encoding: "buffer", maxBuffer: 2 ** 26 } as const;
-    return (await promisify(execFile)(process.execPath, [program], options)).stdout;
+    const args = ["--liftoff-only", program];
+    return (await promisify(execFile)(process.execPath, args, options)).stdout;
   });
 }
 

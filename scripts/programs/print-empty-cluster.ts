@@ -1,4 +1,3 @@
-import { setFlagsFromString } from "node:v8";
 import { cacheEmptyCluster } from "./empty-cluster.ts";
 
 // A program that writes a freshly initialized PostgreSQL cluster to stdout as a tar. Start it with only TZ=UTC in its
@@ -27,8 +26,6 @@ const shrinkStatements = [
 process.stdout.write(await cacheEmptyCluster(createCluster), () => process.exit(0));
 
 async function createCluster(): Promise<Uint8Array> {
-  setFlagsFromString("--no-wasm-tier-up");
-  setFlagsFromString("--no-wasm-dynamic-tiering");
   await import("./freeze-clock.ts");
   const { PGlite } = await import("@electric-sql/pglite");
   // PostgreSQL clears its buffers and its per-connection memory at each start, and PGlite has only one connection.

@@ -32,6 +32,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 /** The exact permissions of each job. Any change here needs a deliberate review. */
 const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "check.yml/test": { contents: "read" },
+  "check.yml/quick-starts": { contents: "read" },
   "deploy.yml/address": { pages: "read" },
   "deploy.yml/check": { contents: "read" },
   "deploy.yml/runs": { contents: "read" },
@@ -534,7 +535,7 @@ describe("the committed scripts of workflow steps", () => {
       ),
     );
     const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
-    expect(commands.size).toBe(14);
+    expect(commands.size).toBe(15);
     for (const command of commands) {
       const [, name = "", , args = ""] = /^npm run (\S+)( -- (.*))?$/.exec(command) ?? [];
       const [tool, ...script] = String(scripts[name]).split(" ");

@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -12,6 +20,8 @@ import { parseCodeBlocks, replaceCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 
 const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
+/** The reader's Node, whose directory also has npm. The `check` workflow passes the oldest and the newest version. */
+const readerNode = process.env["QUICK_START_NODE"] ?? process.execPath;
 const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.test.ts";
 
 /** Runs a page's code blocks against a package, and checks that the page and its translations show the real output. */
@@ -51,6 +61,8 @@ export function checkQuickStart(
 
 /** Creates an empty npm project, and the environment of a reader who has no clone and no registry. */
 export function createReaderEnvironment() {
+  // If the file is missing, the shell would use the next Node on PATH.
+  accessSync(readerNode);
   const home = mkdtempSync(path.join(tmpdir(), "quick-start-"));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const directory = path.join(home, "project");
@@ -68,7 +80,7 @@ export function createReaderEnvironment() {
   const systemPath = directories.filter((entry) => !entry.includes("node_modules"));
   const environment = {
     HOME: home,
-    PATH: [bin, path.dirname(process.execPath), ...systemPath].join(path.delimiter),
+    PATH: [bin, path.dirname(readerNode), ...systemPath].join(path.delimiter),
     POSTGRES_BINDIR: process.env["POSTGRES_BINDIR"],
     npm_config_prefix: home,
     npm_config_offline: "true",

@@ -18,10 +18,10 @@ beforeAll(async () => {
   bundles = await bundlePrograms(programs);
 });
 
-const runAsNodeVersion = (version: string, file: string) => {
+const runAsNodeVersion = (version: string, file: string, script = "") => {
   const versionOverride = `Object.defineProperty(process, "versions", { value: { node: "${version}" } });
     Object.defineProperty(process.features, "typescript", { value: false });`;
-  const preload = `data:text/javascript,${encodeURIComponent(versionOverride)}`;
+  const preload = `data:text/javascript,${encodeURIComponent(versionOverride + script)}`;
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     ["--import", preload, file, "--version"],
@@ -50,3 +50,18 @@ test.each(programs)(
     expect(runAsNodeVersion("20.0.0", bundle)).toMatchObject({ status: 0, stderr: "" });
   },
 );
+
+test.each([
+  ["24.0.0", true],
+  ["25.0.0", false],
+  ["99.0.0", false],
+])("evenly changes V8 flags only on a tested major version: on Node %s, %s", (version, changes) => {
+  // The tag is derived from V8's flags.
+  const script = `import { cachedDataVersionTag } from "node:v8";
+    const before = cachedDataVersionTag();
+    process.on("exit", () => console.error(String(cachedDataVersionTag() !== before)));`;
+  expect(runAsNodeVersion(version, bundles.get("evenly") ?? "", script)).toMatchObject({
+    status: 0,
+    stderr: `${changes}\n`,
+  });
+});

@@ -95,7 +95,7 @@ async function buildFiles(eventsPath: string, baseUrl: string): Promise<BuiltFil
     contents.set(name, compressed);
     return { address: `${baseUrl}${name}`, bytes: compressed.length, inflated: bytes.length };
   };
-  const cluster = await runNode([emptyClusterScript]);
+  const cluster = await runNode(["--liftoff-only", emptyClusterScript]);
   const sources = [
     eventsPath,
     freezeClockScript,
