@@ -92,10 +92,12 @@ export function createReaderEnvironment() {
 
 /**
  * Adapts a code block to this machine. It installs postgres.js from this checkout instead of the registry, and adds
- * `--no-sandbox` to `yichus race` if bubblewrap cannot start.
+ * `--no-sandbox` to `yichus race` if bubblewrap cannot start. `node --test` gets the reporter that it uses in a
+ * terminal, because Node 20 prints TAP to a pipe.
  */
 function adaptToMachine(text: string): string {
   return text
+    .replace(/^node --test$/m, "$& --test-reporter=spec")
     .replace(/^npm install postgres$/m, () => `npm install '${inRoot("node_modules/postgres")}'`)
     .replace(/yichus race(?= \\\n +--setup)/, (race) =>
       canSandbox() ? race : `${race} --no-sandbox`,
