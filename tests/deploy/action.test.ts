@@ -18,6 +18,7 @@ import type { State } from "../../engine/workflow/mock-github.testing.ts";
 import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
+import { installedPackages } from "../release/installed-packages.ts";
 
 // Runs the steps of this repository's GitHub Action in a separate sample project, against a local mock of the GitHub
 // API.
@@ -33,6 +34,7 @@ const mockGitHubServer = spawn(
   },
 );
 let apiUrl = "";
+const { directoryOf } = installedPackages("receipts");
 
 beforeAll(async () => {
   apiUrl = await new Promise((resolve) => {
@@ -85,10 +87,10 @@ while IFS=, read -r name amount; do sum=$((sum + amount)); done < sales.csv
 printf '{\\n  "sum": %s\\n}\\n' "$sum" > sum.json
 `;
 
-/** Creates a project with one run, a stand-in for the installed `receipts` package, and pull requests against `trunk`. */
+/** Creates a project with one run, a command that logs the output of the packed `receipts`, and pull requests against `trunk`. */
 function createProject(): void {
   const bin = path.join(project, "node_modules/.bin/receipts");
-  const program = path.join(root, "engine/receipts.mjs");
+  const program = path.join(directoryOf("receipts"), "bin/receipts.mjs");
   mkdirSync(path.dirname(bin), { recursive: true });
   writeFileSync(
     bin,

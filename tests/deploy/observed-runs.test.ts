@@ -9,7 +9,7 @@ import { copyRepository, getInheritedEnv } from "../support/repository-copy.ts";
 // This site's observed run, and the steps before the build with which an author adds another.
 // author.test.ts also builds the site.
 
-const copy = copyRepository("observed");
+const copy = copyRepository("checkout");
 afterAll(copy.remove);
 
 const inCopy = (name: string) => path.join(copy.directory, name);

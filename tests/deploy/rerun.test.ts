@@ -2,20 +2,36 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { afterAll, describe, expect, test } from "vitest";
-import { copyRepository, readFileTree, root } from "../support/repository-copy.ts";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { nightly } from "../support/nightly.ts";
+import {
+  copyRepository,
+  type RepositoryCopy,
+  readFileTree,
+  root,
+} from "../support/repository-copy.ts";
 
 const batchPath = "content/demos/admission/batch-sample.json";
 
-/** Commits everything in the directory, so that later changes can be shown as a diff. */
-function commitAll(directory: string): void {
+/** The copy of the running `describe` block. */
+let copy: RepositoryCopy;
+afterAll(() => copy.remove());
+
+function useFreshCopy(environment: Readonly<Record<string, string>> = {}): void {
+  beforeAll(() => {
+    copy = copyRepository("checkout", environment);
+  });
+}
+
+/** Commits the admission demos and their results, so that later changes can be shown as a diff. */
+function commitDemos(directory: string): void {
   const git = (...args: readonly string[]) =>
     execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@b.example", ...args], {
       cwd: directory,
     });
   git("init", "--quiet");
-  git("add", "--all");
-  git("commit", "--quiet", "--message", "All of it");
+  git("add", "deploy-manifest.json", "content/demos/admission", "accepted/admission");
+  git("commit", "--quiet", "--message", "Add the demos");
 }
 
 /** Removes all other runs from a manifest, so that a full rerun is quick. */
@@ -28,8 +44,7 @@ function keepOnlyRuns(directory: string, ...ids: readonly string[]): void {
 
 // A run's verdict is `good` if its outputs match the accepted (recorded) outputs, and `bad` if they differ.
 describe("rerunning after a change to something other than the inputs", () => {
-  const copy = copyRepository("edited");
-  afterAll(() => copy.remove());
+  useFreshCopy();
 
   /** Reruns the run while one file of the copy is changed, and returns the result. */
   function rerunWith(name: string, change: (text: string) => string) {
@@ -72,22 +87,23 @@ describe("rerunning after a change to something other than the inputs", () => {
 });
 
 describe("rerun with an invalid manifest", () => {
-  const copy = copyRepository("unreadable");
-  afterAll(() => copy.remove());
+  useFreshCopy();
   const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
 
   test.each([
     ["invalid JSON", text.slice(0, -3), /^rerun: deploy-manifest\.json: \d+:\d+: expected /],
-    [
-      "a duplicate key",
-      text.replace("{", '{"runs": [],'),
-      /^rerun: deploy-manifest\.json: \d+:\d+: the key "runs" appears twice$/m,
-    ],
-    [
-      "a path that escapes the project",
-      text.replace(/"name": "content\//, '"name": "a\\n/../../'),
-      /^rerun: deploy-manifest\.json: run "admission\/escrow": \/runs\/0\/materials\/0\/name: a relative path/,
-    ],
+    ...nightly<[string, string, RegExp]>(
+      [
+        "a duplicate key",
+        text.replace("{", '{"runs": [],'),
+        /^rerun: deploy-manifest\.json: \d+:\d+: the key "runs" appears twice$/m,
+      ],
+      [
+        "a path that escapes the project",
+        text.replace(/"name": "content\//, '"name": "a\\n/../../'),
+        /^rerun: deploy-manifest\.json: run "admission\/escrow": \/runs\/0\/materials\/0\/name: a relative path/,
+      ],
+    ),
   ])(
     "%s: prints the location, exits with code 2 and runs nothing",
     (_, invalidManifest, expectedError) => {
@@ -101,15 +117,17 @@ describe("rerun with an invalid manifest", () => {
 });
 
 describe("a changed amount in the sample batch", () => {
-  const copy = copyRepository("changed");
-  afterAll(() => copy.remove());
-  keepOnlyRuns(copy.directory, "admission/escrow", "admission/parity");
-  const batch = path.join(copy.directory, batchPath);
-  commitAll(copy.directory);
-  const original = readFileSync(batch, "utf8");
+  const environment: Record<string, string> = {};
+  useFreshCopy(environment);
+  const original = readFileSync(path.join(root, batchPath), "utf8");
   const before = /"amount": "?(\d+)"?/.exec(original)?.[1] ?? "";
   const after = String(Number(before) + 1);
-  writeFileSync(batch, original.replace(/("amount": "?)\d+/, `$1${after}`));
+  beforeAll(() => {
+    keepOnlyRuns(copy.directory, "admission/escrow", "admission/parity");
+    commitDemos(copy.directory);
+    const changed = original.replace(/("amount": "?)\d+/, `$1${after}`);
+    writeFileSync(path.join(copy.directory, batchPath), changed);
+  });
 
   test("fails the build, which reports the run, the JSON pointer and both values, and renders nothing", () => {
     const { status, output } = copy.run("build.ts");
@@ -125,15 +143,15 @@ describe("a changed amount in the sample batch", () => {
   });
 
   test("cannot be accepted in CI", () => {
-    const originalManifest = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
-    const ciCopy = copyRepository("workflow", { CI: "true" });
-    const { status, output } = ciCopy.run("accept.ts");
+    const readManifest = () =>
+      readFileSync(path.join(copy.directory, "deploy-manifest.json"), "utf8");
+    const originalManifest = readManifest();
+    environment["CI"] = "true";
+    const { status, output } = copy.run("accept.ts");
+    delete environment["CI"];
     expect(status).toBe(2);
     expect(output).toContain("cannot be accepted in CI");
-    expect(readFileSync(path.join(ciCopy.directory, "deploy-manifest.json"), "utf8")).toBe(
-      originalManifest,
-    );
-    ciCopy.remove();
+    expect(readManifest()).toBe(originalManifest);
   });
 
   test("is accepted with a report of the differences in HTML and Markdown", () => {
@@ -199,8 +217,7 @@ describe("a changed amount in the sample batch", () => {
 });
 
 describe("a machine without PostgreSQL", () => {
-  const copy = copyRepository("bare", { POSTGRES_BINDIR: "/nowhere" });
-  afterAll(() => copy.remove());
+  useFreshCopy({ POSTGRES_BINDIR: "/nowhere" });
   const only = ["--only", "interleaving/executed/"];
 
   test("reports each run that needs PostgreSQL as unavailable, and uses its accepted outputs", () => {

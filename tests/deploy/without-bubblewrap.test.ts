@@ -11,6 +11,7 @@ import { loadPrograms } from "../../engine/runs/programs/provider.ts";
 import { runtimeProvider } from "../../scripts/programs/provider.ts";
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { createPathWithBlockedBubblewrap, namespaceError } from "../support/blocked-bubblewrap.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -28,15 +29,26 @@ async function rerunWithoutBubblewrap(run: typeof shopRun) {
   return executeAndCompare(run, { programs, requirements }, manifestText);
 }
 
-test("when bubblewrap cannot create namespaces, the sample application's race runs unsandboxed and reproduces its accepted outputs", async () => {
-  const { comparison, execution } = await rerunWithoutBubblewrap(shopRun);
-  // The verdict `good` means that the outputs match, and `findings` lists any differences or errors.
-  expect([comparison.verdict, comparison.findings, execution?.sandbox]).toEqual([
-    "good",
-    [],
-    "none",
-  ]);
+test("when bubblewrap cannot create namespaces, the sample application's race runs unsandboxed and finds the first failure", async () => {
+  const { execution } = await rerunWithoutBubblewrap({
+    ...shopRun,
+    command: [...shopRun.command, "--first"],
+  });
+  expect([execution?.sandbox, execution?.exitCode]).toEqual(["none", 1]);
+  expect(String(execution?.stdout)).toContain("rule failed");
+  expect(String(execution?.stderr)).toBe("");
 });
+
+if (includesNightly)
+  test("when bubblewrap cannot create namespaces, the sample application's race runs unsandboxed and reproduces its accepted outputs", async () => {
+    const { comparison, execution } = await rerunWithoutBubblewrap(shopRun);
+    // The verdict `good` means that the outputs match, and `findings` lists any differences or errors.
+    expect([comparison.verdict, comparison.findings, execution?.sandbox]).toEqual([
+      "good",
+      [],
+      "none",
+    ]);
+  });
 
 test("when bubblewrap cannot create namespaces, the sample application's race is not executed under an untrusted run ID", async () => {
   const { comparison, execution } = await rerunWithoutBubblewrap({

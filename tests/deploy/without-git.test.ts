@@ -16,7 +16,7 @@ writeFileSync(globalConfig, `[core]\nexcludesFile = ${path.join(scratch, "ignore
 
 /** The environment variables for the scripts that run in the copy. */
 const environment: Record<string, string> = { GIT_CONFIG_GLOBAL: globalConfig };
-const copy = copyRepository("download", environment);
+const copy = copyRepository("checkout", environment);
 afterEach(() => {
   vi.unstubAllEnvs();
   delete environment["PATH"];

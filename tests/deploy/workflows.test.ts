@@ -24,6 +24,7 @@ import {
   readWorkflow,
   type WorkflowStep,
 } from "../../scripts/workflow/workflow-file.ts";
+import { nightly } from "../support/nightly.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-workflows-"));
@@ -521,10 +522,11 @@ describe("the committed scripts of workflow steps", () => {
     },
   );
 
-  test("every npm script that a step runs accepts the step's arguments", () => {
-    const scripts = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).scripts;
-    const calls = files.flatMap((file) =>
-      Object.values(readWorkflow(file).workflow.jobs).flatMap((job) =>
+  test.for([["check.yml", 1], ["deploy.yml", 4], ...nightly(["nightly.yml", 10])] as const)(
+    "every npm script that a step of %s runs accepts the step's arguments",
+    ([file, count]) => {
+      const scripts = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).scripts;
+      const calls = Object.values(readWorkflow(file).workflow.jobs).flatMap((job) =>
         job.steps
           .filter((step) => step.run?.includes("npm run") === true)
           .flatMap(
@@ -532,23 +534,23 @@ describe("the committed scripts of workflow steps", () => {
               runAndRecord(step, root, { ...liveSiteEnv, SHARD: "1/2", GITHUB_RUN_NUMBER: "7" })
                 .calls,
           ),
-      ),
-    );
-    const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
-    expect(commands.size).toBe(15);
-    for (const command of commands) {
-      const [, name = "", , args = ""] = /^npm run (\S+)( -- (.*))?$/.exec(command) ?? [];
-      const [tool, ...script] = String(scripts[name]).split(" ");
-      expect(tool).toBe("node");
-      const { status, stderr } = spawnSync(
-        process.execPath,
-        [...script, ...args.split(" ").filter(Boolean), "--help"],
-        { cwd: root, encoding: "utf8" },
       );
-      expect(stderr, command).toBe("");
-      expect(status, command).toBe(0);
-    }
-  });
+      const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
+      expect(commands.size).toBe(count);
+      for (const command of commands) {
+        const [, name = "", , args = ""] = /^npm run (\S+)( -- (.*))?$/.exec(command) ?? [];
+        const [tool, ...script] = String(scripts[name]).split(" ");
+        expect(tool).toBe("node");
+        const { status, stderr } = spawnSync(
+          process.execPath,
+          [...script, ...args.split(" ").filter(Boolean), "--help"],
+          { cwd: root, encoding: "utf8" },
+        );
+        expect(stderr, command).toBe("");
+        expect(status, command).toBe(0);
+      }
+    },
+  );
 });
 
 test("the dry run checks out a single commit, as GitHub's action does", () => {

@@ -1,7 +1,7 @@
 import { test } from "vitest";
-import { getProgramPackage } from "../../scripts/pack/program-package.ts";
 import { django, rails } from "../../scripts/test-programs.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
+import { getPackage } from "./packed.ts";
 
 test.for([
   ["docs/race/django.md", django],
@@ -10,6 +10,6 @@ test.for([
   "the commands in %s work with the packed package, and the page shows their actual output",
   async ([page, program], { skip }) => {
     skip(!program.isInstalled(), `${program.name} is not installed`);
-    checkQuickStart(await getProgramPackage("yichus"), page);
+    checkQuickStart(await getPackage("yichus"), page);
   },
 );

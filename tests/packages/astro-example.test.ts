@@ -17,10 +17,9 @@ import path from "node:path";
 import semver from "semver";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts";
-import { buildAstroPackage } from "../../scripts/pack/astro-package.ts";
-import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { openBrowser } from "../site/support/browser.ts";
+import { getPackage } from "./packed.ts";
 
 // Builds the Astro example outside the repository, with the engine and the integration installed from their packages.
 
@@ -31,8 +30,11 @@ beforeAll(async () => {
     recursive: true,
     filter: (file) => !/\/(node_modules|dist|artifacts|\.receipts|\.astro)$/.test(file),
   });
-  writeFileSync(path.join(directory, "receipts-astro.tgz"), (await buildAstroPackage()).bytes);
-  writeFileSync(path.join(directory, "receipts.tgz"), (await buildEnginePackage()).bytes);
+  writeFileSync(
+    path.join(directory, "receipts-astro.tgz"),
+    (await getPackage("@receipts/astro")).bytes,
+  );
+  writeFileSync(path.join(directory, "receipts.tgz"), (await getPackage("receipts")).bytes);
   // Use the repository's Astro. The example has no lock file, so a registry could give different versions each day.
   const { dependencies, ...rest } = readPackageJson(directory);
   writeFileSync(path.join(directory, "package.json"), JSON.stringify(rest));

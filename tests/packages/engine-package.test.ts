@@ -4,8 +4,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type * as Engine from "receipts";
 import { afterAll, beforeAll, expect, expectTypeOf, test } from "vitest";
-import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
 import type * as Declared from "../../scripts/pack/engine-types.d.ts";
+import { includesNightly } from "../support/nightly.ts";
+import { getPackage } from "./packed.ts";
 
 // Installs the engine from its package into an empty directory, and runs it on third-party programs: Python, a shell
 // pipeline, and a C program that is compiled first.
@@ -14,7 +15,7 @@ let directory = "";
 beforeAll(async () => {
   directory = mkdtempSync(path.join(tmpdir(), "engine-installed-"));
   writeFileSync(path.join(directory, "package.json"), "{}\n");
-  writeFileSync(path.join(directory, "receipts.tgz"), (await buildEnginePackage()).bytes);
+  writeFileSync(path.join(directory, "receipts.tgz"), (await getPackage("receipts")).bytes);
   const options = ["--no-audit", "--no-fund", "--offline"];
   execFileSync("npm", ["install", ...options, "./receipts.tgz"], {
     cwd: directory,
@@ -32,21 +33,23 @@ function runShell(script: string) {
   return { status, output: `${stdout}${stderr}` };
 }
 
-test("records and reruns the example's Python script, shell pipeline and C program", () => {
-  cpSync(path.join(directory, "node_modules", "receipts", "example"), directory, {
-    recursive: true,
-  });
-  const script = `receipts init
+// The receipts quick start records and reruns one program with the package.
+if (includesNightly)
+  test("records and reruns the example's Python script, shell pipeline and C program", () => {
+    cpSync(path.join(directory, "node_modules", "receipts", "example"), directory, {
+      recursive: true,
+    });
+    const script = `receipts init
     receipts add cities/people -- python3 people.py cities.csv
     receipts add cities/largest -- sh -c 'tail -n +2 cities.csv | sort -t, -k2 -nr | head -n 2'
     receipts add years/leap -- sh days.sh
     receipts accept
     receipts rerun`;
-  expect(runShell(script)).toMatchObject({
-    status: 0,
-    output: expect.stringContaining("3 runs, 3 good"),
+    expect(runShell(script)).toMatchObject({
+      status: 0,
+      output: expect.stringContaining("3 runs, 3 good"),
+    });
   });
-});
 
 test("a program that imports every export of receipts compiles without other packages", () => {
   const program = `import { mayReuse, NotGood, publishInto, refresh, ResultMismatchError } from "receipts";

@@ -15,6 +15,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { getRepositoryFields, readPackageJson } from "../../scripts/pack/npm-package.ts";
 import { buildProgramPackage, getProgramPackage } from "../../scripts/pack/program-package.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 const programs = ["yichus", "evenly"] as const;
 const packages = path.resolve("build", "packages");
@@ -58,27 +59,29 @@ function findNodeExecutables(): readonly string[] {
 describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
   const packageDirectory = () => path.join(directory, "node_modules", program);
 
-  test("prints the same output for its example on every installed Node", () => {
-    const commands = {
-      yichus:
-        "admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu --batch batch-sample.json --explain",
-      evenly: "settle-up --events events.json",
-    };
-    const script = `cd node_modules/${program}/example && npx --no -- ${program} ${commands[program]}`;
-    const results = findNodeExecutables().map((node) => {
-      const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
-        cwd: directory,
-        encoding: "utf8",
-        env: {
-          ...process.env,
-          PATH: [path.dirname(node), process.env["PATH"]].join(path.delimiter),
-        },
+  // evenly's quick start runs its example, and the `check` workflow repeats that on other versions of Node.
+  if (program === "yichus" || includesNightly)
+    test("prints the same output for its example on every installed Node", () => {
+      const commands = {
+        yichus:
+          "admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu --batch batch-sample.json --explain",
+        evenly: "settle-up --events events.json",
+      };
+      const script = `cd node_modules/${program}/example && ../../.bin/${program} ${commands[program]}`;
+      const results = findNodeExecutables().map((node) => {
+        const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
+          cwd: directory,
+          encoding: "utf8",
+          env: {
+            ...process.env,
+            PATH: [path.dirname(node), process.env["PATH"]].join(path.delimiter),
+          },
+        });
+        return { status, stdout, stderr };
       });
-      return { status, stdout, stderr };
+      expect(results[0]).toMatchObject({ status: 0, stderr: "" });
+      for (const other of results) expect(other).toEqual(results[0]);
     });
-    expect(results[0]).toMatchObject({ status: 0, stderr: "" });
-    for (const other of results) expect(other).toEqual(results[0]);
-  });
 
   // Find the manual's code example that imports the package.
   const manual = readFileSync(
@@ -224,12 +227,13 @@ describe("the repository fields of a package", () => {
   });
 });
 
-test("two concurrent builds of a package give the same bytes as a single build", async () => {
-  const first = buildProgramPackage("evenly");
-  // The second starts while the first is writing its bundle.
-  const second = sleep(300).then(() => buildProgramPackage("evenly"));
-  const digests = (await Promise.all([first, second, getProgramPackage("evenly")])).map(
-    ({ bytes }) => hash("sha256", bytes),
-  );
-  expect(new Set(digests).size).toBe(1);
-});
+if (includesNightly)
+  test("two concurrent builds of a package give the same bytes as a single build", async () => {
+    const first = buildProgramPackage("evenly");
+    // The second starts while the first is writing its bundle.
+    const second = sleep(300).then(() => buildProgramPackage("evenly"));
+    const digests = (await Promise.all([first, second, getProgramPackage("evenly")])).map(
+      ({ bytes }) => hash("sha256", bytes),
+    );
+    expect(new Set(digests).size).toBe(1);
+  });

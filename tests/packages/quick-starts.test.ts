@@ -1,34 +1,36 @@
 import { expect, test } from "vitest";
-import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
-import { getProgramPackage } from "../../scripts/pack/program-package.ts";
 import { psql } from "../../scripts/test-programs.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { checkQuickStart, createReaderEnvironment } from "./check-quick-start.ts";
 import { parseCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
+import { getPackage } from "./packed.ts";
 
-const guides = [
-  ["race", () => getProgramPackage("yichus")],
-  ["admit", () => getProgramPackage("yichus")],
-  ["evenly", () => getProgramPackage("evenly")],
-  ["receipts", buildEnginePackage],
-] as const;
+// `npm test` follows one guide for each package. The `check` workflow follows all of them, on two versions of Node.
 
-test.for(guides)(
+test.for([
+  ["race", "yichus"],
+  ["evenly", "evenly"],
+  ["receipts", "receipts"],
+  ...nightly(["admit", "yichus"]),
+] as const)(
   "the %s quick start works from the packed package and shows the real output in both languages",
-  async ([name, pack]) => {
-    checkQuickStart(await pack(), `docs/${name}/quick-start.md`, [
+  async ([name, packageName]) => {
+    checkQuickStart(await getPackage(packageName), `docs/${name}/quick-start.md`, [
       `docs/ja/${name}/quick-start.md`,
     ]);
   },
 );
 
-test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
-  checkQuickStart(await getProgramPackage("yichus"), "docs/interleave/quick-start.md"));
+if (includesNightly) {
+  test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
+    checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md"));
 
-test.skipIf(!psql.isInstalled())(
-  "docs/race/node.md works from the packed package and shows the real output",
-  async () => checkQuickStart(await getProgramPackage("yichus"), "docs/race/node.md"),
-);
+  test.skipIf(!psql.isInstalled())(
+    "docs/race/node.md works from the packed package and shows the real output",
+    async () => checkQuickStart(await getPackage("yichus"), "docs/race/node.md"),
+  );
+}
 
 test.for([
   ["a command that fails", "```sh\nfalse\ntrue\n```", "exited with code 1 instead of 0"],

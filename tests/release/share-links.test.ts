@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { fixtureText } from "./fixture-files.ts";
-import { createSharedTab, setUpSite } from "./support.ts";
+import { createSharedTab, nightly, setUpSite } from "./support.ts";
 
 const site = setUpSite();
 const openFreshTab = createSharedTab(site);
@@ -61,7 +61,10 @@ const links: readonly {
   readonly shows: object;
 }[] = JSON.parse(fixtureText("share-links.json"));
 
-test.each(links)(
+/** These links have the same parameters as others, with different values. */
+const variants = links.filter(({ link }) => /:edit=(?!credit-twice)/.test(link));
+
+test.each([...links.filter((link) => !variants.includes(link)), ...nightly(...variants)])(
   "a $kind link shared from an earlier release restores the page state: $name",
   async ({ kind, link, shows: expectedState }) => {
     const page = await openFreshTab({ reducedMotion: "reduce" });

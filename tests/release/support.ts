@@ -2,7 +2,6 @@
 
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
-import type { Program } from "../../lib/command-line/command-table.ts";
 import { parseArguments } from "../../lib/command-line/parse-arguments.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
@@ -16,19 +15,20 @@ export { getPackage, type PackageName } from "../packages/packed.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";
 export { setUpSite } from "../site/support/site-fixture.ts";
 export { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+export { nightly } from "../support/nightly.ts";
 
 export type ProgramName = "yichus" | "evenly" | "receipts";
 
 /** Parses a command line without running it. Returns undefined if the program would run it. */
-export function usageError([name, ...args]: readonly string[]): string | undefined {
-  const parse = <Context extends object>(program: Program<Context>) => {
-    const parsed = parseArguments(program, args);
-    return parsed.action === "run" ? undefined : JSON.stringify(parsed);
-  };
-  if (name === "yichus") return parse(shellProgram);
-  if (name === "evenly") return parse(evenlyInShell);
-  if (name === "receipts") return parse(receipts);
-  throw new Error(`unknown program ${name}`);
+export function usageError(commandLine: readonly string[]): string | undefined {
+  const parsed = parse(commandLine);
+  return parsed.action === "run" ? undefined : JSON.stringify(parsed);
+}
+
+/** Returns the help that a program prints for a command, with exit code 0. Returns undefined if it prints none. */
+export function getHelp(command: readonly string[]): string | undefined {
+  const parsed = parse([...command, "--help"]);
+  return parsed.action === "text" ? parsed.text : undefined;
 }
 
 /** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */
@@ -42,4 +42,11 @@ export async function startPostgres(): Promise<{
   const server = await startServer(programs.installation);
   const url = server.url("postgres", "postgres");
   return { url, psql: (script) => programs.psql(url, script), stop: server.stop };
+}
+
+function parse([name, ...args]: readonly string[]) {
+  if (name === "yichus") return parseArguments(shellProgram, args);
+  if (name === "evenly") return parseArguments(evenlyInShell, args);
+  if (name === "receipts") return parseArguments(receipts, args);
+  throw new Error(`unknown program ${name}`);
 }

@@ -1,9 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import {
-  cpSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   realpathSync,
@@ -12,6 +10,7 @@ import {
 } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 
 export const root = path.resolve(import.meta.dirname, "../..");
 
@@ -37,30 +36,34 @@ function readPackageJson(directory: string): {
   return JSON.parse(readFileSync(path.join(root, directory, "package.json"), "utf8"));
 }
 
+/** The parent of this process's copies. */
+let scratch: string | undefined;
+
 /**
- * Copies the working tree's tracked files to a temporary directory called `name`. `environment` is added to a minimal
- * environment, to simulate another machine.
+ * Copies the working tree's tracked files to a temporary directory called `name`, in place of an earlier copy with that
+ * name. Node's compile cache is keyed by path, so scripts start sooner in a copy that reuses a name. `environment` is
+ * added to a minimal environment, to simulate another machine.
  */
 export function copyRepository(
   name: string,
   environment: Readonly<Record<string, string>> = {},
 ): RepositoryCopy {
-  const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-copy-")));
+  scratch ??= realpathSync(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-copy-")));
   const directory = path.join(scratch, name);
-  const fileList = execFileSync(
-    "git",
-    ["ls-files", "-z", "--cached", "--others", "--exclude-standard"],
-    {
-      cwd: root,
-      encoding: "utf8",
-      maxBuffer: 1 << 26,
-    },
-  );
-  for (const file of fileList
+  const remove = () => rmSync(directory, { recursive: true, force: true });
+  remove();
+  mkdirSync(directory);
+  const options = { cwd: root, maxBuffer: 1 << 26 };
+  const listArgs = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+  const files = execFileSync("git", listArgs, { ...options, encoding: "utf8" })
     .split("\0")
-    .filter((trackedFile) => existsSync(path.join(root, trackedFile)))) {
-    if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
-  }
+    .filter((file) => file !== "" && existsSync(path.join(root, file)));
+  // This takes a quarter of the time of `cpSync`.
+  const script = 'tar -c --null -T - -f - | tar -x -f - -C "$0"';
+  execFileSync("bash", ["-o", "pipefail", "-c", script, directory], {
+    ...options,
+    input: files.join("\0"),
+  });
   linkPackages(directory);
   return {
     directory,
@@ -76,9 +79,7 @@ export function copyRepository(
       );
       return { status, output: `${stdout}${stderr}` };
     },
-    remove() {
-      rmSync(scratch, { recursive: true, force: true });
-    },
+    remove,
   };
 }
 
