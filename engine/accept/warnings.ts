@@ -1,4 +1,5 @@
 import { formatExposureWarnings } from "../privacy/notices.ts";
+import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { formatUntrackedOutputWarnings } from "./changed-outputs.ts";
@@ -7,14 +8,19 @@ import { formatTrackedOutputWarnings } from "./tracked-outputs.ts";
 /** Returns the warnings about outputs that need a decision from the user. */
 export function formatOutputWarnings({
   comparisons,
+  executions,
   before,
-}: Pick<RerunResult, "comparisons" | "before">): readonly string[] {
+}: Pick<RerunResult, "comparisons" | "executions" | "before">): readonly string[] {
   const ids = new Set(comparisons.map(({ run }) => run.id));
   const selected = before.runs.filter(({ id }) => ids.has(id));
   return [
     ...formatTrackedOutputWarnings(selected),
     ...formatUntrackedOutputWarnings(selected),
     ...formatExposureWarnings(selected, before.runs),
+    ...comparisons.flatMap(({ run }) => {
+      const execution = executions.get(run.id);
+      return execution === undefined ? [] : formatVariableWarnings(run, execution, before.runs);
+    }),
     ...formatCacheWarnings(selected),
   ];
 }

@@ -27,7 +27,7 @@ const searchedUpwards =
 const scratchPath = /\/receipts-[\da-f]+\/project\b/;
 
 export const timesCause =
-  "the modification times of files, which git does not keep. Select files by name, and leave times out of archives, as `gzip -n` and `tar --mtime=@0` do.";
+  "the modification times of files, which git does not keep. Select files by name. Leave times out of an archive of new or large files, as `gzip -n` and `tar --mtime=@0` do.";
 
 /** Returns the likely reason for a different result in isolation, and the fix. May execute the command again. */
 export async function findLikelyCause(

@@ -20,6 +20,7 @@ import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";
 import { createProjectGuard } from "./project-guard.ts";
+import { mayReadStandardInput, type StandardInput } from "./standard-input.ts";
 
 export type ProposalContext = {
   readonly runs: readonly Run[];
@@ -29,6 +30,7 @@ export type ProposalContext = {
   readonly chosen: readonly string[];
   /** Receives the lines that the user must see even if the command is refused. */
   readonly warn: (line: string) => void;
+  readonly input: StandardInput | undefined;
 };
 
 export type Proposal = {
@@ -44,7 +46,7 @@ export type Proposal = {
  */
 export async function proposeRun(
   requested: Run,
-  { runs, provider, isNarrowed, chosen, warn }: ProposalContext,
+  { runs, provider, isNarrowed, chosen, warn, input }: ProposalContext,
 ): Promise<Proposal> {
   const programs = await loadPrograms([requested], provider);
   const graph = createRunGraph(runs);
@@ -54,6 +56,10 @@ export async function proposeRun(
     const context = { programs, graph, requirements, asUser: true, guard: project?.guard };
     const observer = createExecutor(requested, context);
     const observation = await observe(requested, observer);
+    if (input && (await mayReadStandardInput(requested, observation, observer))) {
+      input.watch();
+      await input.check();
+    }
     checkObserved(requested, observation);
     const isTraced = observation.accesses !== undefined;
     const declaredRun = withChosenInputs(
@@ -114,7 +120,7 @@ async function checkFileTimes(run: Run, observation: Observation, { isolate }: E
   const wasRead = (name: string) => observation.accesses?.project.get(name)?.uses.has("read");
   if (run.materials.length < 2 || run.materials.every(({ name }) => wasRead(name))) return;
   const reversed = await isolate(run, { ...defaultSettings, times: "reversed" });
-  const differences = compareWithObservation(observation, run, reversed);
+  const differences = compareWithObservation(observation, run, reversed, Infinity);
   if (differences.length === 0) return;
   const problem = "the result changes (+) when the oldest input becomes the newest:";
   throw new CannotRecordError(

@@ -4,6 +4,7 @@ import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
 import type { FileChoices } from "../privacy/choices.ts";
+import { suggestsCredential } from "../privacy/credentials.ts";
 import { root } from "../project.ts";
 import { withLists } from "../runs/execution/discovery/declare.ts";
 import { getMediaType } from "../runs/execution/discovery/media-type.ts";
@@ -177,8 +178,10 @@ function parseVariables(options: AddOptions): Variable[] {
   const variables = [
     ...options.env.map((argument): Variable => {
       const at = argument.indexOf("=");
-      if (at === -1) return createInheritedVariable(argument, current(argument));
-      return { name: argument.slice(0, at), value: argument.slice(at + 1) };
+      if (at !== -1) return { name: argument.slice(0, at), value: argument.slice(at + 1) };
+      const value = current(argument);
+      const variable = createInheritedVariable(argument, value);
+      return suggestsCredential(argument, value) ? variable : { ...variable, inOutputs: "warn" };
     }),
     ...options["secret-env"].map((name) => createSecretVariable(name, current(name))),
   ];

@@ -1,5 +1,6 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
+import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import { everyFile } from "../runs/inputs/globs.ts";
@@ -45,6 +46,7 @@ export function formatRunSummary(
       "nothing",
     ),
     ...formatNotes(run, proposal, runs),
+    ...formatVariableWarnings(run, proposal.execution, runs),
     ...formatCacheWarnings([run]),
     ...formatProcessNotes(proposal),
   ];

@@ -91,7 +91,7 @@ export async function accept(
   }
   const executed = measured.after.runs.filter(({ id }) => executions.has(id));
   for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
-  for (const line of formatOutputWarnings({ comparisons, before: after })) printLine(line);
+  for (const line of formatOutputWarnings({ ...accepted, before: after })) printLine(line);
   checkUnedited();
   saveResults(accepted);
   for (const { run } of measured.comparisons.filter((each) => executions.has(each.run.id))) {

@@ -8,7 +8,7 @@ import {
   resolveInputChoices,
   toRunChoices,
 } from "../add/requested-run.ts";
-import { pipeAdvice, type StandardInput, watchStandardInput } from "../add/standard-input.ts";
+import { findStandardInput, pipeAdvice, type StandardInput } from "../add/standard-input.ts";
 import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
@@ -22,18 +22,17 @@ import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
-/** Runs `add` for the command line, where it refuses data on standard input. */
+/** Runs `add` for the command line, where it refuses data that the command would read from standard input. */
 export async function addFromShell(
   id: string,
   command: readonly string[],
   options: AddOptions,
 ): Promise<number> {
-  const input = watchStandardInput();
+  const input = findStandardInput();
   try {
-    await input.check();
     return await add(id, command, options, input);
   } finally {
-    input.close();
+    input?.close();
   }
 }
 
@@ -62,7 +61,7 @@ export async function add(
   const isNarrowed = options.reads.length > 0;
   const choices = resolveInputChoices(options);
   const chosen = [...choices.publish, ...choices.withhold];
-  const context = { runs: manifest.runs, provider, isNarrowed, chosen, warn: printError };
+  const context = { runs: manifest.runs, provider, isNarrowed, chosen, warn: printError, input };
   // Data may arrive late, and then also explains a failure.
   const proposal = await proposeOrReject(requested, context).finally(input?.check);
   const run = withNewRunChoices(proposal.run, toRunChoices(choices, proposal.run), manifest.runs);

@@ -1,7 +1,16 @@
 import { expect, test, vi } from "vitest";
-import { acceptWith, newRepository, readAllBelow } from "../git/repository.testing.ts";
-import { inRoot } from "../project.ts";
-import { added, rerunReport, write } from "../runs/execution/discovery/project.testing.ts";
+import { publish } from "../commands/publish.ts";
+import { rerunProject } from "../commands/rerun.ts";
+import { acceptWith, editRuns, newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { inRoot, manifestPath } from "../project.ts";
+import {
+  added,
+  addOutput,
+  printed,
+  read,
+  rerunReport,
+  write,
+} from "../runs/execution/discovery/project.testing.ts";
 
 test.for([
   ['echo "using $TOKEN"', "standard output"],
@@ -16,4 +25,45 @@ test.for([
   expect(report).toContain(`writes the value of TOKEN to ${place}`);
   await expect(acceptWith()).rejects.toThrow("cannot be accepted");
   expect(report + readAllBelow(inRoot("accepted"))).not.toContain("PRIVATE-");
+});
+
+const warning = "warning: demo/a writes the value of REGION to standard output";
+
+test("a printed variable of --env gives a warning, until its value suggests a credential", async () => {
+  newRepository({}, { REGION: "ap-northeast-1" });
+  expect(await addOutput("demo/a", "echo $REGION", { env: ["REGION"] })).toContain(warning);
+  vi.stubEnv("REGION", "ap-southeast-2");
+  expect(await acceptWith()).toContain(warning);
+  const flags = { all: false, twice: false, json: false };
+  expect(await printed(() => rerunProject(undefined, flags))).toEqual({
+    result: 0,
+    output: expect.stringContaining(warning),
+  });
+  await printed(() => publish("../site", { allowUnavailable: false }));
+  expect(read(manifestPath)).toContain("receipts.manifest/5");
+  expect(read(`../site/${manifestPath}`)).toContain("receipts.manifest/4");
+  expect(read(manifestPath)).not.toContain("southeast");
+  vi.stubEnv("REGION", "0f3a9c1b7d2e4f68");
+  await expect(acceptWith()).rejects.toThrow("cannot be accepted");
+});
+
+test.for([
+  ["--secret-env", "REGION", { "secret-env": ["REGION"] }],
+  ["--env with the name of a credential", "API_TOKEN", { env: ["API_TOKEN"] }],
+] as const)("a printed variable of %s cannot be accepted", async ([, name, options]) => {
+  newRepository({}, { [name]: "ap-northeast-1" });
+  expect(await addOutput("demo/a", `echo $${name}`, options)).toContain("cannot be accepted");
+  await expect(acceptWith()).rejects.toThrow(`writes the value of ${name}`);
+});
+
+test("a printed variable of an earlier release fails, until it is declared public as the message says", async () => {
+  newRepository({}, { REGION: "ap-northeast-1" });
+  await added("demo/a", "echo $REGION", { env: ["REGION"] });
+  await editRuns((run) => ({
+    ...run,
+    environment: run.environment?.map(({ inOutputs: _, ...variable }) => variable),
+  }));
+  await expect(acceptWith()).rejects.toThrow('{ "name": "REGION", "value": "VALUE" }');
+  await editRuns((run) => ({ ...run, environment: [{ name: "REGION", value: "ap-northeast-1" }] }));
+  expect(await acceptWith()).not.toContain("warning");
 });

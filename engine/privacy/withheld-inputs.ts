@@ -26,7 +26,7 @@ export function listWithheldOutputs(runs: readonly Run[], root: string): readonl
 /**
  * Returns the manifest as it is published: each withheld input and output is marked, and loses its digest and size
  * unless its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
- * A secret variable always loses its digest.
+ * A variable always loses its digest, and `inOutputs`, which an audit does not need.
  */
 export function toPublicManifest({ runs: pinned }: Manifest, root: string): Manifest {
   const { inputs, outputs } = findWithheldFiles(pinned, root);
@@ -45,7 +45,9 @@ export function toPublicManifest({ runs: pinned }: Manifest, root: string): Mani
       return { name: output.name, mediaType: output.mediaType, publish };
     }),
     ...(run.environment && {
-      environment: run.environment.map(({ digest: _, ...variable }) => variable),
+      environment: run.environment.map(
+        ({ digest: _digest, inOutputs: _inOutputs, ...variable }) => variable,
+      ),
     }),
   }));
   return { schema: getManifestVersion({ runs }), runs };

@@ -8,6 +8,7 @@ import {
   manifestV2Schema,
   manifestV3Schema,
   manifestV4Schema,
+  manifestV5Schema,
 } from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
@@ -17,6 +18,7 @@ const manifestSchemas = {
   "receipts.manifest/2": manifestV2Schema,
   "receipts.manifest/3": manifestV3Schema,
   "receipts.manifest/4": manifestV4Schema,
+  "receipts.manifest/5": manifestV5Schema,
 };
 
 /** Returns the JSON Schemas of the documents in every published copy, by path. */

@@ -8,6 +8,7 @@ import {
   manifestV2Schema,
   manifestV3Schema,
   manifestV4Schema,
+  manifestV5Schema,
 } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
@@ -65,6 +66,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   manifestV2Schema,
   manifestV3Schema,
   manifestV4Schema,
+  manifestV5Schema,
   paidSchema,
   parkedSchema,
   raceSchema,

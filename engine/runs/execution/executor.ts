@@ -19,11 +19,11 @@ export type Executor = Pick<RunGraph, "runs" | "readOutput"> & {
   readonly view: ProjectView;
   /** Executes a run with only its declared inputs. */
   readonly isolate: (run: Run, settings?: ExecutionSettings) => Promise<Execution>;
-  /** Executes a run in a copy of the project, with further variables. */
+  /** Executes a run in a copy of the project, with some settings of its own. */
   readonly executeInCopy: (
     layout: WorkspaceLayout,
     run: Run,
-    variables: Environment,
+    own: Pick<ExecutionSettings, "variables" | "wrapper" | "asUser">,
   ) => Promise<WorkspaceResult & Pick<Execution, "failsWhenTraced">>;
 };
 
@@ -66,12 +66,12 @@ export function createExecutor(planned: Run, context: ExecutorContext): Executor
           ),
         ({ traced }) => traced?.accesses,
       ),
-    executeInCopy: (layout, run, variables) =>
+    executeInCopy: (layout, run, own) =>
       attempt(
         run,
         (tracing) =>
           withOwnRequirements(requirements, run, (provided) => {
-            const settings = { ...copySettings, ...provided, ...tracing, variables };
+            const settings = { ...copySettings, ...provided, ...tracing, ...own };
             return executeInWorkspace(layout, run, program, settings);
           }),
         ({ accesses }) => accesses,

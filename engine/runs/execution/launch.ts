@@ -26,6 +26,7 @@ export function createLaunch(workspace: Workspace): Command & { readonly sandbox
   const findLeftovers = watchLeftovers(path.join(workspace.scratch, scratchNames.trace));
   const argv = [
     ...(tracer ? getTracerCommand(tracer, path.join(visible.scratch, scratchNames.trace)) : []),
+    ...(settings.wrapper ?? []),
     ...getProgramCommand(workspace),
     ...run.command.slice(1),
   ];

@@ -12,6 +12,8 @@ export type ExecutionSettings = {
   readonly environment?: Environment;
   /** Further variables, which override all others. */
   readonly variables?: Environment;
+  /** A command that starts the run's own, which it gets as further arguments. */
+  readonly wrapper?: readonly string[];
   /** Whether a run with `child-processes` may execute without bubblewrap. */
   readonly isTrusted?: boolean;
   /** Whether the command gets the user's variables, files outside the project, and network. */

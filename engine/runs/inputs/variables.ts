@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../../bytes.ts";
+import { hasCredentialName } from "../../privacy/credentials.ts";
 import { type Environment, UnavailableError } from "../requirements.ts";
 
 export type Variable = NonNullable<Run["environment"]>[number];
@@ -21,11 +22,12 @@ export function getVariableValues({ environment = [] }: Run, caller: Caller): En
 
 /** Returns a variable with the caller's current value, if it inherits one. A secret stays a secret. */
 export function withCallerValue(variable: Variable, caller: Caller): Variable {
-  const { name, inherit, value } = variable;
+  const { name, inherit, value, inOutputs } = variable;
   const current = caller[name];
   if (current === undefined || current === value) return variable;
-  if (value === undefined) return createSecretVariable(name, current);
-  return inherit ? createInheritedVariable(name, current) : variable;
+  if (value !== undefined && !inherit) return variable;
+  const create = value === undefined ? createSecretVariable : createInheritedVariable;
+  return { ...create(name, current), ...(inOutputs && { inOutputs }) };
 }
 
 /**
@@ -33,7 +35,7 @@ export function withCallerValue(variable: Variable, caller: Caller): Variable {
  * plain, and not named like a credential.
  */
 export function createInheritedVariable(name: string, value: string): Variable {
-  const isPlain = /^[\w .,:+-]{0,12}$/.test(value) && !credentialName.test(name);
+  const isPlain = /^[\w .,:+-]{0,12}$/.test(value) && !hasCredentialName(name);
   return isPlain ? { name, inherit: true, value } : createSecretVariable(name, value);
 }
 
@@ -44,5 +46,3 @@ export function createSecretVariable(name: string, value: string): Variable {
 export function isSecret({ value }: Variable): boolean {
   return value === undefined;
 }
-
-const credentialName = /auth|cookie|cred|key|pass|pin|private|pwd?|salt|secret|session|token/i;

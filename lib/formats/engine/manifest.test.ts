@@ -56,6 +56,15 @@ describe("the manifest", () => {
       'has no "trackedOutputs" field, which run "demo/one" uses. Change the schema to receipts.manifest/4',
     ],
     [
+      "a version 5 field in a version 4 manifest",
+      manifestText({
+        ...run,
+        observed: true,
+        environment: [{ name: "REGION", inOutputs: "warn" }],
+      }).replace("manifest/1", "manifest/4"),
+      "Change the schema to receipts.manifest/5",
+    ],
+    [
       "a withheld output in a version 1 manifest",
       manifestText({ ...run, products: [{ name: "a", mediaType: "", publish: "name" }] }),
       "Change the schema to receipts.manifest/4",

@@ -51,7 +51,7 @@ export const inputSchema = inputV2Schema.extend({
 });
 
 /** An environment variable of a run. */
-const variableSchema = z.strictObject({
+const variableV3Schema = z.strictObject({
   name: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and underscores"),
   /** Whether to use the caller's value if it is set. A different value then counts as a changed input. */
   inherit: z.literal(true).optional(),
@@ -59,6 +59,14 @@ const variableSchema = z.strictObject({
   value: z.string().optional(),
   /** The digest of a secret. It is never published. */
   digest: digestSchema.optional(),
+});
+
+const variableSchema = variableV3Schema.extend({
+  /**
+   * Gives only a warning if a public output contains the withheld value, unless the name or the value suggests a
+   * credential. Without this field, the run fails. It is never published.
+   */
+  inOutputs: z.literal("warn").optional(),
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
@@ -135,7 +143,7 @@ const observedFields = {
   dependencies: z.array(pathSchema).optional(),
   /** Patterns of files and directories that the command writes, but that are not results. */
   temporary: z.array(pathSchema).optional(),
-  environment: z.array(variableSchema).optional(),
+  environment: z.array(variableV3Schema).optional(),
   /** Regular expressions. Their matches in text outputs are replaced before the outputs are compared or stored. */
   normalize: z
     .array(z.string().refine(isValidPattern, "a regular expression that does not match empty text"))
@@ -185,7 +193,9 @@ const runV4Fields = {
   ignoredOutputs: z.literal("withhold").optional(),
 };
 
-export const runSchema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
+const runV4Schema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
+
+export const runSchema = runV4Schema.extend({ environment: z.array(variableSchema).optional() });
 
 export const manifestV1Schema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
@@ -207,16 +217,23 @@ export const manifestV3Schema = z.strictObject({
 /** Version 4 adds `links`, `modifiedInputs`, `trackedOutputs` and `ignoredOutputs` to runs, and `publish` to outputs. */
 export const manifestV4Schema = z.strictObject({
   schema: z.literal("receipts.manifest/4"),
+  runs: z.array(runV4Schema),
+});
+
+/** Version 5 adds `inOutputs` to environment variables. */
+export const manifestV5Schema = z.strictObject({
+  schema: z.literal("receipts.manifest/5"),
   runs: z.array(runSchema),
 });
 
 /** A manifest of any version. */
-export const manifestSchema = manifestV4Schema.extend({
+export const manifestSchema = manifestV5Schema.extend({
   schema: z.enum([
     "receipts.manifest/1",
     "receipts.manifest/2",
     "receipts.manifest/3",
     "receipts.manifest/4",
+    "receipts.manifest/5",
   ]),
 });
 
@@ -295,6 +312,10 @@ export function decodeManifest(text: string): Manifest {
  * version 1 is sufficient.
  */
 function findNewestField(runs: readonly Run[]) {
+  for (const { id, environment } of runs) {
+    if (environment?.some(({ inOutputs }) => inOutputs !== undefined))
+      return { id, field: "environment[].inOutputs", schema: "receipts.manifest/5" } as const;
+  }
   for (const run of runs) {
     const field = findV4Field(run);
     if (field !== undefined) return { id: run.id, field, schema: "receipts.manifest/4" } as const;

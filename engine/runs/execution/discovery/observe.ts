@@ -42,7 +42,7 @@ async function observeWithoutOutputs(planned: Run, executor: Executor) {
   const omitted: string[] = [];
   const observeOnce = async (variables: Environment = {}): Promise<Observation> => {
     const copy = planProjectCopy(run, executor, omitted);
-    return { ...(await executor.executeInCopy(copy, run, variables)), copy };
+    return { ...(await executor.executeInCopy(copy, run, { variables })), copy };
   };
   const guessed = listGuessedInputs(planned, executor.runs);
   const inputs = new Set(planned.materials.map(({ name }) => name));

@@ -1,6 +1,4 @@
-import { execFile, spawnSync } from "node:child_process";
-import fs from "node:fs";
-import path from "node:path";
+import { spawnSync } from "node:child_process";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test, vi } from "vitest";
 import { audit } from "../../../commands/audit.ts";
@@ -14,7 +12,6 @@ import {
   added,
   addOutput,
   listNames,
-  newProject,
   printed,
   read,
   rerunReport,
@@ -30,10 +27,21 @@ describe.for(usualMachines)("with $name", (machine) => {
   test.for([
     ["the newest file", "b", "cat d/$(ls -t d | head -n 1)/x"],
     ["the newest file, which equal times also select", "a", "cat $(ls -t d/*/x | head -n 1)"],
+    ["the newest file into an archive", "b", "tar -czf x.tgz $(ls -t d/*/x | head -n 1)"],
+    ["a file's time", "a", "date -r d/a/x | gzip > x.gz"],
   ] as const)("add refuses a command that reads %s", async ([, newest, script]) => {
     newProjectOn(machine, { "d/a/x": "1\n", "d/b/x": "2\n" });
     runInProject(`touch -t 202401010000 d/* d/*/x; touch d/${newest} d/${newest}/x`);
     await expect(added("demo/a", script)).rejects.toThrow("Likely cause: the modification times");
+  });
+
+  test("add records archives with the fixed times, and they reproduce after the files are touched", async () => {
+    newProjectOn(machine, { "d/a.csv": "1\n", "d/b.csv": "2\n" });
+    await added("demo/a", "gzip -c d/a.csv > a.gz; tar --sort=name -czf d.tgz d");
+    await acceptAll();
+    expect(runInProject("TZ=UTC tar -tvzf accepted/demo/a/d.tgz | grep -c 1980-01-02")).toBe("3\n");
+    runInProject("touch -t 202401010000 d/a.csv");
+    expect(await rerunReport({ reuse: false })).toBe("good demo/a");
   });
 
   test("links to a file and a directory stay links, also in an audit, and a new target is a change", async () => {
@@ -148,25 +156,3 @@ test.for(machines.filter(({ tracer }) => tracer))(
     await expect(added("demo/b", update)).rejects.toThrow("pass --writes");
   },
 );
-
-describe("add with standard input", () => {
-  const receipts = path.resolve(import.meta.dirname, "../../../receipts.mjs");
-  const add = `"${process.execPath}" "${receipts}" add demo/a -- cat`;
-
-  test.for([
-    ["from a file", `${add} < query.sql`, 2, "sh -c"],
-    ["from a pipe", `echo 1 | ${add}`, 2, "sh -c"],
-    ["from an empty pipe", `: | ${add}`, 0, "accept demo/a"],
-    ["from a shell's idle pipe", `mkfifo ../idle; ${add} <> ../idle`, 0, "has sent nothing yet"],
-    ["that a parent process keeps open", add, 0, "accept demo/a"],
-  ] as const)("%s", async ([, script, exitCode, message]) => {
-    newProject({ "query.sql": "select 1;\n" });
-    const result = await new Promise((resolve) =>
-      execFile("sh", ["-c", script], (error, stdout, stderr) =>
-        resolve([error?.code ?? 0, stdout + stderr]),
-      ),
-    );
-    expect(result).toEqual([exitCode, expect.stringContaining(message)]);
-    expect(fs.readFileSync(manifestPath, "utf8").includes("demo/a")).toBe(exitCode === 0);
-  });
-});

@@ -1,14 +1,20 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
 import { formatDifferingLines, isEquivalent, normalizeOutput } from "../../variation.ts";
 import type { WorkspaceResult } from "../execute.ts";
+import { fixedSeconds } from "../fixed-settings.ts";
+import { differsOnlyInFileTimes } from "./archive-times.ts";
 
 type ObservedResults = Pick<WorkspaceResult, "exitCode" | "stdout" | "stderr" | "written">;
 
-/** Describes how the results of two executions differ after normalization. Returns no line if they agree. */
+/**
+ * Describes how the results of two executions differ after normalization. Returns no line if they agree. Archives may
+ * differ in their file times, unless `other` stores one after `latestSeconds`, which then comes from the clock.
+ */
 export function findResultDifferences(
   run: Run,
   one: ObservedResults,
   other: ObservedResults,
+  latestSeconds = fixedSeconds,
 ): readonly string[] {
   if (one.exitCode !== other.exitCode) {
     const error = other.stderr.toString().trim();
@@ -20,6 +26,7 @@ export function findResultDifferences(
     const [before, after] = [left.get(name), right.get(name)];
     if (before === undefined || after === undefined) return [`${name} was written only once`];
     if (isEquivalent(run, before, after)) return [];
+    if (differsOnlyInFileTimes(before, after, latestSeconds)) return [];
     return [`${name} differs:`, ...indent(formatDifferingLines(before, after))];
   });
 }

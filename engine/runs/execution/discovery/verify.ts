@@ -52,9 +52,11 @@ export function compareWithObservation(
   observation: Parameters<typeof findResultDifferences>[1],
   run: Run,
   execution: Execution,
+  latestSeconds?: number,
 ): readonly string[] {
   const extra = execution.undeclared.map((name) => `${name} was written only in isolation`);
-  const differences = findResultDifferences(run, observation, toObservedResults(run, execution));
+  const results = toObservedResults(run, execution);
+  const differences = findResultDifferences(run, observation, results, latestSeconds);
   return differences.length > 0 ? differences : extra;
 }
 

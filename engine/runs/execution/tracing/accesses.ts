@@ -22,7 +22,11 @@ export type Accesses = {
   /** Paths beside or above the scratch copy that were not found, as the same path from the real project. */
   readonly missedAbove: readonly string[];
   readonly usedNetwork: boolean;
+  /** Whether the command looked at its standard input by name, as `test -s /dev/stdin` does. */
+  readonly probedStandardInput: boolean;
 };
+
+const standardInputPaths = ["/dev/stdin", "/dev/fd/0", "/proc/self/fd/0"];
 
 /** Reads the trace of a workspace. Returns undefined if the tracer wrote none. */
 export async function readAccesses(workspace: Workspace): Promise<Accesses | undefined> {
@@ -69,7 +73,8 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
     } else if (workspace.settings.asUser)
       addAccess(hidden, path.join(os.homedir(), inHome.slice(1)), access);
   }
-  return { project, machine, hidden, missedAbove, usedNetwork };
+  const probedStandardInput = standardInputPaths.some((file) => paths.get(file)?.uses.has("probe"));
+  return { project, machine, hidden, missedAbove, usedNetwork, probedStandardInput };
 }
 
 /** Records an access under the real name, and a probe of each link on the way. */
