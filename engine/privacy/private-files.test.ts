@@ -97,3 +97,10 @@ test.for([2, 150])(
     ]);
   },
 );
+
+test("a rule that is added while a command waits applies to the next question", async () => {
+  newRepository({});
+  expect(findPrivateFiles(["a.csv"], root).size).toBe(0);
+  await fs.promises.writeFile(inRoot(".gitignore"), "*.csv\n");
+  expect([...findPrivateFiles(["a.csv"], root)]).toEqual([["a.csv", "git ignores it"]]);
+});

@@ -8,12 +8,39 @@ type Reasons = ReadonlyMap<string, string>;
 
 const noGitReason = "git is missing or failed, so it may be private";
 
+/** One step of a command asks about the same files many times, and each answer takes several git processes. */
+const recentAnswers = new Map<string, Reasons>();
+
 /**
  * Returns the project files whose content a reader of the repository does not get: git ignores them, stores them
  * through a filter such as git-crypt, or has only a link to them. If git cannot answer, that is every file.
+ * An answer is reused until the calling code awaits something.
  */
 export function findPrivateFiles(names: readonly string[], project: string): Reasons {
   if (names.length === 0) return new Map();
+  const key = JSON.stringify([project, names]);
+  const answer = recentAnswers.get(key) ?? askAboutFiles(names, project);
+  recentAnswers.set(key, answer);
+  queueMicrotask(() => recentAnswers.delete(key));
+  return answer;
+}
+
+/** Returns the project files that are not known to be tracked by git. For a link, its target decides. */
+export function findUntrackedFiles(names: readonly string[], project: string): Reasons {
+  const root = resolveRealPath(project);
+  const targets = new Map(names.map((name) => [name, listResolvedPaths(name, root).at(-1) ?? ""]));
+  const states = findTrackedFiles([...targets.values()]);
+  return new Map(
+    [...targets].flatMap(([name, file]) => {
+      const state = states.get(file);
+      if (state === undefined)
+        return [[name, "git does not track it, and only the glob ** matches it"]];
+      return state === "unknown" ? [[name, noGitReason]] : [];
+    }),
+  );
+}
+
+function askAboutFiles(names: readonly string[], project: string): Reasons {
   const root = resolveRealPath(project);
   const paths = new Map(names.map((name) => [name, listResolvedPaths(name, root)]));
   const files = [...paths.values()].flat();
@@ -35,21 +62,6 @@ export function findPrivateFiles(names: readonly string[], project: string): Rea
         (file, at) => getReason(file, at === resolved.length - 1) ?? [],
       );
       return reason === undefined ? [] : [[name, reason]];
-    }),
-  );
-}
-
-/** Returns the project files that are not known to be tracked by git. For a link, its target decides. */
-export function findUntrackedFiles(names: readonly string[], project: string): Reasons {
-  const root = resolveRealPath(project);
-  const targets = new Map(names.map((name) => [name, listResolvedPaths(name, root).at(-1) ?? ""]));
-  const states = findTrackedFiles([...targets.values()]);
-  return new Map(
-    [...targets].flatMap(([name, file]) => {
-      const state = states.get(file);
-      if (state === undefined)
-        return [[name, "git does not track it, and only the glob ** matches it"]];
-      return state === "unknown" ? [[name, noGitReason]] : [];
     }),
   );
 }

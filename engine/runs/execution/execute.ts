@@ -1,5 +1,4 @@
 import { spawnSync } from "node:child_process";
-import { realpathSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
@@ -17,6 +16,7 @@ import type { Execution } from "./execution.ts";
 import { createLaunch } from "./launch.ts";
 import { findRefusedFiles } from "./private-copies.ts";
 import { type ProcessResult, runProcess } from "./process.ts";
+import { resolveRealPath } from "./sandbox/mounts.ts";
 import { defaultSettings, type ExecutionSettings } from "./settings.ts";
 import { readAccesses } from "./tracing/accesses.ts";
 import type { TracedAccesses } from "./tracing/footprint.ts";
@@ -81,7 +81,7 @@ export async function executeInWorkspace(
   program: Program,
   settings: ExecutionSettings,
 ): Promise<WorkspaceResult> {
-  const scratch = realpathSync(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
+  const scratch = resolveRealPath(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
   let refused: readonly string[];
   try {
     const workspace = createWorkspace({ scratch, run, program, settings }, layout);
@@ -94,7 +94,7 @@ export async function executeInWorkspace(
     if (!hasFailed) checkTrackedLinks(workspace);
     const files = collectWrittenFiles(workspace, accesses);
     const runtime = [process.execPath, ...listProgramFiles(program)].map((file) =>
-      path.relative(realpathSync(root), file),
+      path.relative(resolveRealPath(root), file),
     );
     if (refused.length === 0)
       return { ...result, ...files, sandbox, accesses, runtime, readOnly: workspace.readOnly };

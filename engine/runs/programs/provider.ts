@@ -6,6 +6,7 @@ import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import { sha256 } from "../../bytes.ts";
 import { inRoot } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
+import { getFileStamp } from "../inputs/content.ts";
 import { createEmptyRequirements, type Requirements, UnavailableError } from "../requirements.ts";
 import { findProgram, type Program } from "./program.ts";
 import { checkTools } from "./tools.ts";
@@ -63,8 +64,9 @@ const digests = new Map<string, string>();
 /** Returns the cached digest of an installed executable. A program among a run's inputs has its own digest. */
 function hashExecutable(program: Program | undefined): string {
   if (program?.kind !== "executable" || !path.isAbsolute(program.file)) return "";
-  const known = digests.get(program.file) ?? sha256(readFileSync(realpathSync(program.file)));
-  digests.set(program.file, known);
+  const key = `${program.file} ${getFileStamp(program.file)}`;
+  const known = digests.get(key) ?? sha256(readFileSync(realpathSync(program.file)));
+  digests.set(key, known);
   return known;
 }
 

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getFileStamp } from "../inputs/content.ts";
 import { UnavailableError } from "../requirements.ts";
 import { findProgram } from "./program.ts";
 
@@ -11,8 +12,11 @@ export const anyVersion = "any";
 
 /** Returns the cached version that a program reports, such as `3.11.4`; undefined if it is missing or reports none. */
 export function getInstalledVersion(name: string): string | undefined {
-  if (!versions.has(name)) versions.set(name, queryVersion(name));
-  return versions.get(name);
+  const program = findProgram(name);
+  // A long-lived process, such as `dev`, must notice an upgrade.
+  const key = `${name} ${program?.kind === "executable" ? getFileStamp(program.file) : ""}`;
+  if (!versions.has(key)) versions.set(key, queryVersion(name));
+  return versions.get(key);
 }
 
 function queryVersion(name: string): string | undefined {

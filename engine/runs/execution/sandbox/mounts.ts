@@ -58,5 +58,5 @@ export function findInnermost(file: string, directories: readonly string[]): str
 
 /** Resolves symbolic links. Returns a path that does not exist unchanged. */
 export function resolveRealPath(file: string): string {
-  return existsSync(file) ? realpathSync(file) : file;
+  return existsSync(file) ? realpathSync.native(file) : file;
 }
