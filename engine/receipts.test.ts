@@ -11,12 +11,11 @@ import {
 } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { runReceipts } from "./command-line.testing.ts";
 
-// These tests run the command as an author does, in a directory outside this repository.
+// These tests type commands as an author does, in a directory outside this repository.
 
-const program = fileURLToPath(new URL("./receipts.mjs", import.meta.url));
 const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-author-")));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
@@ -28,16 +27,9 @@ beforeEach(() => {
   mkdirSync(folder);
 });
 
-function receipts(...args: readonly string[]) {
-  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const ran = spawnSync(process.execPath, [program, ...args], {
-    cwd: folder,
-    encoding: "utf8",
-    // Version managers put slow launchers in front of the system's Python.
-    env: { ...env, PATH: `/usr/bin${path.delimiter}${env["PATH"]}` },
-  });
-  return { status: ran.status, out: ran.stdout, said: `${ran.stdout}${ran.stderr}` };
-}
+// Version managers put slow launchers in front of the system's Python.
+const PATH = `/usr/bin${path.delimiter}${process.env["PATH"]}`;
+const receipts = (...args: readonly string[]) => runReceipts(folder, args, { PATH });
 
 const write = (name: string, text: string) => writeFileSync(path.join(folder, name), text);
 const read = (name: string) => readFileSync(path.join(folder, name), "utf8");
@@ -52,40 +44,45 @@ open("plot.svg", "w").write("".join(bar(int(row["people"])) for row in rows))
 open("table.csv", "w").write("city,share\\n" + "".join(f"{r['city']},{int(r['people'])*100//total}\\n" for r in rows))
 `;
 
+const awkScript = `NR > 1 { city[NR] = $1; people[NR] = $2; total += $2 }
+END {
+  printf "{\\"people\\": %d}", total > "people.json"
+  print "city,share" > "table.csv"
+  for (at = 2; at <= NR; at++) print city[at] "," int(people[at] * 100 / total) > "table.csv"
+}`;
+
 /** Copies a fixture into an empty directory. `make` builds the fixture on the first call only. */
-function layOut(name: string, make: () => void): void {
+async function layOut(name: string, make: () => Promise<void>): Promise<void> {
   const kept = path.join(scratch, name);
   if (!existsSync(kept)) {
-    make();
+    await make();
     cpSync(folder, kept, { recursive: true });
   }
   cpSync(kept, folder, { recursive: true });
 }
 
-function emptyProject(): void {
-  layOut("empty", () => expect(receipts("init").status).toBe(0));
+async function emptyProject(): Promise<void> {
+  await layOut("empty", async () => expect((await receipts("init")).status).toBe(0));
 }
 
-function acceptedProject(): void {
-  layOut("accepted", () => {
-    project();
-    expect(receipts("accept").status).toBe(0);
-  });
-}
-
-function project(): void {
-  layOut("added", () => {
-    emptyProject();
+/** awk starts faster than Python, and most tests only need accepted results. */
+async function acceptedProject(): Promise<void> {
+  await layOut("accepted", async () => {
+    await emptyProject();
     write("cities.csv", table);
-    write("people.py", script);
-    write("shapes.py", "def bar(height): return f'<rect height=\"{height}\"/>'\n");
-    receipts("add", "cities/people", "--", "python3", "people.py", "cities.csv");
+    write("people.awk", awkScript);
+    await receipts("add", "cities/people", "--", "awk", "-F,", "-f", "people.awk", "cities.csv");
+    expect((await receipts("accept")).status).toBe(0);
   });
 }
 
 describe("a new project", () => {
-  test("add records a command's inputs, outputs and tools in the manifest", () => {
-    project();
+  test("add records a command's inputs, outputs and tools in the manifest", async () => {
+    await emptyProject();
+    write("cities.csv", table);
+    write("people.py", script);
+    write("shapes.py", "def bar(height): return f'<rect height=\"{height}\"/>'\n");
+    await receipts("add", "cities/people", "--", "python3", "-S", "people.py", "cities.csv");
     const [run] = JSON.parse(read("deploy-manifest.json")).runs;
     const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
     expect(names(run.materials)).toEqual(["cities.csv", "people.py", "shapes.py"]);
@@ -95,32 +92,32 @@ describe("a new project", () => {
       { name: "table.csv", mediaType: "text/csv" },
     ]);
     expect(run.tools).toEqual([{ name: "python3", version: expect.stringMatching(/^3\.\d+$/) }]);
-    expect(receipts("rerun").said).toContain("unknown: cities/people");
+    expect((await receipts("rerun")).output).toContain("unknown: cities/people");
   });
 
-  test("rerun rejects a changed cell, and shows its location and both values", () => {
-    acceptedProject();
-    expect(receipts("rerun").status).toBe(0);
+  test("rerun rejects a changed cell, and shows its location and both values", async () => {
+    await acceptedProject();
+    expect((await receipts("rerun")).status).toBe(0);
     write("cities.csv", table.replace("354630", "354631"));
-    const { status, said: message } = receipts("rerun");
+    const { status, output: message } = await receipts("rerun");
     expect([status, message]).toEqual([1, expect.stringContaining("/people: 1818353 → 1818354")]);
-    expect(receipts("publish", "site").status).toBe(1);
+    expect((await receipts("publish", "site")).status).toBe(1);
     expect(existsSync(path.join(folder, "site"))).toBe(false);
   });
 
-  test("a published directory passes audit.mjs and audit --rerun", () => {
-    acceptedProject();
-    expect(receipts("publish", "site").status).toBe(0);
+  test("a published directory passes audit.mjs and audit --rerun", async () => {
+    await acceptedProject();
+    expect((await receipts("publish", "site")).status).toBe(0);
     const auditor = path.join(folder, "site", "audit.mjs");
     expect(spawnSync(process.execPath, [auditor]).status).toBe(0);
-    expect(receipts("audit", "site", "--rerun").said).toContain("same     cities/people");
+    expect((await receipts("audit", "site", "--rerun")).output).toContain("same     cities/people");
     write("site/artifacts/cities/people/people.json", "{}");
     expect(spawnSync(process.execPath, [auditor]).status).toBe(1);
   });
 });
 
-test("the API's deprecated names behave like their replacements", () => {
-  acceptedProject();
+test("the API's deprecated names behave like their replacements", async () => {
+  await acceptedProject();
   const script = `import { writeFileSync } from "node:fs";
     import { NotGood, refresh, ResultMismatchError } from "${new URL("./index.ts", import.meta.url)}";
     const { runs } = await refresh({ all: true, log: (line) => console.log("log", line) });
@@ -132,6 +129,7 @@ test("the API's deprecated names behave like their replacements", () => {
   const ran = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
     cwd: folder,
     encoding: "utf8",
+    env: { ...process.env, PATH },
   });
   expect(ran.stdout).toMatch(/^log Sandbox: (bubblewrap|none) \(1 run\)\.$/m);
   expect(ran.stdout.replace(/^\w+ (Sandbox:|Without bubblewrap).*\n/gm, ""), ran.stderr).toBe(
@@ -139,12 +137,12 @@ test("the API's deprecated names behave like their replacements", () => {
   );
 });
 
-test("publish refuses the project's own directory, and one with a user's file at a published path", () => {
-  acceptedProject();
+test("publish refuses the project's own directory, and one with a user's file at a published path", async () => {
+  await acceptedProject();
   mkdirSync(path.join(folder, "public", "sources"), { recursive: true });
   write("public/sources/cities.csv", "mine");
   for (const copy of [".", "public"]) {
-    const { status, said: message } = receipts("publish", copy);
+    const { status, output: message } = await receipts("publish", copy);
     expect([status, message]).toEqual([2, expect.stringContaining("already exists")]);
   }
   expect(read("public/sources/cities.csv")).toBe("mine");
@@ -153,10 +151,10 @@ test("publish refuses the project's own directory, and one with a user's file at
 
 test.for(["rerun.json", "reuse.json", "cities/people/people.json"])(
   "rerun succeeds and rewrites a truncated artifacts/%s",
-  (name) => {
-    acceptedProject();
+  async (name) => {
+    await acceptedProject();
     write(`.receipts/artifacts/${name}`, read(`.receipts/artifacts/${name}`).slice(0, 10));
-    const { status, said: message } = receipts("rerun");
+    const { status, output: message } = await receipts("rerun");
     expect(status, message).toBe(0);
     expect(JSON.parse(read(`.receipts/artifacts/${name}`))).toBeTypeOf("object");
   },
@@ -165,12 +163,12 @@ test.for(["rerun.json", "reuse.json", "cities/people/people.json"])(
 describe("the run cache", () => {
   const clock = "import time; print(time.time_ns())\n";
   /** `add` refuses a command that prints the time, so the run is declared by hand. */
-  const addClock = (...inputs: readonly string[]) => {
+  const addClock = async (...inputs: readonly string[]) => {
     const run = {
       id: "now/clock",
       title: { en: "Clock" },
       directory: ".",
-      command: ["python3", "job.py"],
+      command: ["python3", "-S", "job.py"],
       exitCode: 0,
       materials: [...inputs, "job.py"].map((name) => ({ name })),
       products: [],
@@ -180,43 +178,43 @@ describe("the run cache", () => {
     };
     write("deploy-manifest.json", JSON.stringify({ schema: "receipts.manifest/1", runs: [run] }));
     write("job.py", clock);
-    receipts("rerun");
+    await receipts("rerun");
   };
   const result = () => read(".receipts/artifacts/now/clock/stdout.txt");
 
-  test("reuses a run until its inputs, its command or its outputs change", () => {
-    emptyProject();
+  test("reuses a run until its inputs, its command or its outputs change", async () => {
+    await emptyProject();
     write("cities.csv", table);
-    addClock("cities.csv");
+    await addClock("cities.csv");
     const first = result();
-    receipts("rerun");
+    await receipts("rerun");
     expect(result()).toBe(first);
     write("cities.csv", `${table}Kobe,1\n`);
-    receipts("rerun");
+    await receipts("rerun");
     const second = result();
     expect(second).not.toBe(first);
     write(".receipts/artifacts/now/clock/stdout.txt", "other");
-    receipts("rerun");
+    await receipts("rerun");
     expect(result()).not.toMatch(/other/);
     const third = result();
-    receipts("rerun", "--all");
+    await receipts("rerun", "--all");
     expect(result()).not.toBe(third);
   });
 
-  test("does not reuse a failed run", () => {
-    emptyProject();
-    addClock();
+  test("does not reuse a failed run", async () => {
+    await emptyProject();
+    await addClock();
     write("job.py", `${read("job.py")}exit(3)\n`);
-    expect(receipts("rerun").said).toContain("1 fail");
+    expect((await receipts("rerun")).output).toContain("1 fail");
     const first = result();
-    receipts("rerun");
+    await receipts("rerun");
     expect(result()).not.toBe(first);
   });
 
-  test("a result that depends on a clock cannot be accepted", () => {
-    emptyProject();
-    addClock();
-    const { status, said: message } = receipts("accept");
+  test("a result that depends on a clock cannot be accepted", async () => {
+    await emptyProject();
+    await addClock();
+    const { status, output: message } = await receipts("accept");
     expect([status, message]).toEqual([1, expect.stringContaining("in a second execution")]);
   });
 });
@@ -227,10 +225,10 @@ describe("figures in Markdown", () => {
 <!-- receipts cities/people table.csv --><!-- /receipts -->
 `;
 
-  test("are written by accept, and fail a rerun when they are stale", () => {
-    acceptedProject();
+  test("are written by accept, and fail a rerun when they are stale", async () => {
+    await acceptedProject();
     write("README.md", text);
-    receipts("accept");
+    await receipts("accept");
     expect(
       read("README.md"),
     ).toBe(`All have <!-- receipts cities/people people.json /people -->1818353<!-- /receipts --> people.
@@ -244,24 +242,24 @@ describe("figures in Markdown", () => {
 
 <!-- /receipts -->
 `);
-    expect(receipts("rerun").status).toBe(0);
+    expect((await receipts("rerun")).status).toBe(0);
     write("README.md", read("README.md").replace("1818353", "2000000"));
-    const { status, said: message } = receipts("rerun");
+    const { status, output: message } = await receipts("rerun");
     expect(status).toBe(1);
     expect(message).toContain(
       "README.md:1: cities/people people.json /people is 1818353; the text says 2000000",
     );
   });
 
-  test("accept and rerun warn about markers that are not checked, and ignore ordinary comments", () => {
-    acceptedProject();
+  test("accept and rerun warn about markers that are not checked, and ignore ordinary comments", async () => {
+    await acceptedProject();
     const [line = ""] = text.split("\n");
     write("page.qmd", `${line}\n\n    ${line}\n`);
     write("page.mdx", line);
     write("page.ipynb", JSON.stringify({ cells: [{ source: [`${line}\n`] }] }, null, 4));
     writeFileSync(path.join(folder, "shop.md"), Buffer.from("<!-- Receipts -->\ncafé", "latin1"));
     for (const command of ["accept", "rerun"]) {
-      const { status, said: message } = receipts(command);
+      const { status, output: message } = await receipts(command);
       expect(status).toBe(0);
       expect(message).toContain("page.qmd:3: warning: the marker is not checked");
       expect(message).toContain("page.mdx:1: warning: markers in MDX files and notebooks are not");
@@ -272,8 +270,8 @@ describe("figures in Markdown", () => {
     expect(read("page.qmd")).toBe(`${line.replace("?", "1818353")}\n\n    ${line}\n`);
   });
 
-  test("accept fills hidden directories, skips ignored ones, and fails on files that are not UTF-8", () => {
-    acceptedProject();
+  test("accept fills hidden directories, skips ignored ones, and fails on files that are not UTF-8", async () => {
+    await acceptedProject();
     write(".gitignore", `${read(".gitignore")}.venv\n`);
     for (const directory of [".github", ".venv", "docs/build"]) {
       mkdirSync(path.join(folder, directory), { recursive: true });
@@ -282,7 +280,7 @@ describe("figures in Markdown", () => {
     const western = Buffer.from(`Title\ncafé ${text}`, "latin1");
     writeFileSync(path.join(folder, "western.md"), western);
     writeFileSync(path.join(folder, "wide.md"), Buffer.from(text, "utf16le"));
-    const { status, said: message } = receipts("accept");
+    const { status, output: message } = await receipts("accept");
     expect(status).toBe(1);
     expect(message).toContain("western.md:2: the file has markers, but is in Windows-1252");
     expect(message).toContain("wide.md:1: the file has markers, but is in UTF-16");
@@ -292,22 +290,22 @@ describe("figures in Markdown", () => {
     expect(read(".venv/README.md")).toBe(text);
   });
 
-  test("markers in a nested project are neither checked nor rewritten", () => {
-    acceptedProject();
+  test("markers in a nested project are neither checked nor rewritten", async () => {
+    await acceptedProject();
     mkdirSync(path.join(folder, "nested"));
     write("nested/deploy-manifest.json", read("deploy-manifest.json"));
     write("nested/README.md", text);
-    expect(receipts("rerun").status).toBe(0);
-    expect(receipts("accept").status).toBe(0);
+    expect((await receipts("rerun")).status).toBe(0);
+    expect((await receipts("accept")).status).toBe(0);
     expect(read("nested/README.md")).toBe(text);
   });
 
-  test("markers in a directory that was published into are still checked, except in its sources/", () => {
-    acceptedProject();
-    expect(receipts("publish", "docs").status).toBe(0);
+  test("markers in a directory that was published into are still checked, except in its sources/", async () => {
+    await acceptedProject();
+    expect((await receipts("publish", "docs")).status).toBe(0);
     write("docs/index.md", text);
     write("docs/sources/copy.md", text);
-    const { status, said: message } = receipts("rerun");
+    const { status, output: message } = await receipts("rerun");
     expect([status, message]).toEqual([1, expect.stringContaining("docs/index.md:1:")]);
     expect(message).not.toContain("copy.md");
   });
@@ -317,9 +315,9 @@ describe("invalid usage is rejected, and nothing is written", () => {
   test.for([
     ["rerun without a project", ["rerun"], "Run `receipts init`"],
     ["accept without a project", ["accept"], "Run `receipts init`"],
-  ] as const)("%s", ([, args, message]) => {
-    const { status, said } = receipts(...args);
-    expect([status, said]).toEqual([2, expect.stringContaining(message)]);
+  ] as const)("%s", async ([, args, message]) => {
+    const { status, output } = await receipts(...args);
+    expect([status, output]).toEqual([2, expect.stringContaining(message)]);
   });
 
   test.for([
@@ -339,12 +337,12 @@ describe("invalid usage is rejected, and nothing is written", () => {
       ["a/b", "--", "sh", "-c", "echo 1 >> cities.csv"],
       "modifies its input cities.csv",
     ],
-  ] as const)("add: %s", ([, args, message]) => {
-    emptyProject();
+  ] as const)("add: %s", async ([, args, message]) => {
+    await emptyProject();
     write("cities.csv", table);
     const before = read("deploy-manifest.json");
-    const { status, said } = receipts("add", ...args);
-    expect([status, said]).toEqual([2, expect.stringContaining(message)]);
+    const { status, output } = await receipts("add", ...args);
+    expect([status, output]).toEqual([2, expect.stringContaining(message)]);
     expect([read("deploy-manifest.json"), read("cities.csv")]).toEqual([before, table]);
   });
 });

@@ -13,35 +13,21 @@ import os from "node:os";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { runReceipts } from "./command-line.testing.ts";
 
 // One project on several machines and branches: other tool versions, converted line endings and merges.
 
-const program = path.join(import.meta.dirname, "receipts.mjs");
 const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-teams-")));
 const template = path.join(scratch, "template");
 let directory = template;
 const bin = () => path.join(directory, "bin");
 
-function start(file: string, args: readonly string[]) {
-  const {
-    CI: _ci,
-    GITHUB_ACTIONS: _actions,
-    GITHUB_EVENT_NAME: _event,
-    RECEIPTS_DEPLOY: _deploy,
-    ...inherited
-  } = process.env;
-  const env = { ...inherited, PATH: `${bin()}${path.delimiter}${process.env["PATH"]}` };
-  const { status, stdout, stderr } = spawnSync(file, args, {
-    cwd: directory,
-    encoding: "utf8",
-    env,
-  });
-  return { status, stdout, output: `${stdout}${stderr}` };
-}
-
-const receipts = (...args: readonly string[]) => start(process.execPath, [program, ...args]);
+const receipts = (...args: readonly string[]) =>
+  runReceipts(directory, args, { PATH: `${bin()}${path.delimiter}${process.env["PATH"]}` });
 const git = (...args: readonly string[]) =>
-  start("git", ["-c", "user.name=a", "-c", "user.email=a@example.org", ...args]);
+  spawnSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.org", ...args], {
+    cwd: directory,
+  });
 const write = (name: string, text: string) => writeFileSync(path.join(directory, name), text);
 const read = (name: string) => readFileSync(path.join(directory, name), "utf8");
 const runs = () => decodeManifest(read("deploy-manifest.json")).runs;
@@ -58,16 +44,16 @@ function installCalc(version: string, result: number): void {
   writeFileSync(path.join(bin(), "calc"), script, { mode: 0o755 });
 }
 
-beforeAll(() => {
+beforeAll(async () => {
   mkdirSync(template);
   write(".gitignore", "bin/\n");
   installCalc("1.1.0", 7);
   git("init", "--initial-branch=main");
-  receipts("init");
+  await receipts("init");
   write("job.sh", "echo one\nexit 0\n");
-  expect(receipts("add", "demo/calc", "--", "calc").status).toBe(0);
-  receipts("add", "demo/job", "--", "sh", "job.sh");
-  expect(receipts("accept").status).toBe(0);
+  expect((await receipts("add", "demo/calc", "--", "calc")).status).toBe(0);
+  await receipts("add", "demo/job", "--", "sh", "job.sh");
+  expect((await receipts("accept")).status).toBe(0);
   commit();
 });
 beforeEach(() => {
@@ -76,15 +62,17 @@ beforeEach(() => {
 });
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-test("a run with an upgraded tool is executed and compared, and accept records the version", () => {
+test("a run with an upgraded tool is executed and compared, and accept records the version", async () => {
   installCalc("1.2.0", 7);
-  expect(receipts("publish", "site")).toMatchObject(
+  expect(await receipts("publish", "site")).toMatchObject(
     exits(0, "reproduced with calc 1.2.0 instead of 1.1"),
   );
   installCalc("1.3.0", 8);
-  expect(receipts("audit", "site", "--rerun")).toMatchObject(exits(1, "The rerun used calc 1.3.0"));
-  expect(receipts("pull-request")).toMatchObject(exits(1, "used calc 1.3.0 instead of 1.1"));
-  expect(receipts("accept")).toMatchObject({
+  expect(await receipts("audit", "site", "--rerun")).toMatchObject(
+    exits(1, "The rerun used calc 1.3.0"),
+  );
+  expect(await receipts("pull-request")).toMatchObject(exits(1, "used calc 1.3.0 instead of 1.1"));
+  expect(await receipts("accept")).toMatchObject({
     status: 0,
     output: expect.not.stringContaining("To accept"),
   });
@@ -92,31 +80,35 @@ test("a run with an upgraded tool is executed and compared, and accept records t
   expect(read("accepted/demo/calc/stdout.txt")).toBe("8\n");
 });
 
-test("publish fails on a missing tool and writes nothing, unless unavailable runs are allowed", () => {
+test("publish fails on a missing tool and writes nothing, unless unavailable runs are allowed", async () => {
   rmSync(path.join(bin(), "calc"));
-  expect(receipts("publish", "site")).toMatchObject(exits(1, "demo/calc could not be executed"));
+  expect(await receipts("publish", "site")).toMatchObject(
+    exits(1, "demo/calc could not be executed"),
+  );
   expect(existsSync(path.join(directory, "site"))).toBe(false);
-  expect(receipts("publish", "site", "--allow-unavailable")).toMatchObject(
+  expect(await receipts("publish", "site", "--allow-unavailable")).toMatchObject(
     exits(0, "1 unavailable"),
   );
 });
 
-test("accept records the other runs when one fails, and leaves its entry, result and figure unchanged", () => {
+test("accept records the other runs when one fails, and leaves its entry, result and figure unchanged", async () => {
   const figure = "<!-- receipts demo/job stdout.txt -->\n\n```\none\n```\n\n<!-- /receipts -->\n";
   write("README.md", figure);
   const [, job] = runs();
   installCalc("1.1.0", 8);
   write("job.sh", "echo two\nexit 3\n");
-  expect(receipts("accept")).toMatchObject(exits(1, "demo/job cannot be accepted"));
+  expect(await receipts("accept")).toMatchObject(exits(1, "demo/job cannot be accepted"));
   expect(read("accepted/demo/calc/stdout.txt")).toBe("8\n");
   expect([runs()[1], read("accepted/demo/job/stdout.txt")]).toEqual([job, "one\n"]);
   expect(read("README.md")).toBe(figure);
 });
 
-test("accept fails if a changed run cannot be executed", () => {
+test("accept fails if a changed run cannot be executed", async () => {
   rmSync(path.join(bin(), "calc"));
   rmSync(path.join(directory, "accepted/demo/calc/stdout.txt"));
-  expect(receipts("accept", "demo/calc")).toMatchObject(exits(1, "demo/calc cannot be accepted"));
+  expect(await receipts("accept", "demo/calc")).toMatchObject(
+    exits(1, "demo/calc cannot be accepted"),
+  );
 });
 
 function cloneWithAutocrlf(): void {
@@ -126,16 +118,16 @@ function cloneWithAutocrlf(): void {
   installCalc("1.1.0", 7);
 }
 
-test("a clone with autocrlf passes with the attributes that init wrote", () => {
+test("a clone with autocrlf passes with the attributes that init wrote", async () => {
   cloneWithAutocrlf();
-  expect(receipts("rerun")).toMatchObject(exits(0, "2 good"));
+  expect(await receipts("rerun")).toMatchObject(exits(0, "2 good"));
 });
 
-test("without those attributes, rerun names the line endings and does not suggest accepting them", () => {
+test("without those attributes, rerun names the line endings and does not suggest accepting them", async () => {
   git("rm", ".gitattributes");
   commit();
   cloneWithAutocrlf();
-  const { status, output } = receipts("rerun");
+  const { status, output } = await receipts("rerun");
   expect(status).toBe(1);
   expect(output).toContain("input job.sh has CRLF line endings, but was accepted with LF");
   expect(output).toMatch(
@@ -144,44 +136,48 @@ test("without those attributes, rerun names the line endings and does not sugges
   expect(output).not.toContain("To accept this change");
 });
 
-test("accept resolves a manifest conflict once the conflicts in inputs are resolved", () => {
-  const branch = (text: string) => {
+test("accept resolves a manifest conflict once the conflicts in inputs are resolved", async () => {
+  const branch = async (text: string) => {
     write("job.sh", `echo ${text}\n`);
-    receipts("add", `demo/${text}`, "--", "echo", text);
-    receipts("accept");
+    await receipts("add", `demo/${text}`, "--", "echo", text);
+    await receipts("accept");
     commit();
   };
   git("checkout", "-b", "other");
-  branch("left");
+  await branch("left");
   git("checkout", "main");
-  branch("right");
+  await branch("right");
   expect(git("merge", "other").status).toBe(1);
   const conflicted = read("deploy-manifest.json");
-  expect(receipts("rerun").output).toMatch(/deploy-manifest\.json:\d+: unresolved merge conflict/);
-  expect(receipts("accept")).toMatchObject(exits(2, "inputs have merge conflicts too: job.sh"));
+  expect((await receipts("rerun")).output).toMatch(
+    /deploy-manifest\.json:\d+: unresolved merge conflict/,
+  );
+  expect(await receipts("accept")).toMatchObject(
+    exits(2, "inputs have merge conflicts too: job.sh"),
+  );
   expect(read("deploy-manifest.json")).toBe(conflicted);
   write("job.sh", "echo both\n");
   git("add", "job.sh");
-  expect(receipts("accept").status).toBe(0);
+  expect((await receipts("accept")).status).toBe(0);
   expect(runs().map(({ id }) => id)).toEqual(["demo/calc", "demo/job", "demo/right", "demo/left"]);
   expect(read("accepted/demo/job/stdout.txt")).toBe("both\n");
 });
 
-test("list prints each run with its command", () => {
-  expect(receipts("list")).toMatchObject({
+test("list prints each run with its command", async () => {
+  expect(await receipts("list")).toMatchObject({
     status: 0,
     stdout: "demo/calc  calc\ndemo/job   sh job.sh\n",
   });
 });
 
-test("status reports stale and unverified runs with their reasons, and executes none", () => {
+test("status reports stale and unverified runs with their reasons, and executes none", async () => {
   // The copy of the project has another PATH and another calc, so its cached results do not count.
-  receipts("rerun");
-  expect(receipts("status")).toMatchObject(exits(0, "2 runs, 2 current"));
+  await receipts("rerun");
+  expect(await receipts("status")).toMatchObject(exits(0, "2 runs, 2 current"));
   installCalc("1.2.0", 8);
   write("job.sh", "echo two\n");
   rmSync(path.join(directory, "accepted/demo/job/stdout.txt"));
-  const { status, stdout } = receipts("status", "--format", "json");
+  const { status, stdout } = await receipts("status", "--format", "json");
   expect(status).toBe(1);
   expect(JSON.parse(stdout).runs).toEqual([
     {

@@ -16,6 +16,7 @@ import {
   printed,
   read,
   rerunReport,
+  shareProject,
   write,
 } from "../runs/execution/discovery/project.testing.ts";
 
@@ -23,16 +24,18 @@ const plot = "docs/plot.svg";
 const files = { "sales.csv": "12\n", [plot]: "12\n" };
 const command = ["cp", "sales.csv", plot];
 
-async function acceptPlot(variables = {}): Promise<void> {
+async function addAndAcceptPlot(variables = {}): Promise<void> {
   newRepository(files, variables);
   await added("sales/plot", command);
   await acceptWith();
 }
 
+const acceptPlot = shareProject(addAndAcceptPlot);
+
 test.for(machines)(
   "%s, accept updates a tracked output, and rerun fails while it differs",
   async ([, variables]) => {
-    await acceptPlot(variables);
+    await addAndAcceptPlot(variables);
     fs.chmodSync(inRoot(plot), 0o755);
     // The second update overwrites an uncommitted file that has the accepted bytes.
     for (const value of ["99\n", "100\n"]) {

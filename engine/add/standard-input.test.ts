@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { manifestPath } from "../project.ts";
 import { newProject, read } from "../runs/execution/discovery/project.testing.ts";
 import { findWorkingTracer } from "../runs/execution/tracing/strace.ts";
@@ -30,9 +31,9 @@ describe("add with standard input", () => {
     ],
     ["whose size the command checks", `${add} sh -c 'test -s /dev/stdin || :' < list`, 2, "sh -c"],
     ["and no tracer", `RECEIPTS_TRACE=0 ${add} true < list`, 2, "sh -c"],
-    ["from an empty pipe", `: | ${add} cat`, 0, "accept demo/a"],
     ["from a shell's idle pipe", `mkfifo ../idle; ${add} cat <> ../idle`, 0, "sent nothing yet"],
     ["that a parent process keeps open", `${add} cat`, 0, "accept demo/a"],
+    ...nightly(["from an empty pipe", `: | ${add} cat`, 0, "accept demo/a"]),
   ] as const)("%s", ([, script, exitCode, message]) => expectOutcome(script, exitCode, message));
 
   const loop = `{ read -r name; ${add} sh -c 'cat list | wc -l' && echo "left: $(cat)"; }`;

@@ -1,13 +1,12 @@
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, expect, test } from "vitest";
+import { runReceipts } from "../command-line.testing.ts";
 import { publishCopy } from "../publish/copy.testing.ts";
 import { withDigests } from "../runs/execution/execution.ts";
 
-const program = path.join(import.meta.dirname, "../receipts.mjs");
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-partial-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
@@ -50,10 +49,7 @@ async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: reado
     copy,
     runs.map((run) => [run, execution]),
   );
-  return spawnSync(process.execPath, [program, "audit", copy, ...flags], {
-    cwd: scratch,
-    encoding: "utf8",
-  });
+  return runReceipts(scratch, ["audit", copy, ...flags]);
 }
 
 test.for([

@@ -3,6 +3,7 @@ import { chmodSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { vi } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import type { AcceptSettings } from "../accept/acceptable.ts";
 import { accept } from "../commands/accept.ts";
 import { inRoot, manifestPath, root } from "../project.ts";
@@ -15,7 +16,7 @@ import { emptyProvider } from "../runs/programs/provider.ts";
 /** The environment variables of two machines. `newRepository` takes the sandbox away together with the tracer. */
 export const machines = [
   ["with the tracer and the sandbox", {}],
-  ["without the tracer and the sandbox", { RECEIPTS_TRACE: "0" }],
+  ...nightly(["without the tracer and the sandbox", { RECEIPTS_TRACE: "0" }]),
 ] as const;
 
 /** Creates a project with these files committed, and makes it the current one until the test ends. */
@@ -36,7 +37,7 @@ export function newRepository(
 
 export function git(...args: readonly string[]): string {
   const identity = ["-c", "user.name=Test", "-c", "user.email=test@example.invalid"];
-  return execFileSync("git", [...identity, ...args], {
+  return execFileSync("git", [...identity, "-c", "maintenance.auto=false", ...args], {
     cwd: root,
     encoding: "utf8",
     stdio: "pipe",

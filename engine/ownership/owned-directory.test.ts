@@ -3,6 +3,7 @@ import { syncBuiltinESMExports } from "node:module";
 import os from "node:os";
 import path from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { audit, folderPlace } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
 import { describeThisBuilder } from "../publish/builders.ts";
@@ -218,8 +219,9 @@ describe("publishing over a copy of release ebc0129", () => {
 
   test("leaves nothing of an interrupted publish after the next one", async () => {
     let steps = 0;
-    // Writing a file takes four steps, so a stride of seven interrupts each of them.
-    for (let isKilled = true; isKilled; steps += 7) {
+    // Writing a file takes four steps, so an odd stride interrupts each of them.
+    const stride = includesNightly ? 7 : 19;
+    for (let isKilled = true; isKilled; steps += stride) {
       restore();
       isKilled = await isKilledAfter(steps, () => publishRun("a/one"));
       await publishRun("a/two");

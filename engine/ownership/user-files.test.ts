@@ -4,6 +4,8 @@ import os from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
+import { runReceipts } from "../command-line.testing.ts";
 import { readFiles, writeFiles } from "./files.testing.ts";
 
 // The real command in projects that also contain the user's files.
@@ -32,20 +34,19 @@ const killer = (when: number | string) => `
   }
   syncBuiltinESMExports();`;
 
-function receipts(cwd: string, args: readonly string[], killAfter?: number | string) {
+/** Starts a process of its own only for a command that is to be killed. */
+async function receipts(cwd: string, args: readonly string[], killAfter?: number | string) {
+  if (killAfter === undefined) return runReceipts(cwd, args);
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const preload =
-    killAfter === undefined
-      ? []
-      : ["--import", `data:text/javascript,${encodeURIComponent(killer(killAfter))}`];
+  const preload = ["--import", `data:text/javascript,${encodeURIComponent(killer(killAfter))}`];
   const ran = spawnSync(process.execPath, [...preload, program, ...args], { cwd, env });
-  return { status: ran.status, said: `${ran.stdout}${ran.stderr}` };
+  return { status: ran.status, output: `${ran.stdout}${ran.stderr}` };
 }
 
-function succeeds(cwd: string, ...args: readonly string[]): string {
-  const { status, said: message } = receipts(cwd, args);
-  expect(status, message).toBe(0);
-  return message;
+async function succeeds(cwd: string, ...args: readonly string[]): Promise<string> {
+  const { status, output } = await receipts(cwd, args);
+  expect(status, output).toBe(0);
+  return output;
 }
 
 function emptyDirectory(): string {
@@ -66,7 +67,7 @@ function releasedProject(): string {
   return directory;
 }
 
-test("a new project keeps working files in .receipts/, and nested IDs keep their own files", () => {
+test("a new project keeps working files in .receipts/, and nested IDs keep their own files", async () => {
   const directory = emptyDirectory();
   const mine = {
     "accepted/a/b/notes.md": "1",
@@ -74,13 +75,13 @@ test("a new project keeps working files in .receipts/, and nested IDs keep their
     "build/accepted.md": "3",
   };
   writeFiles(directory, mine);
-  succeeds(directory, "init");
+  await succeeds(directory, "init");
   // A clone has no git-ignored directory.
   rmSync(path.join(directory, ".receipts"), { recursive: true });
-  succeeds(directory, "add", "a/b/c", "--", "echo", "inner");
-  succeeds(directory, "add", "a/b", "--", "echo", "outer");
-  succeeds(directory, "accept");
-  succeeds(directory, "remove", "a/b");
+  await succeeds(directory, "add", "a/b/c", "--", "echo", "inner");
+  await succeeds(directory, "add", "a/b", "--", "echo", "outer");
+  await succeeds(directory, "accept");
+  await succeeds(directory, "remove", "a/b");
   const { "deploy-manifest.json": manifest = "", ...files } = readFiles(directory);
   expect(JSON.parse(manifest).runs).toMatchObject([{ id: "a/b/c" }]);
   expect(files).toMatchObject(mine);
@@ -90,18 +91,18 @@ test("a new project keeps working files in .receipts/, and nested IDs keep their
     "accepted/a/b/c/stdout.txt",
     "accepted/a/b/notes.md",
   ]);
-  const clash = receipts(directory, ["add", "a/b", "--", "sh", "-c", "echo 1 > c"]);
-  expect([clash.status, clash.said]).toEqual([2, expect.stringContaining("overlap at a/b/c")]);
+  const clash = await receipts(directory, ["add", "a/b", "--", "sh", "-c", "echo 1 > c"]);
+  expect([clash.status, clash.output]).toEqual([2, expect.stringContaining("overlap at a/b/c")]);
   expect(readFiles(directory)["deploy-manifest.json"]).toBe(manifest);
 });
 
-test("a released project keeps its paths, and its earlier output is adopted", () => {
+test("a released project keeps its paths, and its earlier output is adopted", async () => {
   const directory = releasedProject();
   writeFiles(directory, {
     "cities.csv": "city,people\nNorth,5\n",
     "build/accepted.md": "No result changes.\n",
   });
-  succeeds(directory, "accept");
+  await succeeds(directory, "accept");
   expect(readFiles(directory)).toMatchObject({
     "artifacts/cities/total/stdout.txt": "counted 5\n",
     "accepted/cities/total/stdout.txt": "counted 5\n",
@@ -126,13 +127,13 @@ test("accept does not overwrite a manifest that was edited while the runs execut
   expect(readFiles(directory)["deploy-manifest.json"]).toBe(`${before}\n`);
 });
 
-test("remove keeps an accepted file that was edited, and removes nothing if an ID is unknown", () => {
+test("remove keeps an accepted file that was edited, and removes nothing if an ID is unknown", async () => {
   const directory = releasedProject();
   writeFiles(directory, { "accepted/cities/total/total.json": "mine" });
   const before = readFiles(directory);
-  expect(receipts(directory, ["remove", "cities/total", "cities/none"]).status).toBe(2);
+  expect((await receipts(directory, ["remove", "cities/total", "cities/none"])).status).toBe(2);
   expect(readFiles(directory)).toEqual(before);
-  expect(succeeds(directory, "remove", "cities/total")).toContain(
+  expect(await succeeds(directory, "remove", "cities/total")).toContain(
     "kept     accepted/cities/total/total.json",
   );
   const left = Object.keys(readFiles(directory)).filter((name) =>
@@ -141,14 +142,18 @@ test("remove keeps an accepted file that was edited, and removes nothing if an I
   expect(left).toEqual(["accepted/cities/total/total.json"]);
 });
 
-test("accept succeeds with another result after an accept was killed among its writes", () => {
+test("accept succeeds with another result after an accept was killed among its writes", async () => {
   const directory = releasedProject();
-  succeeds(directory, "add", "cities/new", "--", "cat", "cities.csv");
-  const killed = receipts(directory, ["accept", "cities/new"], "accepted/cities/new/stdout.txt");
+  await succeeds(directory, "add", "cities/new", "--", "cat", "cities.csv");
+  const killed = await receipts(
+    directory,
+    ["accept", "cities/new"],
+    "accepted/cities/new/stdout.txt",
+  );
   expect(killed.status).toBe(null);
   expect(readFiles(directory)["accepted/cities/new/stdout.txt"]).toContain("North");
   writeFiles(directory, { "cities.csv": "other" });
-  succeeds(directory, "accept", "cities/new");
+  await succeeds(directory, "accept", "cities/new");
   expect(readFiles(directory)["accepted/cities/new/stdout.txt"]).toBe("other");
 });
 
@@ -193,11 +198,11 @@ const step = fc.record({
   killAfter: fc.option(fc.nat(24), { nil: undefined, freq: 2 }),
 });
 
-test("random commands, some killed midway, leave every user file byte-identical", () => {
+test("random commands, some killed midway, leave every user file byte-identical", async () => {
   const withoutFigures = (text = "") =>
     text.replace(/(<!-- receipts .*?-->).*?(?=<!-- \/)/gs, "$1");
   const steps = fc.array(step, { minLength: 6, maxLength: 6 });
-  const property = fc.property(fc.boolean(), steps, (isNewLayout, sequence) => {
+  const property = fc.asyncProperty(fc.boolean(), steps, async (isNewLayout, sequence) => {
     const directory = releasedProject();
     if (isNewLayout) writeFiles(directory, { ".gitignore": ".receipts/\n" });
     const { "README.md": readme, ...initial } = readFiles(directory);
@@ -215,7 +220,7 @@ test("random commands, some killed midway, leave every user file byte-identical"
       if (command === "accept") added["cities.csv"] = `city,people\nNorth,${people}\n`;
       writeFiles(directory, added);
       Object.assign(mine, added);
-      const { status, said: message } = receipts(directory, command.split(" "), killAfter);
+      const { status, output: message } = await receipts(directory, command.split(" "), killAfter);
       expect(status, message).not.toBe(3);
       const now = readFiles(directory);
       expect(now, `after ${command}`).toMatchObject(mine);
@@ -223,5 +228,5 @@ test("random commands, some killed midway, leave every user file byte-identical"
       expect(JSON.parse(now["deploy-manifest.json"] ?? "")).toHaveProperty("runs");
     }
   });
-  fc.assert(property, { numRuns: 2, endOnFailure: true });
+  await fc.assert(property, { numRuns: includesNightly ? 2 : 1, endOnFailure: true });
 });

@@ -23,6 +23,7 @@ import {
   read,
   rerunReport,
   runNamed,
+  shareProject,
   write,
 } from "../runs/execution/discovery/project.testing.ts";
 import { readManifest } from "../runs/manifest/manifest-file.ts";
@@ -139,6 +140,10 @@ describe("an ignored output", () => {
   const copy = ["cp", "data/raw.json", "data/clean.json"];
   const reads = ["data/raw.json"];
   const acceptedCopy = "accepted/a/clean/data/clean.json";
+  const addCopy = shareProject(async () => {
+    newRepository(files);
+    await added("a/clean", copy, { reads });
+  });
 
   test.for([
     [
@@ -163,8 +168,7 @@ describe("an ignored output", () => {
   });
 
   test("of a version 3 manifest stays public with a warning, until accept withholds it", async () => {
-    newRepository(files);
-    await added("a/clean", copy, { reads });
+    await addCopy();
     await downgradeRuns();
     const advice = "receipts accept a/clean --withhold data/clean.json";
     expect(await acceptWith()).toContain(advice);
@@ -182,8 +186,7 @@ describe("an ignored output", () => {
   });
 
   test("is not shown by a Markdown marker", async () => {
-    newRepository(files);
-    await added("a/clean", copy, { reads });
+    await addCopy();
     write(
       "README.md",
       "It is <!-- receipts a/clean data/clean.json /name --><!-- /receipts -->.\n",
@@ -195,8 +198,7 @@ describe("an ignored output", () => {
   });
 
   test("is not quoted when it differs between two executions, and is not saved in a shard", async () => {
-    newRepository(files);
-    await added("a/clean", copy, { reads });
+    await addCopy();
     await acceptWith();
     const rerun = await rerunAll({ provider: emptyProvider });
     await expect(saveShard(inRoot("../shard"), rerun)).rejects.toThrow(

@@ -14,6 +14,7 @@ import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engi
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { audit, placeOf } from "../audit/standalone/index.ts";
 import { sha256 } from "../bytes.ts";
+import { runReceipts } from "../command-line.testing.ts";
 import { findGitIgnored } from "./git-ignored.ts";
 import { toPublicManifest } from "./withheld-inputs.ts";
 
@@ -117,17 +118,6 @@ test("a manifest is version 2 only while it has a publish setting", () => {
   );
 });
 
-function receipts(cwd: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
-  const { CI: _ci, GITHUB_ACTIONS: _actions, GITHUB_TOKEN: _token, ...env } = process.env;
-  const program = path.join(import.meta.dirname, "../receipts.mjs");
-  const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], {
-    cwd,
-    encoding: "utf8",
-    env: { ...env, ...variables },
-  });
-  return { status, output: `${stdout}${stderr}` };
-}
-
 function textBelow(directory: string): string {
   return readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -150,12 +140,12 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   git(root, "commit", "--allow-empty", "--message", "Base");
   git(root, "branch", "base");
   git(root, "remote", "add", "origin", root);
-  expect(receipts(root, ["accept"]).status).toBe(0);
+  expect((await runReceipts(root, ["accept"])).status).toBe(0);
   const manifest = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
   expect(manifest).toContain(shortDigest(secret));
 
   const out = path.join(scratch, "published");
-  expect(receipts(root, ["publish", out]).output).toContain(
+  expect((await runReceipts(root, ["publish", out])).output).toContain(
     "Public inputs, in sources/:\n  count.sh\nWithheld inputs:\n  .env (only its name is public)",
   );
   // The digest of the whole manifest would confirm a guess too.
@@ -165,11 +155,11 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   const report = await audit(await placeOf(out));
   expect(report.problems).toEqual([]);
   expect(report.notChecked[0]?.sentence).toContain("Withheld inputs of demo/a: .env.");
-  expect(receipts(root, ["audit", out, "--rerun"])).toEqual({
+  expect(await runReceipts(root, ["audit", out, "--rerun"])).toMatchObject({
     status: 2,
     output: expect.stringContaining("demo/a was not rerun: the publisher withheld .env."),
   });
-  expect(receipts(root, ["audit", out, "--rerun", "--allow-partial"])).toEqual({
+  expect(await runReceipts(root, ["audit", out, "--rerun", "--allow-partial"])).toMatchObject({
     status: 0,
     output: expect.stringContaining("\nreran 0 of 1\n"),
   });
@@ -180,13 +170,18 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   const head = { sha: git(root, "rev-parse", "HEAD").trim(), repo: { full_name: "a/b" } };
   const event = { pull_request: { number: 1, head, base: { ref: "base" } } };
   const temp = projectWith({ "event.json": JSON.stringify(event), "summary.md": "", output: "" });
-  receipts(root, ["pull-request"], {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, GITHUB_TOKEN: _token, ...inherited } = process.env;
+  const env = {
+    ...inherited,
     GITHUB_EVENT_NAME: "pull_request",
     GITHUB_EVENT_PATH: path.join(temp, "event.json"),
     GITHUB_STEP_SUMMARY: path.join(temp, "summary.md"),
     GITHUB_OUTPUT: path.join(temp, "output"),
     RUNNER_TEMP: temp,
-  });
+  };
+  // A process keeps the first path of the summary that it has seen.
+  const program = path.join(import.meta.dirname, "../receipts.mjs");
+  spawnSync(process.execPath, [program, "pull-request"], { cwd: root, env });
   expect(textBelow(temp)).toContain("`.env`: changed (withheld)");
   expect(textBelow(temp)).toContain("output omitted: an input is withheld");
   for (const leak of ["4711-secret", shortDigest(secret)]) {
@@ -194,14 +189,22 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   }
 });
 
-test("add records ignored and --withhold inputs as withheld, and --publish inputs as public", () => {
+test("add records ignored and --withhold inputs as withheld, and --publish inputs as public", async () => {
   const root = projectWith({
     ...files,
     "example.env": "",
     "deploy-manifest.json": encodeManifest({ schema: "receipts.manifest/1", runs: [] }),
   });
   const flags = ["--publish", "example.env", "--withhold", "open.csv"];
-  const { output } = receipts(root, ["add", "demo/a", ...flags, "--", "wc", "-l", "a.env"]);
+  const { output } = await runReceipts(root, [
+    "add",
+    "demo/a",
+    ...flags,
+    "--",
+    "wc",
+    "-l",
+    "a.env",
+  ]);
   expect(output).toContain("a.env is withheld");
   const { runs } = decodeManifest(readFileSync(path.join(root, "deploy-manifest.json"), "utf8"));
   expect(runs[0]?.materials).toEqual([

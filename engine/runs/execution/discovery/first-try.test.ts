@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { inRoot } from "../../../project.ts";
 import { findWorkingTracer } from "../tracing/strace.ts";
 import {
@@ -25,33 +26,45 @@ const has = (program: string) => spawnSync(program, ["--version"]).status === 0;
 const isUntraced = findWorkingTracer() === undefined;
 
 test.skipIf(isUntraced || !hasPandas)(
-  "pandas in a virtualenv draws a reproducible matplotlib SVG",
+  "matplotlib in a virtualenv gets the salt that fixes the IDs in an SVG file",
   async () => {
-    newProject({
-      "data/2024.csv": "year,sales\n2024,3\n",
-      "data/2025.csv": "year,sales\n2025,4\n",
-      "figures/sales.svg": "an earlier plot",
-      "plot.py": `import glob, pandas, matplotlib.pyplot as pyplot
+    newProject({ "salt.py": "import matplotlib\nprint(matplotlib.rcParams['svg.hashsalt'])\n" });
+    execFileSync(python, ["-m", "venv", "--without-pip", "--system-site-packages", ".venv"]);
+    const run = await added("demo/salt", [".venv/bin/python", "salt.py"]);
+    expect([listNames(run.materials), run.dependencies]).toEqual([["salt.py"], [".venv"]]);
+    expect(read(".receipts/artifacts/demo/salt/stdout.txt")).toBe("receipts\n");
+  },
+);
+
+if (includesNightly)
+  test.skipIf(isUntraced || !hasPandas)(
+    "pandas in a virtualenv draws a reproducible matplotlib SVG",
+    async () => {
+      newProject({
+        "data/2024.csv": "year,sales\n2024,3\n",
+        "data/2025.csv": "year,sales\n2025,4\n",
+        "figures/sales.svg": "an earlier plot",
+        "plot.py": `import glob, pandas, matplotlib.pyplot as pyplot
 table = pandas.concat(map(pandas.read_csv, sorted(glob.glob("data/*.csv"))))
 pyplot.plot(table.year, table.sales)
 pyplot.savefig("figures/sales.svg")
 print(table.sales.sum())
 `,
-    });
-    execFileSync(python, ["-m", "venv", "--without-pip", "--system-site-packages", ".venv"]);
-    // add compares two executions, so the SVG is reproducible if it succeeds.
-    const run = await added("sales/plot", [".venv/bin/python", "plot.py"]);
-    expect(run).toMatchObject({
-      globs: ["data/*.csv"],
-      directories: ["figures"],
-      dependencies: [".venv"],
-    });
-    expect(listNames(run.materials)).toEqual(["data/2024.csv", "data/2025.csv", "plot.py"]);
-    expect(read(".receipts/artifacts/sales/plot/stdout.txt")).toBe("7\n");
-    expect(read(".receipts/artifacts/sales/plot/figures/sales.svg")).toContain("clip-path");
-    expect(read("figures/sales.svg")).toBe("an earlier plot");
-  },
-);
+      });
+      execFileSync(python, ["-m", "venv", "--without-pip", "--system-site-packages", ".venv"]);
+      // add compares two executions, so the SVG is reproducible if it succeeds.
+      const run = await added("sales/plot", [".venv/bin/python", "plot.py"]);
+      expect(run).toMatchObject({
+        globs: ["data/*.csv"],
+        directories: ["figures"],
+        dependencies: [".venv"],
+      });
+      expect(listNames(run.materials)).toEqual(["data/2024.csv", "data/2025.csv", "plot.py"]);
+      expect(read(".receipts/artifacts/sales/plot/stdout.txt")).toBe("7\n");
+      expect(read(".receipts/artifacts/sales/plot/figures/sales.svg")).toContain("clip-path");
+      expect(read("figures/sales.svg")).toBe("an earlier plot");
+    },
+  );
 
 test.skipIf(isUntraced)("a TypeScript script runs through tsx and imports a package", async () => {
   const packages = path.resolve(import.meta.dirname, "../../../../node_modules");

@@ -1,5 +1,5 @@
 import fs from "node:fs";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { publish } from "../../../commands/publish.ts";
 import { rerunProject } from "../../../commands/rerun.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
@@ -8,7 +8,10 @@ import { emptyProvider } from "../../programs/provider.ts";
 import { joinShards } from "../../shards.ts";
 import { getRunStatuses } from "../../status.ts";
 import {
+  allMachines,
+  anyMachine,
   installProgram,
+  type Machine,
   machines,
   newProjectOn,
   runInProject,
@@ -92,6 +95,10 @@ describe.for(usualMachines)("with $name", (machine) => {
 describe.for(machines)("with $name", (machine) => {
   test("a run ends with its command, whose exit code counts, and its background process is stopped", async () => {
     newProjectOn(machine, {});
+    // The background process gets a number of polls, so faster ones shorten the wait.
+    const repeat = setInterval;
+    vi.stubGlobal("setInterval", (poll: () => void, ms: number) => repeat(poll, ms / 10));
+    onTestFinished(() => void vi.unstubAllGlobals());
     const script = "(sleep 600; :) & echo 1; exit 3";
     const seconds = 60;
     const output = await addOutput("demo/a", script, { exit: 3, timeout: seconds });
@@ -101,7 +108,7 @@ describe.for(machines)("with $name", (machine) => {
   });
 });
 
-test.for(usualMachines)(
+test.for(anyMachine)(
   "with $name, git describe sees the tags of a linked working tree above the project",
   async (machine) => {
     newProjectOn(machine, {});
@@ -126,9 +133,11 @@ test.for(machines.filter(({ tracer }) => tracer))(
   },
 );
 
-describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (machine) => {
-  const files = { "a.txt": "mine\n", "b.txt": "b\n", "c.txt": "c\n", "node_modules/x": "" };
+const files = { "a.txt": "mine\n", "b.txt": "b\n", "c.txt": "c\n", "node_modules/x": "" };
+const hasNoSandbox = ({ sandbox }: Machine) => !sandbox;
 
+// With a trace, add knows which changes are the command's. Without one, it repeats the command.
+describe.for(allMachines.filter(hasNoSandbox))("with $name, add", (machine) => {
   test("restores the project files that the command changes, and keeps the changed versions", async () => {
     newProjectOn(machine, files);
     const script = `cd ${inRoot()}; echo new > a.txt; rm -f b.txt; echo + >> c.txt; echo 1 > d.txt`;
@@ -139,6 +148,23 @@ describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (mac
     expect(read(".receipts/recovered/changed-1/a.txt")).toBe("new\n");
   });
 
+  test("leaves an edit that the user makes while the command runs", async () => {
+    newProjectOn(machine, files);
+    const script = `touch ${inRoot("../started")}; until test -e ${inRoot("../edited")}; do sleep 0.05; done`;
+    const adding = addOutput("demo/a", script);
+    await expect.poll(() => read("../started")).toBe("");
+    runInProject("echo edited > a.txt; touch ../edited");
+    expect(await adding).toContain(
+      "a.txt changed while the command ran, and was left as it is now",
+    );
+    expect([read("a.txt"), read(".receipts/recovered/original-1/a.txt")]).toEqual([
+      "edited\n",
+      "mine\n",
+    ]);
+  });
+});
+
+describe.for(machines.filter(hasNoSandbox))("with $name, add", (machine) => {
   test("restores a file although the command exceeds its time limit", async () => {
     newProjectOn(machine, files);
     const script = `echo new > ${inRoot("a.txt")}; sleep 600`;
@@ -156,20 +182,5 @@ describe.for(machines.filter(({ sandbox }) => !sandbox))("with $name, add", (mac
     newProjectOn(machine, files);
     const output = await addOutput("demo/a", "cat node_modules/x; : > node_modules/x");
     expect(output).toContain("Cannot restore node_modules/x");
-  });
-
-  test("leaves an edit that the user makes while the command runs", async () => {
-    newProjectOn(machine, files);
-    const script = `touch ${inRoot("../started")}; until test -e ${inRoot("../edited")}; do sleep 0.05; done`;
-    const adding = addOutput("demo/a", script);
-    await expect.poll(() => read("../started")).toBe("");
-    runInProject("echo edited > a.txt; touch ../edited");
-    expect(await adding).toContain(
-      "a.txt changed while the command ran, and was left as it is now",
-    );
-    expect([read("a.txt"), read(".receipts/recovered/original-1/a.txt")]).toEqual([
-      "edited\n",
-      "mine\n",
-    ]);
   });
 });

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { chmodSync } from "node:fs";
 import { vi } from "vitest";
+import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { inRoot } from "../../../project.ts";
 import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
 import { findWorkingTracer } from "../tracing/strace.ts";
@@ -15,7 +16,7 @@ export type Machine = {
 const [canTrace, canSandbox] = [findWorkingTracer() !== undefined, hasBubblewrap()];
 
 /** The combinations of strace and bubblewrap that this machine can stand in for. */
-export const machines: readonly Machine[] = [
+export const allMachines: readonly Machine[] = [
   { name: "strace and bubblewrap", tracer: true, sandbox: true },
   { name: "strace only", tracer: true, sandbox: false },
   { name: "bubblewrap only", tracer: false, sandbox: true },
@@ -23,7 +24,13 @@ export const machines: readonly Machine[] = [
 ].filter(({ tracer, sandbox }) => (canTrace || !tracer) && (canSandbox || !sandbox));
 
 /** The machines with both tools or none. */
-export const usualMachines = machines.filter(({ tracer, sandbox }) => tracer === sandbox);
+export const usualMachines = allMachines.filter(({ tracer, sandbox }) => tracer === sandbox);
+
+/** The usual machines, and the others as nightly variants. */
+export const machines = includesNightly ? allMachines : usualMachines;
+
+/** For a case in which the tools play no part of their own: the first machine, and the other usual one nightly. */
+export const anyMachine = includesNightly ? usualMachines : usualMachines.slice(0, 1);
 
 /** Like `newProject`, and turns off the tools that a machine lacks. */
 export function newProjectOn({ tracer, sandbox }: Machine, files: Record<string, string>): void {

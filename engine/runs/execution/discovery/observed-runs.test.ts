@@ -2,6 +2,7 @@ import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { nightly } from "../../../../tests/support/nightly.ts";
 import { audit } from "../../../commands/audit.ts";
 import { publish } from "../../../commands/publish.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
@@ -49,8 +50,13 @@ describe.skipIf(isUnobserved)("a change that rerun notices and accept records", 
     ["a file that was absent", "cat rate.txt 2>/dev/null || echo none", "rate.txt", "2\n"],
     ["a Markdown file whose existence matters", "test -e N.md && echo 2 || :", "N.md", "2\n"],
     ["a new entry of a listed directory", "ls data", "data/b.txt", "a.csv\nb.txt\n"],
-    ["a file in a new subdirectory", "cat $(find data -type f | sort)", "data/z/b.txt", "1\n2\n"],
     ["a first match in the top directory", "for f in *.in; do cat $f || :; done", "b.in", "2\n"],
+    ...nightly([
+      "a file in a new subdirectory",
+      "cat $(find data -type f | sort)",
+      "data/z/b.txt",
+      "1\n2\n",
+    ]),
   ] as const)("%s", async ([, script, file, result]) => {
     newProject({ "data/a.csv": "1\n" });
     await added("demo/a", script);
@@ -128,7 +134,11 @@ test.skipIf(isUnobserved)(
 describe.skipIf(isUnobserved)("add refuses a command, and changes no file", () => {
   test.for([
     ["that depends on a variable", "echo $YEAR", /- 2025\n.*Pass --env YEAR\.\n/s],
-    ["that depends on many variables", "env | grep -c ^RATE_", /RATE_9\. More variables are/],
+    ...nightly([
+      "that depends on many variables",
+      "env | grep -c ^RATE_",
+      /RATE_9\. More variables are/,
+    ]),
     ["that prints the time", "date +%N", /line 1:.*the clock.*--normalize/s],
     ["that reads git's directory", "cat .git/HEAD || :", /git's history/],
     ["that looks beside the project", "cat ../beside.txt || :", /beside.txt outside the project/],

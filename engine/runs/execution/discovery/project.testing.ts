@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { onTestFinished, vi } from "vitest";
 import type { AddOptions } from "../../../add/requested-run.ts";
@@ -50,6 +51,24 @@ export function newProject(files: Readonly<Record<string, string>>): void {
     openProject(project);
     fs.rmSync(top, { recursive: true, force: true });
   });
+}
+
+/**
+ * Returns a function that does what `prepare` does to a new project. It calls `prepare` only once, and later copies the
+ * files that this left.
+ */
+export function shareProject(prepare: () => Promise<void>): () => Promise<void> {
+  let prepared: string | undefined;
+  return async () => {
+    if (prepared !== undefined) {
+      newProject({});
+      fs.cpSync(prepared, root, { recursive: true });
+      return;
+    }
+    await prepare();
+    prepared = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-prepared-"));
+    fs.cpSync(root, prepared, { recursive: true });
+  };
 }
 
 export function write(name: string, text: string): void {

@@ -1,12 +1,20 @@
 import { spawnSync } from "node:child_process";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test, vi } from "vitest";
+import { nightly } from "../../../../tests/support/nightly.ts";
 import { audit } from "../../../commands/audit.ts";
 import { publish } from "../../../commands/publish.ts";
 import { rerunProject } from "../../../commands/rerun.ts";
 import { inRoot, manifestPath } from "../../../project.ts";
 import { inMemoryBytesMax } from "../../inputs/content.ts";
-import { machines, newProjectOn, runInProject, usualMachines } from "./machines.testing.ts";
+import {
+  anyMachine,
+  type Machine,
+  machines,
+  newProjectOn,
+  runInProject,
+  usualMachines,
+} from "./machines.testing.ts";
 import {
   acceptAll,
   added,
@@ -23,17 +31,19 @@ import {
 
 const readStdout = () => read(".receipts/artifacts/demo/a/stdout.txt");
 
+async function expectTimesRefusal(machine: Machine, newest: string, script: string): Promise<void> {
+  newProjectOn(machine, { "d/a/x": "1\n", "d/b/x": "2\n" });
+  runInProject(`touch -t 202401010000 d/* d/*/x; touch d/${newest} d/${newest}/x`);
+  await expect(added("demo/a", script)).rejects.toThrow("Likely cause: the modification times");
+}
+
 describe.for(usualMachines)("with $name", (machine) => {
   test.for([
     ["the newest file", "b", "cat d/$(ls -t d | head -n 1)/x"],
     ["the newest file, which equal times also select", "a", "cat $(ls -t d/*/x | head -n 1)"],
-    ["the newest file into an archive", "b", "tar -czf x.tgz $(ls -t d/*/x | head -n 1)"],
-    ["a file's time", "a", "date -r d/a/x | gzip > x.gz"],
-  ] as const)("add refuses a command that reads %s", async ([, newest, script]) => {
-    newProjectOn(machine, { "d/a/x": "1\n", "d/b/x": "2\n" });
-    runInProject(`touch -t 202401010000 d/* d/*/x; touch d/${newest} d/${newest}/x`);
-    await expect(added("demo/a", script)).rejects.toThrow("Likely cause: the modification times");
-  });
+  ] as const)("add refuses a command that reads %s", ([, newest, script]) =>
+    expectTimesRefusal(machine, newest, script),
+  );
 
   test("add records archives with the fixed times, and they reproduce after the files are touched", async () => {
     newProjectOn(machine, { "d/a.csv": "1\n", "d/b.csv": "2\n" });
@@ -43,6 +53,34 @@ describe.for(usualMachines)("with $name", (machine) => {
     runInProject("touch -t 202401010000 d/a.csv");
     expect(await rerunReport({ reuse: false })).toBe("good demo/a");
   });
+
+  test("a file is withheld if the link to it is, by git or by a flag", async () => {
+    newProjectOn(machine, { "a.csv": "1\n", "b.csv": "2\n", ".gitignore": "ignored\n" });
+    runInProject("ln -s a.csv ignored; ln -s b.csv named");
+    const options = { reads: ["ignored"], withhold: ["named"] };
+    const { materials } = await added("demo/a", "cat ignored named", options);
+    expect(materials.map(({ name, publish }) => `${name} ${publish}`)).toEqual([
+      "a.csv name",
+      "b.csv name",
+    ]);
+  });
+
+  test("Go's module cache is a dependency directory", async () => {
+    newProjectOn(machine, { "../home/go/pkg/mod/m/a.go": "package a\n" });
+    vi.stubEnv("HOME", inRoot("../home"));
+    expect((await added("demo/a", "cat ~/go/pkg/mod/m/a.go")).dependencies).toEqual([
+      "~/go/pkg/mod",
+    ]);
+  });
+});
+
+describe.for(anyMachine)("with $name", (machine) => {
+  test.for([
+    ["the newest file", "tar -czf x.tgz $(ls -t d/*/x | head -n 1)"],
+    ...nightly(["a file's time as text", "date -r d/a/x | gzip > x.gz"]),
+  ] as const)("add refuses an archive of %s", ([, script]) =>
+    expectTimesRefusal(machine, "b", script),
+  );
 
   test("links to a file and a directory stay links, also in an audit, and a new target is a change", async () => {
     newProjectOn(machine, { "v1/2024.csv": "1\n", "v1/2025.csv": "1\n" });
@@ -60,17 +98,6 @@ describe.for(usualMachines)("with $name", (machine) => {
     expect(await rerunReport()).toMatch(/^bad.*v1\/latest.csv is now a link to v1\/2025.csv/s);
     await acceptAll();
     expect(read("accepted/demo/a/stdout.txt")).toBe("2025.csv\n1\n");
-  });
-
-  test("a file is withheld if the link to it is, by git or by a flag", async () => {
-    newProjectOn(machine, { "a.csv": "1\n", "b.csv": "2\n", ".gitignore": "ignored\n" });
-    runInProject("ln -s a.csv ignored; ln -s b.csv named");
-    const options = { reads: ["ignored"], withhold: ["named"] };
-    const { materials } = await added("demo/a", "cat ignored named", options);
-    expect(materials.map(({ name, publish }) => `${name} ${publish}`)).toEqual([
-      "a.csv name",
-      "b.csv name",
-    ]);
   });
 
   test("a run of an earlier release, which lists a link as a file, still passes", async () => {
@@ -98,14 +125,6 @@ describe.for(usualMachines)("with $name", (machine) => {
     expect((await printed(() => rerunProject("demo/b", flags))).output).toContain(
       "the cache _freeze/",
     );
-  });
-
-  test("Go's module cache is a dependency directory", async () => {
-    newProjectOn(machine, { "../home/go/pkg/mod/m/a.go": "package a\n" });
-    vi.stubEnv("HOME", inRoot("../home"));
-    expect((await added("demo/a", "cat ~/go/pkg/mod/m/a.go")).dependencies).toEqual([
-      "~/go/pkg/mod",
-    ]);
   });
 });
 
