@@ -46,14 +46,18 @@ let roleCount = 0;
 export async function useTestServer() {
   sharedServer ??= startSharedServer();
   const server = await sharedServer;
-  const admin = new pg.Client(server.url());
-  await admin.connect();
-  afterAll(() => admin.end());
+  // All tests of a file send their own SQL through `owner`, because a new backend costs more than most tests.
+  const [admin, owner] = [new pg.Client(server.url()), new pg.Client(server.url())];
+  await Promise.all([admin.connect(), owner.connect()]);
+  afterAll(() => Promise.all([admin.end(), owner.end()]));
   const createDatabase = async (setup = accountsTableSql) => {
     roleCount += 1;
     const role = `shop${roleCount}`;
-    await admin.query(`create role ${role} login; create schema authorization ${role}`);
-    const db = openTestDatabase(server.url(role));
+    await owner.query("discard all");
+    await owner.query(
+      `create role ${role} login; create schema authorization ${role}; set session authorization ${role}`,
+    );
+    const db = openTestDatabase(server.url(role), owner);
     await db.sql(setup);
     return { ...db, role };
   };
@@ -64,22 +68,23 @@ async function startSharedServer(): Promise<PostgresServer> {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("These tests need PostgreSQL.");
   // Autovacuum would take transaction ids, which a test counts.
-  return startServer(installation, { settings: { deadlock_timeout: "50ms", autovacuum: "off" } });
+  return startServer(installation, {
+    settings: { deadlock_timeout: "50ms", autovacuum: "off", shared_buffers: "16MB" },
+  });
 }
 
 const blockedSessionsSql = `select from pg_locks join pg_stat_activity using (pid) where not granted and usename = user`;
 
-/** Returns test helpers for a database. Connections close when the test ends. */
-function openTestDatabase(url: string) {
+/** Returns test helpers for a database. `owner` acts as its role, and new connections close when the test ends. */
+function openTestDatabase(url: string, owner: pg.Client) {
   const connect = async (): Promise<pg.Client> => {
     const client = new pg.Client(url);
     await client.connect();
     onTestFinished(() => client.end());
     return client;
   };
-  const client = connect();
   const sql = async (text: string): Promise<readonly unknown[][]> =>
-    (await (await client).query({ text, rowMode: "array" })).rows;
+    (await owner.query({ text, rowMode: "array" })).rows;
   const tableOptions = {
     database: url,
     table: "accounts",

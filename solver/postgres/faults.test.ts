@@ -66,6 +66,9 @@ async function startFaultyProxy(directory: string) {
   const disconnectCounts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
   const guardedFaults = createGuardedFaults();
   let batches = 0;
+  // Each reconnection starts a backend, so only the nightly run drops connections until the end.
+  const nextCyclePosition = () =>
+    includesNightly || Math.min(...Object.values(disconnectCounts)) < 3 ? batches++ % 9 : undefined;
   const proxy = createServer((client) => {
     const backend = connect(join(server.directory, ".s.PGSQL.5432"));
     const disconnect = (): void => {
@@ -82,7 +85,7 @@ async function startFaultyProxy(directory: string) {
       if (isGuarded && guardedFaults.dropsStatement()) disconnect();
     });
     client.on("data", (bytes: Buffer) => {
-      if (bytes.includes("begin isolation")) cyclePosition = batches++ % 9;
+      if (bytes.includes("begin isolation")) cyclePosition = nextCyclePosition();
       const isCommit = bytes.includes("commit\0");
       if (cyclePosition === 2 && bytes.includes("write\0")) disconnectCounts.beforeWrite += 1;
       else if (cyclePosition === 5 && isCommit) disconnectCounts.beforeCommit += 1;
@@ -255,11 +258,11 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 }
 
 test.for([
-  ["in transactions, with its history and outbox rows", true],
-  ["in guarded writes and their fallback", false],
+  ["in transactions, with its history and outbox rows", true, 240],
+  ["in guarded writes and their fallback", false, 120],
 ] as const)(
   "despite killed workers, dropped connections and concurrent SQL writers, each id is applied exactly once %s",
-  async ([, hasWrites]) => {
+  async ([, hasWrites, transferCount]) => {
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
@@ -276,7 +279,7 @@ test.for([
     const sqlWriter = await db.connect();
     const { onVerdict, finish } = createSqlWriters(sqlWriter, await db.connect());
     // Small batches need fewer transfers to meet each fault.
-    const transfers = contendedTransfers.slice(0, hasWrites || includesNightly ? undefined : 120);
+    const transfers = contendedTransfers.slice(0, includesNightly ? undefined : transferCount);
     // The others start once the process runs, so that they overlap with it.
     const { promise: started, resolve: onStart } = Promise.withResolvers<void>();
     // Each contended transfer belongs to two of the three workers, and a restarted worker submits everything again.

@@ -1,5 +1,6 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { verifyCertificate } from "../index.ts";
 import { getTemplateFiles } from "../init/templates.ts";
 import {
@@ -29,9 +30,16 @@ const createTriggerSql = (body: string) => `
 test("a policy, or a trigger with any SQLSTATE, fails only its operation, and the error has its id", async () => {
   const db = await createDatabase();
   const { submit } = await db.open();
-  const states = "08006 0A000 25006 28000 3D000 40001 42501 53300 55P03 57014 57P01 58030 XX000";
+  const states = [
+    "08006",
+    "40001",
+    "42501",
+    "55P03",
+    "58030",
+    ...nightly("0A000", "25006", "28000", "3D000", "53300", "57014", "57P01", "XX000"),
+  ];
   const causes = [
-    ...states.split(" ").map((state) => createTriggerSql(`raise sqlstate '${state}'`)),
+    ...states.map((state) => createTriggerSql(`raise sqlstate '${state}'`)),
     createTriggerSql("delete from nowhere"),
     `drop function f cascade; alter table accounts enable row level security, force row level security;
      create policy p on accounts using (true) with check (account <> 'cy')`,
