@@ -43,8 +43,8 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "ledger/in-page.ts",
       "ledger/worker.ts",
       // When a service retries operations that wait for a locked row.
-      "solver/postgres/queue/batcher.ts",
       "solver/postgres/commit/guarded-write.ts",
+      "solver/postgres/queue/batcher.ts",
       "solver/postgres/queue/lock-waits.ts",
       // Deadlines for an application's processes and connections.
       "solver/race/application/processes.ts",
