@@ -69,6 +69,8 @@ export type RaceCommandContext = InputContext & {
   readonly width: number;
   /** Provides the PostgreSQL server. Tests pass one that they share. */
   readonly withServer?: typeof useServer;
+  /** How long to watch an idle application for background queries, in milliseconds. Tests use a shorter time. */
+  readonly watchMs?: number;
 };
 
 const noSandboxWarning =
@@ -169,7 +171,7 @@ function createSuggestOptions(
 function runRace(
   input: RaceInput,
   options: RaceCommandOptions & { readonly mode?: RaceMode },
-  { progress, error, width, withServer = useServer }: RaceCommandContext,
+  { progress, error, width, withServer = useServer, watchMs }: RaceCommandContext,
 ): Promise<Race> {
   const logs = options.logs?.split(",").map((name) => name.trim()) ?? [];
   const commonOptions = {
@@ -216,6 +218,7 @@ function runRace(
       raceApplication(socketDirectory, mergedSettings, {
         ...commonOptions,
         directory,
+        watchMs,
         onStage: progress,
         onViolation,
       }),

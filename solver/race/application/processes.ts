@@ -45,6 +45,9 @@ const outputCharactersMax = 2000;
 /** How long a process group has to exit after SIGTERM. */
 const stopMsMax = 1000;
 
+/** How long a process is remembered as being outside a session. After that, its id may have been reused. */
+const outsiderMsMax = 500;
+
 /** Creates a manager that starts commands in a directory. The commands are killed when this process exits. */
 export function createProcessManager(directory: string, replay?: ReplayRequest): ProcessManager {
   const groups = new Set<number>();
@@ -83,7 +86,7 @@ export function createProcessManager(directory: string, replay?: ReplayRequest):
       if (replay?.print) forwardOutput([child.stdout, child.stderr], label, replay.print);
       return {
         ...watchChild(child),
-        isComputing: () => pid !== undefined && isComputing(pid),
+        isComputing: pid === undefined ? () => false : watchSession(pid),
         stop: async () => (pid === undefined ? undefined : stop(pid)),
       };
     },
@@ -144,15 +147,31 @@ function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean {
   }
 }
 
-/** Returns whether a thread in a session is running (state R) or waiting for a disk (state D). See proc_pid_stat(5). */
-function isComputing(session: number): boolean {
-  return listNumericEntries("/proc")
-    .filter((pid) => readProcStat(`/proc/${pid}`)[3] === String(session))
-    .some((pid) =>
-      listNumericEntries(`/proc/${pid}/task`).some((task) =>
-        /^[RD]$/.test(readProcStat(`/proc/${pid}/task/${task}`)[0] ?? ""),
-      ),
-    );
+/**
+ * Returns a function that checks whether a thread in a session is computing. No process can join a session, so the
+ * function remembers the machine's other processes instead of reading them at every check.
+ */
+function watchSession(session: number): () => boolean {
+  const outsiders = new Set<string>();
+  let clearTime = 0;
+  return () => {
+    if (performance.now() > clearTime) {
+      outsiders.clear();
+      clearTime = performance.now() + outsiderMsMax;
+    }
+    for (const pid of listNumericEntries("/proc").filter((each) => !outsiders.has(each))) {
+      if (readProcStat(`/proc/${pid}`)[3] !== String(session)) outsiders.add(pid);
+      else if (isComputing(pid)) return true;
+    }
+    return false;
+  };
+}
+
+/** Returns whether a thread of a process is running (state R) or waiting for a disk (state D). See proc_pid_stat(5). */
+function isComputing(pid: string): boolean {
+  return listNumericEntries(`/proc/${pid}/task`).some((task) =>
+    /^[RD]$/.test(readProcStat(`/proc/${pid}/task/${task}`)[0] ?? ""),
+  );
 }
 
 function listNumericEntries(directory: string): readonly string[] {

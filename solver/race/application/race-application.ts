@@ -43,7 +43,7 @@ export type ApplicationOptions = Omit<RaceFileOptions, "logs" | "onViolation"> &
   /** The working directory of the commands. */
   readonly directory: string;
   /** How long to watch the idle application for background queries, in milliseconds. Tests use a shorter time. */
-  readonly watchMs?: number;
+  readonly watchMs?: number | undefined;
   /** Called at the start of each preparation stage, such as running the setup or warming up. */
   readonly onStage?: ((stage: string) => void) | undefined;
 };

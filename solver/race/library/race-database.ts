@@ -1,3 +1,4 @@
+import { watchMs as defaultWatchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import { endInterleaving, pauseLinks, resumeLinks } from "../proxy/between-interleavings.ts";
 import type { ProxyLink } from "../proxy/link.ts";
@@ -10,6 +11,8 @@ import type { RaceDatabase } from "./types.ts";
 export type DatabaseProxy = {
   readonly proxy: ProxyState;
   readonly urlFor: RaceDatabase["urlFor"];
+  /** How long to watch the idle clients for background queries, in milliseconds. Tests use a shorter time. */
+  readonly watchMs: number;
 };
 
 const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
@@ -18,7 +21,7 @@ const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
 const firstUserOid = 16384;
 
 /** Creates a database that lasts as long as the server, with a proxy in front of it. */
-export async function openRaceDatabase(directory: string): Promise<RaceDatabase> {
+export async function openRaceDatabase(directory: string, watchMs: number = defaultWatchMs.library): Promise<RaceDatabase> {
   const address = await createPersistentDatabase(directory);
   const proxy = createProxyState(address);
   const ports = new Map<string, Promise<ProxyPort>>();
@@ -28,7 +31,7 @@ export async function openRaceDatabase(directory: string): Promise<RaceDatabase>
     return toConnectionUrl(await port, address.database);
   };
   const database = { url: toConnectionUrl(await openPort(proxy), address.database), urlFor };
-  proxies.set(database, { proxy, urlFor });
+  proxies.set(database, { proxy, urlFor, watchMs });
   return database;
 }
 

@@ -1,5 +1,4 @@
 import type pg from "pg";
-import { watchMs } from "../limits.ts";
 import { UndecidedError } from "../problem.ts";
 import { runOutsideCalls } from "../proxy/between-interleavings.ts";
 import { isReadOnlyQuery } from "../proxy/pollers.ts";
@@ -35,7 +34,7 @@ export function raceProxiedCalls(
   request: RaceRequest,
   driver: PgDriver,
 ): Promise<CallsRaceResult> {
-  return withRaceDatabase(database, async ({ proxy, urlFor }) => {
+  return withRaceDatabase(database, async ({ proxy, urlFor, watchMs }) => {
     const { rule, logs, max = defaultPoolSize } = request;
     await loadSchema(proxy.address, request.schema, driver);
     const pools: pg.Pool[] = [];
@@ -52,7 +51,7 @@ export function raceProxiedCalls(
       logs,
       stepsMax: request.steps,
       mode: request.mode,
-      watchMs: watchMs.library,
+      watchMs,
       hasSeparateMemory: false,
       before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {
         if (unfinished === undefined)

@@ -36,6 +36,7 @@ async function runCommand(
       progress: () => undefined,
       width: 100,
       withServer: (work) => work(server.directory),
+      watchMs: 20,
     },
   );
   return { status, ...printed };
