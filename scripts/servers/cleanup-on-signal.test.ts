@@ -17,6 +17,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { inRoot, root } from "../paths.ts";
 
 // Interrupts commands while a server that they started is running. No process or directory may remain.
@@ -52,14 +53,18 @@ function findProcesses(text: string): readonly string[] {
   });
 }
 
+type SignalCase = readonly [NodeJS.Signals, readonly string[]];
+
 describe.skipIf(!existsSync("/proc/self/cmdline"))(
   "an interrupted command leaves no process or temporary file behind",
   () => {
-    const cases: readonly (readonly [NodeJS.Signals, readonly string[]])[] = [
+    const cases: readonly SignalCase[] = [
       ["SIGINT", ["scripts/audit.ts", createSiteCopy(postgresRun), "--rerun"]],
-      ["SIGHUP", ["tests/faults/simulate.ts", "--seeds", "1000"]],
-      // The test runner then kills its workers, which started the servers.
-      ["SIGTERM", ["node_modules/vitest/vitest.mjs", "run", "scripts/servers/postgres.test.ts"]],
+      ...nightly<SignalCase>(
+        ["SIGHUP", ["tests/faults/simulate.ts", "--seeds", "1000"]],
+        // The test runner then kills its workers, which started the servers.
+        ["SIGTERM", ["node_modules/vitest/vitest.mjs", "run", "scripts/servers/postgres.test.ts"]],
+      ),
       ["SIGKILL", ["tests/faults/simulate.ts", "--faults", "line"]],
     ];
 

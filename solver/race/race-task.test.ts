@@ -94,9 +94,12 @@ async function isSleeping(temporaryDirectory: string): Promise<boolean> {
   }
 }
 
+/** No cache can be created here, so the race runs initdb. */
+const withoutCache = { XDG_CACHE_HOME: "/dev/null" };
+
 /** Each case has a signal, a description of when it is sent, and a function that detects that moment. */
 const signalCases = [
-  ["SIGINT", "while the PostgreSQL data directory is being created", hasDataDirectory],
+  ["SIGINT", "while initdb creates the data directory", hasDataDirectory],
   ["SIGTERM", "while the race runs", isSleeping],
   ["SIGKILL", "while the race runs", isSleeping],
 ] as const;
@@ -119,7 +122,11 @@ test.concurrent.for(signalCases)(
     );
     const child = spawn(process.execPath, [mainPath, "race", `${signal}.sql`], {
       cwd: directory,
-      env: { ...process.env, TMPDIR: temporaryDirectory },
+      env: {
+        ...process.env,
+        TMPDIR: temporaryDirectory,
+        ...(isReady === hasDataDirectory && withoutCache),
+      },
       stdio: "ignore",
     });
     const exited = once(child, "exit");

@@ -3,6 +3,7 @@ import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { RaceProblem } from "./problem.ts";
 import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
@@ -84,26 +85,30 @@ const expectedOutcomes = {
   ],
 } as const;
 
-test.for(Object.entries(expectedOutcomes))(
-  "the demo race file %s.sql has the expected outcomes, identical to those of an exhaustive search",
-  async ([name, ends]) => {
-    const result = await raceDemo(name);
-    expect(result.levels.map(summarizeLevel)).toEqual(ends);
-    expect(encodeRace(result)).toBe(
-      encodeRace(await raceSql(readDemo(name), { isExhaustive: true })),
-    );
+test.for([
+  "doctors",
+  "lost-update",
+  "transfer",
+  ...nightly("last-ticket", "voucher", "voucher-key"),
+] as const)("the demo race file %s.sql has the expected outcomes", async (name) => {
+  const result = await raceDemo(name);
+  expect(result.levels.map(summarizeLevel)).toEqual(expectedOutcomes[name]);
+  if (!includesNightly) return;
+  expect(encodeRace(result)).toBe(
+    encodeRace(await raceSql(readDemo(name), { isExhaustive: true })),
+  );
+});
+
+test.for([
+  ["read committed", "6 broken: ok, ok, ok; 414: ok, ok, ok"],
+  ...nightly(["repeatable read", "8 broken: ok, ok, ok; 412: ok, ok, ok"]),
+] as const)(
+  "at %s, a reader that polls an outbox table by id breaks the rule in few interleavings",
+  async ([level, expected]) => {
+    const { levels } = await raceSql(readDemo("outbox"), { levels: [level] });
+    expect(levels.map(summarizeLevel)).toEqual([expected]);
   },
 );
-
-test("a reader that polls an outbox table by id breaks the rule in about one of seventy interleavings", async () => {
-  const { levels } = await raceSql(readDemo("outbox"), {
-    levels: ["read committed", "repeatable read"],
-  });
-  expect(levels.map(summarizeLevel)).toEqual([
-    "6 broken: ok, ok, ok; 414: ok, ok, ok",
-    "8 broken: ok, ok, ok; 412: ok, ok, ok",
-  ]);
-});
 
 /** Races with steps that look independent but are not. */
 const hiddenDependencies: Readonly<Record<string, string>> = {
@@ -194,12 +199,10 @@ select count(*) = 1 from a;`,
 test.for(Object.entries(hiddenDependencies))(
   "partial-order reduction gives the same result as an exhaustive search when %s",
   async ([, text]) => {
-    const result = await raceSql(text, { levels: ["read committed", "repeatable read"] });
-    const exhaustive = await raceSql(text, {
-      levels: ["read committed", "repeatable read"],
-      isExhaustive: true,
-    });
-    expect(exhaustive.levels.map(({ undecided }) => undecided)).toEqual([null, null]);
+    const levels = allLevels.slice(0, includesNightly ? 2 : 1);
+    const result = await raceSql(text, { levels });
+    const exhaustive = await raceSql(text, { levels, isExhaustive: true });
+    expect(exhaustive.levels.map(({ undecided }) => undecided)).toEqual(levels.map(() => null));
     expect(encodeRace(result)).toBe(encodeRace(exhaustive));
   },
 );

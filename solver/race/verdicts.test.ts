@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { renderRacePage } from "./page/race-page.ts";
 import { raceFile } from "./race-transactions.ts";
@@ -317,7 +318,7 @@ test.for([
 test.for([
   ["10.5::float8", "round(/*v*/1 * 2, 2) = 21", "/*v*/1::numeric"],
   ["2::numeric", "repeat('a', /*v*/1) = 'aa'", "/*v*/1::integer"],
-  ["40000::bigint", "date '2000-01-01' + /*v*/1 > '2100-01-01'", "/*v*/1::integer"],
+  ...nightly(["40000::bigint", "date '2000-01-01' + /*v*/1 > '2100-01-01'", "/*v*/1::integer"]),
   ["'glad'::mood", "upper(/*v*/'sad') = 'GLAD'", "/*v*/'sad'::text"],
   ["'12'::text", "length(/*v*/1) = 2", "/*v*/'1'"],
 ] as const)(

@@ -1,22 +1,5 @@
-import { django, psql } from "../../scripts/test-programs.ts";
 import { getServeCommand, testLastTicket } from "./last-ticket.ts";
 
-const djangoCommand = "/usr/bin/python3 -B -m django";
-
-// Each application sells the last ticket to two concurrent buyers, through a different PostgreSQL client.
 testLastTicket([
-  {
-    client: "psql",
-    directory: "psql",
-    requiredProgram: psql,
-    formatCall: (buyer, lock) => `$ psql -X -v buyer=${buyer} -v lock=${lock} -f buy.sql`,
-  },
   { client: "postgres.js", directory: "postgres-js", serveCommand: getServeCommand("shop.mjs") },
-  {
-    client: "Django",
-    directory: "django",
-    requiredProgram: django,
-    setupCommand: `export DJANGO_SETTINGS_MODULE=shop.settings; ${djangoCommand} migrate --run-syncdb && ${djangoCommand} loaddata one-ticket.json`,
-    serveCommand: "/usr/bin/python3 -B -m gunicorn shop.wsgi -b 127.0.0.1:$PORT",
-  },
 ]);

@@ -3,6 +3,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { expectNoRace, raceDatabase } from "yichus/race";
+import { includesNightly } from "../support/nightly.ts";
 
 /** A module in `applications/` that sells tickets. It creates its database client at import time, from `DATABASE_URL`. */
 type Shop = {
@@ -25,6 +26,7 @@ export function testExpectNoRace(client: string, file: string): void {
       expect(await raceBothVersions(database, shop, shop)).toBeGreaterThanOrEqual(24);
     });
 
+    if (!includesNightly) return;
     test("with a separate client for each call, the race gives the same interleaving counts in fewer runs", async () => {
       const database = await raceDatabase();
       const anaShop = await loadShop(file, await database.urlFor("ana"));

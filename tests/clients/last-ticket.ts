@@ -8,6 +8,7 @@ import { raceApplication } from "../../solver/race/application/race-application.
 import { parseSettingsFlags } from "../../solver/race/application/settings.ts";
 import { useServer } from "../../solver/race/server/use-server.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 /** A program in `applications/` that sells a ticket: it reads the stock, decrements it and inserts an order. */
 type Application = {
@@ -32,18 +33,18 @@ export function testLastTicket(applications: readonly Application[]): void {
   for (const application of applications) {
     const isMissing = application.requiredProgram?.isInstalled() === false;
     describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
-      test("without a row lock, 22 of 24 interleavings fail, with and without partial-order reduction", async ({
-        expect,
-      }) => {
+      test("without a row lock, 22 of 24 interleavings fail", async ({ expect }) => {
         const { status, stdout, stderr } = await raceWithCli(application);
         expect(status, `${stderr}${stdout}`).toBe(1);
         const reduced = extractCounts(decodeRace(stdout));
         expect(reduced).toMatchObject([{ broken: "22", orders: "24", undecided: null }]);
+        if (!includesNightly) return;
         const exhaustive = await raceInProcess(application, false, true);
         expect(exhaustive.runs).toBeGreaterThanOrEqual(24);
         expect(exhaustive.counts).toEqual(reduced);
       });
 
+      if (!includesNightly) return;
       test("with a row lock, none of the 8 interleavings fails, with and without partial-order reduction", async ({
         expect,
       }) => {

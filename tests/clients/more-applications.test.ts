@@ -1,7 +1,23 @@
-import { jdbc, rails, sqlAlchemy } from "../../scripts/test-programs.ts";
+import { django, jdbc, psql, rails, sqlAlchemy } from "../../scripts/test-programs.ts";
 import { testLastTicket } from "./last-ticket.ts";
 
+const djangoCommand = "/usr/bin/python3 -B -m django";
+
+// Each application sells the last ticket to two concurrent buyers, through a different PostgreSQL client.
 testLastTicket([
+  {
+    client: "psql",
+    directory: "psql",
+    requiredProgram: psql,
+    formatCall: (buyer, lock) => `$ psql -X -v buyer=${buyer} -v lock=${lock} -f buy.sql`,
+  },
+  {
+    client: "Django",
+    directory: "django",
+    requiredProgram: django,
+    setupCommand: `export DJANGO_SETTINGS_MODULE=shop.settings; ${djangoCommand} migrate --run-syncdb && ${djangoCommand} loaddata one-ticket.json`,
+    serveCommand: "/usr/bin/python3 -B -m gunicorn shop.wsgi -b 127.0.0.1:$PORT",
+  },
   {
     client: "SQLAlchemy",
     directory: "sqlalchemy",

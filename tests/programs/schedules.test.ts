@@ -22,6 +22,7 @@ import { compile } from "../../solver/bosatsu/compile.ts";
 import { buildModel } from "../../solver/interleaving/check.ts";
 import type { InterleavingModel } from "../../solver/interleaving/program/model.ts";
 import { simulate } from "../../solver/interleaving/simulate.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 /**
  * For each demo that has a database schema, executes every interleaving on a real PostgreSQL server. Two or three
@@ -115,6 +116,12 @@ function execute(
   return executeSchedule(borrowConnection, statements, steps, `schedule_${scheduleCount}`);
 }
 
+/** Returns every seventh schedule of a large scenario, or all of them in a nightly run. */
+function sample(schedules: Demo["schedules"]): Demo["schedules"] {
+  const stride = includesNightly || schedules.length < 20 ? 1 : 7;
+  return schedules.filter((_, index) => index % stride === 0);
+}
+
 const scenarios = [
   ["correction", "in-two", 3],
   ["correction", "in-one", 3],
@@ -126,13 +133,13 @@ const scenarios = [
   ["idempotency", "unique-key", 6],
 ] as const;
 
-describe("PostgreSQL matches the model after every step of every interleaving", () => {
+describe("PostgreSQL matches the model after every step of an interleaving", () => {
   test.each(scenarios)(
-    "%s, scenario %s: all %i interleavings match",
+    "%s, scenario %s: its %i interleavings match",
     async (name, scenario, count) => {
       const demo = getDemo(name, scenario);
       expect(demo.schedules).toHaveLength(count);
-      for (const steps of demo.schedules) {
+      for (const steps of sample(demo.schedules)) {
         const { difference } = await execute(demo, steps);
         const ids = steps.map(({ operation }) => operation);
         expect({ ids, difference }).toEqual({ ids, difference: undefined });

@@ -2,6 +2,7 @@ import { fileURLToPath } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { getRaceNotes } from "../report/notes.ts";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
@@ -18,6 +19,9 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const nodeCommand = `'${process.execPath}'`;
 const soldOnceRule = "select count(*) <= 1 from orders";
+
+/** Enough runs for two calls of two statements, but not for their pass with overlapping writes. */
+const firstPassRuns = 6;
 
 type RaceOverrides = Partial<ApplicationFlags & ApplicationOptions> & {
   readonly restart?: boolean;
@@ -89,12 +93,12 @@ test("an application race fails when the HTTP statuses match no serial order, bo
 
 test.for([
   ["register", [], false, "ana failed: 23505, unique violation; no serial order has this error"],
-  [
+  ...nightly([
     "fragile",
     [soldOnceRule],
     false,
     "ana failed; no serial order has this error (ana: HTTP 503, ben: HTTP 200)",
-  ],
+  ]),
   [
     "crash",
     [soldOnceRule],
@@ -111,62 +115,58 @@ test.for([
   },
 );
 
-test("the report says when a call never writes to a table, and when the failing interleaving is serial", async () => {
+test("the report says when a call never writes to a table", async () => {
   const callFlags = ["ana: POST /locked", "ben: POST /read"];
   expect(renderRaceText(await raceRoute("", { call: callFlags }), 100)).toContain(
     "Note: ben wrote to no table",
   );
-  const failedRace = await raceRoute("", {
-    call: callFlags,
-    rule: ["select count(*) = 0 from orders"],
+});
+
+test("an application race passes with rules that return no row or null, and a note for each counts those interleavings", async () => {
+  const counts = {
+    "select true from stock where n = 0": "in 3 of 6 interleavings",
+    "select nullif(n, 1) = 0 from stock": "in 3 of 6 interleavings",
+    "select null::boolean from stock": "in 6 of 6 interleavings",
+  };
+  // The last writer determines n.
+  const result = await raceRoute("", {
+    call: ["ana: POST /set/0", "ben: POST /set/1"],
+    rule: [...Object.keys(counts), "select n < 5 from stock"],
+    runsMax: firstPassRuns,
   });
-  expect(renderRaceText(failedRace, 100)).toContain("fails too, so this is not a race");
+  expect(isPassingRace(result)).toBe(true);
+  expect(result.levels[0]?.notes?.filter((note) => note.includes("coalesce"))).toEqual(
+    Object.entries(counts).map(([rule, count]) =>
+      expect.stringContaining(`"${rule}" returned no row or null ${count}`),
+    ),
+  );
+});
+
+test("a passing application race begins its notes with a warning for each rule that reads only tables that no call changes", async () => {
+  const untestedTables = {
+    "select count(*) <= 1 from orders": "(orders)",
+    "select (select count(*) from flags) = (select count(*) from users)": "(flags, users)",
+    "select count(*) <= 1 from buyers": "(orders)",
+  };
+  const testedRules = ["select count(*) <= 1 from orders, stock", "select /*ana.status*/0 < 500"];
+  const result = await raceRoute("claim", {
+    setup: `${nodeCommand} shop.mjs setup`,
+    rule: [...testedRules, ...Object.keys(untestedTables)],
+    runsMax: firstPassRuns,
+  });
+  const warnings = Object.entries(untestedTables).map(([rule, tables]) =>
+    expect.stringContaining(
+      `POSSIBLY UNTESTED: no call changes a table that the rule "${rule}" reads ${tables}`,
+    ),
+  );
+  const notes = getRaceNotes(result);
+  expect(notes.slice(0, warnings.length)).toEqual(warnings);
+  expect(notes.slice(warnings.length).join()).not.toContain("POSSIBLY UNTESTED");
 });
 
 test.for([
-  ["select true from stock where n = 0", "in 3 of 6 interleavings"],
-  ["select nullif(n, 1) = 0 from stock", "in 3 of 6 interleavings"],
-  ["select null::boolean from stock", "in 6 of 6 interleavings"],
-  ["select n < 5 from stock", undefined],
-] as const)(
-  "an application race with the rule %j passes, and a note counts the interleavings without a row or with null",
-  async ([rule, count]) => {
-    // The last writer determines n.
-    const result = await raceRoute("", {
-      call: ["ana: POST /set/0", "ben: POST /set/1"],
-      rule: [rule],
-    });
-    expect(isPassingRace(result)).toBe(true);
-    const notes = result.levels[0]?.notes?.filter((note) => note.includes("coalesce"));
-    expect(notes).toEqual(count ? [expect.stringContaining(`no row or null ${count}`)] : []);
-  },
-);
-
-test.for([
-  ["select count(*) <= 1 from orders", "(orders)"],
-  ["select (select count(*) from flags) = (select count(*) from users)", "(flags, users)"],
-  ["select count(*) <= 1 from buyers", "(orders)"],
-  ["select count(*) <= 1 from orders, stock", undefined],
-  ["select /*ana.status*/0 < 500", undefined],
-] as const)(
-  "a passing application race with the rule %j begins its notes with a warning if no call changes a table that the rule reads",
-  async ([rule, tables]) => {
-    const result = await raceRoute("claim", {
-      setup: `${nodeCommand} shop.mjs setup`,
-      rule: [rule],
-    });
-    const [first] = getRaceNotes(result);
-    if (tables === undefined) expect(first).not.toContain("POSSIBLY UNTESTED");
-    else
-      expect(first).toContain(
-        `POSSIBLY UNTESTED: no call changes a table that the rule "${rule}" reads ${tables}`,
-      );
-  },
-);
-
-test.for([
   ["expiring/users", ["22 of 24"], "took no step"],
-  ["expiring/users/locked", ["0 of 8"], "took no step"],
+  ...nightly(["expiring/users/locked", ["0 of 8"], "took no step"]),
   ["expiring/stock", [expect.stringContaining("is not deterministic")], "housekeeping"],
   ["polling/users", ["22 of 24"], "took no step"],
   ["polling/stock", [expect.stringContaining("on its own")], "housekeeping"],
@@ -180,13 +180,12 @@ test.for([
 );
 
 test("a table that looked read-only is included in the race once an interleaving writes to it", async () => {
-  const result = await raceRoute("rare/users", {
-    rule: ["select count(*) <= 1 from flags"],
-  });
-  const baseline = await raceRoute("rare", { rule: ["select count(*) <= 1 from flags"] });
+  const rule = ["select count(*) <= 1 from flags"];
+  const result = await raceRoute("rare/users", { rule, stopsAtFirst: !includesNightly });
   expect(result.levels[0]?.notes?.join()).toContain("took no step");
-  expect(getCounts(result)).toEqual(getCounts(baseline));
-  expect(isPassingRace(result)).toBe(false);
+  expect(result.levels[0]?.outcomes[0]?.broken).toEqual([0]);
+  if (includesNightly)
+    expect(getCounts(result)).toEqual(getCounts(await raceRoute("rare", { rule })));
 });
 
 test("the application receives each request with the configured method, path, headers and body", async () => {
@@ -227,7 +226,7 @@ test.for([
   ["", { serve: undefined, call: ["ana: $ true", "ben: $ true"] }, "has no tables after the setup"],
   ["missing", {}, /^ana sent no statement to the race's database.*HTTP 404/],
   [
-    "buy",
+    "read",
     { rule: ["select n from nowhere"] },
     'The rule "select n from nowhere": relation "nowhere" does not exist',
   ],

@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
@@ -25,7 +26,7 @@ const send = (user: string, ...paths: string[]) =>
 const sendAsBoth = (...paths: string[]) =>
   ["ana", "ben"].map((user) => `${user}: $ ${send(user, ...paths)}`);
 
-function raceStore(flags: Partial<ApplicationFlags>): Promise<Race> {
+function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<Race> {
   const settings = parseSettingsFlags({
     serve: `exec '${process.execPath}' store.mjs`,
     prepare: logIn,
@@ -37,7 +38,8 @@ function raceStore(flags: Partial<ApplicationFlags>): Promise<Race> {
   return raceApplication(server.directory, settings, {
     source: { path: "store", sha256: "0".repeat(64) },
     levels: ["read committed"],
-    runsMax: 2000,
+    runsMax,
+    stopsAtFirst: true,
     directory: fileURLToPath(new URL("fixture", import.meta.url)),
     watchMs: 20,
   });
@@ -57,7 +59,7 @@ test("requests use the tokens that the prepare command obtained, which sees the 
 
 test.for([
   ["checkout", false, "(ana: HTTP 201, ben: HTTP 201)"],
-  ["checkout-locked", true, "(ana: HTTP 201, ben: HTTP 409)"],
+  ...nightly(["checkout-locked", true, "(ana: HTTP 201, ben: HTTP 409)"]),
 ] as const)(
   "commands that send several requests and end with /%s are raced, with the status of their last request",
   async ([route, isPass, expected]) => {
@@ -90,16 +92,20 @@ test("a command beside a request gets a server only if it sends a request, and g
 
 test("a server error in a command's last request fails the race although the command exits with 0", async () => {
   const race = await raceStore({ call: sendAsBoth("fragile") });
-  expect(render(race)).toContain("no serial order has this error (ana: HTTP 503, ben: HTTP 200)");
+  expect(render(race)).toContain("no serial order has this error (ana: HTTP 200, ben: HTTP 503)");
   expect(isPassingRace(race)).toBe(false);
 });
 
 test("a pass has a note for each error response after which a command continued", async () => {
-  const race = await raceStore({
-    prepare: `${logIn}; ${send("nobody", "cart")}`,
-    call: sendAsBoth("missing", "fragile", "ping"),
-    rule: ["select n = 1 from stock"],
-  });
+  // The limit cuts short only the pass with overlapping writes.
+  const race = await raceStore(
+    {
+      prepare: `${logIn}; ${send("nobody", "cart")}`,
+      call: sendAsBoth("missing", "fragile", "ping"),
+      rule: ["select n = 1 from stock"],
+    },
+    10,
+  );
   expect(race.levels[0]?.notes).toEqual(
     expect.arrayContaining([
       expect.stringContaining("In the prepare command, POST /cart got HTTP 401"),

@@ -18,6 +18,7 @@ import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import { afterAll, expect, test } from "vitest";
 import { canSandbox } from "../../../tests/support/can-sandbox.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
 
 const mainPath = fileURLToPath(new URL("../../main.ts", import.meta.url));
 const shopPath = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
@@ -39,7 +40,13 @@ function createProject(): string {
 function spawnRace(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const options = {
     cwd,
-    env: { ...process.env, TMPDIR: join(cwd, "tmp"), NODE_DISABLE_COMPILE_CACHE: "1", ...env },
+    // Node's default location for its cache is TMPDIR, which must stay empty.
+    env: {
+      NODE_COMPILE_CACHE: join(root, "cache"),
+      ...process.env,
+      TMPDIR: join(cwd, "tmp"),
+      ...env,
+    },
   };
   const child = spawn(process.execPath, [mainPath, "race", ...args], options);
   const exited = Promise.all([once(child, "close"), text(child.stdout), text(child.stderr)]);
@@ -53,7 +60,8 @@ const noopCallFlags = ["--call", "ana: $ true", "--call", "ben: $ true"];
 
 /**
  * Runs a setup command that ignores DATABASE_URL, and returns the decoys that it reached. The three decoys stand in
- * for a user's real data: a TCP port, a Unix socket and a SQLite file.
+ * for a user's real data: a TCP port, a Unix socket and a SQLite file. The settings file is in a subdirectory, below
+ * that SQLite file.
  */
 async function findDecoysReachedBySetup(flags: readonly string[]) {
   const cwd = createProject();
@@ -70,15 +78,13 @@ async function findDecoysReachedBySetup(flags: readonly string[]) {
     `for (const to of [{ host: "127.0.0.1", port: ${port} }, { path: ".s.PGSQL.5432" }])
     require("net").connect(to).on("error", () => {}).resume()`,
   );
-  const setup = `${nodeCommand} migrate.cjs; echo migrated > db.sqlite3; touch ran`;
-  const exited = await spawnRace(cwd, [
-    "--setup",
-    setup,
-    ...noopCallFlags,
-    "--result",
-    "r.json",
-    ...flags,
-  ]).exited;
+  const setup = `cd ..; ${nodeCommand} migrate.cjs; echo migrated > db.sqlite3; touch ran`;
+  mkdirSync(join(cwd, "races"));
+  writeFileSync(
+    join(cwd, "races/shop.json"),
+    JSON.stringify({ setup, calls: { ana: "$ true", ben: "$ true" } }),
+  );
+  const exited = await spawnRace(cwd, ["races/shop.json", "--result", "r.json", ...flags]).exited;
   for (const decoyServer of servers) decoyServer.close();
   if (readFileSync(join(cwd, "db.sqlite3"), "utf8") !== "real") reachedDecoys.push("sqlite");
   expect(["ran", "r.json"].map((name) => existsSync(join(cwd, name)))).toEqual([true, false]);
@@ -94,23 +100,6 @@ test.skipIf(!canSandbox())(
   "inside the bubblewrap sandbox, a setup command that ignores DATABASE_URL cannot reach a host port, socket or SQLite file",
   async () => {
     expect((await findDecoysReachedBySetup([])).reachedDecoys).toEqual([]);
-  },
-);
-
-test.skipIf(!canSandbox())(
-  "inside the bubblewrap sandbox, the project's SQLite file is protected even if the settings file is in a subdirectory",
-  async () => {
-    const cwd = createProject();
-    mkdirSync(join(cwd, "races"));
-    writeFileSync(join(cwd, "db.sqlite3"), "real");
-    const setup = "cd ..; echo migrated > db.sqlite3; touch ran";
-    writeFileSync(
-      join(cwd, "races/shop.json"),
-      JSON.stringify({ setup, calls: { ana: "$ true", ben: "$ true" } }),
-    );
-    await spawnRace(cwd, ["races/shop.json"]).exited;
-    expect(existsSync(join(cwd, "ran"))).toBe(true);
-    expect(readFileSync(join(cwd, "db.sqlite3"), "utf8")).toBe("real");
   },
 );
 
@@ -197,10 +186,9 @@ test.for([
   ([, signal]) => expectNothingLeft(["--no-sandbox"], signal),
 );
 
-test.skipIf(!canSandbox()).for([
-  ["finishes", undefined],
-  ["is killed", "SIGKILL"],
-] as const)(
+test
+  .skipIf(!canSandbox())
+  .for([...nightly(["finishes", undefined]), ["is killed", "SIGKILL"]] as const)(
   "inside the bubblewrap sandbox, no process, including a daemon, is left running after a race that %s",
   ([, signal]) => expectNothingLeft([], signal),
 );

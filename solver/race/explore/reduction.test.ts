@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, test } from "vitest";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { compareSearches } from "./compare-searches.testing.ts";
 import { createProgramArbitrary, type RaceProgram, snippetsByFeature } from "./programs.testing.ts";
@@ -14,7 +15,11 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-test.for(Object.keys(snippetsByFeature))(
+const features = includesNightly
+  ? Object.keys(snippetsByFeature)
+  : ["savepoints", "comment markers in strings", "DDL"];
+
+test.for(features)(
   "partial-order reduction finds the same tree of interleavings as exhaustive search, for generated programs with %s",
   async (feature) => {
     // Each feature gets its own seed, so that the features do not share their choices.

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { compareSearches, withProgram } from "./compare-searches.testing.ts";
 import type { RaceProgram } from "./programs.testing.ts";
@@ -19,7 +20,11 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-test.for(Object.keys(rowSnippetsByFeature))(
+const features = includesNightly
+  ? Object.keys(rowSnippetsByFeature)
+  : ["range predicates", "updates of keys", "keys that move into a condition"];
+
+test.for(features)(
   "the reduction by rows finds the same tree of interleavings as exhaustive search, for generated programs with %s",
   async (feature) => {
     const seed =
@@ -121,10 +126,10 @@ test.for<[string, string, string, string?]>([
 
 test.for([
   ["updates by primary key", "update item set n = n + 1 where id = :me"],
-  [
+  ...nightly([
     "updates by a text key",
     "update item i set n = i.n + 1, owner = 7 where i.code = 'c:me' and n >= 0",
-  ],
+  ]),
   [
     "inserts with a foreign key",
     "update cart set n = 1 where id = :me; insert into line values (:me:i, :me, 0)",

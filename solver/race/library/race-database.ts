@@ -21,7 +21,10 @@ const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
 const firstUserOid = 16384;
 
 /** Creates a database that lasts as long as the server, with a proxy in front of it. */
-export async function openRaceDatabase(directory: string, watchMs: number = defaultWatchMs.library): Promise<RaceDatabase> {
+export async function openRaceDatabase(
+  directory: string,
+  watchMs: number = defaultWatchMs.library,
+): Promise<RaceDatabase> {
   const address = await createPersistentDatabase(directory);
   const proxy = createProxyState(address);
   const ports = new Map<string, Promise<ProxyPort>>();

@@ -15,8 +15,9 @@ export async function loadSchema(
   address: DatabaseAddress,
   schema: RaceOptions["schema"],
   driver: PgDriver,
+  releaseSeconds = releaseSecondsMax,
 ): Promise<void> {
-  if (typeof schema === "function") return withPool(address, schema, driver);
+  if (typeof schema === "function") return withPool(address, schema, driver, releaseSeconds);
   const { items, problems } = readScript(schema);
   const [problem] = problems;
   if (problem !== undefined) throw createSchemaError(schema, problem);
@@ -38,6 +39,7 @@ async function withPool(
   address: DatabaseAddress,
   work: (pool: pg.Pool) => unknown,
   driver: PgDriver,
+  releaseSeconds: number,
 ): Promise<void> {
   const options = getClientConfig(address);
   // A library that passes the pool to `new Pool()` as options must also reach this server, and not the one in PGHOST.
@@ -52,7 +54,7 @@ async function withPool(
   pool.on("release", (_, client) => checkedOut.delete(client));
   try {
     await work(pool);
-    if (!pool.ending) await endPool(pool);
+    if (!pool.ending) await endPool(pool, releaseSeconds);
   } catch (error) {
     // A pool ends only when every client is released, which a failed migration may never do.
     if (!pool.ending) void pool.end();
@@ -61,10 +63,10 @@ async function withPool(
   }
 }
 
-async function endPool(pool: pg.Pool): Promise<void> {
-  const timeout = sleep(releaseSecondsMax * 1000, "timed out", { ref: false });
+async function endPool(pool: pg.Pool, seconds: number): Promise<void> {
+  const timeout = sleep(seconds * 1000, "timed out", { ref: false });
   if ((await Promise.race([pool.end(), timeout])) !== "timed out") return;
   throw new RaceProblem(
-    `The schema function has returned, but has not released its client after ${releaseSecondsMax} s. Call client.release() before it returns.`,
+    `The schema function has returned, but has not released its client after ${seconds} s. Call client.release() before it returns.`,
   );
 }

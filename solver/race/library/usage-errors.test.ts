@@ -1,5 +1,6 @@
 import pg from "pg";
 import { expect, test } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 
@@ -59,11 +60,11 @@ test.each<readonly [string, Partial<RaceOptions>, string]>([
     { expectedErrors: [""] },
     "The option expectedErrors must be an array of error classes, regular expressions and non-empty strings, but has ''.",
   ],
-  [
+  ...nightly<readonly [string, Partial<RaceOptions>, string]>([
     "a migration that never releases its client",
     { schema: async (pool: pg.Pool) => (await pool.connect()).query(schema) },
     "The schema function has returned, but has not released its client after 10 s. Call client.release() before it returns.",
-  ],
+  ]),
   ["a single call", { calls: { ana: decrementStock } }, "A race needs at least two calls."],
 ])("expectNoRace throws a clear error for %s", async (_, mistake, message) => {
   const thrown = await expectNoRace({ schema, calls, rule, ...mistake }).catch((error) => error);

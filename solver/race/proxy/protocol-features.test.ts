@@ -1,6 +1,6 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { serialize } from "pg-protocol";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { raceCalls } from "../library/race-calls.ts";
 import { openRaceDatabase } from "../library/race-database.ts";
 import type { RaceDatabase } from "../library/types.ts";
@@ -13,9 +13,12 @@ let server: RaceServer;
 let database: RaceDatabase;
 beforeAll(async () => {
   server = await startServer();
-  database = await openRaceDatabase(server.directory);
 });
 afterAll(() => server.stop());
+
+beforeEach(async () => {
+  database = await openRaceDatabase(server.directory, 10);
+});
 
 const schema = `create table c as select 0 as n, 'René' as name;
   create procedure bump() language plpgsql as $$ begin update c set n = n + 1; commit; end $$`;

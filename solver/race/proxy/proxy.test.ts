@@ -3,7 +3,8 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import pg from "pg";
 import { serialize } from "pg-protocol";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { step } from "../library/expect-no-race.ts";
 import { raceCalls } from "../library/race-calls.ts";
 import { openRaceDatabase } from "../library/race-database.ts";
@@ -15,9 +16,17 @@ let server: RaceServer;
 let database: RaceDatabase;
 beforeAll(async () => {
   server = await startServer();
-  database = await openRaceDatabase(server.directory);
 });
 afterAll(() => server.stop());
+
+beforeEach(async () => {
+  database = await openRaceDatabase(server.directory, 10);
+});
+
+/** Switches to a database whose idle clients are watched for the usual time, for a test of background queries. */
+async function useUsualWatchTime(): Promise<void> {
+  database = await openRaceDatabase(server.directory);
+}
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
@@ -97,18 +106,22 @@ const sendStatements =
   };
 
 test.for([
-  ["a check-then-write race", forBothCalls(buyTicket()), "read committed"],
-  ["a row lock", forBothCalls(buyTicket({ lock: "for update" })), "read committed"],
-  ["a race at repeatable read", forBothCalls(buyTicket()), "repeatable read"],
+  ...nightly(
+    ["a check-then-write race", forBothCalls(buyTicket()), "read committed"],
+    ["a race at repeatable read", forBothCalls(buyTicket()), "repeatable read"],
+    ["a row lock", forBothCalls(buyTicket({ lock: "for update" })), "read committed"],
+    [
+      "an advisory lock",
+      forBothCalls(
+        buyTicket({ statementsBeforeRead: ["begin", "select pg_advisory_xact_lock(1)"] }),
+      ),
+      "read committed",
+    ],
+  ),
   ["a race at serializable", forBothCalls(buyTicket()), "serializable"],
   [
     "a race of overlapping autocommit writes",
     forBothCalls(sendStatements("insert into orders select 'x' where not exists (table orders)")),
-    "read committed",
-  ],
-  [
-    "an advisory lock",
-    forBothCalls(buyTicket({ statementsBeforeRead: ["begin", "select pg_advisory_xact_lock(1)"] })),
     "read committed",
   ],
   [
@@ -168,21 +181,22 @@ test("statements that are invisible to other calls are not scheduled as steps", 
   ).toEqual(["22 of 24"]);
 });
 
-test.for([
-  ['select from "stock"'],
-  ["select peek()"],
-  ["select pg_sleep(0)"],
-  ["select count(*) > 0 from pg_locks"],
-  ["select now() is null"],
-  ["select table_to_xml('other', true, true, '') is null"],
-  ["notify news"],
-])("the statement %s is scheduled as a step", async ([text = ""]) => {
+test("statements that another call could observe or affect are scheduled as steps", async () => {
+  const texts = [
+    "select from other",
+    'select from "stock"',
+    "select peek()",
+    "select pg_sleep(0)",
+    "select count(*) > 0 from pg_locks",
+    "select now() is null",
+    "select table_to_xml('other', true, true, '') is null",
+    "notify news",
+  ];
   const peek = "create function peek() returns int stable language sql as 'table other'";
-  const calls = {
-    ana: sendStatements("select from other", text),
-    ben: sendStatements("select from other"),
-  };
-  expect(getCounts(await runRace({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
+  const calls = { ana: sendStatements(...texts), ben: sendStatements("select from other") };
+  const result = await runRace({ schema: `${schema}; ${peek}`, calls });
+  expect(result.race.statements.map(({ text }) => text)).toEqual(expect.arrayContaining(texts));
+  expect(getCounts(result)).toEqual([`0 of ${texts.length + 1}`]);
 });
 
 test("at repeatable read, SELECT 1 is scheduled as a step, because it takes the transaction's snapshot", async () => {
@@ -294,6 +308,7 @@ test("a write that reaches the proxy while the race's rule is being checked leav
 });
 
 test("a read-only polling loop that shares the calls' pools does not change the interleaving counts and receives no errors", async () => {
+  await useUsualWatchTime();
   const pools = {
     ana: createPool(await database.urlFor("ana")),
     ben: createPool(await database.urlFor("ben")),
@@ -438,6 +453,7 @@ test.for([
 ] as const)(
   "a statement sent just after a call returns (%s) is included in the race, and the result has a note about it",
   async ([, isLate]) => {
+    await useUsualWatchTime();
     const calls = forBothCalls(async (pool, name) => {
       await pool.query("update other set n = n + 1");
       const { rows } = await pool.query("update other set n = n - 1 returning n + 1 as n");
@@ -501,6 +517,7 @@ test.for([
 ] as const)(
   "a background polling loop that sends %s is mentioned in the race's result",
   async ([text, expected, expectedNotes]) => {
+    await useUsualWatchTime();
     const pool = createPool(database.url, { max: 1 });
     let isPolling = true;
     cleanups.unshift(() => {

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { serialize } from "pg-protocol";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { createPersistentDatabase } from "../run/database.ts";
 import { runInterleaving } from "../run/run-interleaving.ts";
 import { connect } from "../run/session.ts";
@@ -153,7 +154,9 @@ test("a client receives the same replies through the scheduling proxy as from a 
         expect(ended).toEqual([{ ok: true, value: expected }]);
       },
     );
-    await fc.assert(property, { numRuns: 40 * Number(process.env["RACE_PROGRAMS"] ?? 1) });
+    await fc.assert(property, {
+      numRuns: (includesNightly ? 40 : 15) * Number(process.env["RACE_PROGRAMS"] ?? 1),
+    });
   });
   port.close();
 });

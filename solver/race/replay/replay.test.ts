@@ -1,5 +1,6 @@
 import type pg from "pg";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace, raceDatabase } from "../library/expect-no-race.ts";
 import type { RaceOptions } from "../library/types.ts";
 import { createCommandRunner, createCounterFile, createShopFlags } from "./command.testing.ts";
@@ -131,10 +132,7 @@ test.for([
   });
 });
 
-test.for([
-  ["buy", /^rc-/],
-  ["expiring/users", /^rc\.c-/],
-] as const)(
+test.for([...nightly(["buy", /^rc-/]), ["expiring/users", /^rc\.c-/]] as const)(
   "the replay of an application's /%s shows its output, and fails as the race did",
   async ([route, pattern]) => {
     const found = await runCommand(undefined, createShopFlags(route));

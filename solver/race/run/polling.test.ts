@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { raceCalls } from "../library/race-calls.ts";
 import type { RaceOptions } from "../library/types.ts";
-import { stepsMaxDefault } from "../limits.ts";
+import { pollRepeatsMax, stepsMaxDefault } from "../limits.ts";
 import { renderRaceText } from "../report/text.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 
@@ -115,8 +116,11 @@ test("a loop that writes in every iteration is not polling, and stops at the ste
     await pool.query("begin");
     for (;;) await pool.query("update stock set n = n + 1");
   };
-  expect(await renderRace({ ana, ben: (pool) => pool.query("table locks") })).toContain(
-    `NOT DECIDED: an interleaving reached the limit of ${stepsMaxDefault} steps`,
+  const options = includesNightly ? {} : { steps: 3 * pollRepeatsMax };
+  const calls = { ana, ben: (pool: pg.Pool) => pool.query("table locks") };
+  const { race } = await raceCalls(server.directory, { schema, calls, ...options });
+  expect(renderRaceText(race, 110)).toContain(
+    `NOT DECIDED: an interleaving reached the limit of ${options.steps ?? stepsMaxDefault} steps`,
   );
 });
 
@@ -133,15 +137,40 @@ test("a rule that only many attempts break does not pass", async () => {
 });
 
 test.for([
-  ["a read that is repeated 320 times", "table stock", 320, undefined, "a loop does not end"],
-  ["the same with more steps", "table stock", 320, 2100, "good in all"],
-  ["ten writes with fewer steps", "update stock set n = 2", 10, 8, "the limit of 8 steps"],
+  [
+    "a read that is repeated 320 times",
+    "table stock",
+    320,
+    { preemptions: 0 },
+    "a loop does not end",
+  ],
+  [
+    "the same with more steps",
+    "table stock",
+    320,
+    { preemptions: 0, steps: 2100 },
+    "BOUNDED: no violation",
+  ],
+  ...nightly([
+    "the same in every interleaving",
+    "table stock",
+    320,
+    { steps: 2100 },
+    "good in all",
+  ]),
+  [
+    "ten writes with fewer steps",
+    "update stock set n = 2",
+    10,
+    { steps: 8 },
+    "the limit of 8 steps",
+  ],
 ] as const)("the option steps decides how far a loop runs: %s", async (row) => {
-  const [, text, count, steps, verdict] = row;
+  const [, text, count, options, verdict] = row;
   const ana = async (pool: pg.Pool) => {
     for (let index = 0; index < count; index += 1) await pool.query(text);
   };
   const calls = { ana, ben: (pool: pg.Pool) => pool.query("table locks") };
-  const { race } = await raceCalls(server.directory, { schema, calls, ...(steps && { steps }) });
+  const { race } = await raceCalls(server.directory, { schema, calls, ...options });
   expect(renderRaceText(race, 110)).toContain(verdict);
 });

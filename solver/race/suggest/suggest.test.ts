@@ -1,5 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace, raceDatabase } from "../library/expect-no-race.ts";
 import type { RaceOptions } from "../library/types.ts";
 import type { RaceCommandOptions } from "../race-task.ts";
@@ -63,7 +64,7 @@ test("a candidate that reaches the run limit is not decided", async () => {
 });
 
 test.for([
-  "begin isolation level read committed; select n from counter;",
+  ...nightly("begin isolation level read committed; select n from counter;"),
   "begin; set transaction isolation level read uncommitted; select n from counter;",
 ])("a stronger level is not applicable after %s", async (start) => {
   expect(await suggest(createCounterFile(`${start} ${write} commit;`))).toMatch(
