@@ -1,9 +1,11 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { format } from "node:util";
 import { addPeople, balances, migrate, open, orThrow } from "evenly";
 import pg from "pg";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { findFreePort } from "../scripts/free-port.ts";
 import type { PostgresServer } from "../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
@@ -44,20 +46,30 @@ async function runSql(statement: string): Promise<number | null> {
   return rowCount;
 }
 
-function writeRecipeFile(title: string): string {
-  const file = join(directory, `${title.replaceAll(" ", "-")}.ts`);
-  writeFileSync(file, getRecipe(title));
+/** Writes a new file each time, because Node runs a module only once. */
+function writeRecipeFile(source: string): string {
+  const file = join(mkdtempSync(join(directory, "run-")), "recipe.ts");
+  writeFileSync(file, source);
   return file;
 }
 
-function runRecipe(title: string) {
-  const env = { ...process.env, DATABASE_URL: url };
-  // Use the same WebAssembly compiler as `evenly` itself. See main.ts.
-  const options = ["--liftoff-only", "--import=./tests/support/with-empty-cluster.ts"];
-  return spawnSync(process.execPath, [...options, writeRecipeFile(title)], {
-    encoding: "utf8",
-    env,
+/** Runs a recipe in this process, and returns what it printed. */
+async function runRecipe(source: string): Promise<string> {
+  const lines: string[] = [];
+  const log = vi.spyOn(console, "log").mockImplementation((...values) => {
+    lines.push(`${format(...values)}\n`);
   });
+  const warn = vi.spyOn(console, "warn");
+  vi.stubEnv("DATABASE_URL", url);
+  try {
+    await import(pathToFileURL(writeRecipeFile(source)).href);
+    expect(warn).not.toHaveBeenCalled();
+    return lines.join("");
+  } finally {
+    log.mockRestore();
+    warn.mockRestore();
+    vi.unstubAllEnvs();
+  }
 }
 
 async function listBalances(): Promise<readonly string[]> {
@@ -67,10 +79,9 @@ async function listBalances(): Promise<readonly string[]> {
   return rows.map(({ name, text: amount }) => `${name} ${amount}`).sort();
 }
 
-test('the documented "Trip expenses" recipe has fewer than 40 lines and settles every balance', () => {
+test('the documented "Trip expenses" recipe has fewer than 40 lines and settles every balance', async () => {
   expect(getRecipe("Trip expenses").split("\n").length).toBeLessThan(40);
-  const { stdout, stderr } = runRecipe("Trip expenses");
-  expect(stderr).toBe("");
+  const stdout = await runRecipe(getRecipe("Trip expenses"));
   const finalBalances = stdout.trimEnd().split("\n").slice(-9);
   expect(
     finalBalances.filter((line) => !/^(Asha|Jonas|Mia) 0(\.00)? (EUR|INR|JPY)$/.test(line)),
@@ -78,24 +89,18 @@ test('the documented "Trip expenses" recipe has fewer than 40 lines and settles 
 });
 
 test('the documented "Joining a transaction" recipe commits an order and its expense together, or neither', async () => {
-  expect(runRecipe("Joining a transaction")).toMatchObject({ stderr: "", status: 0 });
+  await runRecipe(getRecipe("Joining a transaction"));
   const afterFirstRun = ["Asha 20.00 EUR", "Jonas -10.00 EUR", "Mia -10.00 EUR"];
   expect(await listBalances()).toEqual(afterFirstRun);
   // The unique constraint rejects a second order with this title.
-  expect(runRecipe("Joining a transaction").status).toBe(1);
+  await expect(runRecipe(getRecipe("Joining a transaction"))).rejects.toThrow("orders_title_key");
   expect(await listBalances()).toEqual(afterFirstRun);
   // Now the ledger rejects the expense, so the order is rolled back too.
   await runSql("delete from orders");
-  const file = join(directory, "stranger.ts");
-  writeFileSync(
-    file,
-    getRecipe("Joining a transaction")
-      .replace('paid: "Asha"', 'paid: "Zoe"')
-      .replace("order 1", "order 2"),
-  );
-  const env = { ...process.env, DATABASE_URL: url };
-  const rejected = spawnSync(process.execPath, [file], { encoding: "utf8", env });
-  expect(rejected.stderr).toContain('there is no "Zoe" in Office');
+  const withStranger = getRecipe("Joining a transaction")
+    .replace('paid: "Asha"', 'paid: "Zoe"')
+    .replace("order 1", "order 2");
+  await expect(runRecipe(withStranger)).rejects.toThrow('there is no "Zoe" in Office');
   expect(await runSql("select from orders")).toBe(0);
 });
 
@@ -118,18 +123,20 @@ test("an event inserted by the plain SQL recipe is relayed, appears in the feed,
   expect(await runEvenly("verify-ledger", ...locationArgs)).toMatchObject({ status: 0 });
 });
 
-test("the outbox consumer recipe receives each event once, and nothing on a second run", () => {
-  const first = runRecipe("Outbox consumer");
-  expect(first.stderr).toBe("");
-  expect(first.stdout).toContain("expense.created Toner\n");
-  expect(first.stdout).toContain("expense.created Coffee\n");
-  expect(runRecipe("Outbox consumer").stdout).toBe("0 events\n");
+test("the outbox consumer recipe receives each event once, and nothing on a second run", async () => {
+  const first = await runRecipe(getRecipe("Outbox consumer"));
+  expect(first).toContain("expense.created Toner\n");
+  expect(first).toContain("expense.created Coffee\n");
+  expect(await runRecipe(getRecipe("Outbox consumer"))).toBe("0 events\n");
 });
 
 test("the web form recipe adds a resubmitted expense only once, and rejects an invalid amount", async () => {
   const port = await findFreePort();
   const env = { ...process.env, DATABASE_URL: url, PORT: String(port) };
-  const form = spawn(process.execPath, [writeRecipeFile("Web form")], { env, stdio: "ignore" });
+  const form = spawn(process.execPath, [writeRecipeFile(getRecipe("Web form"))], {
+    env,
+    stdio: "ignore",
+  });
   try {
     const formUrl = `http://127.0.0.1:${port}/`;
     const page = await waitForPage(formUrl, form);

@@ -1,6 +1,7 @@
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
+import { includesNightly } from "../tests/support/nightly.ts";
 import { migrationSources } from "./migrations/sources.ts";
 import { migrate } from "./store/migrate.ts";
 import { openPglite } from "./store/pglite.ts";
@@ -12,13 +13,13 @@ import { createTestLedgers } from "./testing/fresh-ledger.ts";
 import { simulate, simulateGroup } from "./testing/simulate.ts";
 
 /** The number of simulated groups, one per seed. The nightly workflow runs many more, through `npm run simulate`. */
-const SEEDS = 45;
+const SEEDS = includesNightly ? 45 : 6;
 const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());
 
 /** The number of groups that share a ledger. Creating a ledger for each group would take most of the test's time. */
-const GROUPS_PER_LEDGER = 15;
+const GROUPS_PER_LEDGER = Math.min(SEEDS, 15);
 
 test.runIf(server !== undefined)(
   `${SEEDS} simulated groups with killed connections lose no event and apply none twice`,

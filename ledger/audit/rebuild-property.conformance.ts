@@ -2,6 +2,7 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
 import { buildPostings, createsPostings } from "../journal/build-postings.ts";
 import type { Database, Row } from "../store/database.ts";
@@ -53,7 +54,7 @@ export function rebuildPropertyConformance({ withFresh }: TestLedgers): void {
             expect(await readBalanceRows(ledger)).toEqual(balanceRows);
           }),
       ),
-      { numRuns: 8 },
+      { numRuns: includesNightly ? 8 : 3 },
     );
   });
 }

@@ -1,39 +1,28 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { migrationSources } from "../migrations/sources.ts";
+import { expect, test } from "vitest";
 import type { Database } from "../store/database.ts";
-import { migrate } from "../store/migrate.ts";
-import { openPglite } from "../store/pglite.ts";
 import { runEvenlyWith } from "../testing/evenly.ts";
 import { testIdsAndClock } from "../testing/event-fixtures.ts";
-import { inSchema } from "../testing/fresh-ledger.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { LedgerServices } from "./context.ts";
 import { getDefaultDirectory } from "./shell-user.ts";
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
+const ledgers = useSharedLedgers();
 
 /** Simulates a user who gives these answers. Their default directory has a ledger once a command creates one. */
-function simulateUser(answers: readonly string[] | undefined, schema: string) {
+function simulateUser(answers: readonly string[] | undefined, seed: string) {
   const questions: string[] = [];
   const remainingAnswers = [...(answers ?? [])];
-  let hasLedger = false;
+  let ledger: Database | undefined;
   const services: Partial<LedgerServices> = {
-    idsAndClock: testIdsAndClock(schema),
+    idsAndClock: testIdsAndClock(seed),
     open: async ({ data }, mode) => {
       expect(data).toBe("/home/asha/evenly");
-      if (!hasLedger) {
-        expect(mode).toBe("create");
-        await engine.transaction("owner", (session) => session.script(`create schema ${schema}`));
-        await migrate(inSchema(engine, schema), migrationSources);
-      }
-      hasLedger = true;
-      return inSchema(engine, schema);
+      if (ledger === undefined) expect(mode).toBe("create");
+      ledger ??= await ledgers.fresh();
+      return ledger;
     },
     user: {
-      getDefaultDirectory: () => ({ path: "/home/asha/evenly", hasLedger }),
+      getDefaultDirectory: () => ({ path: "/home/asha/evenly", hasLedger: ledger !== undefined }),
       today: () => "2026-10-03",
       ask: async (question) => {
         questions.push(question);

@@ -42,7 +42,12 @@ function runCronJob() {
     {
       cwd: directory,
       encoding: "utf8",
-      env: { PATH: `${directory}:/usr/bin:/bin`, PGHOST: server.directory, PGUSER: "postgres" },
+      env: {
+        PATH: `${directory}:/usr/bin:/bin`,
+        PGHOST: server.directory,
+        PGUSER: "postgres",
+        NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
+      },
     },
   );
   const mailPath = join(directory, "sent");

@@ -6,10 +6,8 @@ import { fileURLToPath } from "node:url";
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
-import { runEvenlyWith } from "../testing/evenly.ts";
+import { runEvenly, runEvenlyWith } from "../testing/evenly.ts";
 import {
   deletion,
   eventsFile,
@@ -18,17 +16,12 @@ import {
   testIdsAndClock,
   writeOff,
 } from "../testing/event-fixtures.ts";
-import { createTestLedgers } from "../testing/fresh-ledger.ts";
-import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { LedgerServices } from "./context.ts";
 
 const main = join(dirname(fileURLToPath(import.meta.url)), "../evenly.mjs");
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
+const ledgers = useSharedLedgers();
 
 const files: Record<string, string> = {
   "events.json": encodeEvents(
@@ -68,8 +61,6 @@ const files: Record<string, string> = {
   "drift.sql": "update balances set amount_minor = amount_minor + 1 where amount_minor > 0",
   "typo.sql": "update balance set amount_minor = 0",
 };
-
-const ledgers = reuseLedgers(createTestLedgers(() => engine, "command"));
 
 /** Runs a command on in-memory files. Returns its output, the files that it wrote, and how many ledgers it opened. */
 async function evenly(...args: readonly string[]) {
@@ -273,33 +264,34 @@ describe("evenly as a child process", () => {
     spawnSync(process.execPath, [...options, main, ...args], {
       cwd: directory,
       encoding: "utf8",
-      env: { PATH: process.env["PATH"], TZ: "Asia/Tokyo", LANG: "ja_JP.UTF-8" },
+      env: {
+        PATH: process.env["PATH"],
+        NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
+        TZ: "Asia/Tokyo",
+        LANG: "ja_JP.UTF-8",
+      },
     });
   const spawnEvenly = (...args: readonly string[]) => spawnEvenlyWithFlags([], args);
 
-  test("a ledger in a directory persists between commands, and applying a file again adds nothing", () => {
-    writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
-    const first = spawnEvenly("apply", "events.json", "--data", "ledger", "--book", "one.json");
-    expect(first.stderr).toBe("");
-    expect(first.status).toBe(0);
-    const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
-    const second = spawnEvenly("apply", "events.json", ...args);
-    expect(second.stdout).toContain("0 applied, 5 known, 0 parked, 0 refused");
-    expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
-      readFileSync(join(directory, "one.json"), "utf8"),
-    );
-    expect(readdirSync(directory).sort()).toEqual([
-      "events.json",
-      "ledger",
-      "one.json",
-      "two.json",
-      "v.json",
+  const applyInProcess = (...args: readonly string[]) =>
+    runEvenlyWith({ files: [{ name: "events.json", text: files["events.json"] ?? "" }] }, [
+      ...["apply", "events.json", "--book", "one.json"],
+      ...args,
     ]);
-  });
+  beforeAll(() => writeFileSync(join(directory, "events.json"), files["events.json"] ?? ""));
 
-  test("PGlite's WebAssembly is compiled only by V8's baseline compiler, Liftoff", () => {
-    const args = ["verify-ledger", "--data", "ledger"];
-    const { stdout } = spawnEvenlyWithFlags(["--trace-wasm-compilation-times"], args);
+  test("a ledger in a directory persists for another process, which compiles PGlite only with V8's baseline compiler", async () => {
+    const first = await applyInProcess("--data", join(directory, "ledger"));
+    expect(first).toMatchObject({ status: 0, err: "" });
+    const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
+    const { status, stdout, stderr } = spawnEvenlyWithFlags(
+      ["--trace-wasm-compilation-times"],
+      ["apply", "events.json", ...args],
+    );
+    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+    expect(stdout).toContain("0 applied, 5 known, 0 parked, 0 refused");
+    expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(first.written.get("one.json"));
+    expect(readdirSync(directory).sort()).toEqual(["events.json", "ledger", "two.json", "v.json"]);
     const compiled = [...stdout.matchAll(/^Compiled function (\S+)#(\d+) using (\w+)/gm)];
     // Node's TypeScript stripping also uses a WebAssembly module, but that one has fewer functions.
     const engineModuleId = compiled.find(
@@ -316,29 +308,15 @@ describe("evenly as a child process", () => {
     if (installation === undefined) throw new Error("this machine has no PostgreSQL");
     const server = await startServer(installation);
     try {
-      writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
-      const inputFiles = [{ name: "events.json", text: files["events.json"] ?? "" }];
-      const inMemory = await runEvenlyWith({ files: inputFiles }, [
-        "apply",
-        "events.json",
-        "--book",
-        "one.json",
-      ]);
+      const inMemory = await applyInProcess();
       expect(inMemory.status).toBe(0);
-      const onServer = spawnEvenly(
-        "apply",
-        "events.json",
-        "--database",
-        server.url(),
-        "--book",
-        "two.json",
-      );
-      expect(onServer.stderr).toBe("");
+      const args = ["--database", server.url(), "--book", "two.json"];
+      expect(spawnEvenly("apply", "events.json", ...args).stderr).toBe("");
       expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
         inMemory.written.get("one.json"),
       );
-      const verified = spawnEvenly("verify-ledger", "--database", server.url());
-      expect(verified.stdout).toBe("scanned 6 journals, 22 postings and 3 balances\nclean\n");
+      const verified = await runEvenly("verify-ledger", "--database", server.url());
+      expect(verified.out).toBe("scanned 6 journals, 22 postings and 3 balances\nclean\n");
 
       const owner = await openPostgres(server.url());
       await owner.transaction("owner", (session) =>
@@ -347,8 +325,13 @@ describe("evenly as a child process", () => {
         ),
       );
       await owner.close();
-      const rebuilt = spawnEvenly("rebuild-balances", id("91"), "--database", server.url("shop"));
-      expect(rebuilt.stderr).toBe(
+      const rebuilt = await runEvenly(
+        "rebuild-balances",
+        id("91"),
+        "--database",
+        server.url("shop"),
+      );
+      expect(rebuilt.err).toBe(
         'evenly: permission denied to create temporary tables in database "postgres": ' +
           "a rebuild needs privileges to write balances and to create temporary tables\n",
       );
@@ -356,17 +339,17 @@ describe("evenly as a child process", () => {
     } finally {
       await server.stop();
     }
-    const afterStop = spawnEvenly("balances", "--database", server.url());
-    expect(afterStop.stderr).toContain("evenly: cannot reach the database: ");
+    const afterStop = await runEvenly("balances", "--database", server.url());
+    expect(afterStop.err).toContain("evenly: cannot reach the database: ");
     expect(afterStop.status).toBe(2);
-    const withBothLocations = spawnEvenly(
+    const withBothLocations = await runEvenly(
       "balances",
       "--database",
       server.url(),
       "--data",
       "ledger",
     );
-    expect(withBothLocations.stderr).toContain("pass either --database or --data, not both");
+    expect(withBothLocations.err).toContain("pass either --database or --data, not both");
   });
 
   test.each([

@@ -1,17 +1,9 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { undoCommandOrEntry } from "../operations/undo.ts";
-import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
-import { createTestLedgers } from "../testing/fresh-ledger.ts";
-import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../testing/shell.ts";
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
-const ledgers = reuseLedgers(createTestLedgers(() => engine, "undone"));
+const ledgers = useSharedLedgers();
 
 /** Creates a ledger with a group named "Flat", and runs the given command lines on it. */
 async function setUpFlatGroup(...lines: readonly string[]) {

@@ -3,6 +3,7 @@ import { MINOR_MAX, toMinor } from "@receipts/formats/ledger/minor.ts";
 import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { createIdsAndClockFactory } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
@@ -115,7 +116,7 @@ export function batchingConformance({ fresh }: TestLedgers): void {
           expect(applied).toEqual({ ok: true, value: await applyOneByOne(singleLedger, events) });
           expect(await dumpTables(batchLedger)).toEqual(await dumpTables(singleLedger));
         }),
-        { numRuns: 8, endOnFailure: true },
+        { numRuns: includesNightly ? 8 : 2, endOnFailure: true },
       );
     });
 
@@ -156,7 +157,7 @@ export function batchingConformance({ fresh }: TestLedgers): void {
           expect(await deliverAll(batchLedger, events.events, options)).toEqual(singleResults);
           expect(await dumpTables(batchLedger)).toEqual(await dumpTables(singleLedger));
         }),
-        { numRuns: 8, endOnFailure: true },
+        { numRuns: includesNightly ? 8 : 2, endOnFailure: true },
       );
     });
 

@@ -6,6 +6,7 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import fc from "fast-check";
 import { afterAll, describe, expect, test } from "vitest";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { parseAmount } from "../money/amount.ts";
 import { parseCsvRows } from "../testing/csv-rows.ts";
 import type { PostingTuple } from "../testing/sample-snapshot.ts";
@@ -130,7 +131,7 @@ describe.each(tools)(
           expect(check(text)).toEqual({ status: 0, errorOutput: "", output: "" });
           expect(sorted(readPostings(text))).toEqual(sorted(listPostings(snapshot)));
         }),
-        { numRuns: 3, seed: 1, examples: [[sampleSnapshot]] },
+        { numRuns: includesNightly ? 3 : 2, seed: 1, examples: [[sampleSnapshot]] },
       );
     });
 
@@ -139,7 +140,7 @@ describe.each(tools)(
       for (const [amount, increased] of [
         ["100005 JPY", "100006 JPY"],
         ["100.005 KWD", "100.006 KWD"],
-        ["1000.05 USD", "1000.06 USD"],
+        ...nightly(["1000.05 USD", "1000.06 USD"] as const),
       ] as const) {
         const text = exportLedger(sampleSnapshot, format).replace(`  ${amount}`, `  ${increased}`);
         const { status, errorOutput } = check(text);

@@ -1,18 +1,10 @@
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
+import { describe, expect, test } from "vitest";
 import { runEvenlyWith } from "../testing/evenly.ts";
-import { createTestLedgers } from "../testing/fresh-ledger.ts";
-import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import { splitwiseExports } from "../testing/splitwise-exports.ts";
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
-const ledgers = reuseLedgers(createTestLedgers(() => engine, "imported"));
+const ledgers = useSharedLedgers();
 
 /** Returns a function that runs every command on the same ledger, whatever location its arguments specify. */
 async function createRunner() {

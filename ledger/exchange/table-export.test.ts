@@ -1,8 +1,6 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
+import { expect, test } from "vitest";
 import { runEvenlyWith } from "../testing/evenly.ts";
 import {
   ANN,
@@ -17,14 +15,9 @@ import {
   settlement,
   writeOff,
 } from "../testing/event-fixtures.ts";
-import { createTestLedgers } from "../testing/fresh-ledger.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
-const ledgers = createTestLedgers(() => engine, "tables");
+const ledgers = useSharedLedgers();
 
 async function createRunner() {
   const ledger = await ledgers.fresh();

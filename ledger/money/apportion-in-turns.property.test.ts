@@ -1,6 +1,7 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { apportionRotating } from "./apportion.ts";
 import { splitAmount } from "./split.ts";
 
@@ -111,7 +112,7 @@ describe("splitting 100 expenses of 10.00", () => {
         for (const count of Object.values(extraUnits))
           expect(Math.abs(count - 1000)).toBeLessThan(181);
       }),
-      { numRuns: 20 },
+      { numRuns: includesNightly ? 20 : 2 },
     );
   });
 });

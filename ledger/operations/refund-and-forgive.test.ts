@@ -1,16 +1,8 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
-import { createTestLedgers } from "../testing/fresh-ledger.ts";
-import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { describe, expect, test } from "vitest";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../testing/shell.ts";
 
-let engine: Database;
-beforeAll(async () => {
-  engine = await openPglite();
-});
-afterAll(() => engine.close());
-const ledgers = reuseLedgers(createTestLedgers(() => engine, "refunded"));
+const ledgers = useSharedLedgers();
 
 async function createFlat() {
   const shell = createTestShell(await ledgers.fresh());

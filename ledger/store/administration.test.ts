@@ -17,13 +17,23 @@ import { openPostgres } from "./postgres.ts";
 
 /** Tests common administrative tasks on a server that holds a ledger. */
 
+/** By default, a subscription copies two tables at a time and pauses between them. */
+const replicationSettings = {
+  wal_level: "logical",
+  wal_retrieve_retry_interval: "10ms",
+  wal_writer_delay: "10ms",
+  max_sync_workers_per_subscription: "6",
+  max_logical_replication_workers: "7",
+  max_worker_processes: "10",
+};
+
 const programs = await findClientPrograms();
 const fixture =
   programs === undefined
     ? undefined
     : {
         ...programs,
-        server: await startServer(programs.installation, { settings: { wal_level: "logical" } }),
+        server: await startServer(programs.installation, { settings: replicationSettings }),
       };
 afterAll(() => fixture?.server.stop());
 
@@ -85,11 +95,14 @@ test("logical replication copies a ledger with its later changes, and the replic
     url,
     `create subscription whole connection '${source}' publication whole with (create_slot = false)`,
   );
-  const isSyncedQuery = "select bool_and(srsubstate = 'r') from pg_subscription_rel";
-  await expect.poll(() => psql(url, isSyncedQuery).trim(), { interval: 500 }).toBe("t");
+  const replica = await openPostgres(url);
+  const findUnsyncedTables = () =>
+    replica.transaction("owner", (session) =>
+      session.query("select from pg_subscription_rel where srsubstate <> 'r'"),
+    );
+  await expect.poll(findUnsyncedTables).toEqual([]);
   const laterEvents = eventsFile(expense({ event: id("e3"), expense: id("3"), minor: 500n }));
   await applyEventsFile(ledger, laterEvents, { live: testIdsAndClock("later") });
-  const replica = await openPostgres(url);
   const heads = await readHeads(ledger);
   await expect.poll(() => readHeads(replica)).toEqual(heads);
   psql(url, "drop subscription whole");

@@ -1,5 +1,6 @@
 import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { add, addPeople, pay } from "../api/entries.ts";
 import { registerDatabase } from "../api/result.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
@@ -12,6 +13,9 @@ import { createTestLedgers } from "../testing/fresh-ledger.ts";
 import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
 import type { Database } from "./database.ts";
 import { getBigInt, getText } from "./row.ts";
+
+/** Each client needs a connection, and opening one costs more than its work. */
+const clientCount = includesNightly ? 50 : 8;
 
 const range = (count: number) => Array.from({ length: count }, (_, index) => index);
 const hexSuffix = (index: number) => index.toString(16).padStart(4, "0");
@@ -32,15 +36,17 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       return ledger;
     };
 
-    test("fifty concurrent deliveries of one event write one journal", async () => {
+    test("concurrent deliveries of one event write one journal", async () => {
       const ledger = await createLedger();
       const event = expense({ event: id("e1"), expense: id("1"), minor: 900n });
       expect(await recordEvent(ledger, event)).toEqual({ ok: true, value: "recorded" });
       const deliveries = await Promise.all(
-        range(50).map((index) => deliverEvent(ledger, event, testIdsAndClock(`d${index}`))),
+        range(clientCount).map((index) =>
+          deliverEvent(ledger, event, testIdsAndClock(`d${index}`)),
+        ),
       );
       const journals = deliveries.flatMap((it) => (it.tag === "applied" ? it.journals : []));
-      expect(journals).toHaveLength(50);
+      expect(journals).toHaveLength(clientCount);
       expect(journals.filter(({ replayed }) => !replayed)).toHaveLength(1);
       expect(new Set(journals.map(({ journal }) => journal)).size).toBe(1);
       expect((await verifyLedger(ledger)).scanned.journals).toBe(1);
@@ -74,10 +80,10 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       expect((await verifyLedger(database)).scanned.journals).toBe(2);
     });
 
-    test("fifty clients that record the same expense under different event ids record it once", async () => {
+    test("concurrent clients that record the same expense under different event ids record it once", async () => {
       const ledger = await createLedger();
       const outcomes = await Promise.all(
-        range(50).map((index) =>
+        range(clientCount).map((index) =>
           recordEvent(
             ledger,
             expense({ event: id(`e${hexSuffix(index)}`), expense: id("1"), minor: 900n }),
@@ -86,7 +92,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       );
       expect(outcomes.map((it) => it.ok && it.value).sort()).toEqual([
         "recorded",
-        ...range(49).map(() => "replayed"),
+        ...range(clientCount - 1).map(() => "replayed"),
       ]);
     });
 
@@ -108,7 +114,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
     test("a group's journals are numbered without gaps, in transaction id order", async () => {
       const ledger = await createLedger();
       await Promise.all(
-        range(40).map(async (index) => {
+        range(clientCount).map(async (index) => {
           const event = expense({
             event: id(`e${hexSuffix(index)}`),
             expense: id(hexSuffix(index)),
@@ -125,7 +131,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       );
       const ids = rows.map((row) => BigInt(getText(row, "xmin")));
       expect(rows.map((row) => getBigInt(row, "sequence"))).toEqual(
-        range(40).map((n) => BigInt(n + 1)),
+        range(clientCount).map((n) => BigInt(n + 1)),
       );
       expect(ids).toEqual([...ids].sort((a, b) => (a < b ? -1 : 1)));
     });
@@ -137,7 +143,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
       let appended = 0;
       // Keep appending until each kind of rebuild has run once, however busy the machine is.
       const writers = range(4).map(async (writer) => {
-        for (let index = 0; index < 25 || (appending && rounds < 3); index += 1) {
+        for (let index = 0; index < clientCount / 2 || (appending && rounds < 3); index += 1) {
           const suffix = `${writer}${hexSuffix(index)}`;
           const event = expense({ event: id(`e${suffix}`), expense: id(suffix), minor: 100n });
           await recordEvent(ledger, event);

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { storeConformance } from "../testing/store.conformance.ts";
 import { type Database, ENGINE_VERSION } from "./database.ts";
 import { openPglite } from "./pglite.ts";
 
-storeConformance("PGlite in memory", () => openPglite());
+storeConformance("PGlite in memory", () => openPglite(), { isBrief: !includesNightly });
 
 describe("openPglite", () => {
   let engine: Database;

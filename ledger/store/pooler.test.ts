@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { disconnectFault } from "../testing/fault.ts";
 import { findLedgerViolations } from "../testing/final-checks.ts";
 import { createTestLedgers } from "../testing/fresh-ledger.ts";
@@ -64,12 +65,13 @@ describe.skipIf(program === undefined || installation === undefined)(
       const engine = await openPostgres(pooler.url());
       const ledger = await createTestLedgers(() => withRetries(engine), "pooled").fresh();
       const fault = disconnectFault();
-      for (let seed = 1; seed <= 10; seed += 1) {
+      const seeds = includesNightly ? 10 : 3;
+      for (let seed = 1; seed <= seeds; seed += 1) {
         const { violations } = await simulateGroup(ledger, `pooled ${seed}`, fault);
         expect(violations, `seed ${seed}`).toEqual([]);
       }
       expect(await findLedgerViolations(ledger)).toEqual([]);
-      expect(fault.injectedCount?.()).toBeGreaterThan(10);
+      expect(fault.injectedCount?.()).toBeGreaterThan(seeds);
       await engine.close();
     });
 

@@ -7,8 +7,10 @@ import type { TestLedgers } from "./fresh-ledger.ts";
  * is not reused if its test failed or may have changed its schema, or if `beforeAll` created it. Registers hooks in
  * the current suite.
  */
-export function reuseLedgers({ engine, fresh, templateSchema }: TestLedgers): TestLedgers {
-  const idleLedgers: Database[] = [];
+export function reuseLedgers(source: TestLedgers): TestLedgers {
+  const { engine, fresh, templateSchema } = source;
+  const idleLedgers = idleLedgersBySource.get(source) ?? [];
+  idleLedgersBySource.set(source, idleLedgers);
   let ledgersInUse: Set<Database> | undefined;
   beforeEach(() => {
     ledgersInUse = new Set();
@@ -39,6 +41,9 @@ export function reuseLedgers({ engine, fresh, templateSchema }: TestLedgers): Te
     },
   };
 }
+
+/** Test files that share a source also share its idle ledgers. */
+const idleLedgersBySource = new WeakMap<TestLedgers, Database[]>();
 
 /** Matches SQL whose effect `buildResetSql` may not undo. */
 const schemaChangePattern =

@@ -20,8 +20,15 @@ import { createTestLedgers } from "./fresh-ledger.ts";
 import { reuseLedgers } from "./reused-ledgers.testing.ts";
 import { tryScript } from "./try-script.ts";
 
-/** Runs every conformance suite against one store. The engine is started once for all of them. */
-export function storeConformance(name: string, open: () => Promise<Database>): void {
+/**
+ * Runs the conformance suites against one store. The engine is started once for all of them. `isBrief` selects only
+ * those that exercise the adapter and the server's version: its values, errors, catalog and guards.
+ */
+export function storeConformance(
+  name: string,
+  open: () => Promise<Database>,
+  { isBrief = false } = {},
+): void {
   describe(name, () => {
     let engine: Database | undefined;
     beforeAll(async () => {
@@ -34,16 +41,17 @@ export function storeConformance(name: string, open: () => Promise<Database>): v
     };
     const ledgers = reuseLedgers(createTestLedgers(getEngine));
     databaseConformance(getEngine);
-    migrateConformance(ledgers);
     guardsConformance(ledgers);
-    appendConformance(ledgers);
-    appendAllConformance(ledgers);
-    applyConformance(ledgers);
-    batchingConformance(ledgers);
     relayConformance(ledgers);
     readsConformance(ledgers);
     combinedCorruptionConformance(ledgers);
     verifyConformance(ledgers);
+    if (isBrief) return;
+    migrateConformance(ledgers);
+    appendConformance(ledgers);
+    appendAllConformance(ledgers);
+    applyConformance(ledgers);
+    batchingConformance(ledgers);
     tamperedAmountsConformance(ledgers);
     tamperedHistoryConformance(ledgers);
     weakGuardsConformance(ledgers);
