@@ -54,20 +54,21 @@ test.runIf(server !== undefined)(
   },
 );
 
-test("an in-memory simulation with the same seed produces the same journals", async () => {
-  const engine = await openPglite();
-  const ledgers = createTestLedgers(() => engine);
-  const run = async () => {
-    const ledger = await ledgers.fresh();
-    const result = await simulate(ledger, "again", crashFault());
-    const journals = await ledger.transaction("snapshot", (session) =>
-      session.query("select journal_id::text as id, sequence from journals order by sequence"),
-    );
-    return { result, journals };
-  };
-  const first = await run();
-  expect(first.result.violations).toEqual([]);
-  expect(first.result.failed).toBeGreaterThan(0);
-  expect(await run()).toEqual(first);
-  await engine.close();
-});
+if (includesNightly)
+  test("an in-memory simulation with the same seed produces the same journals", async () => {
+    const engine = await openPglite();
+    const ledgers = createTestLedgers(() => engine);
+    const run = async () => {
+      const ledger = await ledgers.fresh();
+      const result = await simulate(ledger, "again", crashFault());
+      const journals = await ledger.transaction("snapshot", (session) =>
+        session.query("select journal_id::text as id, sequence from journals order by sequence"),
+      );
+      return { result, journals };
+    };
+    const first = await run();
+    expect(first.result.violations).toEqual([]);
+    expect(first.result.failed).toBeGreaterThan(0);
+    expect(await run()).toEqual(first);
+    await engine.close();
+  });

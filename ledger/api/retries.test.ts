@@ -1,20 +1,19 @@
 import { success } from "@receipts/formats/result.ts";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
 import { addExpense } from "../operations/add.ts";
 import { identifyCall, writeCallResult } from "../operations/call-records.ts";
 import * as operations from "../operations/people.ts";
 import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
+import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
-import { withLedgerDatabase } from "./result.ts";
+import { registerDatabase, withLedgerDatabase } from "./result.ts";
 
 const { add, addPeople, orThrow, pay } = evenly;
 
-let ledger: Ledger;
-beforeAll(async () => {
-  ledger = orThrow(await evenly.open({ memory: true }));
-});
-afterAll(() => ledger.close());
+const ledgers = useSharedLedgers();
+const ledger: Ledger = { close: async () => undefined };
+beforeAll(async () => registerDatabase(ledger, await ledgers.fresh()));
 
 const at = "2026-03-01T23:59:59.000Z";
 const afterMidnight = "2026-03-02T00:00:01.000Z";
@@ -169,12 +168,16 @@ describe("retrying a library call", () => {
 
   test("record and deliver write each event once, and deliver accepts a repeated seed", async () => {
     for (const digit of ["1", "2"]) {
-      const batch = eventsFile(expense({ event: id(`e${digit}`), expense: id(digit), minor: 9n }));
+      const { groups, events } = eventsFile(
+        expense({ event: id(`e${digit}`), expense: id(digit), minor: 9n }),
+      );
       for (const [outcome, applied] of [
         ["recorded", 1],
         ["known", 0],
       ] as const) {
-        expect(orThrow(await evenly.record(ledger, batch))).toMatchObject([{ outcome }]);
+        expect(orThrow(await evenly.record(ledger, { groups, events }))).toMatchObject([
+          { outcome },
+        ]);
         expect(orThrow(await evenly.deliver(ledger, { at, seed: "relay" }))).toMatchObject({
           applied,
           parked: 0,

@@ -1,11 +1,13 @@
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { getEmptyClusterTar } from "../../scripts/programs/empty-cluster.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { openPostgres } from "../store/postgres.ts";
 import { runEvenly, runEvenlyWith } from "../testing/evenly.ts";
 import {
@@ -281,7 +283,16 @@ describe("evenly as a child process", () => {
   beforeAll(() => writeFileSync(join(directory, "events.json"), files["events.json"] ?? ""));
 
   test("a ledger in a directory persists for another process, which compiles PGlite only with V8's baseline compiler", async () => {
-    const first = await applyInProcess("--data", join(directory, "ledger"));
+    const dataDirectory = join(directory, "ledger");
+    // A prebuilt cluster saves running initdb, which the test of the quick start also does.
+    if (!includesNightly) {
+      mkdirSync(dataDirectory);
+      execFileSync("tar", ["-xf", "-", "-C", dataDirectory], {
+        input: await getEmptyClusterTar(),
+        stdio: "pipe",
+      });
+    }
+    const first = await applyInProcess("--data", dataDirectory);
     expect(first).toMatchObject({ status: 0, err: "" });
     const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
     const { status, stdout, stderr } = spawnEvenlyWithFlags(

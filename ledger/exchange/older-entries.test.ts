@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import { createTestShell } from "../testing/shell.ts";
 
@@ -175,17 +176,28 @@ describe.each([
   const [september, october] = [file(rent, power, total(420)), file(nextRent, water, total(415))];
   const lateWater = file(row("09-30", "Taxi", -5), water);
 
+  type PeriodCase = readonly [
+    title: string,
+    files: readonly string[],
+    csv: string,
+    balance: string,
+  ];
   // biome-ignore format: one case per line
-  test.each([
-    ["the next period", [september], october, "835.00"],
+  const furtherCases: readonly PeriodCase[] = [
     ["the previous period", [october], september, "835.00"],
     ["the earlier period again", [september, october], september, "835.00"],
-    ["the later period again, after the earlier one", [october, september], october, "835.00"],
-    ["the earlier period again, without totals", [september, october], file(rent, power), "835.00"],
     ["the earlier period again, which loses only the later rows within its dates", [september, lateWater], september, "435.00"],
     ["the next period, where each has one recurring row", [file(rent, total(400))], file(nextRent, total(400)), "800.00"],
     ["a period without its first row", [september, october], file(water, total(15)), "435.00"],
     ["a period without its last row", [september, october], file(rent, total(400)), "815.00"],
+  ];
+
+  // biome-ignore format: one case per line
+  test.each<PeriodCase>([
+    ["the next period", [september], october, "835.00"],
+    ["the later period again, after the earlier one", [october, september], october, "835.00"],
+    ["the earlier period again, without totals", [september, october], file(rent, power), "835.00"],
+    ...(newerFields === undefined ? furtherCases : nightly(...furtherCases)),
   ])("keeps the other period and exits with 0 for the file of %s", async (_, files, csv, annBalance) => {
     const { importCsv, balances } = await createOlderLedger(...files);
     expect(await importCsv(csv, "--drop-missing")).toMatchObject({ status: 0 });

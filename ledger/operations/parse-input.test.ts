@@ -1,6 +1,7 @@
 import { isMinor } from "@receipts/formats/ledger/minor.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { formatAmount } from "../money/amount.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { findName } from "./find-name.ts";
@@ -93,7 +94,7 @@ test("every amount that release 0.2.0 accepted parses to the same value, whichev
       fc.pre(value !== undefined);
       expect(parseAmountInput(text, { currencies })).toEqual({ ok: true, value });
     }),
-    { numRuns: 3000 },
+    { numRuns: includesNightly ? 3000 : 500 },
   );
 });
 
