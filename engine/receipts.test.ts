@@ -251,25 +251,6 @@ describe("figures in Markdown", () => {
     );
   });
 
-  test("accept and rerun warn about markers that are not checked, and ignore ordinary comments", async () => {
-    await acceptedProject();
-    const [line = ""] = text.split("\n");
-    write("page.qmd", `${line}\n\n    ${line}\n`);
-    write("page.mdx", line);
-    write("page.ipynb", JSON.stringify({ cells: [{ source: [`${line}\n`] }] }, null, 4));
-    writeFileSync(path.join(folder, "shop.md"), Buffer.from("<!-- Receipts -->\ncafé", "latin1"));
-    for (const command of ["accept", "rerun"]) {
-      const { status, output: message } = await receipts(command);
-      expect(status).toBe(0);
-      expect(message).toContain("page.qmd:3: warning: the marker is not checked");
-      expect(message).toContain("page.mdx:1: warning: markers in MDX files and notebooks are not");
-      expect(message).toContain(
-        "page.ipynb:5: warning: markers in MDX files and notebooks are not",
-      );
-    }
-    expect(read("page.qmd")).toBe(`${line.replace("?", "1818353")}\n\n    ${line}\n`);
-  });
-
   test("accept fills hidden directories, skips ignored ones, and fails on files that are not UTF-8", async () => {
     await acceptedProject();
     write(".gitignore", `${read(".gitignore")}.venv\n`);

@@ -1,7 +1,11 @@
 import { decodeTerminalText, UnreadableResultError } from "../results/result-text.ts";
 import { getResultValue, isTableName, parseTableResult } from "../results/result-value.ts";
-import { findMarkers, type Marker, type MarkerProblem } from "./find-markers.ts";
+import { findMarkers, type Marker } from "./find-markers.ts";
+import type { PageFormat } from "./marker-syntax.ts";
+import type { CommentPair, MarkerProblem } from "./pair-comments.ts";
 import { type MarkerContent, renderContent } from "./render-value.ts";
+import { renderRestContent, showsRestContent } from "./rest-content.ts";
+import { findRestMarkers } from "./rest-markers.ts";
 import { showsContent } from "./shown-content.ts";
 
 const shownMax = 60;
@@ -19,17 +23,56 @@ type ReadResult =
   | { readonly ok: true; readonly value: MarkerContent }
   | { readonly ok: false; readonly reason: string };
 
-/** Updates the content of the markers in a Markdown text, and nothing else. */
-export async function fillMarkers(
+type OutputGetter = (id: string) => Promise<MarkerOutputs>;
+
+/** The steps that depend on the format of a page. */
+type Dialect<Found extends CommentPair> = {
+  readonly find: (text: string) => {
+    readonly markers: readonly Found[];
+    readonly errors: readonly MarkerProblem[];
+  };
+  readonly render: (content: MarkerContent, marker: Found, page: string) => string;
+  readonly shows: (content: MarkerContent, marker: Found, page: string) => boolean;
+  /** Returns whether a marker still works after the page was filled. */
+  readonly isIntact: (before: Found, after: Found, isChanged: boolean) => boolean;
+};
+
+const rest = {
+  find: findRestMarkers,
+  render: renderRestContent,
+  shows: showsRestContent,
+  isIntact: () => true,
+};
+
+/** Updates the content of the markers in a page, and nothing else. */
+export function fillMarkers(
   text: string,
-  getOutputs: (id: string) => Promise<MarkerOutputs>,
+  getOutputs: OutputGetter,
+  format: PageFormat = "markdown",
 ): Promise<FillResult> {
-  const found = findMarkers(text);
+  if (format === "rest") return fillPage(text, getOutputs, rest);
+  return fillPage<Marker>(text, getOutputs, {
+    find: (page) => findMarkers(page, { isMdx: format === "mdx" }),
+    render: renderContent,
+    shows: showsContent,
+    isIntact: (before, after, isChanged) =>
+      before.pointer === undefined
+        ? !isChanged || after.block !== undefined
+        : after.isInHtml === before.isInHtml,
+  });
+}
+
+async function fillPage<Found extends CommentPair>(
+  text: string,
+  getOutputs: OutputGetter,
+  dialect: Dialect<Found>,
+): Promise<FillResult> {
+  const found = dialect.find(text);
   if (found.errors.length > 0) return { text, stale: [], errors: found.errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: MarkerProblem[] = [];
   const errors: MarkerProblem[] = [];
-  const changed = new Set<Marker>();
+  const changed = new Set<Found>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
     const { id, line, start, end } = marker;
@@ -43,11 +86,11 @@ export async function fillMarkers(
       errors.push({ line, message: `${id}: ${content.reason}` });
       continue;
     }
-    const value = renderContent(content.value, marker, text);
+    const value = dialect.render(content.value, marker, text);
     const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
     const control = describeControlCharacter(marker, value);
     if (control !== undefined) errors.push({ line, message: control });
-    else if (value !== shown && !showsContent(content.value, marker, text)) {
+    else if (value !== shown && !dialect.shows(content.value, marker, text)) {
       stale.push({ line, message: describeDifference(marker, value, shown) });
       changed.add(marker);
       filled += `${text.slice(copied, start)}${value.replaceAll("\n", lineEnding)}`;
@@ -56,11 +99,14 @@ export async function fillMarkers(
   }
   filled += text.slice(copied);
   if (errors.length === 0 && changed.size > 0)
-    errors.push(...findMisplacedMarker(found.markers, changed, filled));
+    errors.push(...findMisplacedMarker(found.markers, { changed, filled }, dialect));
   return { text: errors.length > 0 ? text : filled, stale, errors };
 }
 
-function readContent(marker: Marker, outputs: Exclude<MarkerOutputs, "not accepted">): ReadResult {
+function readContent(
+  marker: CommentPair,
+  outputs: Exclude<MarkerOutputs, "not accepted">,
+): ReadResult {
   if (outputs === "unknown run")
     return { ok: false, reason: "deploy-manifest.json has no such run" };
   const bytes = outputs.get(marker.file);
@@ -80,7 +126,7 @@ function readContent(marker: Marker, outputs: Exclude<MarkerOutputs, "not accept
   }
 }
 
-function selectContent({ file, pointer }: Marker, bytes: Uint8Array): ReadResult {
+function selectContent({ file, pointer }: CommentPair, bytes: Uint8Array): ReadResult {
   if (pointer !== undefined) {
     const found = getResultValue(file, bytes, pointer);
     return found.ok ? { ok: true, value: { kind: "value", text: String(found.value) } } : found;
@@ -97,36 +143,35 @@ function selectContent({ file, pointer }: Marker, bytes: Uint8Array): ReadResult
   return { ok: true, value: { kind: "table", rows } };
 }
 
-function describeControlCharacter({ id, file }: Marker, value: string): string | undefined {
+function describeControlCharacter({ id, file }: CommentPair, value: string): string | undefined {
   const [control] = /[^\P{Cc}\t\n]|\p{Cs}/u.exec(value) ?? [];
   if (control === undefined) return undefined;
   const code = control.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
-  return `${id}: ${file} has the control character U+${code}, which Markdown cannot show. Remove it from the output`;
+  return `${id}: ${file} has the control character U+${code}, which a page cannot show. Remove it from the output`;
 }
 
 /**
  * Parses the filled text again, and reports the first marker that is not read back as it was written. For example,
  * a fence inside `<pre>` starts no code block, so the output would be live HTML.
  */
-function findMisplacedMarker(
-  before: readonly Marker[],
-  changed: ReadonlySet<Marker>,
-  filled: string,
+function findMisplacedMarker<Found extends CommentPair>(
+  before: readonly Found[],
+  { changed, filled }: { readonly changed: ReadonlySet<Found>; readonly filled: string },
+  { find, isIntact }: Dialect<Found>,
 ): readonly MarkerProblem[] {
-  const { markers } = findMarkers(filled);
+  const { markers } = find(filled);
   const broken = before.find((marker, index) => {
     const after = markers[index];
     if (after === undefined || formatTarget(after) !== formatTarget(marker)) return true;
-    if (marker.pointer !== undefined) return after.isInHtml !== marker.isInHtml;
-    return changed.has(marker) && after.block === undefined;
+    return !isIntact(marker, after, changed.has(marker));
   });
   if (broken === undefined) return [];
   const message = `${formatTarget(broken)} cannot be shown in this position. Move the marker to a paragraph of its own, outside HTML elements and tables`;
   return [{ line: broken.line, message }];
 }
 
-function describeDifference(marker: Marker, value: string, shown: string): string {
-  if (marker.pointer !== undefined || marker.block === undefined) {
+function describeDifference(marker: CommentPair, value: string, shown: string): string {
+  if (marker.pointer !== undefined || !shown.trim().includes("\n")) {
     return `${formatTarget(marker)} is ${abbreviate(value)}; the text says ${abbreviate(shown)}`;
   }
   // Blocks often start alike, so this quotes the first line that differs in more than its padding.
@@ -144,7 +189,7 @@ function listLines(block: string): readonly string[] {
   return lines.filter((line) => line !== "");
 }
 
-function formatTarget({ id, file, pointer }: Marker): string {
+function formatTarget({ id, file, pointer }: CommentPair): string {
   return [id, file, ...(pointer === undefined ? [] : [pointer])].join(" ");
 }
 

@@ -1,34 +1,31 @@
 import {
-  createLineFinder,
   findPart,
   getIndentation,
   type LocatedNode,
   type MarkdownLayout,
   parseLayout,
-  type Range,
 } from "./markdown-layout.ts";
+import { markerStart } from "./marker-syntax.ts";
 import {
-  type MarkerComment,
-  type MarkerTarget,
-  markerStart,
-  parseMarkerComment,
-} from "./marker-syntax.ts";
+  type CommentPair,
+  createOverlongError,
+  type MarkerProblem,
+  pairComments,
+} from "./pair-comments.ts";
 
-export type MarkerProblem = { readonly line: number; readonly message: string };
-
-/** A pair of comments. The range is the content between them. */
-export type Marker = MarkerTarget &
-  Range & {
-    readonly line: number;
-    /** The range that includes both comments. */
-    readonly outer: Range;
-    /** True in an HTML block, such as a line that starts with a marker. Backslash escapes do not work there. */
-    readonly isInHtml: boolean;
-    /** The code block or table, if it is the whole content. */
-    readonly block: LocatedNode | undefined;
-    /** The start of each line of a block, which keeps it in its list item, quote or admonition. */
-    readonly indentation: string;
-  };
+/** A marker in a Markdown or MDX page. */
+export type Marker = CommentPair & {
+  /** True in an MDX file and between MDX comments, where an unescaped brace is certain to start an expression. */
+  readonly isMdx: boolean;
+  /** The character for a new code fence, which must not close the directive around it. */
+  readonly fenceSign: string;
+  /** True in an HTML block, such as a line that starts with a marker. Backslash escapes do not work there. */
+  readonly isInHtml: boolean;
+  /** The code block or table, if it is the whole content. */
+  readonly block: LocatedNode | undefined;
+  /** The start of each line of a block, which keeps it in its list item, quote or admonition. */
+  readonly indentation: string;
+};
 
 export type FoundMarkers = {
   readonly markers: readonly Marker[];
@@ -36,37 +33,24 @@ export type FoundMarkers = {
   readonly layout: MarkdownLayout;
 };
 
-type Comment = MarkerComment & { readonly at: number; readonly line: number };
-
 /** Stops Prettier from formatting the next block. It may precede a marker's block. */
-export const prettierIgnore = "<!-- prettier-ignore -->";
+export const prettierIgnore = /<!-- prettier-ignore -->|\{\/\* prettier-ignore \*\/\}/;
 
-const example = "<!-- receipts ID FILE /POINTER -->VALUE<!-- /receipts -->";
+const htmlComments = ["<!-- receipts ID FILE /POINTER -->", "<!-- /receipts -->"] as const;
+const mdxComments = ["{/* receipts ID FILE /POINTER */}", "{/* /receipts */}"] as const;
 
 /** Returns the markers of a Markdown text, and its malformed or unpaired comments. Markers in code are examples. */
-export function findMarkers(text: string): FoundMarkers {
-  const layout = parseLayout(text);
-  const getLine = createLineFinder(text);
-  const comments = findCommentStarts(text, layout).map(
-    (at): Comment => ({ ...parseMarkerComment(text, at), at, line: getLine(at) }),
-  );
-  const markers = comments.flatMap((comment, index) => {
-    const next = comments[index + 1];
-    if (comment.kind !== "open" || next?.kind !== "close") return [];
-    return [createMarker(comment, { start: next.at, end: next.at + next.length }, text, layout)];
+export function findMarkers(text: string, { isMdx = false } = {}): FoundMarkers {
+  const layout = parseLayout(text, { isMdx });
+  const { pairs, errors } = pairComments(text, findCommentStarts(text, layout), (at) => {
+    const [opening, closing] = text[at] === "{" ? mdxComments : htmlComments;
+    return { example: `${opening}VALUE${closing}`, closing };
   });
-  const errors = comments.flatMap((comment, index) => {
-    const message = describeProblem(comment, comments[index - 1], comments[index + 1]);
-    return message === undefined ? [] : [{ line: comment.line, message }];
-  });
+  const markers = pairs.map((pair) => createMarker(pair, { text, layout, isMdx }));
   // No value has several paragraphs, so this is the author's text between the halves of two different markers.
   const overlong = markers
     .filter(({ start, end, block }) => block === undefined && hasParagraphs(text.slice(start, end)))
-    .map(({ line }) => ({
-      line,
-      message:
-        "the marker encloses several paragraphs. Close it with <!-- /receipts --> after its value, or delete its content",
-    }));
+    .map(createOverlongError);
   return { markers, errors: [...errors, ...overlong], layout };
 }
 
@@ -81,36 +65,20 @@ function findCommentStarts(text: string, layout: MarkdownLayout): readonly numbe
   });
 }
 
-/** Returns the error in a comment, given the marker comments before and after it. */
-function describeProblem(comment: Comment, previous?: Comment, next?: Comment): string | undefined {
-  const malformed = `malformed marker. Write it as ${example}`;
-  switch (comment.kind) {
-    case "malformed":
-      return malformed;
-    case "open":
-      if (next?.kind === "close") return undefined;
-      if (next?.kind === "prose end") return malformed;
-      return "the marker is not closed. Add <!-- /receipts --> after its value";
-    case "close":
-      if (previous !== undefined && !["close", "prose end"].includes(previous.kind))
-        return undefined;
-      return `this comment closes no marker. Write one as ${example}`;
-    case "prose":
-      // `<!-- receipts -->` and `<!-- /receipts -->` on different lines enclose a section about receipts.
-      if (next?.kind !== "close" || (comment.isBare && comment.line < next.line)) return undefined;
-      return malformed;
-    case "prose end":
-      return undefined;
-  }
-}
-
 function createMarker(
-  { target, line, at, length }: Comment & { readonly kind: "open" },
-  closing: Range,
-  text: string,
-  layout: MarkdownLayout,
+  pair: CommentPair,
+  {
+    text,
+    layout,
+    isMdx,
+  }: { readonly text: string; readonly layout: MarkdownLayout; readonly isMdx: boolean },
 ): Marker {
-  const [start, end] = [at + length, closing.start];
+  const {
+    start,
+    end,
+    outer: { start: at },
+  } = pair;
+  const directive = findPart(layout.directive, at);
   const block = [...layout.fencedCode, ...layout.indentedCode, ...layout.table].find(
     (part) =>
       start <= part.start &&
@@ -120,12 +88,10 @@ function createMarker(
       ),
   );
   return {
-    ...target,
-    line,
-    start,
-    end,
-    outer: { start: at, end: closing.end },
+    ...pair,
     block,
+    isMdx: isMdx || text[at] === "{",
+    fenceSign: directive !== undefined && text[directive.start] === "`" ? "~" : "`",
     isInHtml: findPart([...layout.htmlBlock, ...layout.indentedHtml], at) !== undefined,
     indentation: getIndentation(text, layout, at),
   };

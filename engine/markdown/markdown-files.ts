@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { acceptedDirectory, inRoot, manifestPath, root, workDirectory } from "../project.ts";
-import { isMarkdownName } from "./marker-syntax.ts";
+import { getPageFormat } from "./marker-syntax.ts";
 
 const skippedEverywhere = new Set(["node_modules", ".git", workDirectory]);
 const skippedAtRoot = new Set([acceptedDirectory, "artifacts", "build", "dist"]);
@@ -11,12 +11,7 @@ const skippedWherePublished = new Set(["artifacts", "sources"]);
 /** Directories that usually belong to a tool, such as `.venv`. They are searched unless git ignores them. */
 const usuallyGenerated = /^(?:\.(?!github$).*|accepted|artifacts|build|dist)$/;
 
-/** Returns whether a file contains Markdown in a format in which markers are not filled. */
-export function isUnfilledName(name: string): boolean {
-  return /\.(?:mdx|ipynb)$/i.test(name);
-}
-
-/** Returns the project's own Markdown files, MDX files and notebooks below a directory, sorted. */
+/** Returns the project's own pages and notebooks below a directory, sorted. */
 export function listMarkdownFiles(directory = ""): readonly string[] {
   const has = (name: string) => directory !== "" && existsSync(inRoot(directory, name));
   // A directory with its own manifest is another project, whose markers name its own runs. The exception is a
@@ -37,9 +32,8 @@ export function listMarkdownFiles(directory = ""): readonly string[] {
   );
   return [
     ...entries
-      .filter(
-        (entry) => entry.isFile() && (isMarkdownName(entry.name) || isUnfilledName(entry.name)),
-      )
+      .filter((entry) => entry.isFile())
+      .filter(({ name }) => getPageFormat(name) !== undefined || /\.ipynb$/i.test(name))
       .map(({ name }) => toPath(name)),
     ...directories
       .map(toPath)

@@ -1,8 +1,9 @@
 // Finds the parts of a Markdown text that affect markers. The syntax is GitHub Flavored Markdown, with the indented
-// containers of MkDocs.
+// containers of MkDocs and the fenced directives of MyST.
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { gfmFromMarkdown } from "mdast-util-gfm";
 import { gfm } from "micromark-extension-gfm";
+import { classifyFence } from "./directives.ts";
 
 export type MarkdownNode = ReturnType<typeof fromMarkdown>["children"][number];
 
@@ -13,7 +14,12 @@ export type LocatedNode = Range & { readonly node: MarkdownNode };
 
 type PlacedNode = { readonly node: MarkdownNode; readonly place: "root" | "nested" | "inline" };
 
+/** MDX has neither indented code nor HTML blocks. */
+type Syntax = { readonly hasIndentedCode?: boolean; readonly isMdx?: boolean };
+
 type PartKind =
+  /** A fenced block whose content is Markdown, such as a note. */
+  | "directive"
   | "fencedCode"
   | "indentedCode"
   | "inlineCode"
@@ -38,8 +44,9 @@ const linePrefix = /^(?:[ \t>]|(?:[-*+:]|\d+[.)])(?=[ \t])|\[\^[^\]\s]+\]:[ \t]*
 const containerTag =
   /<(\/?)(?:article|aside|blockquote|center|details|div|dl|figure|footer|header|main|nav|ol|section|table|ul)(?=[\s>])/gi;
 
-export function parseLayout(text: string): MarkdownLayout {
+export function parseLayout(text: string, { isMdx = false } = {}): MarkdownLayout {
   const layout: MarkdownLayout = {
+    directive: [],
     fencedCode: [],
     indentedCode: [],
     inlineCode: [],
@@ -49,7 +56,10 @@ export function parseLayout(text: string): MarkdownLayout {
     nestedBlock: [],
     inlineMarkup: [],
   };
-  const source = rewriteContainers(text);
+  // The asterisks of an MDX comment are no emphasis.
+  const source = rewriteContainers(text).replaceAll(/\{\/\* ?\/?receipts\b.*?\*\/\}/g, (comment) =>
+    comment.replaceAll("*", "/"),
+  );
   let openElements = 0;
   const add = (kind: PartKind, part: LocatedNode): void => {
     const content = source.slice(part.start, part.end);
@@ -61,6 +71,14 @@ export function parseLayout(text: string): MarkdownLayout {
       visitParts(content, { offset: part.start, hasIndentedCode: false }, add);
       return;
     }
+    if (kind === "fencedCode" && classifyFence(content) === "prose") {
+      layout.directive.push(part);
+      const offset = findLineStart(source, part.start);
+      const prefix = source.slice(offset, part.start);
+      const hasIndentedCode = !/ {4}|\t/.test(prefix);
+      visitParts(prefix + removeFences(content), { offset, hasIndentedCode, isMdx }, add);
+      return;
+    }
     layout[kind].push(part);
     for (const [, slash] of kind === "htmlBlock" ? content.matchAll(containerTag) : []) {
       openElements = Math.max(0, openElements + (slash === "" ? 1 : -1));
@@ -68,14 +86,16 @@ export function parseLayout(text: string): MarkdownLayout {
   };
   // The parser's offsets do not count a byte order mark.
   const offset = text.startsWith("\ufeff") ? 1 : 0;
-  visitParts(source.slice(offset), { offset, hasIndentedCode: true }, add);
+  visitParts(source.slice(offset), { offset, isMdx }, add);
   return layout;
 }
 
-export function parseMarkdown(text: string, { hasIndentedCode = true } = {}): MarkdownNode[] {
+export function parseMarkdown(text: string, syntax: Syntax = {}): MarkdownNode[] {
+  const { hasIndentedCode = true, isMdx = false } = syntax;
   // Escapes do not work in a bare URL on GitHub, but they do in other renderers.
-  const bareUrls = ["protocolAutolink", "wwwAutolink", "emailAutolink"];
-  const disabled = hasIndentedCode ? bareUrls : [...bareUrls, "codeIndented"];
+  const disabled = ["protocolAutolink", "wwwAutolink", "emailAutolink"];
+  if (isMdx || !hasIndentedCode) disabled.push("codeIndented");
+  if (isMdx) disabled.push("htmlFlow");
   const extensions = [gfm(), { disable: { null: disabled } }];
   return fromMarkdown(text, { extensions, mdastExtensions: [gfmFromMarkdown()] }).children;
 }
@@ -129,13 +149,22 @@ function rewriteContainers(text: string): string {
   return bom + rewritten;
 }
 
+/** Rewrites the first line of a fenced block as a heading, and its closing fence as a rule. All offsets stay the same. */
+function removeFences(block: string): string {
+  const [fence = ""] = /^(?:`+|~+)/.exec(block) ?? [];
+  return ("#".padEnd(fence.length) + block.slice(fence.length)).replace(
+    new RegExp(`(?<=[\\r\\n][ \\t>]*)${fence}+(?=[ \\t]*$)`),
+    (closing) => "_".repeat(closing.length),
+  );
+}
+
 /** Calls `add` for each part of a text, in document order. */
 function visitParts(
   text: string,
-  { offset, hasIndentedCode }: { readonly offset: number; readonly hasIndentedCode: boolean },
+  { offset, ...syntax }: Syntax & { readonly offset: number },
   add: (kind: PartKind, part: LocatedNode) => void,
 ): void {
-  const pending = parseMarkdown(text, { hasIndentedCode })
+  const pending = parseMarkdown(text, syntax)
     .map((node): PlacedNode => ({ node, place: "root" }))
     .reverse();
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {

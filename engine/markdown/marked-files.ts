@@ -6,8 +6,9 @@ import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { isUnfilledName, listMarkdownFiles } from "./markdown-files.ts";
-import { hasMarkerComment } from "./marker-syntax.ts";
+import { listMarkdownFiles } from "./markdown-files.ts";
+import { getPageFormat, hasMarkerComment } from "./marker-syntax.ts";
+import type { MarkerProblem, UnfilledMarker } from "./pair-comments.ts";
 
 type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
@@ -17,7 +18,7 @@ type MarkerReport = Readonly<Record<"stale" | "errors" | "warnings", readonly st
 const emptyReport: MarkerReport = { stale: [], errors: [], warnings: [] };
 
 /**
- * Compares the marked figures in the project's Markdown files with the runs' results (the accepted ones for runs
+ * Compares the marked figures in the project's pages with the runs' results (the accepted ones for runs
  * that did not execute). With `write`, corrects the stale figures of each file that has no error.
  */
 export async function checkMarkedFiles(
@@ -39,37 +40,46 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   // Without its zero bytes, the ASCII in UTF-16 text can be searched too.
   const ascii = before.replaceAll("\0", "");
   if (!hasMarkerComment(ascii)) return emptyReport;
-  if (isUnfilledName(file)) return checkUnfilledFile(file, ascii);
-  const isWide = !hasMarkerComment(before);
-  if (isWide || !isUtf8(bytes)) {
-    const line = isWide ? 1 : before.slice(0, before.indexOf("\ufffd")).split(/\r\n?|\n/).length;
-    const encoding = isWide ? "UTF-16" : "Windows-1252 or another legacy encoding";
-    const error = `${file}:${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
-    return { ...emptyReport, errors: [error] };
-  }
+  const error = describeEncodingError(bytes, before);
+  if (error !== undefined) return { ...emptyReport, errors: [`${file}:${error}`] };
+  const format = getPageFormat(file);
   // The parser takes longer to load than most reruns take, and many projects have no markers.
   const { fillMarkers } = await import("./fill-markers.ts");
   const { findMarkerWarnings } = await import("./marker-warnings.ts");
-  const { text, stale, errors } = await fillMarkers(before, async (id) => getOutputs(id, rerun));
-  if (write && text !== before) saveUserFile(file, text);
-  const withLocations = (problems: typeof stale, label = "") =>
+  const { findUnfilledMarkers } = await import("./unfilled-markers.ts");
+  const withLocations = (problems: readonly MarkerProblem[], label = "") =>
     problems.map(({ line, message }) => `${file}:${line}: ${label}${message}`);
+  // A marker that names no run of this project shows no figure of it, and is most likely an example.
+  const isFigure = ({ id }: UnfilledMarker) => rerun.after.runs.some((run) => run.id === id);
+  const unfilled = findUnfilledMarkers(before, format ?? "notebook");
+  const examples = unfilled.filter((marker) => !isFigure(marker));
+  if (format === undefined || unfilled.some(isFigure)) {
+    const errors = withLocations(unfilled.filter(isFigure));
+    return { stale: [], errors, warnings: withLocations(examples, "warning: ") };
+  }
+  const { text, stale, errors } = await fillMarkers(
+    before,
+    async (id) => getOutputs(id, rerun),
+    format,
+  );
+  if (write && text !== before) saveUserFile(file, text);
+  const isMdx = format === "mdx";
+  const broken = format === "rest" ? [] : findMarkerWarnings(write ? text : before, { isMdx });
   // When writing, a stale figure is reported as a change, and a file with an error has none.
   return {
     stale: write && errors.length > 0 ? [] : withLocations(stale),
     errors: withLocations(errors),
-    warnings: withLocations(findMarkerWarnings(write ? text : before), "warning: "),
+    warnings: withLocations([...examples, ...broken], "warning: "),
   };
 }
 
-async function checkUnfilledFile(file: string, text: string): Promise<MarkerReport> {
-  const { findMarkers } = await import("./find-markers.ts");
-  // A notebook has each line of a cell in a JSON string on a line of its own.
-  const markdown = /\.mdx$/i.test(file) ? text : text.replaceAll(/^ *"|(?:\\n)?",?\r?$/gm, "");
-  const [marker] = findMarkers(markdown).markers;
-  if (marker === undefined) return emptyReport;
-  const warning = `${file}:${marker.line}: warning: markers in MDX files and notebooks are not checked. Move the figure to a .md file`;
-  return { ...emptyReport, warnings: [warning] };
+/** Returns the line and the problem if a file with markers is not UTF-8. */
+function describeEncodingError(bytes: Buffer, text: string): string | undefined {
+  const isWide = !hasMarkerComment(text);
+  if (!isWide && isUtf8(bytes)) return undefined;
+  const line = isWide ? 1 : text.slice(0, text.indexOf("\ufffd")).split(/\r\n?|\n/).length;
+  const encoding = isWide ? "UTF-16" : "Windows-1252 or another legacy encoding";
+  return `${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
 }
 
 function getOutputs(id: string, { executions, unavailable, after }: Results) {

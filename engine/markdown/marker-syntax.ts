@@ -1,9 +1,24 @@
-// A result in a Markdown file is placed between two comments, which no reader sees:
+// A result in a page is placed between two comments, which no reader sees:
 //
 //     Both cities have <!-- receipts cities/sum sum.json /people -->1818353<!-- /receipts --> people.
 
-/** The start of any comment whose first word is "receipts". */
-export const markerStart = /<!-+\s*(?:\/\s*)?receipts(?=\s|-+>|$)/gi;
+export type PageFormat = "markdown" | "mdx" | "rest";
+
+/**
+ * The start of any HTML or MDX comment whose first word is "receipts". A formatter that takes the asterisks of an MDX
+ * comment for emphasis escapes them or turns them into underscores.
+ */
+export const markerStart = /(?:<!-+|\{\s*\/(?:\\?\*|_)+)\s*(?:\/\s*)?receipts(?=\s|-+>|\*|$)/gi;
+
+/** The same in reStructuredText. */
+export const restMarkerStart = /(?<!\S)\.\.[ \t]+(?:\/[ \t]*)?receipts(?=[\s:]|$)/gi;
+
+/** The opening, the content and the closing of each kind of comment. An unclosed one ends where the next begins. */
+const commentSyntaxes = [
+  /^(<!--?)([\s\S]*?)(?:(-->)|(?=<!--)|$)/,
+  /^(\{\s*\/(?:\\?\*|_))([\s\S]*?)(?:(\*\/\s*\})|(?=\{\s*\/\*)|$)/,
+  /^(\.\.)(.*)()/,
+];
 
 /** The output that an opening comment names. Without a pointer, the whole file is shown. */
 export type MarkerTarget = {
@@ -22,32 +37,36 @@ export type MarkerComment =
   | { readonly kind: "prose"; readonly isBare: boolean }
   | { readonly kind: "malformed" | "prose end" };
 
-/** Reads the comment at an offset where `markerStart` matched. File names and pointers may contain spaces. */
+/** Reads the comment at an offset where `markerStart` or `restMarkerStart` matched. */
 export function parseMarkerComment(text: string, start: number): MarkerComment {
-  const end = text.indexOf("-->", start);
-  const body = text.slice(start + "<!--".length, end === -1 ? undefined : end).trim();
-  if (end !== -1 && text.startsWith("<!--", start) && !body.includes("<!--")) {
-    const length = end + "-->".length - start;
+  const [comment = "", opening = "", content = "", closing] =
+    commentSyntaxes.map((syntax) => syntax.exec(text.slice(start))).find(Boolean) ?? [];
+  const body = content.trim();
+  if (closing !== undefined && /^(?:<!--|\{\s*\/\*|\.\.)$/.test(opening)) {
+    const { length } = comment;
     if (body === "/receipts") return { kind: "close", length };
+    // File names and pointers may contain spaces.
     const [, id, file, pointer] =
       /^receipts\s+(\S+)\s+([^\s/].*?)(?:(?<!\s)\s+(\/.*))?$/.exec(body) ?? [];
     if (id?.includes("/") && file !== undefined) {
       return { kind: "open", length, target: { id, file, pointer } };
     }
   }
-  if (/^-*\s*\//.test(body)) return { kind: "prose end" };
-  if (/^-*\s*receipts\s+[^\s/]+\/\S+\s+\S+\.\w/i.test(body)) return { kind: "malformed" };
+  if (/^[-*]*\s*\//.test(body)) return { kind: "prose end" };
+  if (/^[-*]*\s*receipts:*\s+[^\s/]+\/\S+\s+\S+\.\w/i.test(body)) return { kind: "malformed" };
   return { kind: "prose", isBare: body.toLowerCase() === "receipts" };
 }
 
-/** Returns whether a text has a marker or half of one. Without a Markdown parser, examples in code count too. */
+/** Returns whether a text has a marker or half of one. Without a parser, examples in code count too. */
 export function hasMarkerComment(text: string): boolean {
-  return [...text.matchAll(markerStart)].some(
+  return [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].some(
     ({ index }) => !parseMarkerComment(text, index).kind.startsWith("prose"),
   );
 }
 
-/** Returns whether markers are filled in a file of this name. Quarto and R Markdown files count. */
-export function isMarkdownName(name: string): boolean {
-  return /\.(?:[qr]?md|markdown)$/i.test(name);
+/** Returns the format of a file, if markers are filled in it. Quarto and R Markdown files count as Markdown. */
+export function getPageFormat(name: string): PageFormat | undefined {
+  if (/\.mdx$/i.test(name)) return "mdx";
+  if (/\.re?st$/i.test(name)) return "rest";
+  return /\.(?:[qr]?md|markdown)$/i.test(name) ? "markdown" : undefined;
 }

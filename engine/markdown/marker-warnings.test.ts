@@ -10,9 +10,6 @@ test.for([
   [`It takes **${value}**ms`, "breaks the emphasis"],
   [`![tests](badges/tests-${value}.svg)`, "breaks the emphasis"],
   [`A <img alt="${value} tests">`, "breaks the emphasis"],
-  [`    It is ${value}`, "not checked, because it is in an indented code block"],
-  [`\`\`\` ${value}\ntext`, "code block that is not closed"],
-  [`\`\`\`{note} ${value}\n\`\`\``, "fenced directive"],
 ] as const)("%j gets one warning: %s", ([text, message]) => {
   expect(findMarkerWarnings(`Title\r\n\r\n${text}\n`)).toEqual([
     { line: 3, message: expect.stringContaining(message) },

@@ -17,6 +17,9 @@ const markup = /[\\`*[\]|]|(?<!\/)~|~(?!\w)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])
 /** MkDocs shows a backslash before these characters instead of treating it as an escape. */
 const references: Readonly<Record<string, string>> = { "<": "&lt;", "~": "&#126;", $: "&#36;" };
 
+/** MDX evaluates braces, as do Vue and Liquid. Unlike a backslash, a character reference hides them from all three. */
+const braces = /[{}]/g;
+
 const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" };
 
 /**
@@ -24,13 +27,15 @@ const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" }
  * previous one: the language of its fence, the alignment of its columns, and a `prettier-ignore` comment.
  */
 export function renderContent(content: MarkerContent, marker: Marker, page: string): string {
-  if (content.kind === "value") return renderValue(content.text, marker);
+  if (content.kind === "value") return escapeBraces(renderValue(content.text, marker));
   const { block, indentation, start } = marker;
   const source = block === undefined ? "" : page.slice(block.start, block.end);
   const lines =
-    content.kind === "table" ? renderTable(content.rows, marker) : renderCode(content.text, source);
-  const isIgnored = page.slice(start, block?.start ?? start).includes(prettierIgnore);
-  const indented = ["", ...(isIgnored ? [prettierIgnore] : []), ...lines, ""].map((line) =>
+    content.kind === "table"
+      ? renderTable(content.rows, marker)
+      : renderCode(content.text, source, marker);
+  const ignore = prettierIgnore.exec(page.slice(start, block?.start ?? start)) ?? [];
+  const indented = ["", ...ignore, ...lines, ""].map((line) =>
     line === "" ? indentation.trimEnd() : indentation + line,
   );
   return `\n${indented.join("\n")}\n${indentation}`;
@@ -46,27 +51,35 @@ export function escapeHtml(text: string): string {
   return text.replaceAll(/&(?=[#\w])/g, "&amp;").replaceAll("<", "&lt;");
 }
 
+export function escapeBraces(text: string): string {
+  return text.replaceAll(braces, toReference);
+}
+
+function toReference(sign: string): string {
+  return `&#${sign.charCodeAt(0)};`;
+}
+
 /** Returns a value on one line. In HTML, MkDocs can render Markdown, but GitHub would show a backslash. */
 function renderValue(value: string, { isInHtml }: Marker): string {
   const text = toOneLine(value);
-  if (isInHtml) return escapeHtml(text).replaceAll(markup, (sign) => `&#${sign.charCodeAt(0)};`);
+  if (isInHtml) return escapeHtml(text).replaceAll(markup, toReference);
   const escaped = text
     .replaceAll(ampersand, "&amp;")
     .replaceAll(markup, escapeSign)
-    .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![\s\d=])/g, escapeSign);
+    .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![ \t])/g, escapeSign);
   return withoutMath(escaped);
 }
 
 function renderTable(table: readonly (readonly string[])[], { block }: Marker): readonly string[] {
-  const [heading = [], ...rows] = table.map((row) => row.map(renderCell));
+  const [heading = [], ...rows] = table.map((row) => row.map(renderCell).map(escapeBraces));
   const alignments = block?.node.type === "table" ? block.node.align : undefined;
   const delimiterRow = heading.map((_, column) => delimiters[alignments?.[column] ?? "none"]);
   return [heading, delimiterRow, ...rows].map((row) => `| ${row.join(" | ")} |`);
 }
 
 /** Returns a code block whose fence is longer than any in the text. */
-function renderCode(text: string, previous: string): readonly string[] {
-  const [, sign = "`", info = ""] = /^([`~])\1+(.*)/.exec(previous) ?? [];
+function renderCode(text: string, previous: string, { fenceSign }: Marker): readonly string[] {
+  const [, sign = fenceSign, info = ""] = /^([`~])\1+(.*)/.exec(previous) ?? [];
   const runs = text.match(sign === "`" ? /`+/g : /~+/g) ?? [];
   const fence = sign.repeat(runs.reduce((most, run) => Math.max(most, run.length), 2) + 1);
   return [fence + info, ...text.trimEnd().split("\n"), fence];

@@ -1,17 +1,26 @@
 // Compares a marker's text with its result as a reader would. A formatter such as Prettier pads tables, wraps lines
 // and changes escapes, and none of that makes a figure stale.
-import type { Marker } from "./find-markers.ts";
+import { type Marker, prettierIgnore } from "./find-markers.ts";
 import { type MarkdownNode, parseMarkdown } from "./markdown-layout.ts";
-import { escapeHtml, type MarkerContent, toOneLine } from "./render-value.ts";
+import {
+  escapeBraces,
+  escapeHtml,
+  type MarkerContent,
+  renderContent,
+  toOneLine,
+} from "./render-value.ts";
 
 /** Returns whether the text between a marker's comments displays the content, however it is formatted. */
 export function showsContent(content: MarkerContent, marker: Marker, page: string): boolean {
   const node = marker.block?.node;
+  const shown = page.slice(marker.start, marker.end);
+  const isEvaluated = /(?<!\\)(?:\\\\)*(?:\{|<(?!\s))/.test(shown.replace(prettierIgnore, ""));
+  if (marker.isMdx && content.kind !== "code" && isEvaluated) return false;
   if (content.kind === "table") {
     if (node?.type !== "table") return false;
-    const shown = node.children.map((row) => row.children.map((cell) => getText(cell)?.trim()));
+    const cells = node.children.map((row) => row.children.map((cell) => getText(cell)?.trim()));
     const rows = content.rows.map((row) => row.map((cell) => collapse(toOneLine(cell)).trim()));
-    return JSON.stringify(shown) === JSON.stringify(rows);
+    return JSON.stringify(cells) === JSON.stringify(rows);
   }
   if (content.kind === "code") {
     if (node?.type !== "code") return false;
@@ -19,8 +28,10 @@ export function showsContent(content: MarkerContent, marker: Marker, page: strin
     return normalize(node.value) === normalize(content.text);
   }
   const value = collapse(toOneLine(content.text));
-  const shown = page.slice(marker.start, marker.end);
-  if (marker.isInHtml) return collapse(shown) === escapeHtml(value);
+  if (marker.isInHtml) {
+    const forms = [escapeBraces(escapeHtml(value)), collapse(renderContent(content, marker, page))];
+    return forms.includes(escapeBraces(collapse(shown)));
+  }
   const quoteMarks = marker.indentation.includes(">") ? /[\r\n][\s>]*/g : /[\r\n]\s*/g;
   // The full stops keep white space at both ends, and keep the value from starting a block.
   const [paragraph] = parseMarkdown(`.${shown.replaceAll(quoteMarks, " ")}.`);

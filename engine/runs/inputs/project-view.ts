@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { hasMarkerComment, isMarkdownName } from "../../markdown/marker-syntax.ts";
+import { getPageFormat, hasMarkerComment } from "../../markdown/marker-syntax.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import {
   acceptedDirectory,
@@ -152,7 +152,7 @@ export function isMarkdown(name: string): boolean {
 
 /** `accept` rewrites such a file after it has measured the inputs. */
 function hasMarkers(name: string): boolean {
-  return isMarkdownName(name) && hasMarkerComment(readFileSync(inRoot(name), "utf8"));
+  return getPageFormat(name) !== undefined && hasMarkerComment(readFileSync(inRoot(name), "utf8"));
 }
 
 function listOnDisk(directory: string): ReadonlyMap<string, PathKind> {

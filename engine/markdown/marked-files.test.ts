@@ -1,0 +1,52 @@
+import { writeFileSync } from "node:fs";
+import { runSchema } from "@receipts/formats/engine/manifest.ts";
+import { expect, test } from "vitest";
+import { inRoot } from "../project.ts";
+import { newProject, read } from "../runs/execution/discovery/project.testing.ts";
+import { checkMarkedFiles } from "./marked-files.ts";
+
+const value = "<!-- receipts a/b stdout.txt /0 -->12<!-- /receipts -->";
+const restValue = ".. receipts a/b stdout.txt /0\n\n12\n\n.. /receipts\n";
+
+/** Checks the project's pages against one run that printed 99. */
+function check(id: string, write: boolean) {
+  const lists = { materials: [], products: [], byproducts: [], requires: [], pages: [] };
+  const entry = { id, title: { en: id }, directory: ".", command: ["a"], exitCode: 0, ...lists };
+  const outputs = { products: new Map(), stdout: Buffer.from("99\n"), stderr: Buffer.of() };
+  const unavailable = new Map([[id, { ...outputs, materials: new Map(), reason: "" }]]);
+  const after = { schema: "receipts.manifest/1" as const, runs: [runSchema.parse(entry)] };
+  return checkMarkedFiles({ executions: new Map(), unavailable, after }, { write });
+}
+
+test.for([
+  ["page.qmd", `It is ${value}`],
+  ["page.md", `\`\`\`{note}\nIt is ${value}\n\`\`\``],
+  ["page.mdx", "It is {/* receipts a/b stdout.txt /0 */}12{/* /receipts */}"],
+  ["page.rst", restValue],
+] as const)("a figure in %s is reported as stale, and then filled", async ([name, text]) => {
+  newProject({ [name]: text });
+  writeFileSync(inRoot("shop.md"), Buffer.from("<!-- Receipts -->\ncafé", "latin1"));
+  const stale = [expect.stringContaining("is 99; the text says 12")];
+  expect(await check("a/b", false)).toEqual({ stale, errors: [], warnings: [] });
+  await check("a/b", true);
+  expect(read(name)).toBe(text.replace("12", "99"));
+});
+
+test.for([
+  ["page.md", `    It is ${value}`, "1: .*indented code block"],
+  ["page.md", `\`\`\`\n${value}`, "2: .*not closed"],
+  ["page.md", `\`\`\`{custom}\n${value}\n\`\`\``, "2: .*use a ::: fence"],
+  ["page.md", `\`\`\`{eval-rst}\n${restValue}\`\`\``, "2: .*may not be Markdown"],
+  ["page.rst", `It is ${value}`, "1: .*In reStructuredText"],
+  ["page.rst", "- .. receipts a/b stdout.txt /0\n\n  12", "1: .*In reStructuredText"],
+  ["page.ipynb", JSON.stringify({ cells: [{ source: [value] }] }, null, 4), "5: .*notebooks"],
+] as const)(
+  "in %s, %j is an error if it names a run of the project, and otherwise gets a warning",
+  async ([name, text, message]) => {
+    newProject({ [name]: text });
+    const problems = [expect.stringMatching(`^${name}:${message}`)];
+    expect(await check("a/b", true)).toEqual({ stale: [], errors: problems, warnings: [] });
+    expect(await check("a/other", true)).toEqual({ stale: [], errors: [], warnings: problems });
+    expect(read(name)).toBe(text);
+  },
+);
