@@ -1,10 +1,10 @@
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
 import { formatDroppedOutputWarnings } from "../accept/changed-outputs.ts";
 import { collectChanges } from "../accept/changes.ts";
+import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { renderChangesPage } from "../accept/page.ts";
@@ -12,13 +12,13 @@ import { planCopyUpdates, writeCopyUpdates } from "../accept/tracked-outputs.ts"
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
-import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
+import { createEditGuard } from "../ownership/edit-file.ts";
 import { writeAcceptReports } from "../ownership/reports.ts";
 import { formatNewlyWithheld } from "../privacy/notices.ts";
 import { acceptedDirectory, manifestPath, reportsDirectory, root } from "../project.ts";
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
-import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
+import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider, type RunProvider } from "../runs/programs/provider.ts";
 import { findToolChanges } from "../runs/programs/tools.ts";
 import { formatExplanation, formatFindings, formatProgressLine } from "../runs/report/report.ts";
@@ -119,10 +119,11 @@ function saveResults({ comparisons, executions, before, after }: RerunResult): v
     return execution === undefined ? [] : [[run, execution] as const];
   });
   checkNotIgnored(results);
+  checkNotFiltered(results);
   const updates = planCopyUpdates(results, before.runs);
   writeAccepted(results, before.runs);
   writeCopyUpdates(updates);
-  saveUserFile(manifestPath, encodeManifest(after));
+  saveManifest(after);
   for (const { file } of updates) printLine(`updated  ${file}`);
   for (const line of formatDroppedOutputWarnings(before.runs, after.runs)) printLine(line);
 }

@@ -1,6 +1,6 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
 import {
   type AddOptions,
@@ -10,14 +10,14 @@ import {
 } from "../add/requested-run.ts";
 import { findStandardInput, pipeAdvice, type StandardInput } from "../add/standard-input.ts";
 import { formatRunSummary } from "../add/summary.ts";
-import { createEditGuard, saveUserFile } from "../ownership/edit-file.ts";
+import { createEditGuard } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
 import { withNewRunChoices } from "../privacy/choices.ts";
 import { artifactsDirectory, manifestPath } from "../project.ts";
 import { CannotRecordError } from "../runs/execution/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
-import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
+import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
@@ -69,7 +69,7 @@ export async function add(
   const graph = createRunGraph(runs);
   checkUnedited();
   checkArtifacts([run], runs);
-  saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));
+  saveManifest({ ...manifest, runs });
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   if (input?.isPending())
     printLine(

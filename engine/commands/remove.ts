@@ -1,11 +1,9 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { saveUserFile } from "../ownership/edit-file.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
 import { withSettingsOf } from "../privacy/kept-settings.ts";
 import { manifestPath } from "../project.ts";
-import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
+import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 
 /** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */
 export async function remove(ids: readonly string[]): Promise<number> {
@@ -21,7 +19,7 @@ export async function remove(ids: readonly string[]): Promise<number> {
   const runs = withSettingsOf(removed, remaining);
   // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
   const kept = removed.flatMap((run) => removeRunFiles(run, runs));
-  saveUserFile(manifestPath, encodeManifest({ ...manifest, runs }));
+  saveManifest({ ...manifest, runs });
   for (const { id } of removed) printLine(`removed  ${id}`);
   for (const file of new Set(kept)) printLine(`kept     ${file} (changed since receipts wrote it)`);
   return 0;

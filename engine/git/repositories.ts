@@ -103,17 +103,21 @@ export function formatPathInput(names: readonly string[]): string {
 }
 
 export function createGitRunner(cwd: string, options: readonly string[] = []): GitRunner {
-  // Git sets these for its hooks, where they would override the repository of `cwd`.
-  const { GIT_DIR: _dir, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...env } = process.env;
   return (args, input = "") => {
-    const settings = { cwd, env, input, encoding: "utf8", maxBuffer: Infinity } as const;
-    const { status, stdout, stderr } = spawnSync("git", [...options, ...args], settings);
+    const { status, ...streams } = runGit(cwd, [...options, ...args], input);
+    const [stdout, stderr] = [String(streams.stdout), String(streams.stderr)];
     // Only check-ignore reports "no match" with code 1.
     const hasNoMatch =
       status === 1 && args[0] === "check-ignore" && !/^(?!warning:)./m.test(stderr);
     if (status !== 0 && !hasNoMatch) return undefined;
     return stdout === "" ? [] : stdout.replace(/\0$/, "").split("\0");
   };
+}
+
+export function runGit(cwd: string, args: readonly string[], input: string | Buffer = "") {
+  // Git sets these for its hooks, where they would override the repository of `cwd`.
+  const { GIT_DIR: _dir, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...env } = process.env;
+  return spawnSync("git", args, { cwd, env, input, maxBuffer: Infinity });
 }
 
 /** Applies the rule files of a working tree through an empty temporary repository. */

@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { isText, tryParseJson } from "../bytes.ts";
+import { isSamePicture } from "./png.ts";
 
 // Outputs that vary between executions: normalization, the numeric tolerance, and the advice to the user.
 
@@ -26,15 +27,15 @@ export function normalizeOutput({ normalize = [] }: Pick<Run, "normalize">, byte
 }
 
 /**
- * Returns whether two outputs are identical, or differ only in decimal numbers that are within a run's tolerance. Two
- * integers must always be equal: they are counts, IDs or dates.
+ * Returns whether two outputs are identical, are the same PNG picture, or differ only in decimal numbers that are within
+ * a run's tolerance. Two integers must always be equal: they are counts, IDs or dates.
  */
 export function isEquivalent(
   { tolerance }: Pick<Run, "tolerance">,
   one: Buffer,
   other: Buffer,
 ): boolean {
-  if (one.equals(other)) return true;
+  if (one.equals(other) || isSamePicture(one, other)) return true;
   if (tolerance === undefined || !isText(one) || !isText(other)) return false;
   const number = /((?<![\w.])\d+(?:\.\d+)?(?:[eE][+-]?\d+)?(?!\w|\.\d))/;
   const [left, right] = [one.toString().split(number), other.toString().split(number)];

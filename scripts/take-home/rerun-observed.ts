@@ -55,7 +55,8 @@ function rerun(): number {
     printError(`${run.id} was not rerun. The messages above say what this machine lacks.`);
     return 2;
   }
-  const isExact = run.tolerance === undefined && (run.normalize ?? []).length === 0;
+  const hasPicture = run.products.some(({ mediaType }) => mediaType === "image/png");
+  const isExact = run.tolerance === undefined && (run.normalize ?? []).length === 0 && !hasPicture;
   printLine(isExact ? "reproduced" : "reproduced, not compared byte for byte");
   return 0;
 }

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
+import { isInexact, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { manifestPath } from "../../project.ts";
@@ -29,6 +29,7 @@ import {
   type UnavailableRun,
 } from "./compare.ts";
 import { findEntryChanges } from "./entry-changes.ts";
+import { findPointerInputs, lfsPointerProblem } from "./lfs-pointers.ts";
 
 /** The result of the comparison stage. */
 export type RunResult = {
@@ -50,12 +51,24 @@ export function compareRun(
     return { comparison: { run: entry, verdict: "fail", findings } };
   };
   try {
-    if ("execution" in result) return compareExecuted(entry, result, manifestText);
+    if ("execution" in result)
+      return checkPointers(entry, compareExecuted(entry, result, manifestText));
     if (result.verdict === "fail") return fail(result.reason);
-    return compareSkipped(resolved, result.reason, manifestText);
+    return checkPointers(entry, compareSkipped(resolved, result.reason, manifestText));
   } catch (error) {
     return fail(getErrorMessage(error));
   }
+}
+
+/** Fails a run that has a Git LFS pointer in place of an input, so that its result cannot be accepted. */
+function checkPointers(entry: Run, result: RunResult): RunResult {
+  const { comparison, execution, accepted } = result;
+  // An assumed input that did not change the result may not have been read.
+  if (comparison.verdict === "good" && hasAssumedInputs(entry)) return result;
+  const names = findPointerInputs(entry, (execution ?? accepted)?.materials ?? new Map());
+  if (names.length === 0) return result;
+  const findings = names.map((name) => createFinding("material", name, lfsPointerProblem));
+  return { comparison: { run: entry, verdict: "fail", findings } };
 }
 
 function compareExecuted(entry: Run, executed: ExecutedRun, manifestText: string): RunResult {
@@ -122,11 +135,11 @@ function compareFiles(entry: Run, run: Run, execution: Execution, text: string):
 }
 
 /**
- * Replaces each output that is within the run's tolerance by the accepted one, which is then stored, published and
+ * Replaces each output that is close to the accepted one by that file, which is then stored, published and
  * passed on. After a change of an input, the new outputs stay.
  */
 function applyTolerance(entry: Run, run: Run, execution: Execution): Execution {
-  if (entry.tolerance === undefined) return execution;
+  if (!isInexact(entry)) return execution;
   const current = withAssumedInputs(entry, withDigests(run, execution));
   const changes = [
     ...findEntryChanges(current, run),
@@ -137,12 +150,13 @@ function applyTolerance(entry: Run, run: Run, execution: Execution): Execution {
   return withAcceptedIfClose(entry, execution, getOutputFiles(accepted));
 }
 
-/** Replaces each output that is within the run's tolerance of an accepted file, given by name, with that file. */
+/** Replaces each output that is close to an accepted file, given by name, with that file. */
 export function withAcceptedIfClose(
   run: Run,
   execution: Execution,
   accepted: ReadonlyMap<string, Buffer>,
 ): Execution {
+  if (!isInexact(run)) return execution;
   const choose = (file: string, now: Buffer) => {
     const before = accepted.get(file);
     return before !== undefined && isEquivalent(run, before, now) ? before : now;

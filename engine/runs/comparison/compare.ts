@@ -13,9 +13,11 @@ import { describeDeniedFeature } from "../execution/sandbox/node-permissions.ts"
 import { getComparableBytes, getContentDigest, type InputContent } from "../inputs/content.ts";
 import { findManifestLine, listRunOutputs } from "../manifest/manifest-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
+import { describeSoftwareChange } from "../png.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";
 import { getAcceptedPath, readAccepted, readAcceptedFiles } from "./accepted-files.ts";
 import { findDifferences } from "./differences.ts";
+import { lfsPointerProblem, readLfsPointer } from "./lfs-pointers.ts";
 import { describeLineEndingChange, lineEndingFix } from "./line-endings.ts";
 
 /** A run with the digests of its execution, and its verdict. */
@@ -79,7 +81,9 @@ export function checkAcceptedFiles(comparison: RunComparison): RunComparison {
 /** Describes why a run's file in `accepted/` does not match its digest, such as `was edited or is missing`. */
 export function describeAcceptedMismatch(run: Run, file: string): string {
   const output = listRunOutputs(run).find((each) => each.file === file);
-  const change = describeLineEndingChange(readAccepted(run, file), output?.digest?.sha256);
+  const bytes = readAccepted(run, file);
+  if (readLfsPointer(bytes) !== undefined) return lfsPointerProblem;
+  const change = describeLineEndingChange(bytes, output?.digest?.sha256);
   return change === undefined ? "was edited or is missing" : `${change}. ${lineEndingFix}`;
 }
 
@@ -237,6 +241,9 @@ function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<Rerun
   if (accepted === undefined) {
     return file.endsWith(".txt") ? {} : { message: `changed, and ${path} is missing` };
   }
+  if (readLfsPointer(accepted)) return { message: `changed, and ${path} ${lfsPointerProblem}` };
   const { line, ...differences } = findDifferences(accepted, bytes);
-  return { source: { path, line }, ...differences };
+  const software = describeSoftwareChange(accepted, bytes);
+  const cause = software && { message: `changed:\n    ${software}` };
+  return { source: { path, line }, ...differences, ...cause };
 }

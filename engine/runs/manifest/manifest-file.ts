@@ -3,14 +3,17 @@ import { readFile } from "node:fs/promises";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
+  encodeManifest,
   isWithheld,
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { findConflictLine } from "../../merge/conflict-markers.ts";
+import { saveUserFile } from "../../ownership/edit-file.ts";
 import { inRoot, manifestPath } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
+import { withComposedNames, withLocalNames } from "./name-spelling.ts";
 
 /** The checked-in manifest with its text, for comparing bytes and for naming lines. */
 export type ManifestFile = { readonly text: string; readonly manifest: Manifest };
@@ -20,7 +23,7 @@ export async function readManifest(): Promise<ManifestFile> {
   let text = "";
   try {
     text = await readFile(inRoot(manifestPath), "utf8");
-    return { text, manifest: decodeManifest(text) };
+    return { text, manifest: withLocalNames(decodeManifest(text)) };
   } catch (error) {
     throw new UnusableFileError(describeReadError(error, text), { cause: error });
   }
@@ -32,6 +35,10 @@ export async function readProjectManifest(): Promise<ManifestFile> {
   throw new CannotRunError(
     `no ${manifestPath} in this directory or its parents. Run \`receipts init\` to create one.`,
   );
+}
+
+export function saveManifest(manifest: Manifest): void {
+  saveUserFile(manifestPath, encodeManifest(withComposedNames(manifest)));
 }
 
 function describeReadError(error: unknown, text: string): string {

@@ -42,7 +42,8 @@ export function createRerunResult(results: readonly RunResult[], file: ManifestF
     report: { schema: "receipts.rerun/1", runs: comparisons.map(toRunReport) },
     before,
     after,
-    sameText: file.text === encodeManifest({ ...before, runs: pinned }),
+    // The runs have this machine's spelling of each name.
+    sameText: file.text.normalize() === encodeManifest({ ...before, runs: pinned }).normalize(),
   };
 }
 

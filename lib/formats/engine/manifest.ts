@@ -261,8 +261,9 @@ export function getManifestVersion({ runs }: Pick<Manifest, "runs">): Manifest["
 }
 
 /** Returns whether a run's outputs can match the accepted ones without being identical to them. */
-export function isInexact({ normalize = [], tolerance }: Run): boolean {
-  return normalize.length > 0 || tolerance !== undefined;
+export function isInexact({ normalize = [], tolerance, products }: Run): boolean {
+  const hasPicture = products.some(({ mediaType }) => mediaType === "image/png");
+  return normalize.length > 0 || tolerance !== undefined || hasPicture;
 }
 
 /** Returns whether a run's standard error is discarded, because it is not a result. */

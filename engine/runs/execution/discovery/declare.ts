@@ -136,6 +136,12 @@ function listOutputs(run: Run, { written }: Observation): Run["products"] {
       `the name ${reserved} is reserved for a stream. Write another file.`,
     );
   }
+  const decomposed = names.find((name) => name !== name.normalize());
+  if (decomposed !== undefined) {
+    throw new CannotRecordError(
+      `the output ${decomposed} has a decomposed name, which git changes on macOS. Write it in composed form (NFC). If it is named after an input, rename that file.`,
+    );
+  }
   const added = names.map((name) => {
     // A glob may have matched the file as an input, which was withheld.
     const input = run.materials.find((each) => each.name === getOutputPath(run, { name }));
