@@ -39,6 +39,7 @@ test.for([
   ["page.md", `\`\`\`{eval-rst}\n${restValue}\`\`\``, "2: .*may not be Markdown"],
   ["page.rst", `It is ${value}`, "1: .*In reStructuredText"],
   ["page.rst", "- .. receipts a/b stdout.txt /0\n\n  12", "1: .*In reStructuredText"],
+  ["page.rst", "|.. receipts a/b stdout.txt /0 |", "1: .*In reStructuredText"],
   ["page.ipynb", JSON.stringify({ cells: [{ source: [value] }] }, null, 4), "5: .*notebooks"],
 ] as const)(
   "in %s, %j is an error if it names a run of the project, and otherwise gets a warning",

@@ -11,7 +11,7 @@ export type PageFormat = "markdown" | "mdx" | "rest";
 export const markerStart = /(?:<!-+|\{\s*\/(?:\\?\*|_)+)\s*(?:\/\s*)?receipts(?=\s|-+>|\*|$)/gi;
 
 /** The same in reStructuredText. */
-export const restMarkerStart = /(?<!\S)\.\.[ \t]+(?:\/[ \t]*)?receipts(?=[\s:]|$)/gi;
+export const restMarkerStart = /(?<![^\s|])\.\.[ \t]+(?:\/[ \t]*)?receipts(?=[\s:]|$)/gi;
 
 /** The opening, the content and the closing of each kind of comment. An unclosed one ends where the next begins. */
 const commentSyntaxes = [
