@@ -31,9 +31,6 @@ export async function runInShell<Extra extends object>(
     process.stderr.write(`${program.name}: standard output cannot be written: ${error.code}.\n`);
     process.exit(2);
   });
-  // By default, exceeding the file size limit kills the process with SIGXFSZ. With a handler installed, only the write
-  // fails.
-  process.on("SIGXFSZ", () => undefined);
   const terminal = createTerminal();
   try {
     process.exitCode = await runCommand(program, process.argv.slice(2), {
