@@ -88,7 +88,8 @@ test("property: for batches too large to enumerate every subset, the reported ma
 
 test("property: the reported serial count equals the number of operations that fit when applied one by one in arrival order", () => {
   assertProperty(
-    fc.property(problems, (problem) => {
+    fc.property(problems, fc.constantFrom("step", "commit"), (generated, scope) => {
+      const problem = { ...generated, properties: [evenProperty, { ...notThreeMod4, scope }] };
       let balances = problem.keys.map(({ initial }) => initial);
       let appliedCount = 0;
       const decision = decide(problem);
