@@ -8,77 +8,64 @@ import {
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import { nightly } from "../tests/support/nightly.ts";
+import { runInProcess } from "../tests/support/run-in-process.ts";
+import { benchCommand } from "./command.ts";
 
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 const toTempPath = (name: string) => path.join(directory, name);
 
-/** Runs the command as npm does. */
-function runBench(...args: readonly string[]) {
-  const script = path.join(import.meta.dirname, "bench.ts");
-  return spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
-}
+const runBench = (...args: readonly string[]) =>
+  runInProcess({ ...benchCommand, version: "" }, {}, args);
 
-describe("npm run bench", () => {
-  // This is the fastest benchmark.
-  const benchmarkArgs = ["language/starting", "--rounds", "1"];
-  const [measuredFile, slowerFile, fasterFile] = ["now.json", "slow.json", "quick.json"].map(
-    toTempPath,
-  );
-
-  test("runs one benchmark, prints its measurements and writes them to the --out file", () => {
-    const { status, stdout, stderr } = runBench(...benchmarkArgs, "--out", measuredFile ?? "");
+test.for([
+  [0.001, "slower language/cold-start: was 0.00", 1] as const,
+  ...nightly([1000, "faster language/cold-start", 0]),
+])(
+  "npm run bench prints a measurement, writes it to the --out file, and compares it with %d times the published one",
+  ([factor, comparison, exitCode]) => {
+    const measuredFile = toTempPath(`now-${factor}.json`);
+    // This is the fastest benchmark.
+    const benchmark = [path.join(import.meta.dirname, "bench.ts"), "language/starting"];
+    const flags = ["--rounds", "1", "--out", measuredFile, "--compare", writeScaledResults(factor)];
+    const { status, stdout, stderr } = spawnSync(process.execPath, [...benchmark, ...flags], {
+      encoding: "utf8",
+    });
     expect(stderr).toMatch(/^language\/starting {2}1 figure(, 1 target not met)?\n$/);
-    expect(status).toBe(0);
     expect(stdout).toMatch(/`yichus admit`.* ms .*×.* {2}≤ 3×/);
     expect(stdout).toMatch(/[01] of 1 targets met/);
-    const { figures, machine } = decodeBenchmark(readFileSync(measuredFile ?? "", "utf8"));
+    expect(stdout).toContain(comparison);
+    expect(status).toBe(exitCode);
+    const { figures, machine } = decodeBenchmark(readFileSync(measuredFile, "utf8"));
     expect(figures.map(({ id, outcome }) => `${id} ${outcome.status}`)).toEqual([
       "language/cold-start measured",
     ]);
     expect(machine.node).toBe(process.version);
-  });
+  },
+);
 
-  /**
-   * Writes a copy of the measured results in which every ratio to the baseline is multiplied by `factor`, and returns
-   * its path.
-   */
-  function writeScaledResults(file: string | undefined, factor: number): string {
-    const measured = decodeBenchmark(readFileSync(measuredFile ?? "", "utf8"));
-    const scaled: BenchmarkReport = {
-      ...measured,
-      figures: measured.figures.map((figure) => {
-        const { outcome } = figure;
-        if (outcome.status === "unavailable") return figure;
-        const { low, median, high } = outcome.ratio;
-        const ratio = { low: low * factor, median: median * factor, high: high * factor };
-        return { ...figure, target: null, outcome: { ...outcome, ratio, met: null } };
-      }),
-    };
-    writeFileSync(file ?? "", encodeBenchmark(scaled));
-    return file ?? "";
-  }
-
-  test("--compare reports a regression and exits with code 1", () => {
-    const { status, stdout } = runBench(
-      ...benchmarkArgs,
-      "--compare",
-      writeScaledResults(fasterFile, 0.001),
-    );
-    expect(stdout).toContain("slower language/cold-start: was 0.00");
-    expect(status).toBe(1);
-  });
-
-  test("--compare reports an improvement and exits with code 0", () => {
-    const { status, stdout } = runBench(
-      ...benchmarkArgs,
-      "--compare",
-      writeScaledResults(slowerFile, 1000),
-    );
-    expect(stdout).toContain("faster language/cold-start");
-    expect(status).toBe(0);
-  });
-});
+/**
+ * Writes a copy of the published results in which every ratio to the baseline is multiplied by `factor`, and returns
+ * its path.
+ */
+function writeScaledResults(factor: number): string {
+  const publishedFile = path.join(import.meta.dirname, "results/published.json");
+  const published = decodeBenchmark(readFileSync(publishedFile, "utf8"));
+  const scaled: BenchmarkReport = {
+    ...published,
+    figures: published.figures.map((figure) => {
+      const { outcome } = figure;
+      if (outcome.status === "unavailable") return figure;
+      const { low, median, high } = outcome.ratio;
+      const ratio = { low: low * factor, median: median * factor, high: high * factor };
+      return { ...figure, target: null, outcome: { ...outcome, ratio, met: null } };
+    }),
+  };
+  const file = toTempPath(`times-${factor}.json`);
+  writeFileSync(file, encodeBenchmark(scaled));
+  return file;
+}
 
 describe("npm run bench with invalid arguments", () => {
   writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');
@@ -91,8 +78,8 @@ describe("npm run bench with invalid arguments", () => {
     [["--compare", toTempPath("old.json")], "is not a benchmark result file"],
     [["--onto", toTempPath("old.json")], "is not a benchmark result file"],
     [["--out", toTempPath("no/where.json")], "is not writable"],
-  ])("rejects %j with exit code 2 before measuring anything", (args, expectedError) => {
-    const { status, stdout, stderr } = runBench(...args);
+  ])("rejects %j with exit code 2 before measuring anything", async (args, expectedError) => {
+    const { status, stdout, stderr } = await runBench(...args);
     expect(stderr).toContain(expectedError);
     expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
     expect(existsSync(toTempPath("no"))).toBe(false);

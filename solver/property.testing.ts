@@ -1,7 +1,10 @@
 import fc from "fast-check";
+import { includesNightly } from "../tests/support/nightly.ts";
 
 /** Fixed seeds, so that a failure repeats on every machine. */
 const seeds = [1, 1986];
+
+type PropertyOptions = { readonly numRuns?: number; readonly assertCoverage?: () => void };
 
 /**
  * Checks a property with the fixed seeds and with the run's seed (TEST_SEED). A failure prints the seed and the shrunk
@@ -10,24 +13,25 @@ const seeds = [1, 1986];
  */
 export function assertProperty<Values>(
   property: fc.IProperty<Values>,
-  {
-    numRuns = 100,
-    assertCoverage = () => {},
-  }: { readonly numRuns?: number; readonly assertCoverage?: () => void } = {},
+  options: PropertyOptions = {},
 ): void {
-  const runsPerSeed = Math.ceil(numRuns / (seeds.length + 1));
-  for (const seed of seeds) fc.assert(property, { numRuns: runsPerSeed, seed });
-  assertCoverage();
-  fc.assert(property, { numRuns: runsPerSeed });
+  for (const parameters of planRuns(options)) fc.assert(property, parameters);
 }
 
 /** Checks an asynchronous property as `assertProperty` does. */
 export async function assertAsyncProperty<Values>(
   property: fc.IAsyncProperty<Values>,
-  { numRuns = 100, assertCoverage = () => {} }: Parameters<typeof assertProperty>[1] = {},
+  options: PropertyOptions = {},
 ): Promise<void> {
+  for (const parameters of planRuns(options)) await fc.assert(property, parameters);
+}
+
+/** Yields the parameters for each seed. `npm test` uses the fixed seeds if the coverage needs them, or else the run's. */
+function* planRuns({ numRuns = 100, assertCoverage }: PropertyOptions) {
   const runsPerSeed = Math.ceil(numRuns / (seeds.length + 1));
-  for (const seed of seeds) await fc.assert(property, { numRuns: runsPerSeed, seed });
-  assertCoverage();
-  await fc.assert(property, { numRuns: runsPerSeed });
+  if (includesNightly || assertCoverage !== undefined) {
+    for (const seed of seeds) yield { numRuns: runsPerSeed, seed };
+    assertCoverage?.();
+  }
+  if (includesNightly || assertCoverage === undefined) yield { numRuns: runsPerSeed };
 }

@@ -21,7 +21,7 @@ type NameOf<Options> = Options extends unknown ? keyof Options : never;
 export type ValueCheck = (value: unknown) => true | string;
 
 /** A misspelled option or an invalid value. `path` is its key, such as `layout.scale`. */
-export type OptionProblem = { readonly path: string; readonly message: string };
+type OptionProblem = { readonly path: string; readonly message: string };
 
 type AnyTable = { readonly [name: string]: true | ValueCheck | AnyTable };
 

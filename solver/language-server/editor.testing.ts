@@ -19,6 +19,10 @@ type EditorOptions = {
   readonly hasWorkspace?: boolean;
 };
 
+/** The protocol library checks every three seconds whether the client process has ended. This shortens the wait. */
+const shortIntervals =
+  "--import=data:text/javascript,const set = setInterval; globalThis.setInterval = (work) => set(work, 50);";
+
 /**
  * Starts `yichus lsp` for one test, in a new project with the given files, and connects to it. The
  * server has its own temporary directory.
@@ -40,7 +44,7 @@ export async function startEditor(
   for (const [name, content] of Object.entries(sources)) write(name, content);
 
   const main = path.join(import.meta.dirname, "../main.ts");
-  const server = spawn(process.execPath, [main, "lsp", ...args], {
+  const server = spawn(process.execPath, [shortIntervals, main, "lsp", ...args], {
     stdio: ["pipe", "pipe", "inherit"],
     env: { ...process.env, TMPDIR: tempDirectory },
   });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { listInstallations } from "../../scripts/servers/postgres.ts";
+import { includesNightly } from "../support/nightly.ts";
 import type { FaultName } from "./fault-catalog.ts";
 import { UnsupportedFaultError } from "./fault-environment.ts";
 import { runFault } from "./run.ts";
@@ -8,12 +9,12 @@ const [installation] = await listInstallations();
 
 /** To run this with more simulated expense groups: `npm run simulate -- --faults all --seeds 100`. */
 test.for<[FaultName, number]>([
-  ["line", 3],
+  ["line", includesNightly ? 3 : 1],
   ["client", 1],
-  ["server", 2],
-  ["disk", 3],
-  ["clock", 3],
-  ["post", 3],
+  ["server", includesNightly ? 2 : 1],
+  ["disk", includesNightly ? 3 : 1],
+  ["clock", includesNightly ? 3 : 1],
+  ["post", includesNightly ? 3 : 1],
 ])(
   "%s: with this fault injected, no event is lost or counted twice in %i simulated expense groups",
   async ([name, groups], { skip }) => {

@@ -5,13 +5,14 @@ import { withRetries } from "../../ledger/store/retry.ts";
 import { getText } from "../../ledger/store/row.ts";
 import type { ClientFailureCounts } from "../../ledger/testing/simulated-clients.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
+import { includesNightly } from "../support/nightly.ts";
 import type { FaultEnvironment } from "./fault-environment.ts";
 
 /**
  * The maximum number of clients that are killed. The next client is allowed to finish. Each killed client makes a
  * little progress.
  */
-const KILLS_MAX = 5;
+const KILLS_MAX = includesNightly ? 5 : 2;
 
 /**
  * Runs clients in their own processes and kills each (SIGKILL) between two statements, or right after a COMMIT, before

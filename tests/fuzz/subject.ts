@@ -12,7 +12,7 @@ export type FuzzSubject = {
   readonly inputs: fc.Arbitrary<string>;
   /** Throws unless the input gives a complete result or one clear error. */
   readonly check: (text: string) => FuzzVerdict | Promise<FuzzVerdict>;
-  /** How many inputs the regular test run tries, chosen so that all subjects together take seconds. */
+  /** How many inputs the nightly tests try for each seed. `npm test` tries a third as many. */
   readonly testRunCount: number;
 };
 

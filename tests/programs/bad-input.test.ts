@@ -1,4 +1,4 @@
-import { type SpawnSyncOptions, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import {
   chmodSync,
   existsSync,
@@ -15,14 +15,19 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { createNodeServices } from "../../ledger/commands/node-services.ts";
+import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import { numberLengthMax } from "../../lib/formats/json/exact-json.ts";
 import { rowsMax } from "../../lib/formats/tables/split-rows.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { sourceLengthMax } from "../../solver/bosatsu/parse/parse.ts";
 import { threadsMax } from "../../solver/orders/interleavings.ts";
+import { shellProgram } from "../../solver/shell-commands.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
+import { runInProcess } from "../support/run-in-process.ts";
 
-// Runs `yichus` and `evenly` as processes. On any bad input they must exit with code 2 and a clear one-sentence error.
-// They must write each file either completely or not at all.
+// On any bad input, `yichus` and `evenly` must exit with code 2 and a clear one-sentence error. They must write each file
+// either completely or not at all.
 
 const demo = path.resolve("content/demos/admission");
 const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map((name) =>
@@ -45,12 +50,10 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 /** The name of a program and its arguments. */
 type CommandLine = readonly string[];
 
-function run([program = "", ...args]: CommandLine, options: SpawnSyncOptions = {}) {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [programs.get(program) ?? "", ...args],
-    { cwd: directory, ...options, encoding: "utf8" },
-  );
+async function run([program, ...args]: CommandLine) {
+  const { status, stdout, stderr } = await (program === "yichus"
+    ? runInProcess(shellProgram, {}, args, directory)
+    : runInProcess(evenlyInShell, createNodeServices(), args, directory));
   return { status, out: stdout, err: stderr };
 }
 
@@ -255,7 +258,6 @@ const badInputs: readonly BadInputCase[] = [
   ],
 ];
 
-// These tests run first, because only a successful command caches its bytecode for the later ones.
 describe("a JSON text with a byte order mark", () => {
   test.each([
     [
@@ -269,21 +271,22 @@ describe("a JSON text with a byte order mark", () => {
       interleaveCommand,
       readFileSync("content/demos/interleaving/lost-update/at-once.json", "utf8"),
     ],
-  ] as const)("%s gives the same result as without the mark", (_, command, content) => {
-    const results = ["", "\ufeff"].map((bom) => {
-      const { status, out, err } = run(command(write("file", bom + content)));
+  ] as const)("%s gives the same result as without the mark", async (_, command, content) => {
+    const runWith = async (bom: string) => {
+      const { status, out, err } = await run(command(write("file", bom + content)));
       const result = readFileSync(path.join(directory, "result.json"), "utf8");
       rmSync(path.join(directory, "result.json"));
       return { status, out, err, result: result.replaceAll(/"sha256": "[0-9a-f]+"/g, "") };
-    });
+    };
+    const results = [await runWith(""), await runWith("\ufeff")];
     expect(results[0]?.err).toBe("");
     expect(results[1]).toEqual(results[0]);
   });
 });
 
 describe("a malformed file gives exit code 2, a short error and no result", () => {
-  test.each(badInputs)("%s", (_, command, content, message) => {
-    const { status, out, err } = run(command(write("file", content)));
+  test.each(badInputs)("%s", async (_, command, content, message) => {
+    const { status, out, err } = await run(command(write("file", content)));
     expect(err).toContain(message);
     expect(err.length).toBeLessThan(10_000);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the error must not contain control characters.
@@ -356,11 +359,11 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
       : []),
   ];
 
-  test.each(badPaths)("%s", (_, commandLine, message) => {
+  test.each(badPaths)("%s", async (_, commandLine, message) => {
     write("table.csv", validCsv);
     write("batch.json", "[]");
     const before = readdirSync(directory).sort();
-    const { status, err } = run(commandLine());
+    const { status, err } = await run(commandLine());
     expect(err).toContain(message);
     expect(err).not.toMatch(/\n {4}at /);
     expect(status).toBe(2);
@@ -370,36 +373,40 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
   test.each([
     ["yichus", () => admitCommand("batch.json")],
     ["evenly", () => importCommand("table.csv")],
-  ] as const)("%s writes its result through a symlink and keeps the symlink", (_, commandLine) => {
-    write("table.csv", validCsv);
-    write("batch.json", "[]");
-    write("elsewhere.json", "old");
-    symlinkSync("elsewhere.json", path.join(directory, "result.json"));
-    try {
-      const { status, err } = run(commandLine());
-      expect({ status, err }).toEqual({ status: 0, err: "" });
-      expect(lstatSync(path.join(directory, "result.json")).isSymbolicLink()).toBe(true);
-      JSON.parse(readFileSync(path.join(directory, "elsewhere.json"), "utf8"));
-    } finally {
-      rmSync(path.join(directory, "result.json"));
-    }
-  });
+  ] as const)(
+    "%s writes its result through a symlink and keeps the symlink",
+    async (_, commandLine) => {
+      write("table.csv", validCsv);
+      write("batch.json", "[]");
+      write("elsewhere.json", "old");
+      symlinkSync("elsewhere.json", path.join(directory, "result.json"));
+      try {
+        const { status, err } = await run(commandLine());
+        expect({ status, err }).toEqual({ status: 0, err: "" });
+        expect(lstatSync(path.join(directory, "result.json")).isSymbolicLink()).toBe(true);
+        JSON.parse(readFileSync(path.join(directory, "elsewhere.json"), "utf8"));
+      } finally {
+        rmSync(path.join(directory, "result.json"));
+      }
+    },
+  );
 });
 
 describe("when the result cannot be written", () => {
-  /** 8190 operations, whose result is several megabytes. */
+  /** The results have hundreds of kilobytes, or several megabytes in the nightly run. */
+  const [operationCount, rowCount] = includesNightly ? [8190, 2000] : [500, 200];
   const batch = JSON.stringify(
-    Array.from({ length: 8190 }, (_, index) => ({
+    Array.from({ length: operationCount }, (_, index) => ({
       id: `t${index}`,
       operation: "transfer",
       input: { source: "alice", target: "bob", amount: "1" },
     })),
   );
-  const table = csvHeader + validCsv.slice(csvHeader.length).repeat(2000);
-  const largeCommands = [
-    ["yichus", () => admitCommand(write("file", batch))],
-    ["evenly", () => importCommand(write("file", table))],
-  ] as const;
+  const table = csvHeader + validCsv.slice(csvHeader.length).repeat(rowCount);
+  const yichusRow = ["yichus", () => admitCommand(write("file", batch))] as const;
+  const evenlyRow = ["evenly", () => importCommand(write("file", table))] as const;
+  // The programs share the code that writes, so `npm test` tries only the first case with both.
+  const largeCommands = [yichusRow, ...nightly(evenlyRow)];
 
   function runInShell(line: string, commandLine: CommandLine) {
     const [program = "", ...args] = commandLine;
@@ -409,11 +416,13 @@ describe("when the result cannot be written", () => {
     });
   }
 
-  test.each(largeCommands)(
+  test.each([yichusRow, evenlyRow])(
     "%s: exceeding the file size limit keeps the old result and leaves no temporary file",
     (_, commandLine) => {
       write("result.json", "old");
-      const { status, stderr } = runInShell('ulimit -f 100; exec "$0" "$@"', commandLine());
+      // Node writes its compile cache on exit, which exceeds the limit too.
+      const line = 'ulimit -f 100; NODE_COMPILE_CACHE=empty-cache exec "$0" "$@"';
+      const { status, stderr } = runInShell(line, commandLine());
       expect(stderr).toMatch(/file size limit was exceeded/);
       expect(status).toBe(2);
       expect(readFileSync(path.join(directory, "result.json"), "utf8")).toBe("old");
@@ -442,9 +451,13 @@ describe("when the result cannot be written", () => {
       const nobody = 65_534;
       // Root may write anywhere.
       const user = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
-      const args = commandLine().slice(0, -1);
-      const { status, err } = run([...args, path.join(locked, "r")], user);
-      expect(err).toMatch(/permission denied/);
+      const [program = "", ...args] = commandLine().slice(0, -1);
+      const { status, stderr } = spawnSync(
+        process.execPath,
+        [programs.get(program) ?? "", ...args, path.join(locked, "r")],
+        { cwd: directory, encoding: "utf8", ...user },
+      );
+      expect(stderr).toMatch(/permission denied/);
       expect(status).toBe(2);
       expect(readdirSync(locked)).toEqual([]);
     },

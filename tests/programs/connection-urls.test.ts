@@ -10,9 +10,11 @@ import { findFreePort } from "../../scripts/free-port.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import { createLazyConnection } from "../../solver/postgres/connection.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 // For each connection URL, each of this project's PostgreSQL clients must open the same session as psql does, or fail
-// if psql fails.
+// if psql fails. The clients share their connection code, so in `npm test` they take turns, and psql confirms the
+// expected outcomes only in the nightly run.
 
 const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");
 const psqlVersion = Number(/\d+/.exec(programs.installation.name)?.[0]);
@@ -21,7 +23,7 @@ const port = await findFreePort();
 const serverFiles = createServerDirectory("connection-urls-");
 
 for (const name of ["localhost", "certified"]) {
-  const request = `req -new -x509 -days 2 -nodes -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
+  const request = `req -new -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 2 -nodes -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
   const args = [...request.split(" "), "-out", `${name}.crt`, "-keyout", `${name}.key`];
   expect(spawnSync("openssl", args, serverFiles.spawnOptions).status).toBe(0);
 }
@@ -219,33 +221,33 @@ const placeholders: Readonly<Record<string, string>> = {
 const expand = (text: string) =>
   text.replace(/FILES|PRIMARY|STANDBY|PASSWORD|PORT/g, (name) => placeholders[name] ?? name);
 
-test.for(cases)(
-  "postgres://%s gives the same session or error as in psql: %s",
-  async ([urlSuffix, expected, variables]) => {
-    const url = `postgres://${expand(urlSuffix)}`;
-    const environment = {
-      HOME: "FILES",
-      PGHOST: "PRIMARY",
-      PGPORT: "PORT",
-      PGUSER: "app",
-      ...variables,
-    };
-    for (const name of Object.keys(process.env))
-      if (name.startsWith("PG")) vi.stubEnv(name, undefined);
-    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, expand(value));
+test.for(cases)("postgres://%s gives the same session or error as in psql: %s", async (row) => {
+  const [urlSuffix, expected, variables] = row;
+  const url = `postgres://${expand(urlSuffix)}`;
+  const environment = {
+    HOME: "FILES",
+    PGHOST: "PRIMARY",
+    PGPORT: "PORT",
+    PGUSER: "app",
+    ...variables,
+  };
+  for (const name of Object.keys(process.env))
+    if (name.startsWith("PG")) vi.stubEnv(name, undefined);
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, expand(value));
 
-    if (psqlVersion >= 16 || !url.includes("require_auth")) {
-      const { stdout, stderr } = spawnSync(programs.path("psql"), ["-XAtw", "-c", query, url], {
-        encoding: "utf8",
-      });
-      expect(stdout.trim(), stderr).toBe(typeof expected === "string" ? expected : "");
-    }
-    for (const [name, connect] of Object.entries(clients)) {
-      const outcome = await connect(url).catch((error: Error) => `failed: ${error.message}`);
-      expect(outcome, name).toEqual(
-        typeof expected === "string" ? expected : expect.stringMatching(expected),
-      );
-      expect(outcome, name).not.toContain(password);
-    }
-  },
-);
+  if (includesNightly && (psqlVersion >= 16 || !url.includes("require_auth"))) {
+    const { stdout, stderr } = spawnSync(programs.path("psql"), ["-XAtw", "-c", query, url], {
+      encoding: "utf8",
+    });
+    expect(stdout.trim(), stderr).toBe(typeof expected === "string" ? expected : "");
+  }
+  const turns = Object.entries(clients);
+  const turn = cases.indexOf(row) % turns.length;
+  for (const [name, connect] of includesNightly ? turns : turns.slice(turn, turn + 1)) {
+    const outcome = await connect(url).catch((error: Error) => `failed: ${error.message}`);
+    expect(outcome, name).toEqual(
+      typeof expected === "string" ? expected : expect.stringMatching(expected),
+    );
+    expect(outcome, name).not.toContain(password);
+  }
+});

@@ -5,6 +5,7 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { fixtureNames, getFixtureResult } from "../../solver/certificate/results.testing.ts";
 import { generateTamperings, type Tampering } from "../../solver/certificate/tamperings.testing.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 /**
  * Matches the JSON pointers of the fields that can be verified from a result alone. Both the `yichus` certificate
@@ -41,11 +42,16 @@ test.skipIf(!hasPython)(
     expect(runPythonChecker()).toBe(
       `${fixtureNames.length} results added up again, 0 objections.\n`,
     );
+    const kinds = new Set<string>();
     for (const [index, name] of fixtureNames.entries()) {
       const json: unknown = JSON.parse(await getFixtureResult(name));
       for (const tampering of generateTamperings(json)) {
         const { pointer, description } = tampering;
         if (!checkedPointers.test(pointer) || description === "null") continue;
+        // `npm test` changes each field of a fixture in one array item only.
+        const kind = `${name} ${pointer.replaceAll(/\d+/g, "")} ${description}`;
+        if (kinds.has(kind) && !includesNightly) continue;
+        kinds.add(kind);
         const file = `${index}-${tamperingsByFile.size}.json`;
         tamperingsByFile.set(file, tampering);
         writeFileSync(path.join(directory, file), JSON.stringify(tampering.json));
@@ -56,6 +62,6 @@ test.skipIf(!hasPython)(
     expect(undetected.map(([, { pointer, description }]) => `${pointer}: ${description}`)).toEqual(
       [],
     );
-    expect(tamperingsByFile.size).toBeGreaterThan(1000);
+    expect(tamperingsByFile.size).toBeGreaterThan(includesNightly ? 1000 : 300);
   },
 );
