@@ -91,21 +91,24 @@ const timeoutMs = 600_000;
 /** Test files that mock a module, which requires Vite. */
 const viteOnlyFiles = ["solver/bosatsu/package-interface.test.ts"];
 
+/** A larger heap needs fewer full garbage collections. */
+const largeHeap = [
+  "--min-semi-space-size=32",
+  "--initial-old-space-size=512",
+  "--external-memory-accounted-in-global-limit",
+  "--no-memory-reducer",
+];
+
+/** For tests that start many processes: each start forks the worker, at a cost that grows with its memory. */
+const smallHeap = ["--max-semi-space-size=8"];
+
 // Everything runs in Node, and the browser tests drive real browsers themselves. Files share one process per core, so
 // a test must restore any process state that it changes. Node loads the sources itself, as it does for users, because
 // Vite turns each import into a getter, which slows the solver down.
 export default defineConfig({
   test: {
     environment: "node",
-    execArgv: [
-      ...testV8Flags,
-      // A larger heap needs fewer full garbage collections.
-      "--min-semi-space-size=32",
-      "--initial-old-space-size=512",
-      "--external-memory-accounted-in-global-limit",
-      "--no-memory-reducer",
-      "--import=./tests/support/with-empty-cluster.ts",
-    ],
+    execArgv: [...testV8Flags, "--import=./tests/support/with-empty-cluster.ts"],
     setupFiles: ["tests/support/fixed-seed.ts"],
     isolate: false,
     testTimeout: timeoutMs,
@@ -113,22 +116,24 @@ export default defineConfig({
     expect: { poll: { timeout: timeoutMs / 5 } },
     maxWorkers: availableParallelism(),
     sequence: { sequencer: SlowestFirstSequencer },
-    // `scripts/test.ts` runs the first two projects while the site is being built, so their tests must not read the
+    // `scripts/test.ts` runs the first three projects while the site is being built, so their tests must not read the
     // built site.
     projects: [
       createNodeProject("programs", "{ledger,lib,solver}"),
       { extends: true, test: { name: "vite", include: viteOnlyFiles } },
-      createNodeProject("others", "{bench,engine,integrations,scripts,site,tests}"),
+      createNodeProject("engine", "engine", smallHeap),
+      createNodeProject("others", "{bench,integrations,scripts,site,tests}"),
     ],
   },
 });
 
 /** Returns a project for the tests in these directories, which Node loads without Vite. */
-function createNodeProject(name: string, directories: string): TestProjectInlineConfiguration {
+function createNodeProject(name: string, directories: string, heap = largeHeap): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       name,
+      execArgv: heap,
       include: [`${directories}/**/*.test.ts`],
       exclude: ["**/node_modules/**", ...viteOnlyFiles, ...excludedFiles],
       experimental: { viteModuleRunner: false, nodeLoader: false },
