@@ -204,8 +204,12 @@ describe("the audit detects a change and names the file", () => {
   });
 
   test("when any file is removed", async () => {
+    const copy = mkdtempSync(path.join(scratch, "copy-"));
+    cpSync(site, copy, { recursive: true });
     for (const name of names) {
-      const { report } = await auditAfter((directory) => rmSync(path.join(directory, name)));
+      rmSync(path.join(copy, name));
+      const report = await audit(await folderPlace(copy));
+      cpSync(path.join(site, name), path.join(copy, name));
       expect(reports(report, name), name).toBe(true);
       expect(report.problems.some(({ kind }) => kind === "missing")).toBe(true);
       expect(report.status, name).toBe(name === "deploy-manifest.json" ? 2 : 1);
