@@ -128,7 +128,11 @@ export default defineConfig({
 });
 
 /** Returns a project for the tests in these directories, which Node loads without Vite. */
-function createNodeProject(name: string, directories: string, heap = largeHeap): TestProjectInlineConfiguration {
+function createNodeProject(
+  name: string,
+  directories: string,
+  heap = largeHeap,
+): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
