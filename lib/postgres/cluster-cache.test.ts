@@ -59,10 +59,10 @@ test("a saved cluster is private, and is restored with every file and directory"
   expect(readdirSync(inHome("copy", "base", "empty"))).toEqual([]);
 });
 
-test.for([
+test.for<readonly [string, () => string, string]>([
   ["an absolute", () => inHome("elsewhere"), "elsewhere"],
   ["a relative", () => "elsewhere", ".cache"],
-] as const)("%s XDG_CACHE_HOME is read as the XDG specification says", ([, getValue, base]) => {
+])("%s XDG_CACHE_HOME is read as the XDG specification says", ([, getValue, base]) => {
   vi.stubEnv("XDG_CACHE_HOME", getValue());
   saveCluster(key, inHome("source"));
   expect(readdirSync(inHome(base, "yichus"))).toEqual([key.name]);
