@@ -134,6 +134,19 @@ export function batchingConformance({ fresh }: TestLedgers): void {
       });
     });
 
+    test("an amendment with a lower id than its expense follows it in the outbox", async () => {
+      const ledger = await fresh();
+      const file = eventsFile(
+        expense({ event: id("e2"), expense: id("1"), minor: 900n }),
+        expense({ event: id("e1"), expense: id("1"), minor: 600n, version: 2 }),
+      );
+      await applyEventsFile(ledger, file, { live });
+      const rows = await ledger.transaction("snapshot", (session) =>
+        session.query("select event_id::text as id from outbox order by inserted_xid, event_id"),
+      );
+      expect(rows).toEqual([{ id: id("e2") }, { id: id("e1") }]);
+    });
+
     test("property: with retries enabled, delivering a batch equals delivering its events one by one", async () => {
       // The generated event streams are independent, so they can share the ledgers.
       const [batchLedger, singleLedger] = [await fresh(), await fresh()];
