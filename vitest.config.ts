@@ -28,7 +28,7 @@ const slowestFiles = [
   "tests/programs/bad-input.test.ts",
   "tests/deploy/rerun.test.ts",
   "engine/receipts.test.ts",
-  "engine/runs/execution/discovery/observed-runs.test.ts",
+  "engine/runs/discovery/observed-runs.test.ts",
   "solver/race/engine.test.ts",
   "tests/site/authoring-errors.test.ts",
   "tests/site/races.test.ts",

@@ -6,7 +6,7 @@ import { sha256 } from "./bytes.ts";
 import { acceptWith, git, newRepository } from "./git/repository.testing.ts";
 import { inRoot, manifestPath } from "./project.ts";
 import { findPointerInputs } from "./runs/comparison/lfs-pointers.ts";
-import { added, read, rerunReport, write } from "./runs/execution/discovery/project.testing.ts";
+import { added, read, rerunReport, write } from "./runs/discovery/project.testing.ts";
 import { withComposedNames, withLocalNames } from "./runs/manifest/name-spelling.ts";
 import { createHeader, createImageData, encodePng } from "./runs/png.testing.ts";
 import { emptyProvider } from "./runs/programs/provider.ts";

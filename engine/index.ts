@@ -1,6 +1,6 @@
 import { checkOptions } from "@receipts/formats/options.ts";
+import { checkMarkedFiles } from "./accept/marked-files.ts";
 import { formatOutputWarnings } from "./accept/warnings.ts";
-import { checkMarkedFiles } from "./markdown/marked-files.ts";
 import { openProject } from "./project.ts";
 import { describeThisBuilder } from "./publish/builders.ts";
 import { compareWithPreviousDeploy } from "./publish/previous-deploy.ts";

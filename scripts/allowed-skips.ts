@@ -30,7 +30,7 @@ export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
     title: /^where the system has bubblewrap /,
   },
   {
-    file: "engine/runs/execution/discovery/observed-runs.test.ts",
+    file: "engine/runs/discovery/observed-runs.test.ts",
     title: /^(?!without a tracer )/,
   },
   { file: "solver/race/application/sandbox.test.ts", title: /the bubblewrap sandbox/ },

@@ -110,7 +110,7 @@ test.for([
     bareMachine,
   ],
   [
-    "engine/runs/execution/discovery/observed-runs.test.ts",
+    "engine/runs/discovery/observed-runs.test.ts",
     "output that varies x",
     container,
     githubRunner,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { acceptWith, commit, newRepository } from "../git/repository.testing.ts";
-import { runInProject } from "../runs/execution/discovery/machines.testing.ts";
-import { added, rerunReport, write } from "../runs/execution/discovery/project.testing.ts";
+import { runInProject } from "../runs/discovery/machines.testing.ts";
+import { added, rerunReport, write } from "../runs/discovery/project.testing.ts";
 
 test("accept names a tracked file that is no longer written, and a new output that git lacks", async () => {
   newRepository({ names: "a b", "out/a.md": "a\n", "out/b.md": "b\n" });

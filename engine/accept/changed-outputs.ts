@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../paths/outputs.ts";
 import { findGitIgnored } from "../privacy/git-ignored.ts";
 import { artifactsDirectory, inRoot, root } from "../project.ts";
 import { findTrackedCopies } from "../runs/comparison/tracked-copies.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
 
 // `accept` neither creates nor deletes files in the project, so the user must follow a change in the set of outputs.
 

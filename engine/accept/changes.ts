@@ -3,14 +3,14 @@ import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { mapPointerLines } from "@receipts/formats/json/json-location.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { isText, sha256, tryParseJson } from "../bytes.ts";
+import { readFileAtCommit } from "../git/git.ts";
+import { getOutputPath } from "../paths/outputs.ts";
 import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { getAcceptedPath, readAccepted } from "../runs/comparison/accepted-files.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { type Execution, getOutputFiles } from "../runs/execution/execution.ts";
 import { getComparableBytes, getContentDigest } from "../runs/inputs/content.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
-import { readFileAtCommit } from "../workflow/git.ts";
 import { diffLines, type LineChange } from "./line-changes.ts";
 
 /** The changes that accepting one run makes. */

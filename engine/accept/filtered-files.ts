@@ -2,10 +2,10 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findRepository, listResolvedPaths, runGit } from "../git/repositories.ts";
 import { findFilters, unknown } from "../git/rules.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 import { acceptedDirectory, root } from "../project.ts";
 import { listAcceptedFiles } from "../runs/comparison/accepted-files.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
-import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 
 /**

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { init } from "../commands/init.ts";
 import { acceptWith, commit, git, newRepository } from "../git/repository.testing.ts";
 import { inRoot, manifestPath } from "../project.ts";
-import { added, printed, read, write } from "../runs/execution/discovery/project.testing.ts";
+import { added, printed, read, write } from "../runs/discovery/project.testing.ts";
 
 const command = "mkdir -p build && echo 1 > build/plot.png";
 const file = "accepted/a/plot/build/plot.png";

@@ -3,10 +3,10 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findRepository, listResolvedPaths } from "../git/repositories.ts";
 import { findIgnoreRules, unknown } from "../git/rules.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 import { acceptedDirectory, manifestPath, root, workDirectory } from "../project.ts";
 import { listAcceptedFiles } from "../runs/comparison/accepted-files.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
-import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 
 // Every clone needs the manifest and `accepted/`, so git must not ignore them.

@@ -18,7 +18,7 @@ import {
   rerunReport,
   shareProject,
   write,
-} from "../runs/execution/discovery/project.testing.ts";
+} from "../runs/discovery/project.testing.ts";
 
 const plot = "docs/plot.svg";
 const files = { "sales.csv": "12\n", [plot]: "12\n" };

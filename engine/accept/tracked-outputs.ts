@@ -5,6 +5,8 @@ import { writeFilesAtomic } from "@receipts/disk/write.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../bytes.ts";
 import { isCommitted } from "../git/tracked-files.ts";
+import { getOutputPath } from "../paths/outputs.ts";
+import { formatAcceptCommand } from "../privacy/accept-command.ts";
 import { describeLineEndingChange } from "../runs/comparison/line-endings.ts";
 import {
   findStaleCopies,
@@ -12,10 +14,8 @@ import {
   type StaleCopy,
 } from "../runs/comparison/tracked-copies.ts";
 import type { Execution } from "../runs/execution/execution.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { normalizeOutput } from "../runs/variation.ts";
 import { UnusableFileError } from "../unusable-file.ts";
-import { formatAcceptCommand } from "./accept-command.ts";
 
 // Keeps the files that git tracks at the places of outputs current.
 

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { git } from "../git/git.ts";
 import { acceptedDirectory, manifestPath } from "../project.ts";
-import { git } from "../workflow/git.ts";
 
 const heading = "# receipts compares files byte for byte, so git must not convert line endings.";
 const everyFile = "* -text";

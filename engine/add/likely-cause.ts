@@ -1,12 +1,12 @@
 import { existsSync, statSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Observation } from "../runs/execution/discovery/observe.ts";
+import type { Observation } from "../runs/discovery/observe.ts";
 import {
   compareWithObservation,
   toObservedResults,
   type VerifiedRun,
-} from "../runs/execution/discovery/verify.ts";
+} from "../runs/discovery/verify.ts";
 import type { Executor } from "../runs/execution/executor.ts";
 import { getFixedVariables } from "../runs/execution/fixed-settings.ts";
 import { findGitDirectory } from "../runs/execution/git-directory.ts";

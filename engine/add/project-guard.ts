@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { inRoot } from "../project.ts";
-import { CannotRecordError } from "../runs/execution/discovery/observe.ts";
+import { CannotRecordError } from "../runs/discovery/observe.ts";
 import type { ExecutionGuard } from "../runs/execution/executor.ts";
 import { hasBubblewrap } from "../runs/execution/sandbox/bubblewrap.ts";
 import type { Accesses } from "../runs/execution/tracing/accesses.ts";

@@ -2,10 +2,10 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { isCovered } from "../paths/globs.ts";
 import { artifactsDirectory, inRoot, reportsDirectory } from "../project.ts";
-import { isCache } from "../runs/execution/discovery/project-copy.ts";
+import { isCache } from "../runs/discovery/project-copy.ts";
 import { isDependencyDirectory } from "../runs/inputs/dependencies.ts";
-import { isCovered } from "../runs/inputs/globs.ts";
 import { isNeverInput } from "../runs/inputs/project-view.ts";
 
 /** A larger file is watched, but has no backup. */

@@ -1,21 +1,21 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { declareObserved, inferGlobs, withLists } from "../runs/execution/discovery/declare.ts";
+import { everyFile } from "../paths/globs.ts";
+import { getOutputPath } from "../paths/outputs.ts";
+import { declareObserved, inferGlobs, withLists } from "../runs/discovery/declare.ts";
 import {
   CannotRecordError,
   createModifiedInputError,
   type Observation,
   observe,
-} from "../runs/execution/discovery/observe.ts";
-import { indent } from "../runs/execution/discovery/results.ts";
-import { compareWithObservation, verifyObservation } from "../runs/execution/discovery/verify.ts";
+} from "../runs/discovery/observe.ts";
+import { indent } from "../runs/discovery/results.ts";
+import { compareWithObservation, verifyObservation } from "../runs/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
-import { everyFile } from "../runs/inputs/globs.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { loadPrograms, type RunProvider } from "../runs/programs/provider.ts";
 import { findFilesOutsideProject, findLikelyCause, timesCause } from "./likely-cause.ts";

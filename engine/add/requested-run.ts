@@ -3,15 +3,15 @@ import os from "node:os";
 import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
+import { isGlob, isWithin } from "../paths/globs.ts";
 import type { FileChoices } from "../privacy/choices.ts";
 import { suggestsCredential } from "../privacy/credentials.ts";
 import { root } from "../project.ts";
-import { withLists } from "../runs/execution/discovery/declare.ts";
-import { getMediaType } from "../runs/execution/discovery/media-type.ts";
+import { withLists } from "../runs/discovery/declare.ts";
+import { getMediaType } from "../runs/discovery/media-type.ts";
 import { listPrivateTargets } from "../runs/inputs/current-inputs.ts";
 import { findOwningDatabase } from "../runs/inputs/databases.ts";
 import { getDependencyPath } from "../runs/inputs/dependencies.ts";
-import { isGlob, isWithin } from "../runs/inputs/globs.ts";
 import { resolveLinks, withLinks } from "../runs/inputs/links.ts";
 import { createProjectViews, isNeverInput } from "../runs/inputs/project-view.ts";
 import {

@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
 import { manifestPath } from "../project.ts";
-import { newProject, read } from "../runs/execution/discovery/project.testing.ts";
+import { newProject, read } from "../runs/discovery/project.testing.ts";
 import { findWorkingTracer } from "../runs/execution/tracing/strace.ts";
 
 const receipts = path.resolve(import.meta.dirname, "../receipts.mjs");

@@ -2,7 +2,7 @@ import { fstatSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Observation } from "../runs/execution/discovery/observe.ts";
+import type { Observation } from "../runs/discovery/observe.ts";
 import type { Executor } from "../runs/execution/executor.ts";
 
 // A run gets no standard input, so data that the user sends to the command would be dropped. The data may instead be

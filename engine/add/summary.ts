@@ -1,10 +1,10 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
+import { everyFile } from "../paths/globs.ts";
+import { isSecret } from "../privacy/credentials.ts";
 import { formatNewlyWithheld, formatWithheldInputs } from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
 import { manifestPath } from "../project.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
-import { everyFile } from "../runs/inputs/globs.ts";
-import { isSecret } from "../runs/inputs/variables.ts";
 import type { Proposal } from "./propose-run.ts";
 
 const shownNamesMax = 20;

@@ -14,7 +14,7 @@ import { createEditGuard } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
 import { withNewRunChoices } from "../privacy/choices.ts";
 import { artifactsDirectory, manifestPath } from "../project.ts";
-import { CannotRecordError } from "../runs/execution/discovery/observe.ts";
+import { CannotRecordError } from "../runs/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";

@@ -1,8 +1,8 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
-import { withSettingsOf } from "../privacy/kept-settings.ts";
 import { manifestPath } from "../project.ts";
+import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 
 /** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */

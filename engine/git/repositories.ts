@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 
 // Finds the repository that answers for a file, and runs git there. Files are absolute paths without links.
 

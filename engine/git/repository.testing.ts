@@ -7,7 +7,7 @@ import { nightly } from "../../tests/support/nightly.ts";
 import type { AcceptSettings } from "../accept/acceptable.ts";
 import { accept } from "../commands/accept.ts";
 import { inRoot, manifestPath, root } from "../project.ts";
-import { newProject, printed, write } from "../runs/execution/discovery/project.testing.ts";
+import { newProject, printed, write } from "../runs/discovery/project.testing.ts";
 import { readManifest } from "../runs/manifest/manifest-file.ts";
 import { emptyProvider } from "../runs/programs/provider.ts";
 

@@ -5,9 +5,9 @@ import {
   encodeManifest,
   type Manifest,
 } from "@receipts/formats/engine/manifest.ts";
+import { git, readFileAtCommit } from "../git/git.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { inRoot, manifestPath } from "../project.ts";
-import { git, readFileAtCommit } from "../workflow/git.ts";
 import { findConflictLine, findEditedLine } from "./conflict-markers.ts";
 import { mergeManifests, RunConflictError } from "./merge-manifests.ts";
 

@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { sha256, tryParseJson } from "../bytes.ts";
+import { listRunOutputs } from "../paths/outputs.ts";
 import {
   acceptedDirectory,
   artifactsDirectory,
@@ -8,7 +9,6 @@ import {
   manifestPath,
   readProjectFile,
 } from "../project.ts";
-import { listRunOutputs } from "../runs/manifest/manifest-file.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import { readInside } from "./files.ts";
 import { changeFiles, checkWritable, formatPath, type OwnedDirectory } from "./owned-directory.ts";

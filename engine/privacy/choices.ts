@@ -1,7 +1,7 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../paths/outputs.ts";
 import { root } from "../project.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
 import { findPrivateFiles } from "./private-files.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
 import { hasPublishSetting } from "./withheld-inputs.ts";

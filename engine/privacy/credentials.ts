@@ -26,3 +26,7 @@ export function suggestsCredential(name: string, value: string): boolean {
   const irregular = value.split(/[^\p{L}\p{N}]+/u).filter((word) => !ordinaryWord.test(word));
   return irregular.join("").length > irregularCharactersMax;
 }
+
+export function isSecret({ value }: { readonly value?: string | undefined }): boolean {
+  return value === undefined;
+}

@@ -1,6 +1,6 @@
 import { listResolvedPaths } from "../git/repositories.ts";
 import { findIgnoreRules } from "../git/rules.ts";
-import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 
 /**
  * Returns the project files that git ignores, or that are reached through a link to or from an ignored path.

@@ -1,7 +1,7 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { formatAcceptCommand } from "../accept/accept-command.ts";
+import { getOutputPath } from "../paths/outputs.ts";
 import { manifestPath, root } from "../project.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
+import { formatAcceptCommand } from "./accept-command.ts";
 import { findPrivateFiles } from "./private-files.ts";
 import { findWithheldFiles, type Withholding } from "./withheld-files.ts";
 

@@ -2,7 +2,7 @@ import fs from "node:fs";
 import { expect, test, vi } from "vitest";
 import { commit, git, newRepository } from "../git/repository.testing.ts";
 import { inRoot, root } from "../project.ts";
-import { write } from "../runs/execution/discovery/project.testing.ts";
+import { write } from "../runs/discovery/project.testing.ts";
 import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
 
 const behindLink = "it is behind a link that leaves the repository";

@@ -1,7 +1,7 @@
 import { findProjectBoundary, isInWorkingTree, listResolvedPaths } from "../git/repositories.ts";
 import { findFilters, findIgnoreRules } from "../git/rules.ts";
 import { findTrackedFiles } from "../git/tracked-files.ts";
-import { resolveRealPath } from "../runs/execution/sandbox/mounts.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
 
 /** Project files by name, each with a reason such as `git ignores it`. */
 type Reasons = ReadonlyMap<string, string>;

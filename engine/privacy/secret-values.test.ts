@@ -10,7 +10,7 @@ import {
   read,
   rerunReport,
   write,
-} from "../runs/execution/discovery/project.testing.ts";
+} from "../runs/discovery/project.testing.ts";
 
 test.for([
   ['echo "using $TOKEN"', "standard output"],

@@ -1,9 +1,11 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { manifestPath, root } from "../project.ts";
-import type { RunOutputs } from "../runs/execution/execution.ts";
-import { isSecret } from "../runs/inputs/variables.ts";
-import { suggestsCredential } from "./credentials.ts";
+import { isSecret, suggestsCredential } from "./credentials.ts";
 import { findWithheldFiles } from "./withheld-files.ts";
+
+type RunOutputs = Readonly<Record<"stdout" | "stderr", Buffer>> & {
+  readonly products: ReadonlyMap<string, Buffer>;
+};
 
 /** A withheld variable whose value is in a public output. Unless that is allowed, the run fails. */
 type PrintedVariable = { readonly isAllowed: boolean; readonly message: string };

@@ -25,7 +25,7 @@ import {
   runNamed,
   shareProject,
   write,
-} from "../runs/execution/discovery/project.testing.ts";
+} from "../runs/discovery/project.testing.ts";
 import { readManifest } from "../runs/manifest/manifest-file.ts";
 import { emptyProvider } from "../runs/programs/provider.ts";
 import { rerunAll } from "../runs/rerun-all.ts";

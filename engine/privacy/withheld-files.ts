@@ -1,7 +1,7 @@
 import path from "node:path";
 import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
-import { everyFile, matchesGlob } from "../runs/inputs/globs.ts";
-import { isSecret } from "../runs/inputs/variables.ts";
+import { everyFile, matchesGlob } from "../paths/globs.ts";
+import { isSecret } from "./credentials.ts";
 import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
 
 // Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.

@@ -1,5 +1,5 @@
 import os from "node:os";
-import { git } from "../workflow/git.ts";
+import { git } from "../git/git.ts";
 
 /** Returns the facts about this machine that can change a result or its speed. */
 export function describeMachine() {

@@ -5,7 +5,7 @@ import {
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
-import { listPublicOutputs } from "../runs/manifest/manifest-file.ts";
+import { listPublicOutputs } from "../paths/outputs.ts";
 
 type Entity = {
   readonly "@id": string;

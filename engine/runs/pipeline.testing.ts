@@ -1,8 +1,9 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { compareRun, type RunResult } from "./comparison/compare-run.ts";
-import { type ExecutionContext, executeRun } from "./execution/execute-run.ts";
+import type { ExecutionContext } from "./execution/execute-run.ts";
 import { resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph } from "./inputs/run-graph.ts";
+import { executeAndDiscover } from "./pipeline.ts";
 
 /** Executes and compares one run, without the cache and without writing artifacts. */
 export async function executeAndCompare(
@@ -12,5 +13,9 @@ export async function executeAndCompare(
 ): Promise<RunResult> {
   const graph = createRunGraph([run]);
   const resolved = resolveRun(run, graph);
-  return compareRun(resolved, await executeRun(resolved, { ...context, graph }), manifestText);
+  return compareRun(
+    resolved,
+    await executeAndDiscover(resolved.run, { ...context, graph }),
+    manifestText,
+  );
 }

@@ -1,4 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { checkSecretValues } from "../privacy/secret-values.ts";
 import { openRunCache, type RunCache } from "./cache/run-cache.ts";
 import { compareRun, type RunResult } from "./comparison/compare-run.ts";
 import {
@@ -7,11 +9,19 @@ import {
   type TrackedCopies,
 } from "./comparison/tracked-copies.ts";
 import { createRedactor, type Redactor } from "./comparison/withheld-content.ts";
-import { type ExecutionContext, executeRun } from "./execution/execute-run.ts";
+import { discoverRun } from "./discovery/discover-run.ts";
+import {
+  type ExecutedRun,
+  type ExecutionContext,
+  executeRun,
+  type UnexecutedRun,
+} from "./execution/execute-run.ts";
+import { createExecutor } from "./execution/executor.ts";
 import { resolveRun } from "./inputs/resolve-run.ts";
 import { type RunGraph, withProducers } from "./inputs/run-graph.ts";
 import { loadPrograms, type ProgramSet, type RunProvider } from "./programs/provider.ts";
 import { type RecordContext, recordResult } from "./report/artifacts.ts";
+import { getUnavailableVerdict, UnavailableError } from "./requirements.ts";
 
 /** The state that the stages share. `runs` are the selected runs and all that they read from. */
 export type Pipeline = {
@@ -32,7 +42,7 @@ type PipelineOptions = ExecutionContext &
     readonly onStarted?: (id: string) => void;
   };
 
-/** Takes one run through the stages: inputs, cache, execution, comparison and report. */
+/** Takes one run through the stages: inputs, cache, execution, discovery, comparison and report. */
 export async function processRun(entry: Run, pipeline: PipelineOptions): Promise<RunResult> {
   const { graph, cache, manifestText } = pipeline;
   const resolved = resolveRun(entry, graph);
@@ -41,11 +51,28 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
   // The machine may have caused a cached failure, by a timeout or a full disk, so that run is executed again.
   if (result === undefined || result.comparison.verdict === "fail") {
     pipeline.onStarted?.(entry.id);
-    result = compareRun(resolved, await executeRun(resolved, pipeline), manifestText);
+    result = compareRun(resolved, await executeAndDiscover(resolved.run, pipeline), manifestText);
   }
   result = finishComparison(result, pipeline);
   recordResult(entry, result, pipeline);
   return result;
+}
+
+/** Runs the two stages that execute the command. Never throws. */
+export async function executeAndDiscover(
+  run: Run,
+  context: ExecutionContext,
+): Promise<ExecutedRun | UnexecutedRun> {
+  try {
+    const executor = createExecutor(run, context);
+    const executed = await executeRun(run, executor, context);
+    const discovered = await discoverRun(executed, executor, context);
+    checkSecretValues(discovered.run, discovered.execution, context.graph.runs);
+    return discovered;
+  } catch (error) {
+    const verdict = error instanceof UnavailableError ? getUnavailableVerdict(process.env) : "fail";
+    return { verdict, reason: getErrorMessage(error) };
+  }
 }
 
 /** Completes the comparison stage with what git knows: the tracked copies of outputs, and the withheld files. */

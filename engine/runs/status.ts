@@ -1,4 +1,5 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../paths/outputs.ts";
 import { inRoot } from "../project.ts";
 import { getAcceptedPath, readAcceptedFiles } from "./comparison/accepted-files.ts";
 import { describeAcceptedMismatch, findChangedInputs, isUnaccepted } from "./comparison/compare.ts";
@@ -8,7 +9,6 @@ import { describeStaleCopy, findStaleCopies } from "./comparison/tracked-copies.
 import { findInstalledTracer } from "./execution/tracing/strace.ts";
 import { hasAssumedInputs, withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
-import { getOutputPath } from "./inputs/project-view.ts";
 import { type ResolvedRun, resolveRun } from "./inputs/resolve-run.ts";
 import { createRunGraph, type RunGraph, runInDependencyOrder } from "./inputs/run-graph.ts";
 import type { ManifestFile } from "./manifest/manifest-file.ts";

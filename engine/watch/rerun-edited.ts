@@ -1,9 +1,9 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithin, matchesGlob } from "../paths/globs.ts";
 import { acceptedDirectory, artifactsDirectory } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { compareRun } from "../runs/comparison/compare-run.ts";
 import type { RunOutputs } from "../runs/execution/execution.ts";
-import { isWithin, matchesGlob } from "../runs/inputs/globs.ts";
 import { resolveRun } from "../runs/inputs/resolve-run.ts";
 import {
   createRunGraph,

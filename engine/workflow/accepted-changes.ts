@@ -6,12 +6,11 @@ import {
   type RunChange,
 } from "../accept/changes.ts";
 import { sha256 } from "../bytes.ts";
+import { readFileAtCommit } from "../git/git.ts";
+import { getOutputPath, listRunOutputs } from "../paths/outputs.ts";
 import { findWithheldFiles, type WithheldFiles } from "../privacy/withheld-files.ts";
 import { manifestPath, readProjectFile, root } from "../project.ts";
 import { getAcceptedPath } from "../runs/comparison/accepted-files.ts";
-import { getOutputPath } from "../runs/inputs/project-view.ts";
-import { listRunOutputs } from "../runs/manifest/manifest-file.ts";
-import { readFileAtCommit } from "./git.ts";
 
 /** A run in the base commit and in this checkout; undefined where it is absent. */
 type RunVersions = readonly [before: Run | undefined, after: Run | undefined];

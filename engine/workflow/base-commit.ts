@@ -1,5 +1,5 @@
+import { git } from "../git/git.ts";
 import type { PullRequest } from "./event.ts";
-import { git } from "./git.ts";
 
 /**
  * Returns the base of a pull request, and fetches it if the checkout is shallow. Throws git's error if that fails. A

@@ -5,9 +5,10 @@ import * as core from "@actions/core";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { rerunProject } from "../commands/rerun.ts";
-import { withoutErrorOutput } from "../privacy/error-output.ts";
+import { getProjectPathInRepository } from "../git/git.ts";
 import { readProjectManifest } from "../runs/manifest/manifest-file.ts";
 import { readLastReport } from "../runs/report/artifacts.ts";
+import { withoutErrorOutput } from "../runs/report/error-output.ts";
 import { formatSandboxLines, readSandboxes } from "../runs/report/sandbox-report.ts";
 import { collectAcceptedChanges } from "./accepted-changes.ts";
 import { findBaseCommit } from "./base-commit.ts";
@@ -19,7 +20,6 @@ import {
   writeComment,
 } from "./comment.ts";
 import { type PullRequest, readPullRequestEvent } from "./event.ts";
-import { getProjectPathInRepository } from "./git.ts";
 import { formatResults, needsComment, type PullRequestResults } from "./text.ts";
 
 /** GitHub drops the summary of a step that is larger. */

@@ -45,6 +45,24 @@ const deniedInWriterLayer = [
 ];
 const writerLayerMessage =
   "The database writer's imports go one way: entry points, queue/, commit/, table/, the connection, and then admission.";
+const outsideEngine = [...programSources, ...denyDirectories("scripts", "site")];
+const engineMessage = "The engine runs any program: it imports none of ours, and no page.";
+/** The directories of engine/. Each may import only earlier ones, and the standalone auditor. */
+// biome-ignore format: one group per line
+const engineOrder = [
+  "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
+  "runs/manifest", "runs/inputs", "runs/programs", "runs/execution", "runs/discovery", "runs/cache", "runs/comparison", "runs/report", "runs",
+  "watch", "accept", "add", "attest", "audit", "publish", "commands", "workflow",
+];
+const engineOrderMessage = `${engineMessage} Its directories import each other only in the order of engineOrder in scripts/checks/import-rules.ts.`;
+/** Reversed, so that the rule of a directory in runs/ comes after the rule of runs/, and wins. */
+const engineLayers = engineOrder
+  .map((directory, at) => {
+    const later = engineOrder.slice(at + 1).map((name) => name.replace("runs/", ""));
+    const deny = [...outsideEngine, ...denyDirectories(...later), "!**/audit/standalone/**"];
+    return [`engine/${directory}/**`, deny, engineOrderMessage] as const;
+  })
+  .toReversed();
 const nonLocalImports = [...ourPackages, "node:*"];
 const phaseMessage =
   "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
@@ -82,7 +100,9 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
   ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
 
-  ["engine/**", [...programSources, ...denyDirectories("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],
+  ["engine/**", outsideEngine, engineMessage],
+  ...engineLayers,
+  ["engine/{audit,runs,runs/programs}/index.ts", outsideEngine, engineMessage],
   ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
   ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],
   ["site/**", [...programSources, ...denyDirectories("scripts")], "Pages read results. Only site/workers/ imports the programs."],

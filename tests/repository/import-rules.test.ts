@@ -58,6 +58,10 @@ const violations = [
   ["lib/formats/json/a.ts", "../../disk/read.ts", "imports no other part"],
   ["lib/postgres/a.ts", "yichus", "imports no other part"],
   ["engine/a.ts", "../solver/index.ts", "runs any program"],
+  ["engine/git/a.ts", "yichus", "runs any program"],
+  ["engine/privacy/a.ts", "../runs/pipeline.ts", "only in the order"],
+  ["engine/runs/a.ts", "../accept/changes.ts", "only in the order"],
+  ["engine/runs/execution/a.ts", "../discovery/confirm.ts", "only in the order"],
   ["ledger/commands/a.ts", "yichus", "does not import the solver"],
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
 ] as const;

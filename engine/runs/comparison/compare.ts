@@ -2,6 +2,7 @@ import path from "node:path";
 import { isWithheld, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { sha256 } from "../../bytes.ts";
+import { listRunOutputs } from "../../paths/outputs.ts";
 import { artifactsDirectory, manifestPath } from "../../project.ts";
 import {
   type Execution,
@@ -11,7 +12,7 @@ import {
 } from "../execution/execution.ts";
 import { describeDeniedFeature } from "../execution/sandbox/node-permissions.ts";
 import { getComparableBytes, getContentDigest, type InputContent } from "../inputs/content.ts";
-import { findManifestLine, listRunOutputs } from "../manifest/manifest-file.ts";
+import { findManifestLine } from "../manifest/manifest-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { describeSoftwareChange } from "../png.ts";
 import { formatDifferingLines, isEquivalent, variationAdvice } from "../variation.ts";

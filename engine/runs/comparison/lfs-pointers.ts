@@ -1,8 +1,8 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { listResolvedPaths } from "../../git/repositories.ts";
 import { findFilters } from "../../git/rules.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { root } from "../../project.ts";
-import { resolveRealPath } from "../execution/sandbox/mounts.ts";
 import type { InputContent } from "../inputs/content.ts";
 
 export const lfsPointerProblem =

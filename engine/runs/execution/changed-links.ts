@@ -1,9 +1,9 @@
 import { lstatSync, readlinkSync } from "node:fs";
 import path from "node:path";
 import { findTrackedFiles } from "../../git/tracked-files.ts";
+import { isCovered } from "../../paths/globs.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { root } from "../../project.ts";
-import { isCovered } from "../inputs/globs.ts";
-import { resolveRealPath } from "./sandbox/mounts.ts";
 import type { Workspace } from "./workspace.ts";
 
 /** Throws if the command gave another target to a link that git tracks. A link is no output, so it would stay stale. */

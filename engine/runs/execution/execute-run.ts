@@ -1,12 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { checkSecretValues } from "../../privacy/secret-values.ts";
-import type { ResolvedRun } from "../inputs/resolve-run.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
-import { getUnavailableVerdict, UnavailableError } from "../requirements.ts";
 import { type Execution, isAsDeclared, withDigests } from "./execution.ts";
-import { createExecutor, type Executor, type ExecutorContext } from "./executor.ts";
+import type { Executor, ExecutorContext } from "./executor.ts";
 import { variedSettings } from "./settings.ts";
 
 export type ExecutionContext = ExecutorContext & {
@@ -34,33 +30,28 @@ export type ExecutedRun = {
 /** A run that has no execution: this machine lacks a requirement, or the attempt failed. */
 export type UnexecutedRun = { readonly verdict: "unavailable" | "fail"; readonly reason: string };
 
-/** Executes a run as often as its options and the context require. Never throws. */
+/** Executes a run with only its inputs. A traced run is repeated later, once its inputs are known. */
 export async function executeRun(
-  { run }: ResolvedRun,
+  run: Run,
+  executor: Executor,
   context: ExecutionContext,
-): Promise<ExecutedRun | UnexecutedRun> {
-  try {
-    const executed = await executeAll(run, createExecutor(run, context), context);
-    checkSecretValues(executed.run, executed.execution, context.graph.runs);
-    return executed;
-  } catch (error) {
-    const verdict = error instanceof UnavailableError ? getUnavailableVerdict(process.env) : "fail";
-    return { verdict, reason: getErrorMessage(error) };
-  }
-}
-
-async function executeAll(run: Run, executor: Executor, { twice, elsewhere }: ExecutionContext) {
-  const { isTraced } = getRunOptions(run);
-  const varied = elsewhere && !isTraced ? await executor.isolate(run, variedSettings) : undefined;
+): Promise<ExecutedRun> {
+  if (getRunOptions(run).isTraced) return { run, execution: await executor.isolate(run) };
+  const varied = context.elsewhere ? await executor.isolate(run, variedSettings) : undefined;
   if (varied && isAsDeclared(run, varied) && isDeepStrictEqual(withDigests(run, varied), run)) {
     return { run, execution: varied };
   }
-  let first: ExecutedRun = { run, execution: await executor.isolate(run) };
-  if (isTraced) {
-    const { confirmInputs } = await import("./discovery/confirm.ts");
-    first = await confirmInputs(run, first.execution, executor);
-    if (first.differences?.length || !isAsDeclared(first.run, first.execution)) return first;
-  }
-  if (!twice && !elsewhere) return first;
-  return { ...first, second: varied ?? (await executor.isolate(first.run, variedSettings)) };
+  const first = { run, execution: await executor.isolate(run) };
+  return varied ? { ...first, second: varied } : repeatRun(first, executor, context);
+}
+
+/** Adds the execution with the varied settings, if the context asks for one. */
+export async function repeatRun(
+  first: ExecutedRun,
+  { isolate }: Executor,
+  { twice, elsewhere }: ExecutionContext,
+): Promise<ExecutedRun> {
+  return twice || elsewhere
+    ? { ...first, second: await isolate(first.run, variedSettings) }
+    : first;
 }

@@ -1,7 +1,7 @@
 import fs from "node:fs";
 import path from "node:path";
+import { listParents } from "../../paths/globs.ts";
 import { inRoot } from "../../project.ts";
-import { listParents } from "../inputs/globs.ts";
 import { fixedSeconds } from "./fixed-settings.ts";
 import type { ExecutionSettings } from "./settings.ts";
 

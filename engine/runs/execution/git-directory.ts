@@ -1,7 +1,7 @@
 import fs from "node:fs";
 import path from "node:path";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { root } from "../../project.ts";
-import { resolveRealPath } from "./sandbox/mounts.ts";
 
 // A copy of the project gets a git directory of its own, so that a command sees the real tags and history but cannot
 // change them.

@@ -51,7 +51,7 @@ function getProgramCommand(workspace: Workspace): readonly string[] {
   const { program, options, visible } = workspace;
   if (program.kind === "node") return [process.execPath, ...getNodeArguments(program, workspace)];
   const isLocal = program.file.includes("/") && !path.isAbsolute(program.file);
-  const isResolved = isLocal && !options.hasFixedSettings;
+  const isResolved = isLocal && !options.isTraced;
   return [isResolved ? path.join(visible.directory, program.file) : program.file];
 }
 
@@ -59,7 +59,7 @@ function getProgramCommand(workspace: Workspace): readonly string[] {
 function getEnvironment(workspace: Workspace, isRestricted: boolean): Command["environment"] {
   const { run, options, settings, visible } = workspace;
   const system = { PATH: process.env["PATH"] ?? "/usr/bin:/bin", HOME: visible.home };
-  if (options.hasFixedSettings) {
+  if (options.isTraced) {
     return {
       ...(settings.asUser ? process.env : {}),
       ...system,
@@ -100,7 +100,7 @@ function getSandboxAccess(workspace: Workspace): SandboxAccess {
       ([name, value]) => path.isAbsolute(value) && !(options.allowsServers && name === "PATH"),
     )
     .map(([, value]) => value);
-  if (options.hasFixedSettings) {
+  if (options.isTraced) {
     const { asUser = false } = settings;
     const hasNetwork = asUser || (run.requires.length > 0 && run.command[0] === "node");
     const fixed = { scratch, copy, mounts, asUser, hasNetwork };

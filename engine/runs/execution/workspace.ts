@@ -2,12 +2,13 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithin, listParents } from "../../paths/globs.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import { inRoot, root } from "../../project.ts";
 import { type InputContent, inMemoryBytesMax } from "../inputs/content.ts";
 import { findOwningDatabase, isDatabase } from "../inputs/databases.ts";
 import { findEnclosingDependency, getDependencyPath, isInHome } from "../inputs/dependencies.ts";
-import { isWithin, listParents } from "../inputs/globs.ts";
 import type { Link } from "../inputs/links.ts";
 import { getRunOptions, type RunOptions } from "../manifest/run-options.ts";
 import { listProgramFiles, type Program, splitSearchPath } from "../programs/program.ts";
@@ -16,7 +17,6 @@ import { getMatplotlibSettings } from "./fixed-settings.ts";
 import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
-import { resolveRealPath } from "./sandbox/mounts.ts";
 import type { ExecutionSettings } from "./settings.ts";
 import { findWorkingTracer } from "./tracing/strace.ts";
 
@@ -74,13 +74,13 @@ const mountedFilesMax = 500;
 export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayout): Workspace {
   const { scratch, run, program, settings } = request;
   const options = getRunOptions(run);
-  const isFixed = options.hasFixedSettings;
-  const name = isFixed ? "project" : settings.directoryName;
-  const base = isFixed && hasBubblewrap() ? fixedScratch : scratch;
+  const { isTraced } = options;
+  const name = isTraced ? "project" : settings.directoryName;
+  const base = isTraced && hasBubblewrap() ? fixedScratch : scratch;
   const [copy, home] = [path.join(base, name), path.join(base, "home")];
   const libraries = layout.readOnly.filter((each) => fs.existsSync(getDependencyPath(each)));
   const inHome = libraries.filter(isInHome);
-  const { outside = [], inProject = [] } = isFixed ? findTools(program, libraries) : {};
+  const { outside = [], inProject = [] } = isTraced ? findTools(program, libraries) : {};
   const workspace: Workspace = {
     ...request,
     options,
@@ -136,7 +136,7 @@ function keepOutermost(names: readonly string[]): readonly string[] {
 
 function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
   const { copy, readOnly, mounts, copies, options, settings } = workspace;
-  const canMount = options.hasFixedSettings && hasBubblewrap();
+  const canMount = options.isTraced && hasBubblewrap();
   const isShown = (name: string) => readOnly.some((directory) => isWithin(name, directory));
   for (const name of readOnly) {
     const source = resolveRealPath(inRoot(name));
@@ -153,12 +153,12 @@ function stageFiles(workspace: Workspace, layout: WorkspaceLayout): void {
       continue;
     }
     writeContent(content, target);
-    if (options.hasFixedSettings) setTime(copy, name, settings);
+    if (options.isTraced) setTime(copy, name, settings);
     copies.set(name, { content, identity: getFileIdentity(target) });
   }
   stageLinks(workspace, isShown);
   const paths = files.map(([name]) => name);
-  if (options.hasFixedSettings) setDirectoryTimes(copy, { directories, paths }, settings);
+  if (options.isTraced) setDirectoryTimes(copy, { directories, paths }, settings);
 }
 
 /** A mounted file is read-only, and has its real modification time. */
@@ -209,7 +209,7 @@ function createParents(base: string, name: string): string {
 function prepareHome({ scratch, inHome, options, settings: { asUser = false } }: Workspace): void {
   const home = path.join(scratch, "home");
   fs.mkdirSync(home);
-  if (!options.hasFixedSettings) return;
+  if (!options.isTraced) return;
   fs.writeFileSync(path.join(scratch, scratchNames.matplotlibrc), getMatplotlibSettings(asUser));
   if (asUser) mirrorHome(home);
   for (const name of asUser ? [] : keepOutermost(inHome)) {

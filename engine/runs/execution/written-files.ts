@@ -1,9 +1,9 @@
 import fs from "node:fs";
 import path from "node:path";
+import { isCovered, isWithin } from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
 import { getContentDigest, readContent } from "../inputs/content.ts";
 import { findOwningDatabase } from "../inputs/databases.ts";
-import { isCovered, isWithin } from "../inputs/globs.ts";
-import { getOutputPath } from "../inputs/project-view.ts";
 import type { Accesses } from "./tracing/accesses.ts";
 import { getFileIdentity, type Workspace } from "./workspace.ts";
 
@@ -28,7 +28,7 @@ export function collectWrittenFiles(workspace: Workspace, accesses?: Accesses): 
   const isUntouched = (name: string) => {
     const [staged, file] = [copies.get(name), path.join(copy, name)];
     if (staged === undefined || accesses?.project.get(name)?.uses.has("write")) return false;
-    if (options.hasFixedSettings) return staged.identity === getFileIdentity(file);
+    if (options.isTraced) return staged.identity === getFileIdentity(file);
     // Without fixed modification times, a write may leave the identity unchanged.
     const { content } = staged;
     const input = "file" in content ? readContent(content.file) : content;

@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { everyFile, matchesGlob } from "./globs.ts";
+import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
 // Without a tracer, `add` assumes that a command reads every file. A change in one of them is then a reason to execute
 // the run, but only its outputs decide the verdict.

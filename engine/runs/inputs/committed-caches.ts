@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { listParents } from "./globs.ts";
+import { listParents } from "../../paths/globs.ts";
 
 /** The directories in which Quarto, jupyter-cache, targets, knitr and joblib keep the results of earlier executions. */
 const resultCaches =

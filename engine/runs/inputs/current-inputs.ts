@@ -1,6 +1,6 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { resemblesWithheldInput } from "../../privacy/kept-settings.ts";
+import { everyFile, isWithin, matchesGlob } from "../../paths/globs.ts";
 import { findPrivateFiles } from "../../privacy/private-files.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
@@ -8,7 +8,7 @@ import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { hasAssumedInputs } from "./assumed-inputs.ts";
 import { findOwningDatabase, isLogIndex } from "./databases.ts";
-import { everyFile, isWithin, matchesGlob } from "./globs.ts";
+import { resemblesWithheldInput } from "./kept-settings.ts";
 import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
 import type { ProjectView } from "./project-view.ts";
 import { withCallerValue } from "./variables.ts";

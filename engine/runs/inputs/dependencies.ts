@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { listParents } from "../../paths/globs.ts";
 import { inRoot } from "../../project.ts";
-import { listParents } from "./globs.ts";
 
 /** The places in the home directory where package managers install libraries and toolchains. */
 export const homeLibraries = [

@@ -1,11 +1,12 @@
 import { existsSync, lstatSync, readlinkSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithin } from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { root } from "../../project.ts";
-import { resolveRealPath } from "../execution/sandbox/mounts.ts";
 import { findEnclosingDependency } from "./dependencies.ts";
-import { isWithin } from "./globs.ts";
-import { getOutputPath, isNeverInput } from "./project-view.ts";
+import { isNeverInput } from "./project-view.ts";
 
 // A symbolic link between two places in the project stays a link in a workspace, and the file behind it is an input
 // under its real name. Any other link is replaced by the file or directory that it leads to.

@@ -2,6 +2,16 @@ import { type Dirent, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getPageFormat, hasMarkerComment } from "../../markdown/marker-syntax.ts";
+import {
+  everyFile,
+  isCovered,
+  isGlob,
+  isWithin,
+  listParents,
+  matchesGlob,
+} from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
 import {
   acceptedDirectory,
@@ -11,10 +21,8 @@ import {
   root,
   workDirectory,
 } from "../../project.ts";
-import { resolveRealPath } from "../execution/sandbox/mounts.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { isDependencyDirectory } from "./dependencies.ts";
-import { everyFile, isCovered, isGlob, isWithin, listParents, matchesGlob } from "./globs.ts";
 
 // The project as one run sees it: the working tree, with the outputs of other runs in their places, and without the
 // run's own outputs or those of the runs that follow it. All names are relative to the project; "." is its top.
@@ -32,11 +40,6 @@ export type ProjectView = {
   /** Returns the files that match a pattern, sorted. */
   readonly findMatches: (pattern: string) => readonly string[];
 };
-
-/** Returns the path of a run's output in the project. */
-export function getOutputPath({ directory }: Run, { name }: { readonly name: string }): string {
-  return path.posix.join(directory, name);
-}
 
 /** Returns whether a path is never an input: it belongs to git or to receipts, or is Python's bytecode cache. */
 export function isNeverInput(name: string): boolean {

@@ -1,10 +1,11 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
 import { acceptedDirectory, artifactsDirectory, inRoot } from "../../project.ts";
 import { hasAssumedInputs } from "./assumed-inputs.ts";
 import { type InputContent, readContent } from "./content.ts";
-import { getKindOnDisk, getOutputPath } from "./project-view.ts";
+import { getKindOnDisk } from "./project-view.ts";
 
 /** Returns the output of a run by its path in the project. Throws if there is none. */
 export type OutputReader = (id: string, name: string) => InputContent;

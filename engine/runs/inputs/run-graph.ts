@@ -1,9 +1,10 @@
 import os from "node:os";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
 import { manifestPath } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { withCurrentInputs } from "./current-inputs.ts";
-import { createProjectViews, getOutputPath, type ProjectView } from "./project-view.ts";
+import { createProjectViews, type ProjectView } from "./project-view.ts";
 import { createStoredOutputReader, type OutputReader } from "./read-inputs.ts";
 
 /** The runs of a manifest and the dependencies between them, for one rerun. */

@@ -42,7 +42,3 @@ export function createInheritedVariable(name: string, value: string): Variable {
 export function createSecretVariable(name: string, value: string): Variable {
   return { name, inherit: true, digest: { sha256: sha256(Buffer.from(value)) } };
 }
-
-export function isSecret({ value }: Variable): boolean {
-  return value === undefined;
-}

@@ -4,7 +4,6 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
   encodeManifest,
-  isWithheld,
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
@@ -57,21 +56,4 @@ export function findManifestLine(text: string, run: Run, name: string): number {
     (line, index) => index > idLine && line.includes(`"name": ${JSON.stringify(name)}`),
   );
   return (nameLine === -1 ? idLine : nameLine) + 1;
-}
-
-/** Lists the outputs of a run that its entry does not mark as withheld. */
-export function listPublicOutputs(run: Run) {
-  return listRunOutputs({ ...run, products: run.products.filter((output) => !isWithheld(output)) });
-}
-
-/** Lists the outputs of a run, files first, each with the name of the `file` in which it is stored. */
-export function listRunOutputs({ products, byproducts }: Run) {
-  return [
-    ...products.map((each) => ({ ...each, part: "product" as const, file: each.name })),
-    ...byproducts.map((each) => ({
-      ...each,
-      part: "byproduct" as const,
-      file: `${each.name}.txt`,
-    })),
-  ];
 }

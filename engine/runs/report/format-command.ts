@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { quoteArgument } from "../../paths/quote-argument.ts";
 import { inRoot } from "../../project.ts";
 
 /** Returns the shell command that repeats a run from the project root. */
@@ -8,10 +9,4 @@ export function formatCommand({ directory, command }: Run): string {
   const isNpmBinary = existsSync(inRoot("node_modules", ".bin", name));
   const commandLine = `${isNpmBinary ? "npx --no -- " : ""}${command.map(quoteArgument).join(" ")}`;
   return directory === "." ? commandLine : `cd ${quoteArgument(directory)} && ${commandLine}`;
-}
-
-/** Quotes an argument for a POSIX shell. */
-export function quoteArgument(argument: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(argument)) return argument;
-  return `'${argument.replaceAll("'", "'\\''")}'`;
 }

@@ -3,7 +3,7 @@ import { isWithheld, verdicts } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding, RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { getProjectPathInRepository } from "../../workflow/git.ts";
+import { getProjectPathInRepository } from "../../git/git.ts";
 import { isAboutLineEndings, type RunComparison } from "../comparison/compare.ts";
 import { findToolChanges } from "../programs/tools.ts";
 import { formatCommand } from "./format-command.ts";

@@ -2,10 +2,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readlinkSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { resolveRealPath } from "../../../paths/real-path.ts";
 import { root } from "../../../project.ts";
 import { findProgram, splitSearchPath } from "../../programs/program.ts";
 import { findInstallations } from "./installations.ts";
-import { getMountArguments, resolveRealPath } from "./mounts.ts";
+import { getMountArguments } from "./mounts.ts";
 
 /** The kinds of run that need different arguments. */
 export type SandboxProfile =

@@ -1,8 +1,9 @@
 import { type Dirent, existsSync, readdirSync, statSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { isWithin } from "../../inputs/globs.ts";
-import { findInnermost, resolveRealPath } from "./mounts.ts";
+import { isWithin } from "../../../paths/globs.ts";
+import { resolveRealPath } from "../../../paths/real-path.ts";
+import { findInnermost } from "./mounts.ts";
 
 /** Beside a directory of programs, one of these marks an installation: Python, conda, a JDK, TeX Live. */
 const libraries = ["lib", "lib64", "libexec", "texmf-dist"];

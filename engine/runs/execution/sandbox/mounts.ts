@@ -1,6 +1,7 @@
-import { existsSync, lstatSync, readlinkSync, realpathSync } from "node:fs";
+import { existsSync, lstatSync, readlinkSync } from "node:fs";
 import path from "node:path";
-import { isWithin } from "../../inputs/globs.ts";
+import { isWithin } from "../../../paths/globs.ts";
+import { resolveRealPath } from "../../../paths/real-path.ts";
 
 /** Absolute paths. `hidden` are real paths; the others may pass through symbolic links, or not exist. */
 type SandboxView = {
@@ -54,9 +55,4 @@ function listLinksOnPath(file: string): readonly string[] {
 /** Returns the innermost of the directories that is, or contains, a path. */
 export function findInnermost(file: string, directories: readonly string[]): string | undefined {
   return directories.filter((each) => isWithin(file, each)).sort((a, b) => b.length - a.length)[0];
-}
-
-/** Resolves symbolic links. Returns a path that does not exist unchanged. */
-export function resolveRealPath(file: string): string {
-  return existsSync(file) ? realpathSync.native(file) : file;
 }

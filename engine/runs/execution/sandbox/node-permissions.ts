@@ -63,7 +63,7 @@ const deniedFeatures = [
 /** Returns the arguments with which Node loads a program: under its permission model, if the options say so. */
 export function getNodeArguments(program: NodeProgram, workspace: NodeWorkspace): string[] {
   const { run, options, settings, copy } = workspace;
-  const shuffles = settings.isVaried && !options.hasFixedSettings;
+  const shuffles = settings.isVaried && !options.isTraced;
   const own = [shuffles ? `--import=${pathToFileURL(shuffledListings)}` : [], program.module ?? []];
   if (!options.restrictsNode) return own.flat();
   return [

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { isWithin } from "../../../paths/globs.ts";
+import { resolveRealPath } from "../../../paths/real-path.ts";
 import { root } from "../../../project.ts";
 import { getDependencyPath } from "../../inputs/dependencies.ts";
-import { isWithin } from "../../inputs/globs.ts";
 import { followLinks } from "../../inputs/links.ts";
 import { hasBubblewrap, listHiddenDirectories } from "../sandbox/bubblewrap.ts";
-import { resolveRealPath } from "../sandbox/mounts.ts";
 import { scratchNames, type Workspace } from "../workspace.ts";
 import type { Access, Trace } from "./parse-trace.ts";
 import { readTrace } from "./strace.ts";

@@ -1,5 +1,5 @@
+import { isWithin } from "../../../paths/globs.ts";
 import { inRoot } from "../../../project.ts";
-import { isWithin } from "../../inputs/globs.ts";
 import { isNeverInput } from "../../inputs/project-view.ts";
 import { findGitDirectory } from "../git-directory.ts";
 import { hasBubblewrap } from "../sandbox/bubblewrap.ts";

@@ -1,17 +1,17 @@
 import { accessSync, constants, existsSync, lstatSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { inRoot, manifestPath } from "../../../project.ts";
-import { isLogIndex } from "../../inputs/databases.ts";
-import { homeLibraries, isDependencyDirectory } from "../../inputs/dependencies.ts";
-import { isCovered } from "../../inputs/globs.ts";
-import { resolveLinks } from "../../inputs/links.ts";
-import type { ProjectView } from "../../inputs/project-view.ts";
-import type { OutputReader } from "../../inputs/read-inputs.ts";
-import { findGitDirectory } from "../git-directory.ts";
-import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
-import { resolveRealPath } from "../sandbox/mounts.ts";
-import type { WorkspaceLayout } from "../workspace.ts";
+import { isCovered } from "../../paths/globs.ts";
+import { resolveRealPath } from "../../paths/real-path.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import { findGitDirectory } from "../execution/git-directory.ts";
+import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
+import type { WorkspaceLayout } from "../execution/workspace.ts";
+import { isLogIndex } from "../inputs/databases.ts";
+import { homeLibraries, isDependencyDirectory } from "../inputs/dependencies.ts";
+import { resolveLinks } from "../inputs/links.ts";
+import type { ProjectView } from "../inputs/project-view.ts";
+import type { OutputReader } from "../inputs/read-inputs.ts";
 
 export type ProjectCopy = WorkspaceLayout & {
   /** The directories of libraries among the read-only ones. */

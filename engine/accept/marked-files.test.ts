@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { runSchema } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { inRoot } from "../project.ts";
-import { newProject, read } from "../runs/execution/discovery/project.testing.ts";
+import { newProject, read } from "../runs/discovery/project.testing.ts";
 import { checkMarkedFiles } from "./marked-files.ts";
 
 const value = "<!-- receipts a/b stdout.txt /0 -->12<!-- /receipts -->";

@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { utimesSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { inRoot } from "../../../project.ts";
-import { findProgram } from "../../programs/program.ts";
-import { fixedSeconds } from "../fixed-settings.ts";
+import { inRoot } from "../../project.ts";
+import { fixedSeconds } from "../execution/fixed-settings.ts";
+import { findProgram } from "../programs/program.ts";
 import { differsOnlyInFileTimes } from "./archive-times.ts";
 import { newProject, write } from "./project.testing.ts";
 

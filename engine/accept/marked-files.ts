@@ -1,14 +1,14 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { discardsStderr, isWithheld } from "@receipts/formats/engine/manifest.ts";
+import { listMarkdownFiles } from "../markdown/markdown-files.ts";
+import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
+import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { listMarkdownFiles } from "./markdown-files.ts";
-import { getPageFormat, hasMarkerComment } from "./marker-syntax.ts";
-import type { MarkerProblem, UnfilledMarker } from "./pair-comments.ts";
 
 type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
@@ -44,9 +44,9 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   if (error !== undefined) return { ...emptyReport, errors: [`${file}:${error}`] };
   const format = getPageFormat(file);
   // The parser takes longer to load than most reruns take, and many projects have no markers.
-  const { fillMarkers } = await import("./fill-markers.ts");
-  const { findMarkerWarnings } = await import("./marker-warnings.ts");
-  const { findUnfilledMarkers } = await import("./unfilled-markers.ts");
+  const { fillMarkers } = await import("../markdown/fill-markers.ts");
+  const { findMarkerWarnings } = await import("../markdown/marker-warnings.ts");
+  const { findUnfilledMarkers } = await import("../markdown/unfilled-markers.ts");
   const withLocations = (problems: readonly MarkerProblem[], label = "") =>
     problems.map(({ line, message }) => `${file}:${line}: ${label}${message}`);
   // A marker that names no run of this project shows no figure of it, and is most likely an example.

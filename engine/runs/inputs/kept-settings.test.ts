@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { publish } from "../commands/publish.ts";
-import { remove } from "../commands/remove.ts";
-import { acceptWith, commit, newRepository, readAllBelow } from "../git/repository.testing.ts";
-import { inRoot } from "../project.ts";
-import { runInProject } from "../runs/execution/discovery/machines.testing.ts";
-import { added, printed, read } from "../runs/execution/discovery/project.testing.ts";
+import { publish } from "../../commands/publish.ts";
+import { remove } from "../../commands/remove.ts";
+import { acceptWith, commit, newRepository, readAllBelow } from "../../git/repository.testing.ts";
+import { inRoot } from "../../project.ts";
+import { runInProject } from "../discovery/machines.testing.ts";
+import { added, printed, read } from "../discovery/project.testing.ts";
 
 // A withheld file stays withheld when the project changes around a run that has the glob **.
 

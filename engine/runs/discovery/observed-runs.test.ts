@@ -2,17 +2,17 @@ import { once } from "node:events";
 import fs from "node:fs";
 import { createServer } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
-import { audit } from "../../../commands/audit.ts";
-import { publish } from "../../../commands/publish.ts";
-import { inRoot, manifestPath } from "../../../project.ts";
-import { inMemoryBytesMax } from "../../inputs/content.ts";
-import { readManifest } from "../../manifest/manifest-file.ts";
-import { emptyProvider } from "../../programs/provider.ts";
-import { getRunStatuses } from "../../status.ts";
-import { execute } from "../execute.ts";
-import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
-import { findWorkingTracer } from "../tracing/strace.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import { audit } from "../../commands/audit.ts";
+import { publish } from "../../commands/publish.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import { execute } from "../execution/execute.ts";
+import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
+import { findWorkingTracer } from "../execution/tracing/strace.ts";
+import { inMemoryBytesMax } from "../inputs/content.ts";
+import { readManifest } from "../manifest/manifest-file.ts";
+import { emptyProvider } from "../programs/provider.ts";
+import { getRunStatuses } from "../status.ts";
 import {
   acceptAll,
   added,

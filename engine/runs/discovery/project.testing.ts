@@ -4,13 +4,13 @@ import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { onTestFinished, vi } from "vitest";
-import type { AddOptions } from "../../../add/requested-run.ts";
-import { accept } from "../../../commands/accept.ts";
-import { add } from "../../../commands/add.ts";
-import { inRoot, manifestPath, openProject, root } from "../../../project.ts";
-import { emptyProvider } from "../../programs/provider.ts";
-import { formatExplanation } from "../../report/report.ts";
-import { rerunAll } from "../../rerun-all.ts";
+import type { AddOptions } from "../../add/requested-run.ts";
+import { accept } from "../../commands/accept.ts";
+import { add } from "../../commands/add.ts";
+import { inRoot, manifestPath, openProject, root } from "../../project.ts";
+import { emptyProvider } from "../programs/provider.ts";
+import { formatExplanation } from "../report/report.ts";
+import { rerunAll } from "../rerun-all.ts";
 
 // A temporary project whose commands run in the test's own process.
 

@@ -1,8 +1,8 @@
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
-import { root } from "../project.ts";
-import { createRunGraph } from "../runs/inputs/run-graph.ts";
-import { findWithheldFiles, findWithheldSource } from "./withheld-files.ts";
+import { findWithheldFiles, findWithheldSource } from "../../privacy/withheld-files.ts";
+import { root } from "../../project.ts";
+import { createRunGraph } from "../inputs/run-graph.ts";
 
 /**
  * Removes the standard error of failed runs that read a withheld input, because a parse error or a stack trace

@@ -1,12 +1,12 @@
 import fs from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { publish } from "../../../commands/publish.ts";
-import { rerunProject } from "../../../commands/rerun.ts";
-import { inRoot, manifestPath } from "../../../project.ts";
-import { readManifest } from "../../manifest/manifest-file.ts";
-import { emptyProvider } from "../../programs/provider.ts";
-import { joinShards } from "../../shards.ts";
-import { getRunStatuses } from "../../status.ts";
+import { publish } from "../../commands/publish.ts";
+import { rerunProject } from "../../commands/rerun.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import { readManifest } from "../manifest/manifest-file.ts";
+import { emptyProvider } from "../programs/provider.ts";
+import { joinShards } from "../shards.ts";
+import { getRunStatuses } from "../status.ts";
 import {
   allMachines,
   anyMachine,

@@ -1,12 +1,9 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { inRoot } from "../project.ts";
-import { getContentDigest, readContent } from "../runs/inputs/content.ts";
-import {
-  createProjectViews,
-  getOutputPath,
-  type ProjectView,
-} from "../runs/inputs/project-view.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { inRoot } from "../../project.ts";
+import { getContentDigest, readContent } from "./content.ts";
+import { createProjectViews, type ProjectView } from "./project-view.ts";
 
 // A `publish` setting belongs to one name in one run. These functions keep it when the name or the run goes away.
 

@@ -1,7 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { getOutputPath } from "../../inputs/project-view.ts";
-import type { Execution } from "../execution.ts";
-import type { Executor } from "../executor.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import type { Execution } from "../execution/execution.ts";
+import type { Executor } from "../execution/executor.ts";
 import { declareObserved, withHomeLibraries, withListings, withProbedMarkdown } from "./declare.ts";
 import type { Observation } from "./observe.ts";
 import { findResultDifferences } from "./results.ts";

@@ -1,7 +1,7 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
-import { formatDifferingLines, isEquivalent, normalizeOutput } from "../../variation.ts";
-import type { WorkspaceResult } from "../execute.ts";
-import { fixedSeconds } from "../fixed-settings.ts";
+import type { WorkspaceResult } from "../execution/execute.ts";
+import { fixedSeconds } from "../execution/fixed-settings.ts";
+import { formatDifferingLines, isEquivalent, normalizeOutput } from "../variation.ts";
 import { differsOnlyInFileTimes } from "./archive-times.ts";
 
 type ObservedResults = Pick<WorkspaceResult, "exitCode" | "stdout" | "stderr" | "written">;

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { chmodSync } from "node:fs";
 import { vi } from "vitest";
-import { includesNightly } from "../../../../tests/support/nightly.ts";
-import { inRoot } from "../../../project.ts";
-import { hasBubblewrap } from "../sandbox/bubblewrap.ts";
-import { findWorkingTracer } from "../tracing/strace.ts";
+import { includesNightly } from "../../../tests/support/nightly.ts";
+import { inRoot } from "../../project.ts";
+import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
+import { findWorkingTracer } from "../execution/tracing/strace.ts";
 import { newProject, write } from "./project.testing.ts";
 
 export type Machine = {

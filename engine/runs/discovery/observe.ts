@@ -1,14 +1,14 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { inRoot } from "../../../project.ts";
-import { listGuessedInputs } from "../../inputs/assumed-inputs.ts";
-import { isDatabase } from "../../inputs/databases.ts";
-import { isWithin } from "../../inputs/globs.ts";
-import type { Environment } from "../../requirements.ts";
-import type { WorkspaceResult } from "../execute.ts";
-import type { Execution } from "../execution.ts";
-import type { Executor } from "../executor.ts";
-import type { Accesses } from "../tracing/accesses.ts";
+import { isWithin } from "../../paths/globs.ts";
+import { inRoot } from "../../project.ts";
+import type { WorkspaceResult } from "../execution/execute.ts";
+import type { Execution } from "../execution/execution.ts";
+import type { Executor } from "../execution/executor.ts";
+import type { Accesses } from "../execution/tracing/accesses.ts";
+import { listGuessedInputs } from "../inputs/assumed-inputs.ts";
+import { isDatabase } from "../inputs/databases.ts";
+import type { Environment } from "../requirements.ts";
 import { isCache, type ProjectCopy, planProjectCopy } from "./project-copy.ts";
 import { findResultDifferences } from "./results.ts";
 

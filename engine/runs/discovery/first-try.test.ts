@@ -2,9 +2,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { includesNightly } from "../../../../tests/support/nightly.ts";
-import { inRoot } from "../../../project.ts";
-import { findWorkingTracer } from "../tracing/strace.ts";
+import { includesNightly } from "../../../tests/support/nightly.ts";
+import { inRoot } from "../../project.ts";
+import { findWorkingTracer } from "../execution/tracing/strace.ts";
 import {
   acceptAll,
   added,
@@ -67,7 +67,7 @@ print(table.sales.sum())
   );
 
 test.skipIf(isUntraced)("a TypeScript script runs through tsx and imports a package", async () => {
-  const packages = path.resolve(import.meta.dirname, "../../../../node_modules");
+  const packages = path.resolve(import.meta.dirname, "../../../node_modules");
   newProject({
     "package.json": '{ "type": "module" }',
     "limit.ts": "export const limit: number = 2;\n",
@@ -87,7 +87,7 @@ test.skipIf(isUntraced)("a Node that is installed in node_modules is no library"
   newProject({ "main.mjs": "console.log(6 * 7);\n", "node_modules/node/package.json": "{}" });
   const node = inRoot("node_modules/node/node");
   copyFileSync(process.execPath, node);
-  const receipts = path.resolve(import.meta.dirname, "../../../receipts.mjs");
+  const receipts = path.resolve(import.meta.dirname, "../../receipts.mjs");
   execFileSync(node, [receipts, "add", "demo/answer", "--", "node", "main.mjs"], { stdio: "pipe" });
   expect(runNamed("demo/answer")).not.toHaveProperty("dependencies");
 });

@@ -1,6 +1,6 @@
 import path from "node:path";
+import { quoteArgument } from "../paths/quote-argument.ts";
 import { inRoot } from "../project.ts";
-import { quoteArgument } from "../runs/report/format-command.ts";
 
 /** Returns the command that accepts a run. `file` is a path in the project, and the value of `flag`. */
 export function formatAcceptCommand(id: string, flag?: string, file?: string): string {

@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test, vi } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
-import { audit } from "../../../commands/audit.ts";
-import { publish } from "../../../commands/publish.ts";
-import { rerunProject } from "../../../commands/rerun.ts";
-import { inRoot, manifestPath } from "../../../project.ts";
-import { inMemoryBytesMax } from "../../inputs/content.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import { audit } from "../../commands/audit.ts";
+import { publish } from "../../commands/publish.ts";
+import { rerunProject } from "../../commands/rerun.ts";
+import { inRoot, manifestPath } from "../../project.ts";
+import { inMemoryBytesMax } from "../inputs/content.ts";
 import {
   anyMachine,
   type Machine,

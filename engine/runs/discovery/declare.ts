@@ -1,17 +1,13 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { withInputs } from "../../inputs/current-inputs.ts";
-import { getDependencyPath, isInHome } from "../../inputs/dependencies.ts";
-import { isCovered, isGlob, isWithin, listParents } from "../../inputs/globs.ts";
-import { withLinks } from "../../inputs/links.ts";
-import {
-  getOutputPath,
-  isMarkdown,
-  isNeverInput,
-  type ProjectView,
-} from "../../inputs/project-view.ts";
-import type { Accesses } from "../tracing/accesses.ts";
+import { isCovered, isGlob, isWithin, listParents } from "../../paths/globs.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import type { Accesses } from "../execution/tracing/accesses.ts";
+import { withInputs } from "../inputs/current-inputs.ts";
+import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
+import { withLinks } from "../inputs/links.ts";
+import { isMarkdown, isNeverInput, type ProjectView } from "../inputs/project-view.ts";
 import { getMediaType } from "./media-type.ts";
 import { CannotRecordError, type Observation } from "./observe.ts";
 

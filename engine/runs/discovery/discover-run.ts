@@ -1,0 +1,18 @@
+import { type ExecutedRun, type ExecutionContext, repeatRun } from "../execution/execute-run.ts";
+import { isAsDeclared } from "../execution/execution.ts";
+import type { Executor } from "../execution/executor.ts";
+import { getRunOptions } from "../manifest/run-options.ts";
+
+/** Brings the inputs and outputs of an observed run up to date. Returns a declared run unchanged. */
+export async function discoverRun(
+  executed: ExecutedRun,
+  executor: Executor,
+  context: ExecutionContext,
+): Promise<ExecutedRun> {
+  if (!getRunOptions(executed.run).isTraced) return executed;
+  const { confirmInputs } = await import("./confirm.ts");
+  const confirmed = await confirmInputs(executed.run, executed.execution, executor);
+  const hasFailed =
+    confirmed.differences.length > 0 || !isAsDeclared(confirmed.run, confirmed.execution);
+  return hasFailed ? confirmed : repeatRun(confirmed, executor, context);
+}
