@@ -11,17 +11,18 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "v
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import type { AuditModule } from "../../site/islands/audit/audit-module.ts";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-/** Sample runs of every kind. One test reruns all of the site's runs, and these few are enough for the other tests. */
+/** Sample runs of every kind. The nightly run also audits the whole site, with all of its runs. */
 const sampleRunIds = [
   "admission/escrow",
   "admission/parity",
-  "ledger/verify-clean",
+  "interleaving/executed/check-then-act",
   "ledger/rebuild",
   "interleaving/lost-update",
 ];
@@ -53,8 +54,8 @@ beforeEach(async () => {
 });
 
 /** Opens the audit page, starts an audit by keyboard, and returns the status that is announced at its end. */
-async function openAndAudit({ language = "en", origin = server.origin } = {}): Promise<string> {
-  await openAuditPage({ language, origin });
+async function openAndAudit({ origin = server.origin } = {}): Promise<string> {
+  await openAuditPage({ origin });
   return runAudit();
 }
 
@@ -132,21 +133,24 @@ test("the audit module has the exports that the audit page uses", async () => {
   expect(Object.keys(auditModule)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
 });
 
-test("an audit of the built site, started by keyboard, passes, and its report can be copied as JSON or text", async () => {
+test("an audit that is started by keyboard passes, and its report can be copied as JSON or text", async () => {
+  const [origin, audited] = includesNightly
+    ? [fullSite.origin, manifest]
+    : [server.origin, reducedSite.manifest];
   const consoleErrors: string[] = [];
   page.on("console", (message) => {
     if (/Content Security Policy|Failed to load/i.test(message.text()))
       consoleErrors.push(message.text());
   });
-  expect(await openAndAudit({ origin: fullSite.origin })).toContain("Result: passed.");
+  expect(await openAndAudit({ origin })).toContain("Result: passed.");
   expect(await findRowsWithMark("bad")).toEqual([]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
   const goodRows = await findRowsWithMark("good");
-  expect(goodRows.length).toBe(fileGroups.length + manifest.runs.length);
+  expect(goodRows.length).toBe(fileGroups.length + audited.runs.length);
   expect(goodRows.filter((row) => row.endsWith("good/good"))).toEqual(
-    listRerunnable(manifest).map(({ id }) => `${id} good/good`),
+    listRerunnable(audited).map(({ id }) => `${id} good/good`),
   );
-  const unavailable = manifest.runs.find(({ requires }) => requires.includes("postgres"));
+  const unavailable = audited.runs.find(({ requires }) => requires.includes("postgres"));
   expect(await getRowText(unavailable?.id ?? "")).toContain("needs a PostgreSQL server");
   expect(await getRowText("admission/escrow")).toMatch(/match \d+ filesreproduced$/);
   expect(await isFocused("button.go")).toBe(true);
@@ -155,9 +159,7 @@ test("an audit of the built site, started by keyboard, passes, and its report ca
   await page.getByText("Copied.").waitFor();
   const copied = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
   expect(copied).toMatchObject({ schema: "receipts.browser-audit/1", files: { problems: [] } });
-  expect(copied.runs.map(({ id }: { id: string }) => id)).toEqual(
-    manifest.runs.map(({ id }) => id),
-  );
+  expect(copied.runs.map(({ id }: { id: string }) => id)).toEqual(audited.runs.map(({ id }) => id));
   await page.getByText("Copy the report as text").press("Enter");
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
@@ -181,7 +183,9 @@ test("changing one byte of an artifact on the host marks only that run's row as 
   editSiteFiles(["artifacts/admission/escrow/admission.json"], (text) =>
     text.replace('"admitted"', '"admittee"'),
   );
-  expect(await openAndAudit({ language: "ja" })).toContain("結果：不合格。");
+  await openAuditPage({ language: "ja" });
+  await toggleOption("ページ、スクリプト、スタイルを含める");
+  expect(await runAudit()).toContain("結果：不合格。");
   // The rerun is a separate check, and its output still matches the manifest.
   expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
@@ -216,7 +220,7 @@ test("without JavaScript, the page shows a static example of a changed result wi
 });
 
 test("the ledger runs are included by default, and can be skipped", async () => {
-  const ledger = manifest.runs.filter(({ browser }) => browser?.worker === "ledger");
+  const ledger = reducedSite.manifest.runs.filter(({ browser }) => browser?.worker === "ledger");
   const [run] = ledger.filter(({ requires }) => requires.length === 0);
   if (run === undefined) throw new Error("no run of the ledger can be repeated in a browser");
   // Each ledger run starts a database, so keep only one. The manifest then differs from its listed digest.

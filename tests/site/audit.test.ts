@@ -7,28 +7,31 @@ import {
 } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { readFileTree } from "../support/repository-copy.ts";
-import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { createReducedSite } from "./support/reduced-site.ts";
-import { type SiteServer, serveSite } from "./support/static-server.ts";
+import { openIsolatedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
+import { serveSite } from "./support/static-server.ts";
 
 const files = new Map<string, Uint8Array<ArrayBuffer>>();
-let server: SiteServer;
-beforeAll(async () => {
+const site = setUpSite({ rendersFrames: false });
+beforeAll(() => {
   for (const name of listSiteFiles()) files.set(name, new Uint8Array(readSiteFile(name)));
-  server = await serveSite(dist, base);
 });
-afterAll(() => {
-  files.clear();
-  return server?.close();
+afterAll(() => files.clear());
+
+// `folderPlace` reads a published copy from a directory, and `addressPlace` reads one from a URL.
+test("the built site passes the audit as a directory", async () => {
+  expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
 });
 
-test("the built site passes the audit, both as a directory and over HTTP", async () => {
-  // `folderPlace` reads a published copy from a directory, and `addressPlace` reads one from a URL.
-  expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
-  const httpReport = await audit(addressPlace(`${server.origin}${base}`));
-  expect(httpReport).toMatchObject({ status: 0, problems: [] });
-});
+// The last test of this file audits a smaller site over HTTP.
+if (includesNightly) {
+  test("the built site passes the audit over HTTP", async () => {
+    expect(await audit(addressPlace(site.url("")))).toMatchObject({ status: 0, problems: [] });
+  });
+}
 
 /** Audits the built site in memory, with a byte flipped in each of these files. */
 function auditWithFlipped(
@@ -113,13 +116,11 @@ function flipBit(bytes: Uint8Array<ArrayBuffer>, index: number): Uint8Array<Arra
   return changed;
 }
 
-// `audit-page.test.ts` audits the whole site in a browser.
 test("audit.mjs runs in a page and audits the site that serves it", async () => {
   const reducedSite = await createReducedSite(["admission/escrow"]);
   const host = await serveSite(reducedSite.directory, base);
-  const browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   try {
-    const page = await browser.newPage();
+    const page = await openIsolatedTab(site);
     await page.goto(`${host.origin}${base}en/`);
     // Passed as a string, so that the test runner leaves the import to the browser.
     const report = await page.evaluate<AuditReport>(
@@ -129,7 +130,6 @@ test("audit.mjs runs in a page and audits the site that serves it", async () => 
     expect(report).toMatchObject({ status: 0, problems: [] });
     expect(report.files).toBe(readFileTree(reducedSite.directory).size - 1);
   } finally {
-    await browser.close();
     await host.close();
     reducedSite.remove();
   }

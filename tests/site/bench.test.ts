@@ -4,7 +4,7 @@ import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { formatTarget, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
-import { base, listContentPages, listSitePages, readSiteFile } from "../support/built-site.ts";
+import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
 
 const text = readFileSync("bench/results/published.json", "utf8");
 const { figures, curves } = decodeBenchmark(text);
@@ -17,7 +17,7 @@ function findElementHtml(html: string, tag: string, id: string): string {
 
 describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => {
   const url = `${base}${language}/bench/`;
-  const html = listSitePages().find((page) => page.url === url)?.html ?? "";
+  const html = readSiteFile(`${language}/bench/index.html`).toString();
 
   test.for(figures)("shows $id", ({ id, title, unit, better, target, outcome }) => {
     const row = findElementHtml(html, "tr", id.replaceAll("/", "-")).replaceAll("<code>", "`");

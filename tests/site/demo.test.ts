@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
+import { nightly } from "../support/nightly.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -13,7 +14,7 @@ let page: Page;
 let pageErrors: string[] = [];
 
 beforeEach(async () => {
-  page = await openFreshTab();
+  page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
   pageErrors = [];
   page.on("console", (message) => {
     if (message.type() === "error") pageErrors.push(message.text());
@@ -64,8 +65,14 @@ async function readInterval(account: string): Promise<readonly number[]> {
 }
 
 describe("the experiments that the admission demo suggests", () => {
-  test("the sample batch gives the published bytes, and the Decide button keeps the focus", async () => {
+  test("the solver loads when its controls scroll into view, and the sample batch is reported as reproduced until a setting changes", async () => {
+    const workerRequests = recordRequests(page, /\/editor\.worker/);
     await openDemo();
+    await page.waitForLoadState("networkidle");
+    expect(workerRequests).toEqual([]);
+    await workbench().scrollIntoViewIfNeeded();
+    await expect.poll(() => workerRequests).not.toEqual([]);
+
     await submitBatch();
     expect(await waitForStatus("good")).toContain("reproduced");
     expect(await button("run").evaluate(isFocused)).toBe(true);
@@ -73,12 +80,7 @@ describe("the experiments that the admission demo suggests", () => {
     const publishedTable = page.locator("article > .scroll .verdicts").first();
     const rows = (table: Locator) => table.locator("tbody tr").allTextContents();
     expect(await rows(results().locator(".verdicts"))).toEqual(await rows(publishedTable));
-  });
 
-  test("a result stops claiming to be reproduced as soon as a setting changes", async () => {
-    await openDemo();
-    await submitBatch();
-    await waitForStatus("good");
     await selectGeneratedBatch();
     expect(await waitForStatus("unknown")).not.toContain("reproduced");
     expect(await page.getByRole("slider", { name: "hot-account share (D)" }).count()).toBe(1);
@@ -114,7 +116,7 @@ describe("the experiments that the admission demo suggests", () => {
       .toBe(2);
   });
 
-  test("concentrating operations on one account reduces its headroom, defers more operations, and names the operations that reserve the headroom", async () => {
+  test("concentrating operations on one account reduces its headroom, defers more operations, names those that reserve the headroom, and makes a bounded search inconclusive", async () => {
     await openDemo();
     await submitBatch({ count: "24", hotShare: "10" });
     const deferred = async () => Number(/(\d+) deferred/.exec(await waitForStatus("edited"))?.[1]);
@@ -125,12 +127,10 @@ describe("the experiments that the admission demo suggests", () => {
     expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.interval));
     const reason = results().locator(".why p", { hasText: "credit-cap (D at most 200)" }).first();
     expect(await reason.textContent()).toMatch(/is reserved by t\d+/);
-  });
 
-  test("a search that exceeds its bound is marked inconclusive by text, shape and colour", async () => {
-    await openDemo();
+    // The search exceeds its bound, which is shown by text, shape and colour.
     await control("parity").check();
-    await submitBatch({ count: "24", hotShare: "100" });
+    await submitBatch();
     expect(await waitForStatus("inconclusive")).toContain(
       "search bound exhausted. t1 is inconclusive: 24",
     );
@@ -145,13 +145,24 @@ describe("the experiments that the admission demo suggests", () => {
 
   test.each([
     ["credit-twice", "t1 (transfer): D should be 180 and is 210"],
-    ["drop-the-debit", "t1 (transfer): A should be 170 and is 200"],
+    ...nightly(["drop-the-debit", "t1 (transfer): A should be 170 and is 200"]),
   ])(
-    "the edit %s reports model drift and marks its line in the editor",
+    "the edit %s reports model drift and marks its line in the editor, all within a 1280 by 800 window",
     async (edit, driftMessage) => {
       await openDemo();
       await button(edit).press("Enter");
       expect(await waitForStatus("inconclusive")).toContain(driftMessage);
+      for (const element of [
+        button("run"),
+        workbench().locator(".said"),
+        workbench().locator(".cm-editor"),
+      ]) {
+        const { top, bottom } = await element.evaluate((element) =>
+          element.getBoundingClientRect().toJSON(),
+        );
+        expect(top).toBeGreaterThanOrEqual(0);
+        expect(bottom).toBeLessThanOrEqual(800);
+      }
       expect(await waitForStatus("edited")).toContain("the handlers");
       expect(await workbench().locator(".mark.bad").count()).toBe(0);
       expect(await workbench().locator(".marked-line").textContent()).toContain(
@@ -169,24 +180,6 @@ describe("the experiments that the admission demo suggests", () => {
       expect(await editorContent().textContent()).not.toContain("§");
     },
   );
-
-  test("the Decide button, the verdict and the whole editor fit a 1280 by 800 window", async () => {
-    page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
-    await openDemo();
-    await button("credit-twice").press("Enter");
-    await waitForStatus("inconclusive");
-    for (const element of [
-      button("run"),
-      workbench().locator(".said"),
-      workbench().locator(".cm-editor"),
-    ]) {
-      const { top, bottom } = await element.evaluate((element) =>
-        element.getBoundingClientRect().toJSON(),
-      );
-      expect(top).toBeGreaterThanOrEqual(0);
-      expect(bottom).toBeLessThanOrEqual(800);
-    }
-  });
 
   test("deleting the handler's guard changes no verdict", async () => {
     await openDemo();
@@ -235,7 +228,8 @@ describe("the admission demo's editor", () => {
     expect(await tab.evaluate(isFocused)).toBe(true);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Control+End");
-    await page.keyboard.type("\nwrong: Int = pur");
+    await page.keyboard.press("Enter");
+    await page.keyboard.insertText("wrong: Int = pur");
     const diagnostic = workbench().locator(".flaws button").first();
     await diagnostic.waitFor();
     // Other errors appear temporarily during typing.
@@ -264,12 +258,12 @@ describe("the admission demo's editor", () => {
     expect(await editorContent().evaluate(hasFocusInShadow)).toBe(false);
   });
 
-  test("keeps the focus on a listed problem when the sources are checked again", async () => {
+  test("lists a syntax error in the batch with its location, and keeps the focus on it when the sources are checked again", async () => {
     await openDemo();
     await button("editor").press("Enter");
     await editorContent().press("Control+End");
     await page.keyboard.type("x");
-    await workbench().locator(".flaws button").first().waitFor();
+    await workbench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
     const focused = await workbench().evaluateHandle((host) => {
       const diagnostic = host.querySelector<HTMLElement>(".flaws button");
       diagnostic?.focus();
@@ -280,6 +274,9 @@ describe("the admission demo's editor", () => {
     await expect.poll(() => focused.evaluate((element) => element?.isConnected)).toBe(false);
     await page.keyboard.press("Enter");
     expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
+    await submitBatch();
+    expect(await waitForStatus("fail")).toContain("could not run");
+    expect(await results().textContent()).toContain("batch-sample.json:");
   });
 
   test("reports a misspelled name, goes to a definition, and renames it in three files", async () => {
@@ -323,7 +320,9 @@ describe("the admission demo's editor", () => {
     await waitForLanguageFeatures();
     await editorContent().focus();
     await page.keyboard.press("Control+End");
-    await page.keyboard.type("\nmore   = render_J");
+    await page.keyboard.press("Enter");
+    await page.keyboard.insertText("more   = render_");
+    await page.keyboard.type("J");
     await workbench()
       .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
       .first()
@@ -341,19 +340,6 @@ describe("the admission demo's editor", () => {
       .toContain("from Bosatsu/Json import render_Json");
   });
 
-  test("shows a syntax error in the batch with its location", async () => {
-    await openDemo();
-    await button("editor").press("Enter");
-    await editorContent().click();
-    await page.keyboard.press("Control+End");
-    await page.keyboard.press("Backspace");
-    await page.keyboard.press("Backspace");
-    await workbench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
-    await submitBatch();
-    expect(await waitForStatus("fail")).toContain("could not run");
-    expect(await results().textContent()).toContain("batch-sample.json:");
-  });
-
   test("has no axe violations in either colour scheme", async () => {
     await openDemo("", "ja");
     await button("credit-twice").press("Enter");
@@ -362,19 +348,6 @@ describe("the admission demo's editor", () => {
     expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
       [],
     );
-  });
-});
-
-describe("the admission demo's solver", () => {
-  test("loads only when the controls scroll into view", async () => {
-    const workerRequests = recordRequests(page, /\/editor\.worker/);
-    await openDemo();
-    await page.waitForLoadState("networkidle");
-    expect(workerRequests).toEqual([]);
-    await workbench().scrollIntoViewIfNeeded();
-    await expect.poll(() => workerRequests).not.toEqual([]);
-    await submitBatch();
-    expect(await waitForStatus("good")).toContain("reproduced");
   });
 });
 
@@ -418,9 +391,8 @@ describe("a share link of the admission demo", () => {
   });
 
   test.each([
-    ["#w9:n=24", "another version"],
     ["#w1:spec=<img src=x onerror=alert(1)>", "malformed"],
-    ["#w1:n=99999999", "malformed"],
+    ...nightly(["#w9:n=24", "another version"], ["#w1:n=99999999", "malformed"]),
   ])(
     "with the invalid fragment %s shows an error and changes nothing",
     async (fragment, message) => {

@@ -136,7 +136,7 @@ test.each(translations.filter((file) => !file.endsWith("README.md") && isCurrent
 );
 
 describe("the documentation in a browser", () => {
-  const site = setUpSite();
+  const site = setUpSite({ rendersFrames: false });
   const openFreshTab = createSharedTab(site);
 
   test("the copied install line downloads the package from the site that is open", async () => {
@@ -175,7 +175,7 @@ describe("the documentation in a browser", () => {
     }
     await page.setViewportSize({ width: 390, height: 800 });
     for (const link of links) expect(await link.isVisible()).toBe(false);
-    await page.getByText("Documentation menu").click();
+    await page.getByText("Documentation menu").press("Enter");
     expect(await links[0]?.isVisible()).toBe(true);
   });
 });

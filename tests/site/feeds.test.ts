@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeAll, describe, expect, test } from "vitest";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
-import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
 // Parses the feeds as a feed reader would, using a browser's XML parser, which rejects malformed documents.
 
@@ -13,13 +13,11 @@ type Feed = {
   readonly items: FeedItem[];
 };
 
-let browser: Browser;
+const site = setUpSite({ rendersFrames: false });
 let page: Page;
 beforeAll(async () => {
-  browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
-  page = await browser.newPage();
+  page = await site.browser.newPage();
 });
-afterAll(() => browser?.close());
 
 /** Parses an RSS or Atom feed. `parseError` is the parser's message if the text is not well-formed XML. */
 function parseFeed(xml: string): Promise<Feed> {

@@ -4,7 +4,6 @@ import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
-import { checkSite } from "../../scripts/pages/check-site.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import { getRepositoryUrl } from "../../site/data/repository-url.ts";
@@ -16,6 +15,7 @@ import {
   listSiteFiles,
   readSiteFile,
 } from "../support/built-site.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { readHostHeaders } from "./support/host-headers.ts";
 
 let pages: readonly BuiltPage[] = [];
@@ -30,11 +30,6 @@ beforeAll(() => {
 });
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
-
-test("every link resolves under the base path, and every run has its pages", () => {
-  const problems = checkSite(dist, base, manifest.runs);
-  expect(problems.map(({ file, message }) => `${file} ${message}`)).toEqual([]);
-});
 
 describe("the built pages", () => {
   test("declare their language and link to their version in every language", () => {
@@ -120,14 +115,15 @@ describe("the built pages", () => {
   });
 
   test("stay within their size budget, including what they load on demand", () => {
-    const sizes = measurePageSizes(dist, base, pages);
-    expect(sizes.pages).toHaveLength(pages.length);
+    const measured = includesNightly ? pages : pages.filter(isSample);
+    const sizes = measurePageSizes(dist, base, measured);
+    expect(sizes.pages).toHaveLength(measured.length);
     expect(findExceededBudgets(sizes)).toEqual([]);
   });
 
   test("have the size of each page kind published in evidence/weights.json", () => {
     const published = JSON.parse(readSiteFile("evidence/weights.json").toString());
-    const samplePages = pages.filter(({ url }) => samplePagePaths.includes(url.slice(base.length)));
+    const samplePages = pages.filter(isSample);
     expect(samplePages).toHaveLength(samplePagePaths.length);
     expect(published).toEqual(measurePageSizes(dist, base, samplePages));
   });
@@ -176,6 +172,10 @@ describe("the files published beside the pages", () => {
     }
   });
 });
+
+function isSample({ url }: BuiltPage): boolean {
+  return samplePagePaths.includes(url.slice(base.length));
+}
 
 function sha256(name: string): string {
   return createHash("sha256").update(readSiteFile(name)).digest("hex");

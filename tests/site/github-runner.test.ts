@@ -6,6 +6,7 @@ import { japaneseFont, requireChromium } from "../../scripts/browser.ts";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { base, dist } from "../support/built-site.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { serveSite } from "./support/static-server.ts";
 
@@ -48,7 +49,9 @@ test("without a Japanese font, each accessible name on a Japanese page contains 
   const browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  const paths = new Set(samplePagePaths.map((kind) => kind.replace(/^\w+\//, "ja/")));
+  // The page of a run has a label with "ー".
+  const kinds = includesNightly ? samplePagePaths : ["ja/runs/admission/escrow/"];
+  const paths = new Set(kinds.map((kind) => kind.replace(/^\w+\//, "ja/")));
   expect(paths.size).toBeGreaterThan(0);
   for (const pagePath of paths) {
     await page.goto(`${server.origin}${base}${pagePath}`);

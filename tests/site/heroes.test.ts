@@ -2,6 +2,7 @@ import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { readSiteFile } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -41,7 +42,7 @@ const heroes = [
 describe.each(heroes)(
   "the interactive widget at the top of %s",
   (path, controlSelector, conclusionSelector) => {
-    test.each(["en", "ja"])(
+    test.each(["ja", ...nightly("en")])(
       "shows its title, main conclusion and control on a phone's first screen in %s",
       async (language) => {
         const page = await open(`${language}/${path}`, { viewport: { width: 390, height: 844 } });

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
 import { base, dist, listSiteFiles } from "../support/built-site.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 // Serves the built site with a third-party web server in its packaged configuration.
@@ -16,15 +17,11 @@ test("robots.txt is published only when the site is at the root of its host", ()
 
 describe.skipIf(nginx === undefined)("on nginx", () => {
   let host: Awaited<ReturnType<typeof serveWithNginx>>;
-  let browser: Browser;
+  const site = setUpSite({ rendersFrames: false });
   beforeAll(async () => {
     if (nginx !== undefined) host = await serveWithNginx(nginx, dist, base);
-    browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   });
-  afterAll(async () => {
-    await browser?.close();
-    await host?.stop();
-  });
+  afterAll(() => host?.stop());
 
   test("the site passes the audit, which notes that the host does not serve 404.html", async () => {
     const report = await audit(addressPlace(`${host.origin}${base}`));
@@ -39,7 +36,7 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   });
 
   test("the audit page loads its script, and every script is served with a JavaScript media type", async () => {
-    const page = await browser.newPage();
+    const page = await site.browser.newPage();
     const scripts: string[] = [];
     page.on("response", async (response) => {
       if (response.request().resourceType() !== "script") return;

@@ -2,30 +2,32 @@ import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite();
-const openFreshTab = createSharedTab(site);
+/** For the tests that do not open the editor. */
+const unrenderedSite = setUpSite({ rendersFrames: false });
 
 const scheduleCount = 10;
 const pageErrors: string[] = [];
 
 async function open(
   language: string,
-  { fragment = "", javaScriptEnabled = true } = {},
+  { fragment = "", javaScriptEnabled = true, fixture = site } = {},
 ): Promise<Page> {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
   const page = javaScriptEnabled
-    ? await openFreshTab({ reducedMotion: "reduce" })
-    : await openIsolatedTab(site, { reducedMotion: "reduce", javaScriptEnabled });
+    ? await createSharedTab(fixture)({ reducedMotion: "reduce" })
+    : await openIsolatedTab(fixture, { reducedMotion: "reduce", javaScriptEnabled });
   page.on("console", (message) => {
     if (/Content Security Policy/i.test(message.text())) pageErrors.push(message.text());
   });
   page.on("pageerror", (error) => pageErrors.push(error.message));
-  await page.goto(site.url(`${language}/demos/interleavings/${fragment}`));
+  await page.goto(fixture.url(`${language}/demos/interleavings/${fragment}`));
   return page;
 }
 
@@ -43,7 +45,9 @@ const getStepControls = (figure: Locator) => ({
 });
 
 test("without JavaScript, every schedule is shown as a diagram and a table", async () => {
-  const page = await openAllFolds(await open("ja", { javaScriptEnabled: false }));
+  const page = await openAllFolds(
+    await open("ja", { javaScriptEnabled: false, fixture: unrenderedSite }),
+  );
   const figures = page.locator("figure.schedule");
   expect(await figures.count()).toBe(scheduleCount);
   for (const figure of await figures.all()) {
@@ -60,11 +64,11 @@ test("without JavaScript, every schedule is shown as a diagram and a table", asy
   expect(await page.locator("figure.schedule .mark.bad").count()).toBe(0);
 });
 
-test("every schedule can be stepped through by keyboard, and each step is announced and highlighted", async () => {
-  const page = await openAllFolds(await open("en"));
+test("a schedule can be stepped through by keyboard, and each step is announced and highlighted", async () => {
+  const page = await openAllFolds(await open("en", { fixture: unrenderedSite }));
   const figures = await page.locator("//figure[contains(@class, 'schedule')]").all();
   expect(figures).toHaveLength(scheduleCount);
-  for (const figure of figures) {
+  for (const figure of includesNightly ? figures : figures.slice(-1)) {
     const { slider, status, currentRow } = getStepControls(figure);
     const steps = Number(await figure.getAttribute("data-steps"));
     for (let step = 1; step <= steps; step += 1) {
@@ -81,7 +85,10 @@ test("every schedule can be stepped through by keyboard, and each step is announ
 });
 
 test("a URL fragment opens a schedule at a step and highlights the handler's line, and Previous goes back one step", async () => {
-  const page = await open("en", { fragment: "#schedule-interleaving-lost-update:4" });
+  const page = await open("en", {
+    fragment: "#schedule-interleaving-lost-update:4",
+    fixture: unrenderedSite,
+  });
   const figure = page.locator("#schedule-interleaving-lost-update");
   const { status, currentRow } = getStepControls(figure);
   await expect.poll(() => status.textContent()).toContain("violates “no withdrawal is lost”");
@@ -137,9 +144,9 @@ function getLab(page: Page) {
   };
 }
 
-test("the scenario editor reproduces the published result, and runs edits that fix or break the property", async () => {
+test("the scenario editor reproduces the published result, and runs edits of the handlers and properties", async () => {
   const page = await open("en");
-  const { workbench, status, openEditor, choose, write, run } = getLab(page);
+  const { workbench, status, openEditor, write, run } = getLab(page);
   await openEditor();
   await run("matches the published result");
   expect(await status.textContent()).toContain("Violated: no withdrawal is lost.");
@@ -162,14 +169,7 @@ test("the scenario editor reproduces the published result, and runs edits that f
   await run("so nothing ran");
   expect(await status.locator("pre").textContent()).toContain("account.bosatsu:");
 
-  await choose("lost-update-mended");
-  const withoutTransaction = accountSource.replace(
-    "transaction(withdraw(amount))",
-    "withdraw(amount)",
-  );
-  await write("account.bosatsu", withoutTransaction);
-  await run("Violated: no withdrawal is lost.");
-  expect(await status.locator("pre").textContent()).toContain("UnusedImport (lint)");
+  await write("account.bosatsu", accountSource);
   // A name that the reader typed must be shown as text, even if it looks like markup.
   const properties = readSource("lost-update/account.properties.bosatsu");
   const propertiesWithMarkup = properties.replaceAll("no withdrawal", "<img src=x>");
@@ -209,9 +209,9 @@ test("the scenario editor underlines errors in handlers and scenarios, and shows
   expect(await editor.evaluate(hasFocusInShadow)).toBe(false);
 });
 
-test("the scenario editor's URL restores the demo, edits and step in a new page", async () => {
+test("the scenario editor runs an edit that breaks a property, and its URL restores the demo, edits and step in a new page", async () => {
   const page = await open("en");
-  const { workbench, openEditor, choose, write, run } = getLab(page);
+  const { workbench, status, openEditor, choose, write, run } = getLab(page);
   await openEditor();
   await choose("lost-update-mended");
   await write(
@@ -219,6 +219,7 @@ test("the scenario editor's URL restores the demo, edits and step in a new page"
     accountSource.replace("transaction(withdraw(amount))", "withdraw(amount)"),
   );
   await run("Violated: no withdrawal is lost.");
+  expect(await status.locator("pre").textContent()).toContain("UnusedImport (lint)");
   await getStepControls(workbench.locator("#schedule-here")).slider.press("End");
   await workbench.getByRole("button", { name: "Previous" }).press("Enter");
   await expect.poll(() => new URL(page.url()).hash).toMatch(/&step=3&account\.bosatsu=[\w-]+$/);
@@ -238,13 +239,15 @@ test("the scenario editor's URL restores the demo, edits and step in a new page"
 });
 
 test.each([
-  ["#i9:demo=interleaving/lost-update", "another version"],
   ["#i1:demo=interleaving/lost-update&apart.json=<img src=x onerror=alert(1)>", "malformed"],
-  ["#i1:demo=none", "malformed"],
+  ...nightly(
+    ["#i9:demo=interleaving/lost-update", "another version"],
+    ["#i1:demo=none", "malformed"],
+  ),
 ])(
   "the invalid URL fragment %s shows an error and does not open the scenario editor",
   async (fragment, message) => {
-    const page = await open("en", { fragment });
+    const page = await open("en", { fragment, fixture: unrenderedSite });
     const { workbench, status, editor } = getLab(page);
     await workbench.getByText(message).waitFor();
     expect(await status.locator("*").count()).toBe(1);
@@ -252,7 +255,7 @@ test.each([
   },
 );
 
-test("the keyboard reaches every control of the interleavings demo in document order", async () => {
+test("the keyboard reaches every control of the interleavings demo in document order, and its widgets pass axe", async () => {
   const page = await open("en");
   const { workbench, openEditor, run } = getLab(page);
   await openEditor();
@@ -281,13 +284,20 @@ test("the keyboard reaches every control of the interleavings demo in document o
   expect(await status.textContent()).toContain("Step 0 of 4");
   await first.getByRole("button", { name: "Next" }).press("Space");
   expect(await status.textContent()).toContain("Step 1 of 4");
+
+  const overtaking = "#schedule-interleaving-overtaking";
+  await page.evaluate((hash) => location.assign(hash), `${overtaking}:4`);
+  const { currentRow } = getStepControls(page.locator(overtaking));
+  await expect.poll(() => currentRow.getAttribute("data-step")).toBe("4");
+  const within = [overtaking, "interleave-here", "schedule-in-tab"];
+  expect(await listViolationsInBothSchemes(page, { within })).toEqual([]);
 });
 
 /** The number of schedules on the page in which no two transactions overlap. */
 const singleConnectionScheduleCount = 5;
 
 test("a schedule runs on PostgreSQL in the browser, and is shown beside the model's and the server's results", async () => {
-  const page = await openAllFolds(await open("en"));
+  const page = await openAllFolds(await open("en", { fixture: unrenderedSite }));
   const databaseRequests = recordRequests(page, /\/database\//);
   expect(await page.locator("schedule-in-tab").count()).toBe(singleConnectionScheduleCount);
   const notice = page.getByText("needs two connections, and PGlite has only one");
@@ -325,7 +335,7 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
   const oneTransaction = await runSchedule("correction-in-one");
   expect(oneTransaction.statusText).toContain(`after 2 of ${oneTransaction.steps} steps`);
   expect(oneTransaction.cells).toEqual(["–", "matches the model", "matches the model"]);
-  await runSchedule("check-then-act");
+  if (includesNightly) await runSchedule("check-then-act");
   // All schedules share one database.
   expect(databaseRequests).toHaveLength(3);
 });
@@ -353,7 +363,7 @@ test("SQL statements that differ from the model are detected in the browser", as
 });
 
 test("a stalled database download can be cancelled", async () => {
-  const page = await open("ja");
+  const page = await open("ja", { fixture: unrenderedSite });
   await page.route("**/database/engine.wasm-*", () => undefined);
   const panel = page.locator("schedule-in-tab").first();
   await panel.locator("button.go").press("Enter");
@@ -380,16 +390,6 @@ test("a run in the scenario editor that never finishes can be cancelled", async 
   await workbench.locator(".lab button.go").press("Enter");
   await workbench.locator(".lab button.stop").press("Enter");
   await workbench.getByText("答えが出る前に止めました").waitFor();
-});
-
-test("the interleaving widgets have no axe violations in either colour scheme", async () => {
-  const page = await open("en", { fragment: "#schedule-interleaving-overtaking:4" });
-  await page.locator("#schedule-interleaving-overtaking summary").press("Enter");
-  await page.locator("button.edit").press("Enter");
-  await page.locator("interleave-here .cm-content").waitFor();
-  // pages.test.ts checks the rest of the page.
-  const within = ["#schedule-interleaving-overtaking", "interleave-here", "schedule-in-tab"];
-  expect(await listViolationsInBothSchemes(page, { within })).toEqual([]);
 });
 
 test("the interleavings page had no content security policy violation or script error", () => {

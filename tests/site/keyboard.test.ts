@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { nightly } from "../support/nightly.ts";
 import { type KeyboardWalk, tabThroughElement } from "./support/keyboard-walk.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -8,15 +9,15 @@ import { setUpSite } from "./support/site-fixture.ts";
 // their own test files, which already have them open.
 
 const site = setUpSite();
-const openFreshTab = createSharedTab(site);
+const unrenderedSite = setUpSite({ rendersFrames: false });
 let page: Page;
 
-beforeEach(async () => {
+async function open(path: string, fixture = unrenderedSite): Promise<void> {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
-  page = await openFreshTab({ reducedMotion: "reduce" });
-});
+  page = await createSharedTab(fixture)({ reducedMotion: "reduce" });
+  await page.goto(fixture.url(path));
+}
 
-const open = (path: string) => page.goto(site.url(path));
 const expectedWalk: Omit<KeyboardWalk, "stops"> = {
   unreachedControls: [],
   outOfOrderStops: [],
@@ -45,7 +46,7 @@ describe("with only a keyboard", () => {
     ["the search page", "ja/search/", ".search"],
     ["the audit", "en/audit/", "audit-here"],
     ["the rerun widget", "en/runs/admission/escrow/", "rerun-here"],
-    ["the gallery of failure examples", "ja/demos/break-it/", "rerun-here"],
+    ...nightly(["the gallery of failure examples", "ja/demos/break-it/", "rerun-here"]),
   ])("%s: Tab reaches every control in order, with a visible focus", async (_, path, part) => {
     await open(path);
     await page.locator(`${part} :is(button, input)`).first().waitFor();
@@ -55,7 +56,7 @@ describe("with only a keyboard", () => {
   });
 
   test("the admission demo: Tab reaches every control with the editor open, and leaves the editor again", async () => {
-    await open("en/demos/admission/");
+    await open("en/demos/admission/", site);
     await page.locator("admission-workbench input[value=generated]").press("Space");
     await page.locator("admission-workbench button[data-does=editor]").press("Enter");
     await page.locator("admission-workbench .cm-content").waitFor();

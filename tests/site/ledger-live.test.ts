@@ -2,6 +2,7 @@ import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -128,20 +129,9 @@ describe("the live ledger", () => {
     expect(await page.locator(":target a").textContent()).toBe("reversed by journal 14");
   });
 
-  test("restores its state after a reload from the steps saved in the tab", async () => {
-    const before = await readTables();
-    await page.reload();
-    expect(await page.locator("ledger-live").textContent()).toContain("saved steps");
-    await open();
-    expect(await readTables()).toEqual(before);
-  });
-
-  test("can undo the last step and reset to its initial state", async () => {
+  test("can be reset to its initial state", async () => {
     const resetSection = section("Undo and reset");
     await resetSection.locator("summary").press("Enter");
-    expect(await pressAndReadStatus(resetSection, "Undo the last step")).toContain(
-      "The last step was undone",
-    );
     expect(await pressAndReadStatus(resetSection, "Start over")).toContain(
       "reset to its initial state",
     );
@@ -251,7 +241,23 @@ describe("the live ledger", () => {
     }
   });
 
-  test("detects corruption by the owner, and rebuilds what can be rebuilt", async () => {
+  test("passes a forgery with a recomputed hash chain, unless it is verified against the anchor", async () => {
+    const forgerySection = section("Forge the whole hash chain");
+    const press = (name: string) => pressAndReadStatus(forgerySection, name);
+    await forgerySection.locator("> summary").press("Enter");
+    expect(await press("Verify against the anchor")).toContain("There is no anchor");
+    const [digest] = /[0-9a-f]{64}/.exec(await press("Save the head as an anchor")) ?? [];
+    expect(await press("Verify against the anchor")).toContain("No problems found");
+    await press("Move money between two shares");
+    expect(await press("Verify without the anchor")).toContain("break the hash chain");
+    await press("Recompute the hash chain");
+    expect(await press("Verify without the anchor")).toContain("No problems found");
+    expect(await press("Verify against the anchor")).toMatch(
+      new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
+    );
+  });
+
+  test("detects corruption by the owner, undoes a step, and rebuilds what can be rebuilt", async () => {
     const corruptSection = section("Corrupt it as the owner");
     await corruptSection.locator("> summary").press("Enter");
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
@@ -269,30 +275,24 @@ describe("the live ledger", () => {
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "journals that break the hash chain",
     );
-    expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
-      /cannot repair.*problem sequence/,
+    expect(await pressAndReadStatus(section("Undo and reset"), "Undo the last step")).toContain(
+      "The last step was undone",
     );
-    await pressAndReadStatus(section("Undo and reset"), "Undo the last step");
-    await pressAndReadStatus(section("Undo and reset"), "Undo the last step");
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "No problems found",
     );
+    await pressAndReadStatus(corruptSection, "Delete a journal from the middle");
+    expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
+      /cannot repair.*problem sequence/,
+    );
   });
 
-  test("passes a forgery with a recomputed hash chain, unless it is verified against the anchor", async () => {
-    const forgerySection = section("Forge the whole hash chain");
-    const press = (name: string) => pressAndReadStatus(forgerySection, name);
-    await forgerySection.locator("> summary").press("Enter");
-    expect(await press("Verify against the anchor")).toContain("There is no anchor");
-    const [digest] = /[0-9a-f]{64}/.exec(await press("Save the head as an anchor")) ?? [];
-    expect(await press("Verify against the anchor")).toContain("No problems found");
-    await press("Move money between two shares");
-    expect(await press("Verify without the anchor")).toContain("break the hash chain");
-    await press("Recompute the hash chain");
-    expect(await press("Verify without the anchor")).toContain("No problems found");
-    expect(await press("Verify against the anchor")).toMatch(
-      new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
-    );
+  test("restores its state after a reload from the steps saved in the tab", async () => {
+    const before = await readTables();
+    await page.reload();
+    expect(await page.locator("ledger-live").textContent()).toContain("saved steps");
+    await open();
+    expect(await readTables()).toEqual(before);
   });
 
   test("allows only a single read-only statement in the SQL console", async () => {
@@ -450,7 +450,12 @@ describe("the live ledger explains why it did not open", () => {
       { status: 200, body: "\u001f" },
       /1 bytes arrived instead of/,
     ],
-    ["the worker is missing", workerScript, { status: 404, body: "" }, /could not be opened/],
+    ...nightly([
+      "the worker is missing",
+      workerScript,
+      { status: 404, body: "" },
+      /could not be opened/,
+    ]),
   ] as const)("when %s", async (_, url, response, message) => {
     await page.route(url, (route) => route.fulfill(response));
     await loadPageAndOpenLedger();

@@ -1,10 +1,16 @@
-import { expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
 import { base, listContentPages } from "../support/built-site.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite({ rendersFrames: false });
-const openFreshTab = createSharedTab(site);
+let page: Page;
+
+beforeAll(async () => {
+  page = await createSharedTab(site)({ viewport: { width: 1280, height: 800 } });
+});
 
 const articles = listContentPages()
   .map(({ url }) => url.slice(base.length))
@@ -18,9 +24,13 @@ test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));
 });
 
-test.for(articles)("/%s stays within its length as it loads at 1280 pixels", async (path) => {
-  const page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
-  await page.goto(site.url(path));
-  const height = await page.evaluate(() => document.documentElement.scrollHeight);
-  expect(height).toBeLessThanOrEqual(getHeightMax(path));
-});
+const measuredArticles = articles.filter((path) => includesNightly || path.startsWith("en/"));
+
+test.for(measuredArticles)(
+  "/%s stays within its length as it loads at 1280 pixels",
+  async (path) => {
+    await page.goto(site.url(path));
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    expect(height).toBeLessThanOrEqual(getHeightMax(path));
+  },
+);

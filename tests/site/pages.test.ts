@@ -1,53 +1,55 @@
 import type { CDPSession, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
-import { base, listContentPages } from "../support/built-site.ts";
+import { base, listContentPages, readSiteFile } from "../support/built-site.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab, resizePage } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-// One page of each kind in each language. Every other page uses one of the same templates.
+// One page of each kind. Every other page uses one of the same templates.
 const samplePages = [
-  ["root", ""],
   ["home", "en/"],
-  ["home", "ja/"],
-  ["blog", "en/blog/"],
   ["blog", "ja/blog/"],
-  ["post", "en/blog/the-append-only-ledger/"],
   ["post", "ja/blog/the-append-only-ledger/"],
   ["post with a slider", "en/blog/why-the-watermark/"],
-  ["post with fields", "en/blog/admission-without-locks/"],
   ["demos", "en/demos/"],
-  ["demos", "ja/demos/"],
   ["demo", "en/demos/admission/"],
-  ["demo", "ja/demos/admission/"],
-  ["run", "en/runs/admission/escrow/"],
   ["run", "ja/runs/ledger/rebuild/"],
   ["audit", "en/audit/"],
-  ["audit", "ja/audit/"],
-  ["bench", "en/bench/"],
   ["bench", "ja/bench/"],
-  ["source", "en/sources/content/demos/admission/ledger.bosatsu/"],
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
   ["quick start", "ja/docs/race/"],
-  ["untranslated guide", "ja/docs/receipts/commands/"],
-  ["generated reference", "en/docs/reference/receipts/"],
   ["library", "en/library/"],
   ["package", "ja/library/bosatsu/predef/"],
   ["missing", "en/nowhere/"],
+  ...nightly<readonly [string, string]>(
+    ["root", ""],
+    ["home", "ja/"],
+    ["blog", "en/blog/"],
+    ["post", "en/blog/the-append-only-ledger/"],
+    ["post with fields", "en/blog/admission-without-locks/"],
+    ["demos", "ja/demos/"],
+    ["demo", "ja/demos/admission/"],
+    ["run", "en/runs/admission/escrow/"],
+    ["audit", "ja/audit/"],
+    ["bench", "en/bench/"],
+    ["source", "en/sources/content/demos/admission/ledger.bosatsu/"],
+    ["untranslated guide", "ja/docs/receipts/commands/"],
+    ["generated reference", "en/docs/reference/receipts/"],
+  ),
 ] as const;
 
 const site = setUpSite();
 const unrenderedSite = setUpSite({ rendersFrames: false });
 const openFreshTab = createSharedTab(site);
+const openUnrenderedTab = createSharedTab(unrenderedSite);
 
 describe("axe", () => {
   let page: Page;
   beforeAll(async () => {
-    const context = await unrenderedSite.browser.newContext({ reducedMotion: "reduce" });
-    page = await context.newPage();
+    page = await openUnrenderedTab({ reducedMotion: "reduce" });
   });
-  afterAll(() => page.context().close());
 
   test.each(samplePages)(
     "finds no violation on the %s page /%s, in either colour scheme",
@@ -141,15 +143,15 @@ async function measureOverflow(session: CDPSession, width: number): Promise<numb
 }
 
 /**
- * Returns the pages to check. Redirects are excluded. Source pages and documentation each come from one template, so
- * only a few of them are included. Of the run pages, every seventh is included, or all of them in the nightly run.
+ * Returns the pages to check: the samples, and the demos, which each have their own widgets. The nightly run checks all
+ * pages except redirects, and except most source pages and documentation, which each come from one template.
  */
 function listPagesToVisit(): readonly BuiltPage[] {
-  const isSample = process.env["TEST_WITHOUT_NIGHTLY"] === "1";
-  return listContentPages().filter(({ url }, index) => {
+  return listContentPages().filter(({ url }) => {
     const path = url.slice(base.length);
-    if (isSample && /^\w+\/runs\/./.test(path)) return index % 7 === 0;
-    if (/^\w+\/docs\//.test(path)) return samplePages.some(([, kind]) => kind === path);
+    if (samplePages.some(([, sample]) => sample === path)) return true;
+    if (!includesNightly) return /^en\/(?:demos|search|accessibility)\//.test(path);
+    if (/^\w+\/docs\//.test(path)) return false;
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });
 }
@@ -194,7 +196,9 @@ describe("every page", () => {
       if (!request.url().startsWith(unrenderedSite.origin))
         pageErrors.push(`requests ${request.url()}`);
     });
-    for (const [index, { url: path }] of listPagesToVisit().entries()) {
+    const pages = listPagesToVisit();
+    expect(pages.length).toBeGreaterThan(samplePages.length);
+    for (const [index, { url: path }] of pages.entries()) {
       await page.goto(unrenderedSite.origin + path);
       // Each page starts at the width at which the previous one ended.
       for (const width of index % 2 === 0 ? widths : widths.toReversed()) {
@@ -242,29 +246,28 @@ describe("every page", () => {
   });
 });
 
+/** Returns the HTML of the definition of this term on a run's page. */
+function readRunDetail(language: string, id: string, term: string): string | undefined {
+  const html = readSiteFile(`${language}/runs/${id}/index.html`).toString();
+  return new RegExp(`<dt[^>]*>${term}</dt>\\s*<dd[^>]*>(.*?)</dd>`, "s").exec(html)?.[1];
+}
+
 test.for([
   ["en", "Sandbox", /Node’s permission model/],
   ["ja", "サンドボックス", /Nodeのパーミッションモデル/],
-] as const)("a run's page in %s names its sandbox", async ([language, term, sandbox]) => {
-  const page = await openFreshTab();
-  await page.goto(site.url(`${language}/runs/admission/escrow/`));
-  expect(await page.locator(`dt:text-is("${term}") + dd`).textContent()).toMatch(sandbox);
+] as const)("a run's page in %s names its sandbox", ([language, term, sandbox]) => {
+  expect(readRunDetail(language, "admission/escrow", term)).toMatch(sandbox);
 });
 
 test.for([
   ["en", "Permission"],
   ["ja", "権限"],
-] as const)(
-  "a run's page in %s names the permission to start processes",
-  async ([language, term]) => {
-    const page = await openFreshTab();
-    const permission = page.locator(`dt:text-is("${term}") + dd code`);
-    await page.goto(site.url(`${language}/runs/race/shop/last-ticket/`));
-    expect(await permission.allTextContents()).toEqual(["child-processes"]);
-    await page.goto(site.url(`${language}/runs/race/last-ticket/`));
-    expect(await permission.count()).toBe(0);
-  },
-);
+] as const)("a run's page in %s names the permission to start processes", ([language, term]) => {
+  const listPermissions = (id: string) =>
+    readRunDetail(language, id, term)?.match(/(?<=<code>).*?(?=<\/code>)/g) ?? [];
+  expect(listPermissions("race/shop/last-ticket")).toEqual(["child-processes"]);
+  expect(listPermissions("race/last-ticket")).toEqual([]);
+});
 
 test("the root is the English home page, with a link preview and a link to Japanese", async () => {
   const page = await openFreshTab();
@@ -279,10 +282,10 @@ test("the root is the English home page, with a link preview and a link to Japan
 });
 
 describe("the theme", () => {
-  test.for(["light", "dark"] as const)(
+  test.for(["light", ...nightly("dark")] as const)(
     "changes on the first click on a %s system",
     async (colorScheme) => {
-      const page = await openIsolatedTab(site, { colorScheme });
+      const page = await openFreshTab({ colorScheme });
       const getBackground = () =>
         page.evaluate(() => getComputedStyle(document.body).backgroundColor);
       await page.goto(site.url("en/blog/"));

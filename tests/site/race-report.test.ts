@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { renderRacePage } from "../../solver/race/page/race-page.ts";
@@ -14,30 +14,35 @@ import {
   ruleName,
   sampleResults,
 } from "../../solver/race/page/sample-results.testing.ts";
-import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
+import { nightly } from "../support/nightly.ts";
+import { type SiteFixture, setUpSite } from "./support/site-fixture.ts";
 
 const directory = mkdtempSync(path.join(tmpdir(), "race-report-"));
 const file = pathToFileURL(path.join(directory, "report.html"));
+const site = setUpSite({ rendersFrames: false });
+/** For the test that uses the mouse. */
+const renderedSite = setUpSite();
 const pageErrors: string[] = [];
-let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  browser = await openBrowser(getTestBrowserArgs());
-  page = await browser.newPage({ reducedMotion: "reduce" });
-  page.on("pageerror", (error) => pageErrors.push(error.message));
-  page.on("console", (message) => pageErrors.push(message.text()));
-  page.on("request", (request) => {
-    if (request.url() !== file.href) pageErrors.push(request.url());
-  });
+  page = await openWatchedTab(site);
 });
 
 afterEach(() => expect(pageErrors.splice(0)).toEqual([]));
 
-afterAll(async () => {
-  await browser.close();
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** Opens a tab whose errors, console messages and further requests are collected in `pageErrors`. */
+async function openWatchedTab({ browser }: SiteFixture): Promise<Page> {
+  const tab = await browser.newPage({ reducedMotion: "reduce" });
+  tab.on("pageerror", (error) => pageErrors.push(error.message));
+  tab.on("console", (message) => pageErrors.push(message.text()));
+  tab.on("request", (request) => {
+    if (request.url() !== file.href) pageErrors.push(request.url());
+  });
+  return tab;
+}
 
 async function open(race: Race, { isStrict = false, tab = page } = {}): Promise<void> {
   writeFileSync(file, renderRacePage(race, isStrict));
@@ -106,6 +111,11 @@ test("with --strict, a database error is the failure that the page shows", async
 });
 
 test("the report can step through the failure, try another interleaving, and switch the isolation level", async () => {
+  const unrenderedPage = page;
+  onTestFinished(() => {
+    page = unrenderedPage;
+  });
+  page = await openWatchedTab(renderedSite);
   await open(sampleResults.brokenAtSecondLevel);
   await press("clearest");
   const failure = await readStepOrder();
@@ -130,7 +140,7 @@ test("the report can step through the failure, try another interleaving, and swi
 
 // The report's buttons are addressed by their `data-does` value: `again` starts over, `next` runs the next step, and
 // `clearest` shows the simplest failing interleaving.
-test.for(["stoppedAtFirstViolation", "undecided"] as const)(
+test.for(["stoppedAtFirstViolation", ...nightly("undecided")] as const)(
   'the report of the incomplete search "%s" shows no interleaving count or prediction at any step',
   async (name) => {
     await open(sampleResults[name]);
@@ -220,7 +230,7 @@ test("the report's content security policy blocks an injected script", async () 
 });
 
 test("without JavaScript, the page has the verdict, rules, notes and failing trace", async () => {
-  const tab = await browser.newPage({ javaScriptEnabled: false });
+  const tab = await site.browser.newPage({ javaScriptEnabled: false });
   await open(sampleResults.stoppedAtFirstViolation, { tab });
   const summary = await tab.locator(".summary").textContent();
   expect(summary).toContain("BROKEN, not counted: stopped at the first violation");

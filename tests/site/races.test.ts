@@ -4,12 +4,14 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { readSiteFile } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-const site = setUpSite();
+const site = setUpSite({ rendersFrames: false });
+const renderedSite = setUpSite();
 const openFreshTab = createSharedTab(site);
 const pageErrors: string[] = [];
 
@@ -111,7 +113,7 @@ describe("the last-ticket race widget", () => {
   test("with `for update`, blocks the second buyer, who then sees no stock, and never sells twice", async () => {
     const page = await open("en/");
     const { race, button, status, boxes } = getRaceWidget(page, "last-ticket");
-    await race.getByLabel("for update").check();
+    await race.getByLabel("for update").press("Space");
     await expect
       .poll(() => race.locator("[data-part=fact]").textContent())
       .toBe(`None of the ${forUpdateResult.orders} interleavings sells the ticket twice.`);
@@ -128,7 +130,7 @@ describe("the last-ticket race widget", () => {
     expect(await restoredWidget.race.getByLabel("for update").isChecked()).toBe(true);
   });
 
-  test.each(["en", "ja"])(
+  test.each(["ja", ...nightly("en")])(
     "fits on a phone's first screen together with its result summary, in %s",
     async (language) => {
       const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
@@ -143,14 +145,17 @@ describe("the last-ticket race widget", () => {
     },
   );
 
-  test("loads its code and results only on first hover", async () => {
-    const page = await openFreshTab();
+  test("loads its code and results only on first hover, and takes clicks", async () => {
+    const page = await createSharedTab(renderedSite)();
     const code = recordRequests(page, /\/play-race\./);
     const resultRequests = recordRequests(page, /\/race\.json$/);
     await page.goto(site.url("en/"), { waitUntil: "networkidle" });
     expect([...code, ...resultRequests]).toEqual([]);
-    await getRaceWidget(page, "last-ticket").button("go 0").hover();
+    const { race, button } = getRaceWidget(page, "last-ticket");
+    await button("go 0").hover();
     await expect.poll(() => [code.length, resultRequests.length]).toEqual([1, 2]);
+    await race.getByLabel("for update").check();
+    await race.locator("[data-part=fact]", { hasText: "None of the" }).waitFor();
   });
 
   test("shows an error when the results cannot be fetched, and retries on the next press", async () => {
@@ -205,7 +210,7 @@ describe("the race of the Node application", () => {
     await expect.poll(() => status.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
   });
 
-  test.for(["en", "ja"])(
+  test.for(["en", ...nightly("ja")])(
     "in %s, the page shows the command of the application's run",
     async (language) => {
       const page = await open(`${language}/demos/races/`);
@@ -222,7 +227,7 @@ describe("a share link of a race", () => {
   test("restores the isolation level and the steps in a new page", async () => {
     const page = await open("en/demos/races/");
     const { race, button, boxes } = getRaceWidget(page, "doctors");
-    await race.locator("input[type=radio]").nth(2).check();
+    await race.locator("input[type=radio]").nth(2).press("Space");
     for (const action of ["go 1", "go 0", "go 1"]) await button(action).press("Enter");
     await expect.poll(() => boxes.count()).toBe(3);
     await button("link").press("Enter");
@@ -242,7 +247,7 @@ describe("a share link of a race", () => {
     expect(await race.isVisible()).toBe(true);
   });
 
-  test.each(["turns=00000000000", "turns=!", "level=nothing&turns=0"])(
+  test.each(["turns=00000000000", ...nightly("turns=!", "level=nothing&turns=0")])(
     "with the invalid fields %s shows an error",
     async (fields) => {
       const level = fields.startsWith("level") ? "" : "level=read-committed&";

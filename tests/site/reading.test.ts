@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
+import { nightly } from "../support/nightly.ts";
 import { openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -7,7 +8,11 @@ import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite({ rendersFrames: false });
 
-const pagesWithDates = ["en/", "ja/", "en/blog/", "ja/blog/the-append-only-ledger/", "en/audit/"];
+const pagesWithDates = [
+  "ja/blog/the-append-only-ledger/",
+  "en/audit/",
+  ...nightly("en/", "ja/", "en/blog/"),
+];
 
 describe("a page", () => {
   let staticPage: Page;

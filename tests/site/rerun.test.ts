@@ -4,15 +4,16 @@ import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { Locator, Page, Route } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readSiteFile } from "../support/built-site.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 /**
- * The commands that are quick to rerun. One run of each is tested. Only one of them is a ledger command, because each
- * ledger run starts a database.
+ * The commands that are quick to rerun. One run of each is tested. The ledger command starts a database, and the
+ * others share the solver's worker, whose `admit` command the remaining tests run.
  */
-const commands = ["admit", "interleave", "verify-certificate", "rebuild-balances"];
+const commands = ["verify-certificate", "rebuild-balances", ...nightly("admit", "interleave")];
 const rerunnableRuns = commands.map(
   (name) =>
     manifest.runs.find(({ browser, command }) => browser !== undefined && command[1] === name) ??
@@ -77,19 +78,10 @@ describe("a rerun in the browser", () => {
     expect(await page.locator("rerun-here .mark.bad").count()).toBe(0);
   });
 
-  test("reports a match in Japanese on the Japanese demo page", async () => {
-    const statusText = await waitForVerdict(await startRerun("ja/demos/admission/"), "good");
-    expect(statusText).toContain("と一致しました");
-  });
-
-  test("keeps the focus on the button that was pressed", async () => {
-    await waitForVerdict(await startRerun(runPage), "good");
+  test("reports a match in Japanese on the Japanese demo page, keeps the focus on its button, and can be started again", async () => {
+    const status = await startRerun("ja/demos/admission/");
+    expect(await waitForVerdict(status, "good")).toContain("と一致しました");
     expect(await page.locator("rerun-here button.go").first().evaluate(isFocused)).toBe(true);
-  });
-
-  test("can be started a second time", async () => {
-    const status = await startRerun(runPage);
-    await waitForVerdict(status, "good");
     // Without the first verdict, only a second run can produce a mark.
     await status.evaluate((element) => element.replaceChildren());
     await page.locator("rerun-here button.go").first().press("Enter");
@@ -154,10 +146,13 @@ describe("a browser rerun has the verdict unknown", () => {
     expect(await waitForVerdict(await startRerun(runPage), "unknown")).toContain("no verdict");
   });
 
-  test("when a chunk of the solver is missing", async () => {
-    await page.route("**/_astro/compile-*.js", (route) => route.fulfill({ status: 404, body: "" }));
-    expect(await waitForVerdict(await startRerun(runPage), "unknown")).toContain("no verdict");
-  });
+  if (includesNightly)
+    test("when a chunk of the solver is missing", async () => {
+      await page.route("**/_astro/compile-*.js", (route) =>
+        route.fulfill({ status: 404, body: "" }),
+      );
+      expect(await waitForVerdict(await startRerun(runPage), "unknown")).toContain("no verdict");
+    });
 
   test("when the solver throws", async () => {
     await alterScripts(workerScript, (text) => `${text}\nthrow new Error("planted");`);

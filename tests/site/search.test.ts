@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { createSearch } from "../../site/search/search.ts";
 import { readSiteFile } from "../support/built-site.ts";
+import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const ledgerPost = "blog/the-append-only-ledger/";
@@ -72,21 +73,21 @@ describe.each([
 });
 
 describe("the search page", () => {
-  const site = setUpSite();
+  const site = setUpSite({ rendersFrames: false });
+  const openFreshTab = createSharedTab(site);
 
   test.for(["/", "Control+k"])("opens from another page with %s, ready for typing", async (key) => {
-    const page = await site.browser.newPage();
+    const page = await openFreshTab();
     await page.goto(site.url("ja/docs/install/"));
     await page.keyboard.press(key);
     await page.waitForURL(/ja\/search\//);
     await page.locator("#query:focus").waitFor();
     await page.keyboard.type("a/b");
     expect(await page.locator("#query").inputValue()).toBe("a/b");
-    await page.close();
   });
 
   test("searches as the reader types, names dropped words, and shows the query as text only", async () => {
-    const page = await site.browser.newPage();
+    const page = await openFreshTab();
     const pageErrors: string[] = [];
     page.on("pageerror", ({ message }) => pageErrors.push(message));
     page.on("console", (message) => message.type() === "error" && pageErrors.push(message.text()));
@@ -101,6 +102,5 @@ describe("the search page", () => {
     await page.goBack();
     expect(await page.locator("#query").inputValue()).toBe("expectNoRace zzzz");
     expect(pageErrors).toEqual([]);
-    await page.close();
   });
 });

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { mutationTargets } from "../../scripts/mutation/targets.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
-import { base, listSitePages, readSiteFile } from "../support/built-site.ts";
+import { base, readSiteFile } from "../support/built-site.ts";
 
 const files = {
   fuzz: "tests/results/fuzz.json",
@@ -38,8 +38,7 @@ test("the published stress test results cover every fuzz subject, fault and muta
 describe.each(["en", "ja"] as const)(
   "the stress test section of the benchmarks page in %s",
   (language) => {
-    const getPageHtml = (path: string) =>
-      listSitePages().find(({ url }) => url === `${base}${language}/${path}/`)?.html ?? "";
+    const getPageHtml = (path: string) => readSiteFile(`${language}/${path}/index.html`).toString();
     const html = getPageHtml("bench").split('id="hard-use"')[1] ?? "";
     const rows = [...html.matchAll(/<th scope="row">(.*?)<\/th>(.*?)<\/tr>/g)].map(
       ([, name = "", cells = ""]) => ({

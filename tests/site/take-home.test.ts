@@ -23,6 +23,7 @@ import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts
 import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { createPathWithBlockedBubblewrap, namespaceError } from "../support/blocked-bubblewrap.ts";
 import { base, dist, readSiteFile } from "../support/built-site.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 /**
@@ -81,13 +82,16 @@ async function runInCleanShell(
   return { output: await text(child.stdout), status: await exited };
 }
 
+// A declared and an observed run. The next test reruns an application on PostgreSQL.
 test.for([
   "admission/escrow",
-  "ledger/verify-clean",
-  "race/last-ticket",
-  "race/ledger-once",
-  "race/shop/last-ticket",
   "ledger/conversion",
+  ...nightly(
+    "ledger/verify-clean",
+    "race/last-ticket",
+    "race/ledger-once",
+    "race/shop/last-ticket",
+  ),
 ])(
   'the rerun command on the page of %s works in a clean shell and reports "reproduced"',
   async (id) => {
@@ -105,15 +109,29 @@ test("without a working bubblewrap, the sample application's rerun archive repor
   expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["reproduced", 0]);
 });
 
-test("the audit page's command reruns each combination of program and requirements", async () => {
+/**
+ * Runs that together need each program of `site-audit.tgz` and a PostgreSQL server. The nightly run adds one run for
+ * every other combination of program and requirements.
+ */
+const auditedRunIds = [
+  "admission/escrow",
+  "ledger/conversion",
+  "interleaving/executed/check-then-act",
+  "race/ledger-ordered",
+];
+
+test("the audit page's command reruns the runs of each program", async () => {
   const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
   for (const page of ["en/audit", "ja/audit"]) {
     const html = readSiteFile(`${page}/index.html`).toString();
     expect(html).toContain(`reran ${runs.length} of ${runs.length}`);
     expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
-  // Audit a copy with one run of each kind, because the whole site would take as long as a build.
-  const runsByKind = new Map(runs.map((run) => [`${run.command[0]} ${run.requires}`, run]));
+  // Audit a copy with a few runs, because the whole site would take as long as a build.
+  const candidates = runs.filter(({ id }) => includesNightly || auditedRunIds.includes(id));
+  const runsByKind = new Map(candidates.map((run) => [`${run.command[0]} ${run.requires}`, run]));
+  const listPrograms = (some: typeof runs) => new Set(some.map(({ command }) => command[0]));
+  expect(listPrograms(candidates)).toEqual(listPrograms(runs));
   const copy = path.join(scratch, "sample");
   const sample = [...runsByKind.values()].map(
     async (run) => [run, await loadAcceptedExecution(run)] as const,
@@ -121,7 +139,8 @@ test("the audit page's command reruns each combination of program and requiremen
   await publishCopy(copy, await Promise.all(sample));
   const command = readNpxCommand("en/audit").replace(/site-audit \S+/, `site-audit '${copy}'`);
   const { output, status } = await runInCleanShell(command);
-  const skippedCount = hasBubblewrap("child processes") ? 0 : 1;
+  // Only the nightly run includes the application, which an audit reruns only inside bubblewrap.
+  const skippedCount = includesNightly && !hasBubblewrap("child processes") ? 1 : 0;
   expect(output.trimEnd().split("\n").at(-1), output).toBe(
     `reran ${runsByKind.size - skippedCount} of ${runsByKind.size}`,
   );

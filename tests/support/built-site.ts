@@ -6,9 +6,13 @@ import { type BuiltPage, listBuiltFiles, readBuiltPages } from "../../scripts/pa
 export const dist = path.resolve(process.env["RECEIPTS_DIST"] ?? "dist");
 export const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
 
+/** No test changes the built site, so the files of one test process share its parsed pages. */
+let pages: readonly BuiltPage[] | undefined;
+
 /** Returns every page, sorted by file. */
-export function listSitePages(): readonly BuiltPage[] {
-  return readBuiltPages(dist, base);
+function listSitePages(): readonly BuiltPage[] {
+  pages ??= readBuiltPages(dist, base);
+  return pages;
 }
 
 /** Returns every page except redirects. */

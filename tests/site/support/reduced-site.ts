@@ -64,7 +64,7 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
 
 /** Returns whether a file belongs to the hundreds of pages and downloads that the audit page does not need. */
 function isUnneededForAudit(name: string): boolean {
-  return /^(?:(?:en|ja)\/(?:runs|sources|library)|cards|archives|programs)\//.test(name);
+  return /^(?:(?:en|ja)\/(?!audit\/|index\.html$)|(?:cards|archives|programs)\/)/.test(name);
 }
 
 function readBuiltText(name: string): string {

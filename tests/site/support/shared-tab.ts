@@ -1,6 +1,7 @@
 import type { BrowserContextOptions, CDPSession, Page } from "playwright-core";
 import { onTestFinished } from "vitest";
 import type { SiteFixture } from "./site-fixture.ts";
+import { blankPage } from "./small-window.ts";
 
 /** A reader's window settings, all of which can be changed in an open tab. */
 export type TabSettings = Pick<BrowserContextOptions, "colorScheme" | "reducedMotion"> & {
@@ -8,10 +9,7 @@ export type TabSettings = Pick<BrowserContextOptions, "colorScheme" | "reducedMo
 };
 
 type Size = { readonly width: number; readonly height: number };
-type Tab = { readonly page: Page; readonly session: CDPSession };
 
-/** A file of the site that runs no script and loads nothing. */
-const blankPage = "icon.svg";
 const defaultViewport = { width: 1280, height: 720 };
 const events = ["console", "pageerror", "request"] as const;
 
@@ -22,10 +20,8 @@ const events = ["console", "pageerror", "request"] as const;
  * The cache is kept, so a test that alters a page's script or sets the clock must use `openIsolatedTab`.
  */
 export function createSharedTab(site: SiteFixture): (settings?: TabSettings) => Promise<Page> {
-  let tab: Tab | undefined;
   return async ({ viewport = defaultViewport, colorScheme = "light", reducedMotion } = {}) => {
-    tab ??= await openSmallWindow(site);
-    const { page, session } = tab;
+    const { page, session } = site.sharedTab;
     for (const event of events) page.removeAllListeners(event);
     await page.unrouteAll({ behavior: "ignoreErrors" });
     // Avoid `about:blank`, because the site's cross-origin opener policy would move it to a separate process.
@@ -60,17 +56,4 @@ export async function openIsolatedTab(
 export async function resizePage(session: CDPSession, size: Size): Promise<void> {
   const metrics = { ...size, deviceScaleFactor: 1, mobile: false, dontSetVisibleSize: true };
   await session.send("Emulation.setDeviceMetricsOverride", metrics);
-}
-
-/**
- * Opens a tab in which only a small corner of the page is drawn. No test inspects pixels, and mouse events still reach
- * the whole page.
- */
-async function openSmallWindow(site: SiteFixture): Promise<Tab> {
-  const permissions = ["clipboard-read", "clipboard-write"];
-  const page = await site.browser.newPage({ permissions, viewport: null });
-  const session = await page.context().newCDPSession(page);
-  const corner = { width: 128, height: 72, deviceScaleFactor: 1, mobile: false };
-  await session.send("Emulation.setDeviceMetricsOverride", corner);
-  return { page, session };
 }
