@@ -146,7 +146,7 @@ describe("the experiments that the admission demo suggests", () => {
   test.each([
     ["credit-twice", "t1 (transfer): D should be 180 and is 210"],
     ...nightly(["drop-the-debit", "t1 (transfer): A should be 170 and is 200"]),
-  ])(
+  ] as const)(
     "the edit %s reports model drift and marks its line in the editor, all within a 1280 by 800 window",
     async (edit, driftMessage) => {
       await openDemo();
@@ -393,7 +393,7 @@ describe("a share link of the admission demo", () => {
   test.each([
     ["#w1:spec=<img src=x onerror=alert(1)>", "malformed"],
     ...nightly(["#w9:n=24", "another version"], ["#w1:n=99999999", "malformed"]),
-  ])(
+  ] as const)(
     "with the invalid fragment %s shows an error and changes nothing",
     async (fragment, message) => {
       await openDemo(fragment);

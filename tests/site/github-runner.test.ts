@@ -49,13 +49,16 @@ test("without a Japanese font, each accessible name on a Japanese page contains 
   const browser = await openBrowser(getTestBrowserArgs({ rendersFrames: false }));
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  // The page of a run has a label with "ー".
+  // Without the dictionary, axe splits this label and its accessible name into different words.
+  await page.setContent('<html lang="ja"><a href="/" aria-label="ページ：a.json">ページ</a>');
+  const rules = ["label-content-name-mismatch"];
+  expect(listViolations(await runAxe(page, { rules }))).toEqual([]);
   const kinds = includesNightly ? samplePagePaths : ["ja/runs/admission/escrow/"];
   const paths = new Set(kinds.map((kind) => kind.replace(/^\w+\//, "ja/")));
   expect(paths.size).toBeGreaterThan(0);
   for (const pagePath of paths) {
     await page.goto(`${server.origin}${base}${pagePath}`);
-    const report = await runAxe(page, { rules: ["label-content-name-mismatch"] });
+    const report = await runAxe(page, { rules });
     expect(listViolations(report), pagePath).toEqual([]);
   }
 });

@@ -244,7 +244,7 @@ test.each([
     ["#i9:demo=interleaving/lost-update", "another version"],
     ["#i1:demo=none", "malformed"],
   ),
-])(
+] as const)(
   "the invalid URL fragment %s shows an error and does not open the scenario editor",
   async (fragment, message) => {
     const page = await open("en", { fragment, fixture: unrenderedSite });

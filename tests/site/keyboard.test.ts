@@ -47,13 +47,16 @@ describe("with only a keyboard", () => {
     ["the audit", "en/audit/", "audit-here"],
     ["the rerun widget", "en/runs/admission/escrow/", "rerun-here"],
     ...nightly(["the gallery of failure examples", "ja/demos/break-it/", "rerun-here"]),
-  ])("%s: Tab reaches every control in order, with a visible focus", async (_, path, part) => {
-    await open(path);
-    await page.locator(`${part} :is(button, input)`).first().waitFor();
-    const { stops, ...rest } = await tabThroughElement(page, part);
-    expect(rest).toEqual(expectedWalk);
-    expect(stops.length).toBeGreaterThan(0);
-  });
+  ] as const)(
+    "%s: Tab reaches every control in order, with a visible focus",
+    async (_, path, part) => {
+      await open(path);
+      await page.locator(`${part} :is(button, input)`).first().waitFor();
+      const { stops, ...rest } = await tabThroughElement(page, part);
+      expect(rest).toEqual(expectedWalk);
+      expect(stops.length).toBeGreaterThan(0);
+    },
+  );
 
   test("the admission demo: Tab reaches every control with the editor open, and leaves the editor again", async () => {
     await open("en/demos/admission/", site);
