@@ -10,15 +10,16 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 test.each(["daabe73", "ebc0129", "e06da01", "27229b4"])(
   "every page and file of release %s keeps its URL",
   (commit) => {
-    const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
+    const listed = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
       name,
       // The Markdown version of a page exists in Japanese only if the page is translated.
       name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
     ]);
+    const released = [...new Set(listed)];
     const builtFiles = new Set(listSiteFiles());
     // Crawlers read robots.txt only at a host's root.
-    const expectedMissing = base === "/" ? [] : ["robots.txt"];
-    expect([...new Set(released)].filter((name) => !builtFiles.has(name))).toEqual(expectedMissing);
+    const expectedMissing = released.filter((name) => name === "robots.txt" && base !== "/");
+    expect(released.filter((name) => !builtFiles.has(name))).toEqual(expectedMissing);
   },
 );
 
