@@ -8,6 +8,7 @@ import { isBound } from "./inconclusive.ts";
 import { type CheckGroup, type IndexedResult, indexResult } from "./indexed-result.ts";
 import { checkKeys } from "./keys.ts";
 import { canEnumerateSubsets, checkPrice } from "./price.ts";
+import { splitSteps } from "./steps.ts";
 import { checkTotals } from "./totals.ts";
 
 /**
@@ -44,9 +45,13 @@ export function verifyAdmission(admission: Admission): CertificateResult {
     assertSameJson(pointer, actual, expected);
   };
   try {
-    const indexedResult = indexResult(admission, check);
-    for (const checkGroup of checkGroups) checkGroup(indexedResult, check);
-    return success({ checked, rerun: listRerunClaims(indexedResult) });
+    const rerun = splitSteps(admission, check).flatMap(({ result, locate }) => {
+      const checkStep: ClaimCheck = (pointer, ...values) => check(locate(pointer), ...values);
+      const indexedResult = indexResult(result, checkStep);
+      for (const checkGroup of checkGroups) checkGroup(indexedResult, checkStep);
+      return listRerunClaims(indexedResult);
+    });
+    return success({ checked, rerun: [...new Set(rerun)] });
   } catch (error) {
     if (!(error instanceof RefutationError)) throw error;
     return failure(error.claim);

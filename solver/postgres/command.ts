@@ -4,8 +4,9 @@ import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { digestInputFiles, isClean } from "../admission/admit.ts";
+import type { BatchDecision } from "../admission/decide-batch.ts";
 import { getAge } from "../admission/program/requests.ts";
-import { buildLazyResult } from "../admission/result/result.ts";
+import { buildSerialResult } from "../admission/result/serial-result.ts";
 import { getDeferredOperations } from "../admission/state/queue.ts";
 import {
   type AdmitFlags,
@@ -15,7 +16,7 @@ import {
 } from "../tasks/admit.ts";
 import { reportErrors } from "../tasks/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
-import type { CommitOutcome, CommitTarget } from "./commit/commit-batch.ts";
+import type { CommitTarget } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";
 import { commitWithoutFaults, type IsolatedOutcome } from "./commit/isolate-faults.ts";
 import type { TableModel } from "./commit/model.ts";
@@ -56,7 +57,8 @@ export async function admitToDatabase(
     });
     reportFailures(outcome, files, context);
     await writeOutputs({ flags, inputs, files, target, outcome }, context);
-    return isClean(outcome.batchDecision) && outcome.failures.size === 0 ? 0 : 1;
+    const isDecided = outcome.steps.every(({ batchDecision }) => isClean(batchDecision));
+    return isDecided && outcome.failures.size === 0 ? 0 : 1;
   } catch (thrown) {
     const error = asAdmissionError(thrown, { ...model, path: inputs.batch.path }, "setup");
     if (!(error instanceof AdmissionError)) throw error;
@@ -101,11 +103,8 @@ function reportFailures(
 }
 
 /** Returns the next queue, in arrival order. A queued operation that failed stays in it, since the cause may pass. */
-function listNextQueue(
-  { files, outcome }: CompletedRun,
-  batchDecision: CommitOutcome["batchDecision"],
-) {
-  const deferred = new Map(getDeferredOperations(batchDecision).map((each) => [each.id, each]));
+function listNextQueue({ files, outcome }: CompletedRun, decisions: readonly BatchDecision[]) {
+  const deferred = new Map(decisions.flatMap(getDeferredOperations).map((each) => [each.id, each]));
   return [...files.operations].flatMap(([entry, operation]) => {
     const age = outcome.failures.has(entry) ? getAge(operation) : undefined;
     return age === undefined ? (deferred.get(operation.id) ?? []) : { ...operation, age };
@@ -123,13 +122,15 @@ type CompletedRun = {
 /** Writes the files and prints the report. The queue is written after the commit, so it is never ahead of the database. */
 async function writeOutputs(run: CompletedRun, context: CommandContext): Promise<void> {
   const { flags, files, target, outcome } = run;
-  const operations = outcome.newEntries.flatMap((entry) => files.operations.get(entry) ?? []);
-  const batchDecision = { ...outcome.batchDecision, operations };
-  const admission = await buildResult(run, batchDecision);
+  const decisions = outcome.steps.map(({ newEntries, batchDecision }) => ({
+    ...batchDecision,
+    operations: newEntries.flatMap((entry) => files.operations.get(entry) ?? []),
+  }));
+  const admission = await buildResult(run, decisions);
   const history = { batches: files.batchNumber, scale: target.table.scale, admitted: [] };
   const carry = flags.dryRun ? undefined : flags.carry;
   const deferred =
-    carry === undefined ? undefined : encodeDeferred(listNextQueue(run, batchDecision), history);
+    carry === undefined ? undefined : encodeDeferred(listNextQueue(run, decisions), history);
   try {
     await reportAdmission(
       { admission, deferred, nextState: undefined },
@@ -145,18 +146,21 @@ async function writeOutputs(run: CompletedRun, context: CommandContext): Promise
 
 async function buildResult(
   { inputs, target, outcome }: CompletedRun,
-  batchDecision: CommitOutcome["batchDecision"],
+  decisions: readonly BatchDecision[],
 ): Promise<LazyAdmission> {
   const { scale, schema, name } = target.table;
-  const balancesRead = batchDecision.problem.keys.map(({ key, initial }) => [key, String(initial)]);
+  const balancesRead = decisions.flatMap(({ problem }) =>
+    problem.keys.map(({ key, initial }) => [key, String(initial)]),
+  );
+  const keys = decisions.reduce((sum, { startState }) => sum + (startState?.size ?? 0), 0);
   const sha256 = await sha256OfText(JSON.stringify(balancesRead));
   const { sources, batch, carried } = await digestInputFiles(inputs);
   const failed = Array.from(outcome.failures.values(), ({ id = "", message }) => ({ id, message }));
-  return buildLazyResult(batchDecision, {
+  return buildSerialResult(decisions, {
     sources,
     batch,
     ...(carried === undefined ? {} : { carried }),
-    state: { path: `${schema}.${name}`, sha256, keys: batchDecision.startState?.size ?? 0 },
+    state: { path: `${schema}.${name}`, sha256, keys },
     database: {
       committed: outcome.isCommitted,
       alreadyApplied: Array.from(outcome.alreadyApplied, ({ request }) => request.id),

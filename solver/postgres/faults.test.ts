@@ -20,7 +20,7 @@ function randomBelow(limit: number): number {
   return seed % limit;
 }
 
-const [initialBalance, cap, existingKeyCount] = [100, 250, 8];
+const [initialBalance, cap, existingKeyCount, seatCount] = [100, 250, 8, 70];
 
 /** The table starts with two more keys, which only the opening transfers use. */
 const initialKeyCount = existingKeyCount + 2;
@@ -33,12 +33,23 @@ create table plain_transfers (source text, target text, amount int);
 create table history (position serial, id text, account text, delta bigint, before bigint, after bigint);
 create table outbox (id text);
 create sequence violations;
+create table venue (used int check (case when used <= ${seatCount} then true else nextval('violations') > 0 end));
+insert into venue values (0);
 alter table accounts add check (case when balance between 0 and ${cap} then true else nextval('violations') > 0 end)`;
 
 const writes = [
   `insert into history (id, account, delta, before, after)
    select operation_id, account, delta, balance_before, balance_after from admitted order by ordinal, leg`,
 ];
+
+/** Every transfer takes one of the venue's seats, whichever rows it names. */
+const sharedLimit = {
+  conditions: { room: { sql: `(select used < ${seatCount} from venue)` } },
+  writes: [
+    ...writes,
+    "update venue set used = used + (select count(distinct ordinal) from admitted)",
+  ],
+};
 
 const limits = { floor: { atLeast: 0 }, cap: { atMost: cap } };
 
@@ -258,17 +269,19 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 }
 
 test.for([
-  ["in transactions, with its history and outbox rows", true, 240],
-  ["in guarded writes and their fallback", false, 120],
+  ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240],
+  ["under a shared limit", sharedLimit, 150],
+  ["in guarded writes and their fallback", { newKeys: 0 }, 120],
 ] as const)(
   "despite killed workers, dropped connections and concurrent SQL writers, each id is applied exactly once %s",
-  async ([, hasWrites, transferCount]) => {
+  async ([, rules, transferCount]) => {
+    const hasWrites = "writes" in rules;
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
     const { disconnectCounts, guardedCounts } = await startFaultyProxy(directory);
     const options = {
-      sources: [createRulesFile({ limits, newKeys: 0, ...(hasWrites ? { writes } : {}) })],
+      sources: [createRulesFile({ limits, ...rules })],
       // Small batches often fit.
       batchMax: hasWrites ? undefined : 2,
       database: `postgres://${db.role}@/postgres?host=${directory}`,
@@ -313,6 +326,7 @@ test.for([
     expect(new Set([...admitted, ...alreadyApplied])).toEqual(recorded);
 
     if (hasWrites) await expectUserWrites(db.sql, recorded);
+    if (rules === sharedLimit) expect(recorded.size).toBe(seatCount);
 
     const plainRows = (await sqlWriter.query("table plain_transfers")).rows;
     const expected = new Map(

@@ -19,7 +19,7 @@ export type AdmitterOptions = {
   /** The table of applied ids. Default: `yichus_applied_TABLE_COLUMN`, in the schema of `table`. */
   readonly idsTable?: string | undefined;
   /**
-   * The integer column to increment with every change of a balance, or `false` for none. Default: `lock_version`, if
+   * The integer column to increment in every row that an admitted operation names, or `false` for none. Default: `lock_version`, if
    * the table has it.
    */
   readonly versionColumn?: string | false | undefined;

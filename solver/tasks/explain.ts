@@ -44,6 +44,8 @@ function throwUnknownId({ operations }: Admission, id: string, result: string): 
 
 function formatVerdict(operation: AdmissionOperation, admission: Admission): readonly string[] {
   if (operation.verdict !== "admitted") return explainOperation(operation, admission);
+  if (admission.database?.steps !== undefined)
+    return [`${operation.id} is admitted, in arrival order.`];
   const order = operation.path === "search" ? "the order found" : "any order";
   return [`${operation.id} is admitted, in ${order}.`];
 }

@@ -43,14 +43,19 @@ export function formatVerdictCounts(
  */
 export function explainOperation(
   operation: AdmissionOperation,
-  admission: Pick<Admission, "replay" | "scale">,
+  admission: Pick<Admission, "replay" | "scale" | "database">,
 ): readonly string[] {
-  const { scale } = admission;
+  const { scale, database } = admission;
   switch (operation.verdict) {
     case "admitted":
       return [];
     case "deferred":
       return [
+        ...(database?.steps === undefined
+          ? []
+          : [
+              `${operation.id} was decided alone, starting from the result of the operations before it.`,
+            ]),
         ...operation.why.flatMap((deferralReason) =>
           "bound" in deferralReason
             ? explainBound(operation.id, deferralReason, scale)

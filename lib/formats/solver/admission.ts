@@ -139,6 +139,13 @@ export const admissionV2Schema = z.strictObject({
       alreadyApplied: z.array(z.string()),
       /** The operations that the database rejected. Absent if there are none. */
       failed: z.optional(z.array(z.strictObject({ id: z.string(), message: z.string() }))),
+      /**
+       * Present if the operations were decided one at a time, because their rules read rows that they may change. Each
+       * operation then has a step with the keys that it was decided on, and the result's own `keys` is empty.
+       */
+      steps: z.optional(
+        z.array(z.strictObject({ keys: z.array(keySchema), price: z.nullable(priceSchema) })),
+      ),
     }),
   ),
   ...leadingFields,

@@ -74,13 +74,16 @@ export function* streamCompactJson(admission: LazyAdmission): Generator<string> 
   };
   const remainingFields = { searchBound, mode, bounds, keys, components, order, price, replay };
   yield `${JSON.stringify({ ...leadingFields, ...remainingFields }).slice(0, -1)},"operations":[`;
+  // Operations that were decided one at a time share no keys that their entries could be recomputed from.
+  const isSerial = database?.steps !== undefined;
   let separator = "\n";
   for (const operation of admission.operations) {
-    const changes = operation.effects.flatMap(({ key, delta }) => [
+    const changes = (isSerial ? [] : operation.effects).flatMap(({ key, delta }) => [
       keyIndexes.get(key) ?? 0,
       delta,
     ]);
-    yield separator + JSON.stringify([operation.id, toCompactVerdict(operation), ...changes]);
+    const verdict = isSerial ? omitInput(operation) : toCompactVerdict(operation);
+    yield separator + JSON.stringify([operation.id, verdict, ...changes]);
     separator = ",\n";
   }
   yield "\n]}\n";
@@ -92,8 +95,10 @@ function toCompactVerdict(operation: AdmissionOperation): unknown {
     operation.verdict === "deferred" &&
     operation.path === "escrow" &&
     operation.why.every((deferralReason) => "bound" in deferralReason);
-  if (isDeferredByBound) return 0;
-  const { input: _, ...withoutInput } = operation;
+  return isDeferredByBound ? 0 : omitInput(operation);
+}
+
+function omitInput({ input: _, ...withoutInput }: AdmissionOperation): unknown {
   return withoutInput;
 }
 

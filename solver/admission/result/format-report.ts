@@ -19,7 +19,7 @@ export async function formatAdmissionLines(
   explain: boolean,
 ): Promise<Iterable<string>> {
   // Iterate only once, because each pass rebuilds the operations.
-  const rows = Array.from(admission.operations, (each) => toRow(each, admission.scale));
+  const rows = Array.from(admission.operations, (each) => toRow(each, admission));
   const measure = await loadWidthMeasure(rows.flatMap(({ cells }) => cells.slice(0, -1)));
   return generateReport(admission, { rows, measure, explain });
 }
@@ -95,9 +95,10 @@ function* formatExplanations(admission: LazyAdmission): Generator<string> {
   yield* explainOrderDependence(admission);
 }
 
-function formatRemark(operation: AdmissionOperation, scale: number | undefined): string {
+function formatRemark(operation: AdmissionOperation, { scale, database }: LazyAdmission): string {
   switch (operation.verdict) {
     case "admitted":
+      if (database?.steps !== undefined) return "in arrival order";
       return operation.path === "search" ? "in the order found" : "in any order";
     case "deferred":
       return operation.why
@@ -159,9 +160,9 @@ type Verdict = Pick<AdmissionOperation, "verdict">;
 
 type Row = Verdict & { readonly cells: readonly string[] };
 
-function toRow(operation: AdmissionOperation, scale: number | undefined): Row {
+function toRow(operation: AdmissionOperation, admission: LazyAdmission): Row {
   const { id, operation: handler, verdict } = operation;
-  return { verdict, cells: [id, handler, verdict, formatRemark(operation, scale)] };
+  return { verdict, cells: [id, handler, verdict, formatRemark(operation, admission)] };
 }
 
 function formatRow(

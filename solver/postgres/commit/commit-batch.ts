@@ -3,7 +3,13 @@ import type { BatchDecision } from "../../admission/decide-batch.ts";
 import type { Int } from "../../bosatsu/evaluate/int.ts";
 import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError, IdConflictError } from "../error.ts";
-import type { QueryRows, QuerySession } from "../session.ts";
+import type { QueryRows, QuerySession, SqlStatement } from "../session.ts";
+import {
+  lockAsReader,
+  lockAsWriter,
+  lockOwnTables,
+  lockReadTables,
+} from "../table/admitter-locks.ts";
 import { parseUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
@@ -27,6 +33,7 @@ import {
 import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
 import { TransactionConflict, transact } from "./retry.ts";
 import { computeScope } from "./scope.ts";
+import { inspectSharedRows } from "./shared-rows.ts";
 import { runUserWrites, type UserWrites } from "./user-writes.ts";
 import { verifyRowRules } from "./verify-row-rules.ts";
 import { buildWriteSet, type WriteSet } from "./write-set.ts";
@@ -48,6 +55,8 @@ export type CommitTarget = DecisionSettings & {
   readonly isDryRun: boolean;
   /** Whether the whole batch fails if one of its ids was already applied to a different operation or input. */
   readonly failsOnIdConflict: boolean;
+  /** Called whenever operations have to be decided one at a time. */
+  readonly onSerial: () => void;
 };
 
 export type CommitOutcome = {
@@ -55,10 +64,16 @@ export type CommitOutcome = {
   readonly alreadyApplied: ReadonlySet<BatchEntry>;
   /** The operations whose ids were applied earlier with different contents, each with an error message. */
   readonly idConflicts: ReadonlyMap<BatchEntry, string>;
-  /** The operations whose ids have not been applied yet. Indexes in `batchDecision` refer to this list. */
+  /** One step with all other operations, or one for each if they were decided one at a time. Never empty. */
+  readonly steps: readonly DecidedStep[];
+  readonly isCommitted: boolean;
+};
+
+/** Operations that were decided together. Indexes in `batchDecision` refer to `newEntries`. */
+export type DecidedStep = {
   readonly newEntries: readonly BatchEntry[];
   readonly batchDecision: BatchDecision;
-  readonly isCommitted: boolean;
+  readonly isWritten: boolean;
 };
 
 type CommitOptions = {
@@ -68,6 +83,8 @@ type CommitOptions = {
   readonly selectEntries?: () => readonly BatchEntry[];
   /** Whether a guarded write of these operations may have committed. */
   readonly isInDoubt?: boolean;
+  /** Called before each operation if they are decided one at a time, and with undefined when none is running. */
+  readonly onStep?: (entry: BatchEntry | undefined) => void;
 };
 
 /**
@@ -77,45 +94,101 @@ type CommitOptions = {
 export function commitBatch(
   target: CommitTarget,
   entries: readonly BatchEntry[],
-  { isTrial = false, selectEntries = () => entries, isInDoubt = false }: CommitOptions = {},
+  { isTrial = false, selectEntries = () => entries, isInDoubt = false, onStep }: CommitOptions = {},
 ): Promise<CommitOutcome> {
-  const { connection, model, table, ids, isDryRun } = target;
+  const { connection, model } = target;
   const scope = computeScope(model.program, entries);
   /** The keys to read. The set grows when a handler reads a key outside its footprint (its declared keys). */
   const keys = new Set(scope.keys);
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
-    const { rows, records, spellings } = await lockAndRead(session, target, entries, keys);
-    const partitioned = partitionByAppliedIds(target, selectEntries(), records);
-    const { newEntries } = partitioned;
-    const snapshot = {
-      scope: newEntries.length === entries.length ? scope : computeScope(model.program, newEntries),
-      rows: parseBalances(newEntries.length === 0 ? [] : rows, table),
-      selectedRows: rows,
-      canStore: table.canStore,
-    };
-    const decidedRows = decideRows(model, newEntries, snapshot, target);
-    if (spellings !== undefined)
-      assertNoPaddedDuplicates(table, decidedRows.problem, snapshot.rows, spellings);
-    const writes = isDryRun ? undefined : buildWriteSet(decidedRows, newEntries, snapshot, target);
-    // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
-    const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
-    const { batchDecision, missedKeys } = await runAlongside(pendingWrite, decidedRows.replay);
-    restartIfKeysMissed(missedKeys, keys);
-    if (
-      writes === undefined ||
-      pendingWrite === undefined ||
-      batchDecision.replay.drift !== undefined
-    ) {
-      await session({ text: "rollback" });
-      return { ...partitioned, batchDecision, isCommitted: false };
-    }
-    const { hasTriggers } = await pendingWrite;
-    const written = { entries: newEntries, decidedRows, snapshot, writes };
-    await finishWrites(session, target, written, hasTriggers || isTrial);
-    await (isTrial ? session({ text: "rollback" }) : commit());
-    return { ...partitioned, batchDecision, isCommitted: !isTrial };
+    onStep?.(undefined);
+    const { records, isSerial, ...locked } = await lockAndRead(session, target, entries, keys);
+    const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), records);
+    const transaction = { session, target, keys, mustVerify: isTrial || isSerial };
+    const newScope =
+      newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
+    const steps =
+      isSerial && newEntries.length > 1
+        ? await runSerially(transaction, newEntries, onStep)
+        : [await runStep(transaction, newEntries, { ...locked, scope: newScope })];
+    const isCommitted = !isTrial && steps.some(({ isWritten }) => isWritten);
+    await (isCommitted ? commit() : session({ text: "rollback" }));
+    return { ...known, steps, isCommitted };
   };
   return transact(connection, work, isInDoubt);
+}
+
+/** A transaction that has locked the rows of `keys`. */
+type Transaction = {
+  readonly session: QuerySession;
+  readonly target: CommitTarget;
+  readonly keys: Set<string>;
+  /** Whether to run the deferred triggers after each step, even if none are known. */
+  readonly mustVerify: boolean;
+};
+
+/** Decides each operation on the rows as the operations before it, with their writes and triggers, have left them. */
+async function runSerially(
+  transaction: Transaction,
+  entries: readonly BatchEntry[],
+  onStep: CommitOptions["onStep"],
+): Promise<readonly DecidedStep[]> {
+  const { session, target } = transaction;
+  const { model, table } = target;
+  const steps: DecidedStep[] = [];
+  for (const entry of entries) {
+    onStep?.(entry);
+    const scope = computeScope(model.program, [entry]);
+    // The previous step has made the constraints immediate, to run the deferred triggers.
+    const reset = steps.at(-1)?.isWritten ? [{ text: "set constraints all deferred" }] : [];
+    const read = sql.readRows(table, [...scope.keys].filter(table.canStore));
+    const [rows = []] = await session(read, ...reset);
+    const step = await runStep(transaction, [entry], { rows, scope, spellings: undefined });
+    if (step.batchDecision.replay.drift !== undefined)
+      throw new Error(`the handler that JSON rules define has drifted on ${entry.request.id}`);
+    steps.push(step);
+  }
+  onStep?.(undefined);
+  return steps;
+}
+
+/** Decides the operations together, and writes those that are admitted. After drift, the caller must roll back. */
+async function runStep(
+  { session, target, keys, mustVerify }: Transaction,
+  newEntries: readonly BatchEntry[],
+  { rows, spellings, scope }: Pick<LockedRows, "rows" | "spellings"> & Pick<RowSnapshot, "scope">,
+): Promise<DecidedStep> {
+  const { model, table, ids, isDryRun } = target;
+  const snapshot = {
+    scope,
+    rows: parseBalances(newEntries.length === 0 ? [] : rows, table),
+    selectedRows: rows,
+    canStore: table.canStore,
+  };
+  const decidedRows = decideRows(model, newEntries, snapshot, target);
+  if (spellings !== undefined)
+    assertNoPaddedDuplicates(table, decidedRows.problem, snapshot.rows, spellings);
+  const writes = isDryRun ? undefined : buildWriteSet(decidedRows, newEntries, snapshot, target);
+  // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
+  const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
+  const { batchDecision, missedKeys } = await runAlongside(pendingWrite, decidedRows.replay);
+  restartIfKeysMissed(missedKeys, keys);
+  if (
+    writes === undefined ||
+    pendingWrite === undefined ||
+    batchDecision.replay.drift !== undefined
+  )
+    return { newEntries, batchDecision, isWritten: false };
+  const { hasTriggers } = await pendingWrite;
+  // A trigger that was added after the target was opened may have changed any table.
+  if (hasTriggers && !runsUserCode(target)) await session({ text: lockAsWriter });
+  const written = { entries: newEntries, decidedRows, snapshot, writes };
+  await finishWrites(session, target, written, hasTriggers || mustVerify);
+  return { newEntries, batchDecision, isWritten: true };
+}
+
+function runsUserCode({ userWrites, facts, ids }: CommitTarget): boolean {
+  return userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers === true;
 }
 
 type WrittenBatch = {
@@ -132,12 +205,12 @@ async function finishWrites(
   { entries, decidedRows, snapshot, writes }: WrittenBatch,
   mustVerify: boolean,
 ): Promise<void> {
-  const { connection, model, table, facts, ids, userWrites, paddedKeys } = target;
+  const { connection, model, table, userWrites, paddedKeys } = target;
   if (userWrites !== undefined) {
     const operations = listAdmittedOperations(target, entries, decidedRows);
     await runUserWrites({ session, connection }, userWrites, operations);
   }
-  if (mustVerify || userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers) {
+  if (mustVerify || runsUserCode(target)) {
     const rows = await verifyBalances(session, table, snapshot.rows, writes);
     const admitted = entries.filter((_, index) => decidedRows.decision.admitted[index]);
     verifyRowRules(model.program, admitted, snapshot, rows);
@@ -172,7 +245,25 @@ type LockedRows = {
   readonly records: QueryRows;
   /** The table's keys that differ from a missing key only by spaces. Undefined if no key can be created. */
   readonly spellings: readonly string[] | undefined;
+  /** Whether the operations must be decided one at a time. */
+  readonly isSerial: boolean;
 };
+
+/** Returns the statement that begins the transaction of a batch whose rules read no other rows, or of a dry run. */
+function beginUnshared(target: CommitTarget, operationCount: number): SqlStatement {
+  const { table, ids, lockWaitMs, isDryRun } = target;
+  if (isDryRun || ids === undefined) return sql.beginDryRun;
+  const lock = runsUserCode(target) ? lockAsWriter : lockOwnTables([table.sql, ids.sql]);
+  return sql.begin(operationCount, lockWaitMs, lock);
+}
+
+/** Begins the transaction, and shuts out the admitters that could change the rows that the rules read. */
+async function beginShared(session: QuerySession, target: CommitTarget, operationCount: number) {
+  await session(sql.begin(operationCount, target.lockWaitMs, lockAsReader));
+  const { tables, isSerial } = await inspectSharedRows(session, target);
+  if (isSerial) target.onSerial();
+  return { lockTables: lockReadTables(tables), isSerial };
+}
 
 /**
  * Begins the transaction and locks the rows. The applied ids are read afterwards, so that they include those committed
@@ -180,15 +271,18 @@ type LockedRows = {
  */
 async function lockAndRead(
   session: QuerySession,
-  { model, table, ids, paddedKeys, lockWaitMs, isDryRun }: CommitTarget,
+  target: CommitTarget,
   entries: readonly BatchEntry[],
   keys: ReadonlySet<string>,
 ): Promise<LockedRows> {
+  const { model, table, ids, paddedKeys, isDryRun } = target;
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
   const rereads = !isDryRun && table.rowExpressions.readsOtherRows;
+  const shared = rereads ? await beginShared(session, target, entries.length) : undefined;
+  const isSerial = shared?.isSerial === true;
   const pendingRead = session(
-    isDryRun ? sql.beginDryRun : sql.begin(entries.length, lockWaitMs),
+    shared?.lockTables ?? beginUnshared(target, entries.length),
     isDryRun ? sql.readRows(table, storableKeys) : sql.lockRows(table, storableKeys),
     ...(rereads ? [sql.readRows(table, storableKeys)] : []),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
@@ -199,7 +293,7 @@ async function lockAndRead(
   const [rows = [], records = []] = rereads ? later : [locked, ...later];
   if (rows.length !== locked.length)
     throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
-  if (rows.length >= storableKeys.length) return { rows, records, spellings: undefined };
+  if (rows.length >= storableKeys.length) return { rows, records, isSerial, spellings: undefined };
   const lockedKeys = new Set(rows.map(([key]) => key));
   const missing = storableKeys.filter((key) => !lockedKeys.has(key));
   const spellings = paddedKeys && listSpellings(paddedKeys, missing).filter(table.canStore);
@@ -209,14 +303,14 @@ async function lockAndRead(
   const missingKeys = new Set(missing);
   if (foundKeys.some((key) => missingKeys.has(key)))
     throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
-  return { rows, records, spellings: spellings && foundKeys };
+  return { rows, records, isSerial, spellings: spellings && foundKeys };
 }
 
 function partitionByAppliedIds(
   { inputFormat, failsOnIdConflict }: CommitTarget,
   entries: readonly BatchEntry[],
   records: QueryRows,
-): Pick<CommitOutcome, "alreadyApplied" | "idConflicts" | "newEntries"> {
+): Pick<CommitOutcome, "alreadyApplied" | "idConflicts"> & Pick<DecidedStep, "newEntries"> {
   const alreadyApplied = new Set<BatchEntry>();
   const idConflicts = new Map<BatchEntry, string>();
   if (records.length === 0) return { alreadyApplied, idConflicts, newEntries: entries };

@@ -1,6 +1,7 @@
 import { fromBigInt } from "../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../declared/rules.ts";
 import type { SqlStatement } from "../session.ts";
+import { tryLockOwnTables } from "../table/admitter-locks.ts";
 import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
@@ -96,19 +97,21 @@ function formatStatement(
   waitPolicy: string,
 ): string {
   const { key, balance, amountArrayType: amounts } = quoteColumns(table);
-  const limitWait = `\n  where (select set_config('lock_timeout', '${lockWaitMs}', true)) is not null`;
+  const limitWait = ` and (select set_config('lock_timeout', '${lockWaitMs}', true)) is not null`;
+  const isChanged = table.versionColumn === undefined ? "delta <> 0" : "true";
   return `
 with locked as materialized (
   select yichus_key as key, yichus_position as position, a.${balance} as balance,
     coalesce(yichus_credits, 0) - coalesce(yichus_debits, 0) as delta, (${rowTest}) is true as fits
   from unnest((select $2::${key.arrayType}), (select $3::${amounts}), (select $4::${amounts}))
     with ordinality as yichus_totals (yichus_key, yichus_debits, yichus_credits, yichus_position)
-  join ${table.sql} as a on ${key.equals("yichus_key")}${lockWaitMs === undefined ? "" : limitWait}
+  join ${table.sql} as a on ${key.equals("yichus_key")}
+  where ${tryLockOwnTables([table.sql, ids.sql])}${lockWaitMs === undefined ? "" : limitWait}
   order by ${key.columns} for no key update of a${waitPolicy}),
 verdict as materialized (
   select count(*) = $8::int and count(distinct position) = $8::int and bool_and(fits)
       and ${serverTimeSql} < $9::float8 as fits,
-    count(*) filter (where delta <> 0) as change_count,
+    count(*) filter (where ${isChanged}) as change_count,
     ${isPlainSql} as is_plain
   from locked),
 recorded as (
@@ -117,8 +120,8 @@ recorded as (
   where (select fits and is_plain from verdict)),
 changed as (
   update ${table.sql} as a set ${balance} = c.balance + c.delta${formatVersionIncrement(table)}
-  from locked as c
-  where ${key.equals("c.key")} and c.delta <> 0 and (select fits and is_plain from verdict)
+  from (select * from locked where ${isChanged}) as c
+  where ${key.equals("c.key")} and (select fits and is_plain from verdict)
   returning a.${balance} = c.balance + c.delta as is_intended)
 select case when is_plain and (not fits or change_count = (select count(*) from changed where is_intended))
   then fits else concat('yichus: the table has changed, so this batch runs as a transaction')::boolean end::text

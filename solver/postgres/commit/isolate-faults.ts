@@ -37,8 +37,13 @@ export async function commitWithoutFaults(
   for (;;) {
     const remaining = entries.filter((entry) => !failures.has(entry));
     if (remaining.length === 0 && failures.size > 0) throw joinFailures(failures, "");
+    let suspects: readonly BatchEntry[] = remaining;
+    // If operations are decided one at a time, a trial without the earlier ones would see other rows.
+    const onStep = (entry: BatchEntry | undefined): void => {
+      suspects = entry === undefined ? remaining : [entry];
+    };
     try {
-      const outcome = await commitBatch(target, remaining);
+      const outcome = await commitBatch(target, remaining, { onStep });
       const inArrivalOrder = entries.flatMap((entry) => {
         const error = failures.get(entry);
         return error === undefined ? [] : [[entry, error] as const];
@@ -46,7 +51,7 @@ export async function commitWithoutFaults(
       return { ...outcome, failures: new Map(inArrivalOrder) };
     } catch (error) {
       if (!isOperationFault(error) || remaining.length === 0) throw error;
-      await findFaults(search, remaining, error);
+      await findFaults(search, suspects, error);
       if (abortOnFailure)
         throw joinFailures(failures, "\nNothing was written, because of --abort-on-failure.");
     }

@@ -6,6 +6,7 @@ import { QueryFailure, type QuerySession } from "../session.ts";
 import { type IdsOptions, openIdsTable } from "../table/ids-table.ts";
 import { checkNamedKeys } from "../table/named-keys.ts";
 import { readPaddedKeys } from "../table/padded-keys.ts";
+import { inspectInTransaction } from "../table/reach.ts";
 import { inspectTable, type TableOptions } from "../table/table.ts";
 import { listNetChangeObservers, readTableFacts } from "../table/table-facts.ts";
 import { checkUrlSchema } from "../table/url-schema.ts";
@@ -15,6 +16,7 @@ import type { InputFormat } from "./applied-inputs.ts";
 import type { CommitTarget } from "./commit-batch.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
 import type { TableModel } from "./model.ts";
+import { createSerialNotice, inspectSharedRows } from "./shared-rows.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import { prepareUserWrites } from "./user-writes.ts";
 
@@ -67,11 +69,18 @@ export async function inspectTarget(
   const statements = await prepareUserWrites(session, table, isDryRun ? [] : (rules?.writes ?? []));
   const hasUserWrites = statements.length > 0 || options.write !== undefined;
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
+  const userWrites = hasUserWrites ? { statements, callback: options.write } : undefined;
+  const onSerial = createSerialNotice(table, options);
+  if (table.rowExpressions.readsOtherRows) {
+    const inspect = () => inspectSharedRows(session, { table, ids, userWrites, isDryRun });
+    const { isSerial } = await inspectInTransaction(session, inspect);
+    // A dry run may lack the privileges to plan the writes.
+    if (isSerial || (isDryRun && rules?.writes.length)) onSerial();
+  }
   return {
     ...{ model, table, facts, ids, searchBound, mode, replay },
-    ...{ isDryRun, failsOnIdConflict, lockWaitMs },
+    ...{ isDryRun, failsOnIdConflict, lockWaitMs, userWrites, onSerial },
     inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
-    userWrites: hasUserWrites ? { statements, callback: options.write } : undefined,
     paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,
   };
 }

@@ -14,6 +14,8 @@ type Batches = Readonly<Record<string, readonly Operation[]>>;
 
 type RaceOptions = {
   readonly rules?: object;
+  readonly setup?: string;
+  readonly search?: Partial<Parameters<typeof expectNoRace>[0]>;
   /** The calls that try a guarded write before the transaction. */
   readonly guarded?: readonly string[];
   readonly editSql?: (sql: string) => string;
@@ -22,13 +24,13 @@ type RaceOptions = {
 /** Runs the batches concurrently, in every interleaving. Each must have the same outcome as some serial order. */
 async function raceBatches(
   batches: Batches,
-  { rules = {}, guarded = [], editSql = (sql) => sql }: RaceOptions = {},
+  { rules = {}, setup = "", search, guarded = [], editSql = (sql) => sql }: RaceOptions = {},
 ) {
   const model = await compileRules(rules);
   let tables: Omit<CommitTarget, "connection"> | undefined;
   const schema = (pool: pg.Pool) =>
     withSession(pool, async (session) => {
-      await session({ text: accountsTableSql });
+      await session({ text: `${accountsTableSql}; ${setup}` });
       tables = await inspectTarget(session, model, targetSettings);
       // The timestamp would make every run's final state differ.
       await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
@@ -40,7 +42,7 @@ async function raceBatches(
         unedited(...statements.map((each) => ({ ...each, text: editSql(each.text) })));
       const connection = {
         getSession: async () => session,
-        queryAsUser: () => Promise.reject(new Error("these rules have no writes")),
+        queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
         disconnect: async () => undefined,
       };
       const target = { ...tables, connection };
@@ -51,7 +53,7 @@ async function raceBatches(
       return settle({ ...target, guardedWriter }, batch);
     });
   const calls = Object.entries(batches).map(([name, batch]) => [name, createCall(name, batch)]);
-  return expectNoRace({ schema, calls: Object.fromEntries(calls) });
+  return expectNoRace({ schema, calls: Object.fromEntries(calls), ...search });
 }
 
 async function withSession<Result>(
@@ -89,7 +91,33 @@ test("a guarded write beside a transaction is serializable", async () => {
   expect(Number(orders)).toBeGreaterThan(2);
 });
 
+const lastSeat = {
+  batches: { ana: [sell("a", "ann")], ben: [sell("b", "bo")] },
+  rules: {
+    operations: { sell: { takes: ["tier"] } },
+    conditions: { room: { sql: "(select used < seats from venue)" } },
+    writes: ["update venue set used = used + (select count(*) from admitted)"],
+  },
+  setup: "create table venue (seats int, used int); insert into venue values (100, 99)",
+};
+
+test("two services that sell the last seat from different rows are serializable", async () => {
+  expect(Number((await raceBatches(lastSeat.batches, lastSeat)).orders)).toBeGreaterThan(1);
+});
+
+function sell(id: string, tier: string): Operation {
+  return { id, operation: "sell", input: { tier } };
+}
+
 if (includesNightly) {
+  test("two services sell the last seat twice without the admitters' lock", async () => {
+    const editSql = (sql: string) => sql.replaceAll("pg_advisory_xact_lock", "num_nulls");
+    const rule = async (db: pg.Pool) => (await db.query("table venue")).rows[0].used === 100;
+    const search = { rule, first: true, preemptions: 1 };
+    const race = raceBatches(lastSeat.batches, { ...lastSeat, editSql, search });
+    await expect(race).rejects.toThrow("seats 100, used 101");
+  });
+
   test("a guarded write that does not test the newest rows is not serializable", async () => {
     const editSql = (sql: string) => sql.replace(" for no key update of a", "");
     const race = raceBatches(competingDebits, { guarded: ["ana"], editSql });

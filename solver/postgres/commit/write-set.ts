@@ -2,6 +2,7 @@ import { getReserved } from "../../admission/decide/escrow.ts";
 import { add, subtract } from "../../bosatsu/evaluate/int.ts";
 import { formatUnits } from "../table/column-types.ts";
 import type { AppliedOperations, NewRows, RowChanges } from "../table/statements.ts";
+import type { BalanceTable } from "../table/table.ts";
 import { encodeAppliedInput, type InputFormat } from "./applied-inputs.ts";
 import type { DecidedRows, RowSnapshot } from "./decide-rows.ts";
 import type { BatchEntry } from "./model.ts";
@@ -17,13 +18,17 @@ export function buildWriteSet(
   { problem, decision }: DecidedRows,
   entries: readonly BatchEntry[],
   snapshot: RowSnapshot,
-  { inputFormat }: { readonly inputFormat: InputFormat },
+  { inputFormat, table }: { readonly inputFormat: InputFormat; readonly table: BalanceTable },
 ): WriteSet | undefined {
   const { scale } = inputFormat;
   const admitted = entries.filter((_, index) => decision.admitted[index]);
   if (admitted.length === 0) return undefined;
   const changes: RowChanges = { keys: [], deltas: [], balances: [] };
   const created: NewRows = { keys: [], balances: [] };
+  // A row gets a new version even if its changes cancel out, because the user's writes may change its other columns.
+  const versioned = new Set(
+    table.versionColumn === undefined ? [] : admitted.flatMap(({ footprint }) => footprint),
+  );
   let requiredKeys: ReadonlySet<string> | undefined;
   for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
     if (sumOf !== undefined) continue;
@@ -37,7 +42,7 @@ export function buildWriteSet(
       if (!requiredKeys.has(key)) continue;
       created.keys.push(key);
       created.balances.push(balance);
-    } else if (delta !== 0) {
+    } else if (delta !== 0 || versioned.has(key)) {
       changes.keys.push(key);
       changes.deltas.push(formatUnits(delta, scale));
       changes.balances.push(balance);

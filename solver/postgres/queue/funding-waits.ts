@@ -13,7 +13,7 @@ import type {
 import { listLegs } from "../../admission/program/legs.ts";
 import type { AdmissionProgram } from "../../admission/program/program.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import type { CommitOutcome } from "../commit/commit-batch.ts";
+import type { DecidedStep } from "../commit/commit-batch.ts";
 import type { BatchEntry } from "../commit/model.ts";
 import { listBalancesAfterWrite } from "./retry-deferred.ts";
 import type { Submission } from "./submission.ts";
@@ -42,17 +42,17 @@ export function createFundingWaits(
 export function holdFundable(
   { program, unsettled, held, awaited }: FundingWaits,
   batch: readonly Submission[],
-  outcome: CommitOutcome,
+  step: DecidedStep,
   retryIndexes: ReadonlySet<number>,
 ): void {
-  const deferred = indexDeferred(outcome);
+  const deferred = indexDeferred(step);
   if (deferred.size === 0) return;
   const earlier = listThrough(unsettled, batch.at(-1)?.arrival ?? 0);
   const inBatch = new Set(batch);
   if (earlier.every((submission) => inBatch.has(submission))) return;
-  const { problem } = outcome.batchDecision;
+  const { problem } = step.batchDecision;
   const listEffects = createEffectLister(program, problem);
-  const balances = listBalancesAfterWrite(outcome.batchDecision);
+  const balances = listBalancesAfterWrite(step.batchDecision);
   const pending = createReservations(problem.keys.length);
   const funders: Submission[] = [];
   const addPending = (submission: Submission): void => {
@@ -83,7 +83,7 @@ export function takeReleased({ held, awaited }: FundingWaits): readonly Submissi
 }
 
 /** Returns the index of each deferred operation. After drift, none is deferred: all are inconclusive. */
-function indexDeferred({ newEntries, batchDecision }: CommitOutcome): Map<BatchEntry, number> {
+function indexDeferred({ newEntries, batchDecision }: DecidedStep): Map<BatchEntry, number> {
   const { decision, replay } = batchDecision;
   const indexes = new Map<BatchEntry, number>();
   if (replay.drift !== undefined) return indexes;

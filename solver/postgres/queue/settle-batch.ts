@@ -1,5 +1,10 @@
 import { bisect } from "../commit/bisect.ts";
-import { type CommitOutcome, type CommitTarget, commitBatch } from "../commit/commit-batch.ts";
+import {
+  type CommitOutcome,
+  type CommitTarget,
+  commitBatch,
+  type DecidedStep,
+} from "../commit/commit-batch.ts";
 import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
 import { asAdmissionError } from "../commit/solver-errors.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
@@ -93,13 +98,8 @@ function deliverVerdicts(
   scale: number,
   fundingWaits: FundingWaits,
 ): readonly Submission[] {
-  const { alreadyApplied, idConflicts, batchDecision, isCommitted } = outcome;
-  const getVerdict = createVerdictLookup(batchDecision, scale);
-  // Deferred operations are retried only after a commit, because otherwise the next batch would see the same balances.
-  const retryIndexes = isCommitted ? findRetryable(batchDecision) : new Set<number>();
-  holdFundable(fundingWaits, batch, outcome, retryIndexes);
-  const retried: Submission[] = [];
-  let index = 0;
+  const { alreadyApplied, idConflicts, steps } = outcome;
+  const undecided: Submission[] = [];
   for (const submission of batch) {
     const { entry, resolve } = submission;
     const { id } = entry.request;
@@ -108,11 +108,27 @@ function deliverVerdicts(
     if (alreadyApplied.has(entry)) resolve({ id, verdict: "already applied", reasons: [] });
     else if (conflictMessage !== undefined)
       resolve({ id, verdict: "refused", reasons: [conflictMessage] });
-    else {
-      if (retryIndexes.has(index)) retried.push(submission);
-      else if (!fundingWaits.held.has(submission)) resolve(getVerdict(index));
-      index += 1;
-    }
+    else undecided.push(submission);
+  }
+  return steps.flatMap((step) =>
+    deliverStep(undecided.splice(0, step.newEntries.length), step, scale, fundingWaits),
+  );
+}
+
+function deliverStep(
+  submissions: readonly Submission[],
+  step: DecidedStep,
+  scale: number,
+  fundingWaits: FundingWaits,
+): readonly Submission[] {
+  const getVerdict = createVerdictLookup(step.batchDecision, scale);
+  // Deferred operations are retried only after a write, because otherwise the next batch would see the same balances.
+  const retryIndexes = step.isWritten ? findRetryable(step.batchDecision) : new Set<number>();
+  holdFundable(fundingWaits, submissions, step, retryIndexes);
+  const retried: Submission[] = [];
+  for (const [index, submission] of submissions.entries()) {
+    if (retryIndexes.has(index)) retried.push(submission);
+    else if (!fundingWaits.held.has(submission)) submission.resolve(getVerdict(index));
   }
   return retried;
 }

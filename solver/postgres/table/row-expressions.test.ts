@@ -40,14 +40,11 @@ describe("a SQL expression", () => {
     expect(outcomes).toEqual(["deferred", "admitted"]);
   });
 
-  test.each(["accounts.balance", "(select -p.balance from accounts as p where p.account = 'cy')"])(
-    "%s is refused because it reads the balance",
-    async (sql) => {
-      const db = await createDatabase(holdsSql);
-      const sources = [createRulesFile(atLeast(sql))];
-      await expect(db.open({ sources })).rejects.toThrow('reads "balance"');
-    },
-  );
+  test("accounts.balance is refused because it reads the balance of its own row", async () => {
+    const db = await createDatabase(holdsSql);
+    const sources = [createRulesFile(atLeast("accounts.balance"))];
+    await expect(db.open({ sources })).rejects.toThrow('reads "balance"');
+  });
 });
 
 describe("a batch whose writes change a limit or a condition", () => {

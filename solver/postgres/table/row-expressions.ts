@@ -1,8 +1,9 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { isRowBound, isRowExpression, type Rules } from "../../declared/rules.ts";
 import { AdmissionError } from "../error.ts";
-import { QueryFailure, type QuerySession } from "../session.ts";
+import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";
+import { findReach, inspectInTransaction } from "./reach.ts";
 
 /** The SQL expressions of JSON rules, over the columns of the row `a`. */
 export type RowExpressions = {
@@ -18,6 +19,8 @@ export type RowExpressions = {
    * the wait, so such an expression needs a statement of its own, after the locks.
    */
   readonly readsOtherRows: boolean;
+  /** A query with every expression, which names the table only if an expression does. It is planned, but never run. */
+  readonly probe: SqlStatement;
 };
 
 /** Returns the expressions as further items of a select list: each bound's limit and exemption, then the conditions. */
@@ -54,10 +57,13 @@ export async function prepareRowExpressions(
       isExempt: isRowExpression(except) ? toBoolean(except.sql) : "false",
     });
   }
+  const items = checks.map(({ sql }) => enclose(sql, table));
+  const probe = { text: `select ${items} from (select (null::${table.sql}).* offset 0) as a` };
   return {
+    probe,
     bounds,
     conditions: (rules?.conditions ?? []).map(({ sql }) => toBoolean(sql)),
-    readsOtherRows: await mayReadOtherRows(session, checks),
+    readsOtherRows: checks.length > 0 && (await mayReadOtherRows(session, probe)),
   };
 }
 
@@ -84,23 +90,14 @@ async function toNumeric(session: QuerySession, table: CheckedTable, sql: string
   return rows?.[0]?.[0] === "real" ? `${value}::text::numeric` : `${value}::numeric`;
 }
 
-/** Returns whether an expression has a subquery, or the name of a user's function. It errs towards true. */
-async function mayReadOtherRows(session: QuerySession, checks: readonly Check[]): Promise<boolean> {
-  if (checks.length === 0) return false;
-  const text = checks.map(({ sql }) => sql).join("\n");
-  if (/\b(?:select|table)\b/i.test(text)) return true;
-  const [functions = []] = await session({ text: userFunctionsSql, values: [text] });
-  return functions.length > 0;
+async function mayReadOtherRows(session: QuerySession, probe: SqlStatement): Promise<boolean> {
+  const reach = await inspectInTransaction(session, () => findReach(session, [probe]));
+  return reach.isOpaque || reach.relations.length > 0;
 }
-
-const userFunctionsSql = `
-select p.proname::text from pg_proc p join pg_language l on l.oid = p.prolang
-where p.pronamespace <> 'pg_catalog'::regnamespace and l.lanname not in ('internal', 'c')
-  and p.prorettype <> 'trigger'::regtype and strpos(lower($1 collate "C"), lower(p.proname::text)) > 0`;
 
 /**
  * Has the server parse each expression of the rules, and throws an `AdmissionError` if one is invalid or reads the
- * balance. An expression is evaluated once per batch, so it must not change when the balance does.
+ * balance of its own row. Such an expression is evaluated once per batch, so it must not change when the balance does.
  */
 async function checkExpressions(
   session: QuerySession,
@@ -108,16 +105,14 @@ async function checkExpressions(
   checks: readonly Check[],
 ): Promise<void> {
   if (checks.length === 0) return;
-  const [derived = [], visible = []] = await session(
-    { text: derivedColumnsSql, values: [table.sql, table.balance.name] },
-    { text: "select where pg_table_is_visible($1::regclass)", values: [table.sql] },
-  );
+  const [derived = []] = await session({
+    text: derivedColumnsSql,
+    values: [table.sql, table.balance.name],
+  });
   const changing = [table.balance.name, ...derived.map(([name]) => name ?? "")];
   const columns = table.columns.filter(({ name, may }) => may.select && !changing.includes(name));
   const columnList = columns.map(({ name }) => quoteIdentifier(name)).join(", ");
   const stableRows = `(select ${columnList} from ${table.sql})`;
-  // Hides the table from subqueries too.
-  const prefix = visible.length > 0 ? `with ${quoteIdentifier(table.name)} as ${stableRows} ` : "";
   for (const { subject, sql, test } of checks) {
     const query = `select from ${table.sql} as a where (${enclose(sql, table)}${test})`;
     const problem = await findProblem(session, query);
@@ -126,7 +121,7 @@ async function checkExpressions(
       throw new AdmissionError("setup", message);
     }
     const condition = `${enclose(sql, { ...table, columns })}${test}`;
-    const stableQuery = `${prefix}select from ${stableRows} as a where (${condition})`;
+    const stableQuery = `select from ${stableRows} as a where (${condition})`;
     if ((await findProblem(session, stableQuery)) === undefined) continue;
     const names = changing.map((name) => quoteIdentifier(name)).join(" or ");
     throw new AdmissionError(

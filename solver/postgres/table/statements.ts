@@ -15,11 +15,17 @@ const idleMsMax = 60_000;
 /**
  * Begins the transaction. Under read committed, a statement that waited for a lock sees what the lock's holder wrote.
  * The timeout is set with `set local`, because a connection pooler does not preserve session settings.
+ * `lockWaitMs` does not apply to `admitterLock`, because no operation could overtake the others there.
  */
-export function begin(operationCount: number, lockWaitMs?: number): SqlStatement {
+export function begin(
+  operationCount: number,
+  lockWaitMs?: number,
+  admitterLock?: string,
+): SqlStatement {
   const lockTimeout = lockWaitMs === undefined ? "" : `; set local lock_timeout = ${lockWaitMs}`;
   const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operationCount}`;
-  return { text: `begin isolation level read committed; ${timeout}${lockTimeout}` };
+  const lock = admitterLock === undefined ? "" : `; ${admitterLock}`;
+  return { text: `begin isolation level read committed; ${timeout}${lock}${lockTimeout}` };
 }
 
 export const beginDryRun: SqlStatement = {
