@@ -21,7 +21,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     "D2: leftovers from an earlier build or a poisoned cache are not used",
     {
       "tests/deploy/author.test.ts": ["ignores stale artifacts and caches"],
-      "tests/site/files.test.ts": ["every link resolves under the base path"],
+      "scripts/pages/check-site.test.ts": ["checkSite reports %s, and names the file"],
     },
   ],
   [
