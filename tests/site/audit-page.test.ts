@@ -85,7 +85,8 @@ async function openOptions(): Promise<void> {
 /** Starts an audit on the open page, and returns the status that is announced at its end. */
 async function runAudit(): Promise<string> {
   await page.locator("audit-here button.go").press("Enter");
-  await page.locator("audit-here .not-checked").waitFor();
+  // On a busy machine, an audit of the whole site takes longer than the browser's timeout.
+  await page.locator("audit-here .not-checked").waitFor(includesNightly ? { timeout: 0 } : {});
   return (await getStatus().textContent()) ?? "";
 }
 
