@@ -40,8 +40,7 @@ Type the command after two dashes, from the directory where you normally run it:
 
 receipts runs it in a scratch copy of the project, and records the files that it
 reads and writes. It then runs it again in isolation with only those inputs, and
-adds it only if both results agree. Without strace, every file that git does not
-ignore is an input, unless you pass --reads.`,
+adds it only if both results agree.`,
   operands: {
     id: { description: "the run's ID, such as cities/people" },
     command: { description: "the program and its arguments", isVariadic: true },

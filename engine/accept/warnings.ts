@@ -1,5 +1,6 @@
 import { formatExposureWarnings } from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
+import { formatEveryFileWarnings } from "../runs/inputs/assumed-inputs.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 import { formatUntrackedOutputWarnings } from "./changed-outputs.ts";
@@ -22,5 +23,6 @@ export function formatOutputWarnings({
       return execution === undefined ? [] : formatVariableWarnings(run, execution, before.runs);
     }),
     ...formatCacheWarnings(selected),
+    ...formatEveryFileWarnings(selected),
   ];
 }

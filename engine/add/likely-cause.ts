@@ -43,7 +43,7 @@ export async function findLikelyCause(
     return "the absolute path of the working directory, which differs in each execution. Print relative paths; for make, pass --no-print-directory.";
   }
   const untraced = { ...defaultSettings, withoutTracer: true };
-  const again = await isolate(run);
+  const again = { ...(await isolate(run)), undeclared: [] };
   if (compareWithObservation(toObservedResults(run, execution), run, again).length > 0) {
     return `the clock or random numbers: the result changes with every execution. ${variationAdvice}`;
   }

@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { everyFile } from "../paths/globs.ts";
+import { everyFile, isGlob } from "../paths/globs.ts";
 import { getOutputPath } from "../paths/outputs.ts";
+import { isCacheable } from "../runs/discovery/confirm.ts";
 import { declareObserved, inferGlobs, withLists } from "../runs/discovery/declare.ts";
 import {
   CannotRecordError,
@@ -8,12 +9,13 @@ import {
   type Observation,
   observe,
 } from "../runs/discovery/observe.ts";
-import { indent } from "../runs/discovery/results.ts";
+import { findResultDifferences, indent } from "../runs/discovery/results.ts";
 import { compareWithObservation, verifyObservation } from "../runs/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { createFootprint } from "../runs/execution/tracing/footprint.ts";
+import { hasAssumedInputs } from "../runs/inputs/assumed-inputs.ts";
 import { withCurrentInputs, withInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
@@ -25,7 +27,6 @@ import { mayReadStandardInput, type StandardInput } from "./standard-input.ts";
 export type ProposalContext = {
   readonly runs: readonly Run[];
   readonly provider: RunProvider;
-  readonly isNarrowed: boolean;
   /** The files of `--publish` and `--withhold`. Each is an input, unless the command writes it. */
   readonly chosen: readonly string[];
   /** Receives the lines that the user must see even if the command is refused. */
@@ -42,11 +43,11 @@ export type Proposal = {
 
 /**
  * Completes a manifest entry by observing its command with the user's environment, and verifies it in isolation.
- * `isNarrowed` says that the user listed the inputs, which matters only without a tracer. Throws `CannotRecordError`.
+ * Throws `CannotRecordError`.
  */
 export async function proposeRun(
   requested: Run,
-  { runs, provider, isNarrowed, chosen, warn, input }: ProposalContext,
+  { runs, provider, chosen, warn, input }: ProposalContext,
 ): Promise<Proposal> {
   const programs = await loadPrograms([requested], provider);
   const graph = createRunGraph(runs);
@@ -62,23 +63,23 @@ export async function proposeRun(
     }
     checkObserved(requested, observation);
     const isTraced = observation.accesses !== undefined;
+    const ruled: Run =
+      isTraced && !hasAssumedInputs(requested) ? requested : { ...requested, inputRule: "read" };
     const declaredRun = withChosenInputs(
-      declareObserved(requested, observation, observer),
+      declareObserved(ruled, observation, observer),
       chosen,
       observer,
     );
-    const guessed = isTraced
-      ? { globs: inferGlobs(declaredRun, observation, observer.view) }
-      : {
-          globs: isNarrowed ? [] : [everyFile],
-          dependencies: observation.readOnly.filter(
-            (name) => !isInHome(name) && observation.copy.libraries.includes(name),
-          ),
-        };
+    const libraries = observation.readOnly.filter(
+      (name) => !isInHome(name) && observation.copy.libraries.includes(name),
+    );
+    const guessed = {
+      globs: inferGlobs(declaredRun, observation, observer.view),
+      dependencies: isTraced ? [] : libraries,
+    };
     // The run's outputs are known now, and no glob may match them.
     const executor = { ...observer, view: graph.getView(declaredRun) };
-    const planned = withCurrentInputs(withLists(declaredRun, guessed), executor.view, runs);
-    const result = await verifyObservation(planned, observation, executor);
+    const result = await verifyOrAssume(withLists(declaredRun, guessed), observation, executor);
     const { run, execution, differences } = result;
     if (differences.length > 0) {
       const lines = [
@@ -93,12 +94,30 @@ export async function proposeRun(
     const [isolated, observed] = [[execution.traced], [execution.traced, observation]].map(
       createFootprint,
     );
-    const footprint = isolated && observed && { ...isolated, project: observed.project };
+    const footprint =
+      isolated && observed && isCacheable(run)
+        ? { ...isolated, project: observed.project }
+        : undefined;
     return { run, observation, execution: { ...execution, footprint } };
   } finally {
     project?.close();
     requirements.close();
   }
+}
+
+/** Verifies a run. If an untraced one needs more than the files that it is known to read, it gets the glob `**`. */
+async function verifyOrAssume(run: Run, observation: Observation, executor: Executor) {
+  const verify = (entry: Run) =>
+    verifyObservation(
+      withCurrentInputs(entry, executor.view, executor.runs),
+      observation,
+      executor,
+    );
+  const result = await verify(run);
+  if (result.differences.length === 0 || observation.accesses !== undefined) return result;
+  // A pattern of its own keeps a known input public.
+  const known = run.materials.map(({ name }) => name).filter((name) => !isGlob(name));
+  return verify(withLists(run, { globs: [everyFile, ...known] }));
 }
 
 function withChosenInputs(run: Run, chosen: readonly string[], project: Executor): Run {
@@ -114,18 +133,29 @@ function withChosenInputs(run: Run, chosen: readonly string[], project: Executor
 
 /**
  * Equal times can select the same file as the real ones by chance. Throws if the command may compare times, because it
- * looks at an input without reading it, and the reverse order changes its result.
+ * looks at a file without reading it, and the reverse order changes its result.
  */
-async function checkFileTimes(run: Run, observation: Observation, { isolate }: Executor) {
-  const wasRead = (name: string) => observation.accesses?.project.get(name)?.uses.has("read");
-  if (run.materials.length < 2 || run.materials.every(({ name }) => wasRead(name))) return;
-  const reversed = await isolate(run, { ...defaultSettings, times: "reversed" });
-  const differences = compareWithObservation(observation, run, reversed, Infinity);
+async function checkFileTimes(run: Run, observation: Observation, executor: Executor) {
+  const differences = await compareReversedTimes(run, observation, executor);
   if (differences.length === 0) return;
   const problem = "the result changes (+) when the oldest input becomes the newest:";
   throw new CannotRecordError(
     [problem, ...indent(differences), `Likely cause: ${timesCause}`].join("\n"),
   );
+}
+
+async function compareReversedTimes(run: Run, observation: Observation, executor: Executor) {
+  const { accesses, copy } = observation;
+  if (run.inputRule === "read") {
+    // The files that lost a comparison of times are no inputs, so only the whole project has them.
+    if (copy.files.size < 2) return [];
+    const reversed = await executor.executeInCopy(copy, run, { times: "reversed" });
+    return findResultDifferences(run, observation, reversed, Infinity);
+  }
+  const wasRead = (name: string) => accesses?.project.get(name)?.uses.has("read");
+  if (run.materials.length < 2 || run.materials.every(({ name }) => wasRead(name))) return [];
+  const reversed = await executor.isolate(run, { ...defaultSettings, times: "reversed" });
+  return compareWithObservation(observation, run, reversed, Infinity);
 }
 
 function checkObserved(requested: Run, observation: Observation): void {

@@ -64,7 +64,7 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
   }
   if (accesses === undefined && run.globs?.includes(everyFile)) {
     notes.push(
-      "The command was not traced, so every file that git does not ignore is an input, and those that it tracks will be published. To narrow them, remove the run and add it with --reads.",
+      "The files that the command needs could not all be found without strace, so every file that git tracks is an input. None is published through the glob **. To narrow them, remove the run and add it with --reads.",
     );
   }
   const probed = run.materials.filter(

@@ -58,10 +58,9 @@ export async function add(
   }
   const requested = createRequestedRun(id, [program, ...args], options, manifest.runs);
   const provider = await loadProjectProvider();
-  const isNarrowed = options.reads.length > 0;
   const choices = resolveInputChoices(options);
   const chosen = [...choices.publish, ...choices.withhold];
-  const context = { runs: manifest.runs, provider, isNarrowed, chosen, warn: printError, input };
+  const context = { runs: manifest.runs, provider, chosen, warn: printError, input };
   // Data may arrive late, and then also explains a failure.
   const proposal = await proposeOrReject(requested, context).finally(input?.check);
   const run = withNewRunChoices(proposal.run, toRunChoices(choices, proposal.run), manifest.runs);

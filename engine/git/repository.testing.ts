@@ -78,3 +78,11 @@ export function readAllBelow(directory: string): string {
     .map((entry) => readFileSync(path.join(entry.parentPath, entry.name), "utf8"))
     .join("\n");
 }
+
+/** Gives a run the glob `**`, as earlier releases did without a tracer. */
+export function assumeEveryFile(id: string): Promise<void> {
+  return editRuns((run) => {
+    const { inputRule: _, ...earlier } = run;
+    return run.id === id ? { ...earlier, globs: ["**"] } : run;
+  });
+}

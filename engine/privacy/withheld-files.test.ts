@@ -9,6 +9,7 @@ import { rerunProject } from "../commands/rerun.ts";
 import { status } from "../commands/status.ts";
 import {
   acceptWith,
+  assumeEveryFile,
   commit,
   downgradeRuns,
   editRuns,
@@ -118,6 +119,7 @@ test("a file that only ** matches is withheld until git tracks it, unless the us
   newRepository({ "answer.txt": "42\n" }, { RECEIPTS_TRACE: "0" });
   write("named.txt", "");
   await added("a/answer", ["cat", "answer.txt"], { publish: ["named.txt"] });
+  await assumeEveryFile("a/answer");
   write(".env", secret);
   write("notes.txt", "later\n");
   await acceptWith();

@@ -104,16 +104,20 @@ function findWithheldSources(
   settings: Settings,
   root: string,
 ): Map<string, Withholding> {
-  const [guessed, named] = [new Set<string>(), new Set<string>()];
-  for (const { materials, globs = [] } of runs) {
+  const [unread, guessed, named] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  for (const { materials, globs = [], inputRule } of runs) {
+    const assumed = inputRule ? unread : guessed;
     const own = globs.filter((glob) => glob !== everyFile);
     // An input that another run writes follows that output.
     for (const { name } of materials.filter(({ name, from }) => !from && !settings.has(name))) {
       const isGuessed = globs.includes(everyFile) && !own.some((glob) => matchesGlob(glob, name));
-      (isGuessed ? guessed : named).add(name);
+      (isGuessed ? assumed : named).add(name);
     }
   }
   const reasons = [
+    ...[...unread]
+      .filter((name) => !named.has(name) && !guessed.has(name))
+      .map((name) => [name, "only the glob ** matches it"] as const),
     ...findUntrackedFiles(
       [...guessed].filter((name) => !named.has(name)),
       root,

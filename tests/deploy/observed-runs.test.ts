@@ -44,8 +44,7 @@ test("npm run new -- post needs a run, and then accepts and shows the one from r
 
   mkdirSync(inCopy("content/demos/sums"));
   writeFileSync(inCopy("content/demos/sums/sum.sh"), "echo total; echo $((40 + 2))\n");
-  // Without strace, only --reads keeps the rest of the project out of the inputs.
-  const args = ["add", "sums/total", "--reads", "sum.sh", "--", "sh", "sum.sh"];
+  const args = ["add", "sums/total", "--", "sh", "sum.sh"];
   expect(runReceipts(args, "content/demos/sums")).toMatchObject({ status: 0 });
   expect(copy.run("new.ts", "post", "sums")).toMatchObject({ status: 0 });
   for (const language of ["en", "ja"]) {

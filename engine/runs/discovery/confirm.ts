@@ -40,9 +40,15 @@ export async function confirmInputs(run: Run, execution: Execution, executor: Ex
   return isPrivate ? { ...verified, differences: [hiddenOutputMessage] } : verified;
 }
 
+/** Returns whether an observation can be cached. No footprint covers the size of a probed file that is no input. */
+export function isCacheable({ inputRule }: Run): boolean {
+  return inputRule === undefined;
+}
+
 function withFootprint(verified: VerifiedRun, observation?: Observation): VerifiedRun {
   const { execution } = verified;
-  const footprint = createFootprint([execution.traced, ...(observation ? [observation] : [])]);
+  const traces = [execution.traced, ...(observation ? [observation] : [])];
+  const footprint = observation && !isCacheable(verified.run) ? undefined : createFootprint(traces);
   const fallback = observation?.failsWhenTraced && { failsWhenTraced: true };
   return { ...verified, execution: { ...execution, ...fallback, footprint } };
 }

@@ -3,10 +3,10 @@ import path from "node:path";
 import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
-import type { Accesses } from "../execution/tracing/accesses.ts";
+import { type Accesses, looksForGit } from "../execution/tracing/accesses.ts";
 import { withInputs } from "../inputs/current-inputs.ts";
 import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
-import { withLinks } from "../inputs/links.ts";
+import { followLinks, withLinks } from "../inputs/links.ts";
 import { isMarkdown, isNeverInput, type ProjectView } from "../inputs/project-view.ts";
 import { getMediaType } from "./media-type.ts";
 import { CannotRecordError, type Observation } from "./observe.ts";
@@ -18,19 +18,16 @@ type Project = { readonly view: ProjectView; readonly runs: readonly Run[] };
 /** Returns the run with the outputs of an observation, and with its inputs added. Throws `CannotRecordError`. */
 export function declareObserved(run: Run, observation: Observation, project: Project): Run {
   const temporary = observation.temporary.filter((name) => !isCovered(name, run.temporary ?? []));
-  const { accesses, copy } = observation;
-  const links = copy.links.filter(
-    ({ name }) => accesses?.project.has(name) && !observation.written.has(name),
-  );
+  const { accesses, used, copy } = observation;
+  const links = copy.links.filter(({ name }) => used?.has(name) && !observation.written.has(name));
   for (const { name, target } of links) for (const each of [name, target]) checkName(each);
   const materials = run.materials.filter(({ name }) => !observation.written.has(name));
   const withOutputs = withLists(
     { ...withLinks(run, links), materials, products: listOutputs(run, observation) },
     { temporary, modifiedInputs: copy.writable },
   );
-  const used = accesses === undefined ? [] : listInputs(observation, accesses, project.view);
-  const inputs = used.filter(
-    (name) => !isMarkdown(name) || accesses?.project.get(name)?.uses.has("read"),
+  const inputs = listUsedFiles(observation, project.view).filter((name) =>
+    isCertainInput(name, run, observation),
   );
   for (const name of [...inputs, ...observation.written.keys()]) checkName(name);
   const result = withInputs(withOutputs, [...inputs, ...copy.writable], project);
@@ -54,14 +51,17 @@ export function declareObserved(run: Run, observation: Observation, project: Pro
  * one that was listed before any of its files was opened: Python also lists the directory of a script, and make the
  * working directory.
  */
-export function inferGlobs(run: Run, { accesses }: Observation, view: ProjectView): string[] {
-  const openedAt = (name: string) => accesses?.project.get(name)?.openedAt;
+export function inferGlobs(run: Run, { accesses, used }: Observation, view: ProjectView): string[] {
+  const openedAt = (name: string) => used?.get(name)?.openedAt;
   const inputs = new Set(run.materials.map(({ name }) => name));
-  return [...(accesses?.project ?? [])].flatMap(([directory, { uses, openedAt: listedAt = 0 }]) => {
+  return [...(used ?? [])].flatMap(([directory, { uses, openedAt: listedAt = 0 }]) => {
     if (!uses.has("list") || [".", run.directory].includes(directory) || isGlob(directory))
       return [];
     const files = view.listEntries(directory).filter((name) => inputs.has(name));
-    if (files.some((name) => (openedAt(name) ?? listedAt) < listedAt)) return [];
+    // Access times are too coarse to show the order.
+    const cameFirst = (name: string) =>
+      accesses ? (openedAt(name) ?? listedAt) < listedAt : name.endsWith(".py");
+    if (files.some(cameFirst)) return [];
     const extensions = new Set(files.map((name) => path.extname(name)));
     return [...extensions]
       .filter((extension) => /^\.\w+$/.test(extension) && extension !== ".py")
@@ -70,16 +70,21 @@ export function inferGlobs(run: Run, { accesses }: Observation, view: ProjectVie
   });
 }
 
-/**
- * Returns the run with the Markdown files whose existence the command checked, as cargo does for a README. They are
- * inputs only if the result needs them, because `accept` rewrites the figures in them.
- */
-export function withProbedMarkdown(run: Run, observation: Observation, project: Project): Run {
-  const used =
-    observation.accesses === undefined
-      ? []
-      : listInputs(observation, observation.accesses, project.view);
-  return withInputs(run, used.filter(isMarkdown), project);
+/** Returns the run with every file that the command used, also those that are inputs only if the result needs them. */
+export function withUsedFiles(run: Run, observation: Observation, project: Project): Run {
+  return withInputs(run, listUsedFiles(observation, project.view), project);
+}
+
+/** Returns an untraced run with the directories that it listed, and the links to its inputs, whose use may not show. */
+export function withUntracedPaths(run: Run, { accesses, used, copy }: Observation): Run {
+  if (accesses !== undefined) return run;
+  const targets = new Map(copy.links.map(({ name, target }) => [name, target]));
+  const links = copy.links.filter((link) => {
+    const real = followLinks(link.name, (name) => targets.get(name)).name;
+    return isValid(link.name) && run.materials.some(({ name }) => isWithin(name, real));
+  });
+  const directories = copy.directories.filter((name) => used?.has(name));
+  return withLists(withLinks(run, links), { directories });
 }
 
 /** Returns the run with the entries of each directory that the command listed, for a result that depends on names. */
@@ -147,18 +152,28 @@ function listOutputs(run: Run, { written }: Observation): Run["products"] {
   return [...retained, ...added];
 }
 
-/** A file that was only probed is an input too: its existence can decide the result. */
-function listInputs(
-  observation: Observation,
-  accesses: Accesses,
-  view: ProjectView,
-): readonly string[] {
-  const { copy, written, temporary, readOnly } = observation;
+/**
+ * A file that was only probed is an input too: its existence can decide the result. The exceptions are inputs only if
+ * the result needs them.
+ */
+function isCertainInput(name: string, run: Run, { accesses, used, copy }: Observation): boolean {
+  const wasRead = used?.get(name)?.uses.has("read") ?? false;
+  if (run.inputRule === "read") {
+    // Every machine must find the same inputs. Access times may not show the read of an empty file, and are not used
+    // if git may have read the files.
+    return wasRead && copy.files.get(name)?.length !== 0 && !(accesses && looksForGit(accesses));
+  }
+  // cargo checks for a README, whose figures `accept` rewrites.
+  return accesses !== undefined && (wasRead || !isMarkdown(name));
+}
+
+function listUsedFiles(observation: Observation, view: ProjectView): readonly string[] {
+  const { copy, written, temporary, readOnly, used } = observation;
   const isShownInPlace = (name: string) =>
     copy.readOnly.some((each) => isWithin(name, each) && !copy.libraries.includes(each)) &&
     view.getKind(name) === "file";
   const tools = readOnly.filter((each) => !copy.readOnly.includes(each));
-  return [...accesses.project.keys()].filter(
+  return [...(used?.keys() ?? [])].filter(
     (name) =>
       (copy.files.has(name) || isShownInPlace(name)) &&
       !isNeverInput(name) &&

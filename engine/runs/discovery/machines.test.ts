@@ -2,6 +2,7 @@ import fs from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { publish } from "../../commands/publish.ts";
 import { rerunProject } from "../../commands/rerun.ts";
+import { assumeEveryFile } from "../../git/repository.testing.ts";
 import { inRoot, manifestPath } from "../../project.ts";
 import { readManifest } from "../manifest/manifest-file.ts";
 import { emptyProvider } from "../programs/provider.ts";
@@ -33,11 +34,12 @@ const neither = { name: "neither", tracer: false, sandbox: false };
 const rerun = (save?: string) =>
   printed(() => rerunProject(undefined, { all: false, twice: false, json: false, save }));
 
-describe("a run that was added without a tracer", () => {
+describe("a run with the glob **", () => {
   test("passes after unrelated edits, in a shard and in a publication, and fails on another output", async () => {
     newProjectOn(neither, { "a.txt": "1\n", "about.md": "Helo\n", "old.md": "" });
     runInProject("git init -q; git add .");
     await added("demo/a", "cat a.txt");
+    await assumeEveryFile("demo/a");
     await acceptAll();
     const manifest = read(manifestPath);
     runInProject("echo Hello > about.md; git rm -qf old.md; echo > new.md; git add new.md");
@@ -55,14 +57,15 @@ describe("a run that was added without a tracer", () => {
   test("passes in a clone that lacks a withheld file which it never reads", async () => {
     newProjectOn(neither, { "a.txt": "1\n", "notes.txt": "private\n" });
     await added("demo/a", "cat a.txt", { withhold: ["notes.txt"] });
+    await assumeEveryFile("demo/a");
     await acceptAll();
     fs.rmSync(inRoot("notes.txt"));
     expect(await rerun()).toMatchObject({ result: 0 });
   });
 
-  test("still fails on a changed input that --reads names", async () => {
+  test("is not recorded for a command whose reads are known, which fails on any changed input", async () => {
     newProjectOn(neither, { "a.txt": "1\n" });
-    await added("demo/a", "wc -l < a.txt", { reads: ["a.txt"] });
+    await added("demo/a", "wc -l < a.txt");
     await acceptAll();
     write("a.txt", "2\n");
     expect(await rerunReport()).toMatch(/^bad.*input a.txt differs/s);

@@ -22,6 +22,8 @@ export type Observation = WorkspaceResult &
 /** Each round can uncover further old outputs, as when one step of a build enables the next. */
 const roundsMax = 5;
 
+const makefileName = /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/;
+
 /**
  * Executes a command in a copy of the project that contains none of its outputs. Outputs from an earlier execution
  * can make a command skip work, so the command is repeated without those that turn up. Throws `CannotRecordError` if its
@@ -114,10 +116,13 @@ function mayHaveMattered(name: string, { accesses }: Observation): boolean {
 
 function mayHaveSkipped(
   { command }: Run,
-  { accesses, copy }: Observation,
+  { accesses, used, copy }: Observation,
   isInput: (name: string) => boolean,
 ): boolean {
-  if (accesses === undefined) return /\bg?make\b/.test(command.join(" "));
+  if (accesses === undefined) {
+    const read = copy.watchesReads ? [...(used ?? copy.files).keys()] : [];
+    return /\bg?make\b/.test(command.join(" ")) || read.some((name) => makefileName.test(name));
+  }
   const isNew = (name: string) => copy.files.has(name) && !isInput(name);
   return usedMake(accesses) && [...accesses.project.keys()].some(isNew);
 }

@@ -16,7 +16,6 @@ import { getRunStatuses } from "../status.ts";
 import {
   acceptAll,
   added,
-  listNames,
   newProject,
   printed,
   read,
@@ -270,39 +269,3 @@ test.skipIf(isUnobserved)(
     ]);
   },
 );
-
-describe("without a tracer", () => {
-  const files = {
-    ".gitignore": "*.log\n",
-    "a.txt": "1\n",
-    "b.txt": "2\n",
-    "c.log": "",
-    "out.txt": "old",
-  };
-
-  test("every file that git does not ignore is an input, except the outputs", async () => {
-    newProject(files);
-    vi.stubEnv("RECEIPTS_TRACE", "0");
-    const run = await added("demo/a", "cat a.txt > out.txt");
-    expect([listNames(run.materials), listNames(run.products)]).toEqual([
-      [".gitignore", "a.txt", "b.txt"],
-      ["out.txt"],
-    ]);
-    await acceptAll();
-    expect(await rerunReport()).toBe("good demo/a");
-    write("d.txt", "");
-    await acceptAll();
-    expect(listNames(runNamed("demo/a").materials)).toContain("d.txt");
-  });
-
-  test("--reads narrows the inputs, and a list that changes the result is refused", async () => {
-    newProject(files);
-    vi.stubEnv("RECEIPTS_TRACE", "0");
-    expect(listNames((await added("demo/a", "cat a.txt", { reads: ["a.*"] })).materials)).toEqual([
-      "a.txt",
-    ]);
-    await expect(added("demo/b", "cat ?.txt", { reads: ["a.txt"] })).rejects.toThrow(
-      "--reads FILE",
-    );
-  });
-});

@@ -6,7 +6,9 @@ import { resolveRealPath } from "../../paths/real-path.ts";
 import { inRoot, manifestPath } from "../../project.ts";
 import { findGitDirectory } from "../execution/git-directory.ts";
 import { hasBubblewrap } from "../execution/sandbox/bubblewrap.ts";
+import { findWorkingTracer } from "../execution/tracing/strace.ts";
 import type { WorkspaceLayout } from "../execution/workspace.ts";
+import { publishesEveryFile } from "../inputs/assumed-inputs.ts";
 import { isLogIndex } from "../inputs/databases.ts";
 import { homeLibraries, isDependencyDirectory } from "../inputs/dependencies.ts";
 import { resolveLinks } from "../inputs/links.ts";
@@ -22,8 +24,8 @@ export type ProjectCopy = WorkspaceLayout & {
 
 /**
  * Plans a scratch copy of the project as a run sees it, without the paths in `omitted`. Libraries,
- * caches and directories outside the project can be huge, so they are shown read-only instead of being copied. Without bubblewrap,
- * caches are left out.
+ * caches and directories outside the project can be huge, so they are shown read-only instead of being copied. Without bubblewrap
+ * or a tracer, caches are left out and linked directories are copied.
  */
 export function planProjectCopy(
   run: Run,
@@ -34,6 +36,9 @@ export function planProjectCopy(
   const directories = [...(run.directories ?? [])];
   const libraries = new Set([...homeLibraries, ...(run.dependencies ?? [])]);
   const mounted = hasBubblewrap() ? [manifestPath] : [];
+  const watchesReads = !publishesEveryFile(run);
+  // Only a trace shows a read in a mounted directory.
+  const canMount = hasBubblewrap() && (!watchesReads || findWorkingTracer() !== undefined);
   const unnamed: string[] = [];
   const links = [...(run.links ?? [])];
   const addFile = (name: string) => {
@@ -52,7 +57,7 @@ export function planProjectCopy(
   const addDirectory = (name: string, above: readonly string[]): void => {
     const real = resolveRealPath(inRoot(name));
     if (libraries.has(name) || isDependencyDirectory(name)) libraries.add(name);
-    else if (hasBubblewrap() && isLeftInPlace(name, run)) mounted.push(name);
+    else if (canMount && isLeftInPlace(name, run)) mounted.push(name);
     else if (!above.includes(real) && !isCache(name)) {
       directories.push(name);
       visit(name, [...above, real]);
@@ -77,6 +82,7 @@ export function planProjectCopy(
     links,
     writable,
     repository,
+    watchesReads,
     libraries: [...libraries],
     unnamed,
   };

@@ -34,6 +34,8 @@ const readStdout = () => read(".receipts/artifacts/demo/a/stdout.txt");
 async function expectTimesRefusal(machine: Machine, newest: string, script: string): Promise<void> {
   newProjectOn(machine, { "d/a/x": "1\n", "d/b/x": "2\n" });
   runInProject(`touch -t 202401010000 d/* d/*/x; touch d/${newest} d/${newest}/x`);
+  // Without a tracer, a file that is never read is found only if git tracks it.
+  if (!machine.tracer) runInProject("git init -q; git add d");
   await expect(added("demo/a", script)).rejects.toThrow("Likely cause: the modification times");
 }
 
@@ -151,13 +153,12 @@ describe.for(machines)("with $name", (machine) => {
       before,
     ]);
     spawnSync(python, ["-Sc", query]);
-    const checkpointed = machine.tracer ? /^bad.*input shop.db-wal is missing/s : /^good/;
-    expect(await rerunReport()).toMatch(checkpointed);
+    expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is missing/s);
   });
 
   test("a large file can be opened for reading and writing", async () => {
     newProjectOn(machine, { "big.bin": "a".repeat(inMemoryBytesMax + 1) });
-    const run = await added("demo/a", "wc -c <> big.bin");
+    const run = await added("demo/a", "cat <> big.bin | wc -c");
     expect([listNames(run.materials), readStdout().trim()]).toEqual([
       ["big.bin"],
       `${inMemoryBytesMax + 1}`,

@@ -2,7 +2,13 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { Executor } from "../execution/executor.ts";
-import { declareObserved, withHomeLibraries, withListings, withProbedMarkdown } from "./declare.ts";
+import {
+  declareObserved,
+  withHomeLibraries,
+  withListings,
+  withUntracedPaths,
+  withUsedFiles,
+} from "./declare.ts";
 import type { Observation } from "./observe.ts";
 import { findResultDifferences } from "./results.ts";
 
@@ -15,8 +21,8 @@ export type VerifiedRun = {
 
 /**
  * Declares what was observed, and executes the run with only that. If the results differ, it tries again with the
- * Markdown files that were probed, then with the entries of the listed directories, and then with the
- * libraries in the home directory.
+ * files that were only probed, then with the listed directories and their entries, and then with the libraries in the
+ * home directory.
  */
 export async function verifyObservation(
   run: Run,
@@ -34,7 +40,7 @@ export async function verifyObservation(
   const first = await attempt(declareObserved(run, observation, executor));
   if (first.differences.length === 0) return first;
   let widest = first.run;
-  for (const widen of [withProbedMarkdown, withListings, withHomeLibraries]) {
+  for (const widen of [withUsedFiles, withUntracedPaths, withListings, withHomeLibraries]) {
     const wider = widen(widest, observation, executor);
     const next = countInputs(wider) > countInputs(widest) ? await attempt(wider) : first;
     if (next.differences.length === 0) return next;
@@ -43,8 +49,8 @@ export async function verifyObservation(
   return first;
 }
 
-function countInputs({ materials, directories = [], dependencies = [] }: Run): number {
-  return materials.length + directories.length + dependencies.length;
+function countInputs({ materials, directories = [], dependencies = [], links = [] }: Run): number {
+  return materials.length + directories.length + dependencies.length + links.length;
 }
 
 /** Describes how an isolated execution differs from an observed one. */

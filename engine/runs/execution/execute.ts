@@ -18,6 +18,7 @@ import { createLaunch } from "./launch.ts";
 import { findRefusedFiles } from "./private-copies.ts";
 import { type ProcessResult, runProcess } from "./process.ts";
 import { defaultSettings, type ExecutionSettings } from "./settings.ts";
+import type { PathUses } from "./tracing/access-times.ts";
 import { readAccesses } from "./tracing/accesses.ts";
 import type { TracedAccesses } from "./tracing/footprint.ts";
 import { createWorkspace, type WorkspaceLayout } from "./workspace.ts";
@@ -27,6 +28,8 @@ export type WorkspaceResult = ProcessResult &
   WrittenFiles &
   TracedAccesses & {
     readonly sandbox: Sandbox;
+    /** The paths of the project that the command used, by its trace or else by access times; undefined if unknown. */
+    readonly used: PathUses | undefined;
     /** Node and the files of a provided program, relative to the project. Every execution can read them. */
     readonly runtime: readonly string[];
   };
@@ -88,6 +91,7 @@ export async function executeInWorkspace(
     const { sandbox, ...command } = createLaunch(workspace);
     const result = await runProcess(command, path.join(workspace.copy, run.directory), run);
     const accesses = workspace.options.isTraced ? await readAccesses(workspace) : undefined;
+    const used = accesses?.project ?? workspace.findUses?.();
     const mounted = [...workspace.mounts.keys()].filter((name) => layout.files.has(name));
     const hasFailed = result.exitCode !== run.exitCode;
     refused = findRefusedFiles(mounted, { result, accesses, hasFailed });
@@ -97,7 +101,15 @@ export async function executeInWorkspace(
       path.relative(resolveRealPath(root), file),
     );
     if (refused.length === 0)
-      return { ...result, ...files, sandbox, accesses, runtime, readOnly: workspace.readOnly };
+      return {
+        ...result,
+        ...files,
+        sandbox,
+        accesses,
+        used,
+        runtime,
+        readOnly: workspace.readOnly,
+      };
   } finally {
     await removeScratch(scratch);
   }

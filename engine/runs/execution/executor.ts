@@ -23,7 +23,7 @@ export type Executor = Pick<RunGraph, "runs" | "readOutput"> & {
   readonly executeInCopy: (
     layout: WorkspaceLayout,
     run: Run,
-    own: Pick<ExecutionSettings, "variables" | "wrapper" | "asUser">,
+    own: Pick<ExecutionSettings, "variables" | "wrapper" | "asUser" | "times">,
   ) => Promise<WorkspaceResult & Pick<Execution, "failsWhenTraced">>;
 };
 

@@ -18,6 +18,7 @@ import { copyGitDirectory, type GitDirectory } from "./git-directory.ts";
 import { fixedScratch, hasBubblewrap, listHiddenDirectories } from "./sandbox/bubblewrap.ts";
 import { findInstallations } from "./sandbox/installations.ts";
 import type { ExecutionSettings } from "./settings.ts";
+import { type PathUses, recordsAccessTimes, watchAccessTimes } from "./tracing/access-times.ts";
 import { findWorkingTracer } from "./tracing/strace.ts";
 
 type StagedFile = InputContent | { readonly file: string; readonly length: number };
@@ -33,6 +34,8 @@ export type WorkspaceLayout = {
   readonly writable: readonly string[];
   /** The repository to show in a private git directory. */
   readonly repository?: GitDirectory | undefined;
+  /** Whether access times stand in for a missing tracer. */
+  readonly watchesReads?: boolean;
 };
 
 type WorkspaceRequest = {
@@ -46,6 +49,8 @@ type WorkspaceRequest = {
 export type Workspace = WorkspaceRequest & {
   readonly options: RunOptions;
   readonly hasRepository: boolean;
+  /** Returns the paths whose access times have changed, if those are watched. Call it before reading any. */
+  readonly findUses?: (() => PathUses | undefined) | undefined;
   /** The targets of the symbolic links in the copy, by name. */
   readonly links: ReadonlyMap<string, string>;
   /** The directory in `scratch` that stands for the project. */
@@ -95,16 +100,37 @@ export function createWorkspace(request: WorkspaceRequest, layout: WorkspaceLayo
     copies: new Map(),
   };
   fs.mkdirSync(path.join(workspace.copy, run.directory), { recursive: true });
-  stageFiles(workspace, layout);
+  const isWatched =
+    layout.watchesReads && !usesTracer(settings) && recordsAccessTimes(workspace.copy);
+  // A mounted file is the user's own, and shows no read. One that is an input already need not.
+  const inputs = new Set(run.materials.map((input) => input.name));
+  const copied = isWatched ? [...layout.files.keys()].filter((file) => !inputs.has(file)) : [];
+  stageFiles(workspace, { ...layout, writable: [...layout.writable, ...copied] });
   if (layout.repository) stageRepository(workspace, layout.repository);
   prepareHome(workspace);
-  return workspace;
+  return isWatched ? { ...workspace, findUses: watchCopy(workspace, layout) } : workspace;
 }
 
 /** Returns a text that changes when a file is written or replaced. */
 export function getFileIdentity(file: string): string {
   const { ino, size, mtimeMs } = fs.statSync(file);
   return `${ino}:${size}:${mtimeMs}`;
+}
+
+function usesTracer({ withoutTracer }: ExecutionSettings): boolean {
+  return !withoutTracer && findWorkingTracer() !== undefined;
+}
+
+function watchCopy({ copy, copies, links, readOnly }: Workspace, { directories }: WorkspaceLayout) {
+  // Without bubblewrap, a read-only directory is a link to the user's own files.
+  const names = [...copies.keys(), ...directories, ...links.keys()].filter(
+    (name) => !listParents(name).some((parent) => readOnly.includes(parent) || links.has(parent)),
+  );
+  const findUses = watchAccessTimes(copy, names);
+  // Setting a time rounds it.
+  for (const [name, { content }] of copies)
+    copies.set(name, { content, identity: getFileIdentity(path.join(copy, name)) });
+  return findUses;
 }
 
 /**
@@ -170,9 +196,8 @@ function isMounted(
 ): boolean {
   if (length <= inMemoryBytesMax || mounts.size >= mountedFilesMax) return false;
   if (writable.includes(name) || settings.times === "reversed") return false;
-  const isTraced = !settings.withoutTracer && findWorkingTracer() !== undefined;
   // Only a trace would show that SQLite failed to open a file for writing, because it falls back to reading.
-  return isTraced || !(isDatabase(file) || findOwningDatabase(name) !== undefined);
+  return usesTracer(settings) || !(isDatabase(file) || findOwningDatabase(name) !== undefined);
 }
 
 /** Links come last, and none is created below another, so that no manifest can make a path lead out of the copy. */

@@ -1,12 +1,27 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { everyFile, matchesGlob } from "../../paths/globs.ts";
 
-// Without a tracer, `add` assumes that a command reads every file. A change in one of them is then a reason to execute
-// the run, but only its outputs decide the verdict.
+// If `add` cannot find a command's inputs, it assumes that it reads every file. A change in one of them is then a reason
+// to execute the run, but only its outputs decide the verdict.
 
 /** Returns whether a run's inputs are all files of the project, most of which it never reads. */
 export function hasAssumedInputs({ globs = [] }: Run): boolean {
   return globs.includes(everyFile);
+}
+
+/** Returns whether a run has the glob `**` of earlier releases, which matches untracked files and publishes tracked ones. */
+export function publishesEveryFile(run: Run): boolean {
+  return hasAssumedInputs(run) && run.inputRule === undefined;
+}
+
+/** Returns a warning for each run that publishes files which it may never read. */
+export function formatEveryFileWarnings(runs: readonly Run[]): readonly string[] {
+  return runs
+    .filter(publishesEveryFile)
+    .map(
+      ({ id }) =>
+        `warning: ${id} publishes every file that git tracks, through the glob **. To publish only the files that it reads, remove the run and add it again.`,
+    );
 }
 
 /**

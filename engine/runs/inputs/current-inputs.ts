@@ -6,7 +6,7 @@ import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { manifestPath, root } from "../../project.ts";
 import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
-import { hasAssumedInputs } from "./assumed-inputs.ts";
+import { publishesEveryFile } from "./assumed-inputs.ts";
 import { findOwningDatabase, isLogIndex } from "./databases.ts";
 import { resemblesWithheldInput } from "./kept-settings.ts";
 import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
@@ -78,8 +78,8 @@ export function withInputs(
   const undecided = unset.map(({ name }) => name).filter((name) => !hasPublishSetting(name, runs));
   const hidden = findPrivateFiles(undecided, root);
   const behindLinks = undecided.length === 0 ? [] : listPrivateTargets(run);
-  // An accepted run with the glob ** publishes a new file without another `accept`.
-  const isUnreviewed = hasAssumedInputs(run) && run.materials.some(({ digest }) => digest);
+  // Such a run, once accepted, publishes a new file without another `accept`.
+  const isUnreviewed = publishesEveryFile(run) && run.materials.some(({ digest }) => digest);
   const isPrivate = (name: string) =>
     hidden.has(name) ||
     (isUnreviewed && view.getKind(name) === "file" && resemblesWithheldInput(name, { view, runs }));

@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { publish } from "../../commands/publish.ts";
 import { remove } from "../../commands/remove.ts";
-import { acceptWith, commit, newRepository, readAllBelow } from "../../git/repository.testing.ts";
+import {
+  acceptWith,
+  assumeEveryFile,
+  commit,
+  newRepository,
+  readAllBelow,
+} from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
 import { runInProject } from "../discovery/machines.testing.ts";
 import { added, printed, read } from "../discovery/project.testing.ts";
@@ -20,6 +26,7 @@ async function readPublished(): Promise<string> {
 test("a withheld file that is renamed, copied or joined by another is not published", async () => {
   newRepository({ "data/a.csv": "PRIVATE-A\n", "keys/b.txt": "PRIVATE-B\n" }, untraced);
   await added("demo/a", "echo 1", { withhold: ["data/a.csv", "keys/b.txt"] });
+  await assumeEveryFile("demo/a");
   await acceptWith();
   runInProject(`cp data/a.csv a.bak; echo PRIVATE-C > data/c.csv; echo public > new.py
   mv keys/b.txt moved.txt; echo edited >> moved.txt`);
@@ -33,6 +40,7 @@ test("removing the run that withholds a file does not publish it through another
   const options = { reads: ["a.csv"], withhold: ["a.csv", "b.json"] };
   await added("demo/private", "cp a.csv b.json", options);
   await added("demo/all", "echo 1");
+  await assumeEveryFile("demo/all");
   await acceptWith();
   runInProject("cp a.csv b.json");
   commit();

@@ -13,6 +13,7 @@ import {
 import { getOutputPath } from "../../paths/outputs.ts";
 import { resolveRealPath } from "../../paths/real-path.ts";
 import { findGitIgnored } from "../../privacy/git-ignored.ts";
+import { findUntrackedFiles } from "../../privacy/private-files.ts";
 import {
   acceptedDirectory,
   artifactsDirectory,
@@ -94,7 +95,7 @@ export function createProjectViews(runs: readonly Run[]): (run: Run) => ProjectV
         .filter((name) => !isNeverInput(name) && getKind(name) !== undefined)
         .sort();
     const view = { getKind, listEntries, getProducers, getWriters };
-    return { ...view, findMatches: (pattern) => findMatchingFiles(view, pattern) };
+    return { ...view, findMatches: (pattern) => findMatchingFiles(view, pattern, run) };
   };
 }
 
@@ -117,6 +118,7 @@ function indexOutputs(runs: readonly Run[]) {
 function findMatchingFiles(
   view: Omit<ProjectView, "findMatches">,
   pattern: string,
+  { inputRule }: Run,
 ): readonly string[] {
   const parts = pattern.split("/");
   const literal = parts.findIndex(isGlob);
@@ -136,7 +138,9 @@ function findMatchingFiles(
   if (pattern !== everyFile) return files.filter((name) => matchesGlob(pattern, name)).sort();
   const isOutput = (name: string) => view.getProducers(name).length > 0;
   const ignored = findGitIgnored(files, root);
-  return files.filter((name) => isOutput(name) || !(ignored.has(name) || hasMarkers(name))).sort();
+  const untracked = findUntrackedFiles(inputRule ? files : [], root);
+  const isLeftOut = (name: string) => ignored.has(name) || untracked.has(name) || hasMarkers(name);
+  return files.filter((name) => isOutput(name) || !isLeftOut(name)).sort();
 }
 
 /** A wildcard does not lead into libraries, accepted results, published copies or nested projects. */

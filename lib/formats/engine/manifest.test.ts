@@ -65,6 +65,14 @@ describe("the manifest", () => {
       "Change the schema to receipts.manifest/5",
     ],
     [
+      "an input rule in a version 4 manifest",
+      manifestText({ ...run, observed: true, inputRule: "read" }).replace(
+        "manifest/1",
+        "manifest/4",
+      ),
+      "Change the schema to receipts.manifest/5",
+    ],
+    [
       "a withheld output in a version 1 manifest",
       manifestText({ ...run, products: [{ name: "a", mediaType: "", publish: "name" }] }),
       "Change the schema to receipts.manifest/4",

@@ -195,7 +195,14 @@ const runV4Fields = {
 
 const runV4Schema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
 
-export const runSchema = runV4Schema.extend({ environment: z.array(variableSchema).optional() });
+export const runSchema = runV4Schema.extend({
+  environment: z.array(variableSchema).optional(),
+  /**
+   * Limits an observed run to what it is known to read. A file that it only checks for is an input only if the result
+   * needs it, and the glob `**` matches only files that git tracks, and publishes none of them.
+   */
+  inputRule: z.literal("read").optional(),
+});
 
 export const manifestV1Schema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
@@ -220,7 +227,7 @@ export const manifestV4Schema = z.strictObject({
   runs: z.array(runV4Schema),
 });
 
-/** Version 5 adds `inOutputs` to environment variables. */
+/** Version 5 adds `inputRule` to runs, and `inOutputs` to environment variables. */
 export const manifestV5Schema = z.strictObject({
   schema: z.literal("receipts.manifest/5"),
   runs: z.array(runSchema),
@@ -313,6 +320,9 @@ export function decodeManifest(text: string): Manifest {
  * version 1 is sufficient.
  */
 function findNewestField(runs: readonly Run[]) {
+  for (const { id, inputRule } of runs) {
+    if (inputRule) return { id, field: "inputRule", schema: "receipts.manifest/5" } as const;
+  }
   for (const { id, environment } of runs) {
     if (environment?.some(({ inOutputs }) => inOutputs !== undefined))
       return { id, field: "environment[].inOutputs", schema: "receipts.manifest/5" } as const;
@@ -341,6 +351,7 @@ function findV4Field(run: Run): string | undefined {
 
 function findObservedField(run: Run): string | undefined {
   if (run.materials.some(({ from }) => from !== undefined)) return "from";
+  if (run.inputRule !== undefined) return "inputRule";
   return Object.keys({ ...observedFields, ...observedV4Fields }).find((name) => name in run);
 }
 
