@@ -41,7 +41,7 @@ const deniedInWriter = [
 const deniedInWriterLayer = [
   ...deniedInWriter,
   "../*.ts",
-  "!../{connection,error,session,types}.ts",
+  "!../{backends,connection,error,session,silence,types}.ts",
 ];
 const writerLayerMessage =
   "The database writer's imports go one way: entry points, queue/, commit/, table/, the connection, and then admission.";

@@ -1,20 +1,35 @@
+import type { Socket } from "node:net";
 import { type ClientClass, connectAsPsql, isDirectConnection } from "@receipts/postgres/connect.ts";
-import type { SchemaListener } from "@receipts/postgres/connection-plan.ts";
+import { planConnection, type SchemaListener } from "@receipts/postgres/connection-plan.ts";
 import { ConnectionSettingsError } from "@receipts/postgres/parameters.ts";
 import type pg from "pg";
+import * as backends from "./backends.ts";
 import { AdmissionError } from "./error.ts";
-import { createSession, QueryFailure, type QuerySession } from "./session.ts";
-import type { TransactionClient } from "./types.ts";
+import { createSession, QueryFailure, type QuerySession, type SendQuery } from "./session.ts";
+import { type ReplyWatcher, watchForSilence } from "./silence.ts";
 
 /** A database connection that is opened on demand, and reopened after it has been closed. */
 export type DatabaseConnection = {
   /** Returns the open session, or connects. Rejects with a `QueryFailure`. */
   readonly getSession: () => Promise<QuerySession>;
   /** Runs one of the user's statements on the open session. Rejects with a `QueryFailure`. */
-  readonly queryAsUser: TransactionClient["query"];
+  readonly queryAsUser: SendQuery;
+  /** Asks on the open session whether a lost session's transaction is still open. Rejects with a `QueryFailure`. */
+  readonly hasAbandonedTransaction: () => Promise<boolean>;
+  /** Returns the error of the last attempt to connect, if it failed. */
+  readonly getConnectError: () => Error | undefined;
   /** Disconnects, which rolls back any open transaction. The next call to `getSession` connects again. */
   readonly disconnect: () => Promise<void>;
 };
+
+/** The default of `connect_timeout`, in milliseconds. */
+const connectMsDefault = 10_000;
+
+/** The default of `keepalives_idle`: how long a reply may take before the server is asked about it, in milliseconds. */
+const silenceMsDefault = 5000;
+
+/** How long to wait for a reply that has been sent, or for the server to close the socket, in milliseconds. */
+const transitMs = 500;
 
 export function createLazyConnection(
   url: string,
@@ -25,49 +40,114 @@ export function createLazyConnection(
     const example = "postgres:///shop or postgres://user@host/shop";
     throw new AdmissionError("setup", `The database must be a URL such as ${example}.`);
   }
+  const server = { url, onUnselectedSchema, tag: backends.createStatementTag() };
   let current: OpenClient | undefined;
+  let hasConnected = false;
+  let connectError: Error | undefined;
+  const requireOpen = (): OpenClient => {
+    if (current === undefined) throw new Error("the connection is closed");
+    return current;
+  };
   return {
     getSession: async () => {
-      current ??= await connectAsPsql(url, openClient, onUnselectedSchema).catch(
-        (error: unknown) => {
-          if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
-          throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
-        },
-      );
+      current ??= await openClient(server, hasConnected).catch((error: Error) => {
+        connectError = error;
+        throw error;
+      });
+      hasConnected = true;
+      connectError = undefined;
       return current.session;
     },
-    queryAsUser: async (text, values = []) => {
-      if (current === undefined) throw new Error("the connection is closed");
+    queryAsUser: async (query) => {
       // The extended protocol accepts only one statement, so none can hide a COMMIT.
-      const config = { text, values: [...values], queryMode: "extended" };
-      const { rows, rowCount } = await current.client.query(config).catch((error: unknown) => {
+      const config = { ...query, queryMode: "extended" };
+      const { send } = requireOpen();
+      return send(config).catch((error: unknown) => {
         throw new QueryFailure(error, true);
       });
-      return { rows, rowCount };
     },
+    hasAbandonedTransaction: () => {
+      const { client, watch } = requireOpen();
+      return watch(backends.hasOpenTransaction(client, server.tag));
+    },
+    getConnectError: () => connectError,
     disconnect: async () => {
       const previous = current;
       current = undefined;
-      await previous?.client.end();
+      if (previous !== undefined) await endClient(previous.client);
     },
   };
 }
 
-type OpenClient = { readonly client: pg.Client; readonly session: QuerySession };
+type Server = {
+  readonly url: string;
+  readonly onUnselectedSchema: SchemaListener | undefined;
+  /** The comment that starts every statement. */
+  readonly tag: string;
+};
 
-async function openClient(Client: ClientClass): Promise<OpenClient> {
-  const client = new Client({
-    fallback_application_name: "yichus",
-    keepAlive: true,
-    keepAliveInitialDelayMillis: 30_000,
-    pipeline: true,
+type OpenClient = {
+  readonly client: pg.Client;
+  readonly watch: ReplyWatcher;
+  readonly send: SendQuery;
+  readonly session: QuerySession;
+};
+
+function openClient(server: Server, isReconnect: boolean): Promise<OpenClient> {
+  const { tag } = server;
+  const isServerWorking = () =>
+    connect(server, async (client) => {
+      const isWorking = await backends.isWorking(client, tag);
+      await endClient(client);
+      return isWorking;
+    });
+  return connect(server, async (client, silenceMs) => {
+    const isDirect = await isDirectConnection(client);
+    // The server may not have noticed the loss, and would keep the old transaction's locks.
+    if (isReconnect) await backends.endAbandonedTransactions(client, tag);
+    const socket = client.connection.stream as Socket;
+    const watch = watchForSilence(socket, { silenceMs, transitMs, isServerWorking });
+    const send: SendQuery = (query) => watch(client.query({ ...query, text: tag + query.text }));
+    return { client, watch, send, session: createSession({ query: send }, isDirect) };
   });
-  try {
-    await client.connect();
-    return { client, session: createSession(client, await isDirectConnection(client)) };
-  } catch (error) {
-    // Not awaited, because a client that failed before it had a socket never finishes ending.
-    client.end().catch(() => undefined);
-    throw error;
-  }
+}
+
+/** Connects and calls `start`. The timeout covers both, because a pooler accepts clients while its server is down. */
+async function connect<Result>(
+  { url, onUnselectedSchema }: Server,
+  start: (client: pg.Client, silenceMs: number) => Promise<Result>,
+): Promise<Result> {
+  const open = async (Client: ClientClass): Promise<Result> => {
+    const { connectionTimeoutMillis: connectMs = connectMsDefault, keepAliveInitialDelayMillis } =
+      planConnection(url, process.env, onUnselectedSchema).hosts[0]?.[0] ?? {};
+    const client = new Client({
+      fallback_application_name: "yichus",
+      keepAlive: true,
+      keepAliveInitialDelayMillis: 30_000,
+      pipeline: true,
+    });
+    // After the driver's own message for a timeout, the next host is tried.
+    const expire = () => client.connection.stream.destroy(new Error("timeout expired"));
+    const timer = connectMs === 0 ? undefined : setTimeout(expire, connectMs);
+    try {
+      await client.connect();
+      return await start(client, keepAliveInitialDelayMillis || silenceMsDefault);
+    } catch (error) {
+      // Not awaited, because a client that failed before it had a socket never finishes ending.
+      endClient(client).catch(() => undefined);
+      throw error instanceof QueryFailure ? error.cause : error;
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+  return connectAsPsql(url, open, onUnselectedSchema).catch((error: unknown) => {
+    if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
+    throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
+  });
+}
+
+async function endClient(client: pg.Client): Promise<void> {
+  const timer = setTimeout(() => client.connection.stream.destroy(), transitMs).unref();
+  await client.end();
+  clearTimeout(timer);
 }

@@ -71,10 +71,12 @@ const operations = [...openingTransfers.flat(), ...contendedTransfers];
 
 /**
  * Starts a proxy to the server that drops the connection in some batches: before the write, before COMMIT or after
- * COMMIT. It also drops it before or after some guarded writes.
+ * COMMIT. It also drops it before or after some guarded writes. At the first batch's COMMIT, the connection stays
+ * open but falls silent.
  */
 async function startFaultyProxy(directory: string) {
   const disconnectCounts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
+  const silence = { silentConnections: 0 };
   const guardedFaults = createGuardedFaults();
   let batches = 0;
   // Each reconnection starts a backend, so only the nightly run drops connections until the end.
@@ -90,6 +92,14 @@ async function startFaultyProxy(directory: string) {
     let cyclePosition: number | undefined;
     let isCommitting = false;
     let isGuarded = false;
+    let hasWritten = false;
+    client.on("data", (bytes: Buffer) => {
+      hasWritten ||= bytes.includes("write\0");
+      if (silence.silentConnections > 0 || !hasWritten || !bytes.includes("commit\0")) return;
+      silence.silentConnections += 1;
+      // Nothing that is written from now on is sent.
+      backend.cork();
+    });
     client.on("data", (bytes: Buffer) => {
       isGuarded = bytes.includes("guarded\0");
       // The next listener then writes to a closed socket.
@@ -116,7 +126,7 @@ async function startFaultyProxy(directory: string) {
   });
   await once(proxy.listen(join(directory, ".s.PGSQL.5432")), "listening");
   onTestFinished(() => void proxy.close());
-  return { disconnectCounts, guardedCounts: guardedFaults.counts };
+  return { disconnectCounts, silence, guardedCounts: guardedFaults.counts };
 }
 
 /** Chooses the guarded writes to lose. Each loss delays its worker by a second, so there are only a few. */
@@ -273,18 +283,18 @@ test.for([
   ["under a shared limit", sharedLimit, 150],
   ["in guarded writes and their fallback", { newKeys: 0 }, 120],
 ] as const)(
-  "despite killed workers, dropped connections and concurrent SQL writers, each id is applied exactly once %s",
+  "despite killed workers, dropped and silent connections and concurrent SQL writers, each id is applied exactly once %s",
   async ([, rules, transferCount]) => {
     const hasWrites = "writes" in rules;
     const db = await createDatabase(schema);
     const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-    const { disconnectCounts, guardedCounts } = await startFaultyProxy(directory);
+    const { disconnectCounts, silence, guardedCounts } = await startFaultyProxy(directory);
     const options = {
       sources: [createRulesFile({ limits, ...rules })],
       // Small batches often fit.
       batchMax: hasWrites ? undefined : 2,
-      database: `postgres://${db.role}@/postgres?host=${directory}`,
+      database: `postgres://${db.role}@/postgres?host=${directory}&keepalives_idle=1`,
       table: "accounts",
       keyColumn: "account",
       balanceColumn: "balance",
@@ -346,6 +356,7 @@ test.for([
 
     const eventCounts = {
       ...disconnectCounts,
+      ...silence,
       ...(hasWrites ? {} : guardedCounts),
       staleVersions,
       plain: plainRows.length,

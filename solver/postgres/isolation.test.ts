@@ -192,9 +192,9 @@ test("a signal that aborts during the write gives an unknown outcome, which a re
   await expect(submit(pay("b"), { deadline: 5 } as object)).rejects.toThrow("must be { signal }");
 });
 
-test("a callback that passes a query object fails only its own operation", async () => {
+test("a callback that passes a cursor fails only its own operation", async () => {
   const db = await createDatabase();
-  const query = { text: "select 1" } as unknown as string;
+  const query = { text: "select 1", submit: () => undefined };
   const { submit } = await db.open({
     write: async (operations, client) => {
       if (operations.some(({ id }) => id === "a")) await client.query(query);

@@ -19,6 +19,11 @@ export type QuerySession = (
   ...statements: readonly SqlStatement[]
 ) => Promise<readonly QueryRows[]>;
 
+/** Runs one statement, as the driver does. */
+export type SendQuery = (
+  query: pg.QueryConfig & { readonly rowMode?: "array" },
+) => Promise<pg.QueryResult>;
+
 /** An error that comes from the server or the driver rather than from this package. */
 export class QueryFailure extends Error {
   /** The SQLSTATE, if the server answered. */
@@ -47,7 +52,10 @@ export class QueryFailure extends Error {
  * Wraps a client. A direct connection prepares statements and sends them without waiting for earlier replies.
  * A pooler may switch backends, so it gets unnamed statements one at a time.
  */
-export function createSession(client: pg.ClientBase, isDirect: boolean): QuerySession {
+export function createSession(
+  client: { readonly query: SendQuery },
+  isDirect: boolean,
+): QuerySession {
   const run = async ({ text, values = [], name, isUserCode }: SqlStatement): Promise<QueryRows> => {
     const prepared = isDirect && name !== undefined ? { name } : {};
     try {

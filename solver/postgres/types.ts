@@ -68,9 +68,26 @@ export type AdmittedLeg = {
 export type TransactionClient = {
   /** Runs one statement, with parameters and results as in node-postgres. */
   readonly query: (
-    text: string,
+    query: string | TransactionQuery,
     values?: readonly unknown[],
-  ) => Promise<{ readonly rows: Record<string, unknown>[]; readonly rowCount: number | null }>;
+  ) => Promise<{
+    readonly rows: Record<string, unknown>[];
+    readonly rowCount: number | null;
+    /** The kind of statement, such as `UPDATE`. */
+    readonly command: string;
+  }>;
+};
+
+/** A query configuration of node-postgres, as query builders pass it. */
+type TransactionQuery = {
+  readonly text: string;
+  readonly values?: readonly unknown[] | undefined;
+  /** Makes each row an array. */
+  readonly rowMode?: "array" | undefined;
+  /** The parsers of the result's values. */
+  readonly types?: unknown;
+  /** Has no effect: the statement is not prepared, because a pooler may switch backends. */
+  readonly name?: string | undefined;
 };
 
 export type SubmitOptions = {

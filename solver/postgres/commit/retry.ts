@@ -9,6 +9,12 @@ const conflictsMax = 100;
 /** The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. */
 const reconnectsMax = 10;
 
+/** No reconnect starts once failed attempts have taken this long in total, in milliseconds. */
+const connectingMsMax = 15_000;
+
+/** How often to look whether a transaction in doubt has ended, in milliseconds. */
+const doubtIntervalMs = 200;
+
 /** An error that makes `transact` roll back and run the transaction again. */
 export class TransactionConflict extends Error {}
 
@@ -29,11 +35,12 @@ export async function transact<Result>(
       throw error;
     });
   };
-  const failures = { conflicts: 0, connectionLosses: 0 };
+  const failures = { conflicts: 0, connectionLosses: 0, connectingMs: 0 };
   for (;;) {
     let session: QuerySession | undefined;
     try {
-      session = await connection.getSession();
+      session = await getTimedSession(connection, failures);
+      if (isInDoubt) await requireEnded(connection);
       return await work(session, createCommit(session));
     } catch (error) {
       await rollBackOrDisconnect(connection, isUsableAfter(error) ? session : undefined);
@@ -41,6 +48,30 @@ export async function transact<Result>(
         throw isInDoubt ? createUnknownOutcomeError(error) : toReportedError(error);
     }
   }
+}
+
+type Failures = { conflicts: number; connectionLosses: number; connectingMs: number };
+
+/** Returns the session, and counts the time that a failed attempt to connect takes. */
+function getTimedSession(
+  connection: DatabaseConnection,
+  failures: Failures,
+): Promise<QuerySession> {
+  const startedAt = performance.now();
+  return connection.getSession().catch((error: unknown) => {
+    failures.connectingMs += performance.now() - startedAt;
+    throw error;
+  });
+}
+
+/**
+ * Throws a conflict while the transaction in doubt is open, since it could commit after the ids have been read. Its row
+ * locks would make the retry wait too, but a transaction that only creates rows has none.
+ */
+async function requireEnded(connection: DatabaseConnection): Promise<void> {
+  if (!(await connection.hasAbandonedTransaction())) return;
+  await setTimeout(doubtIntervalMs);
+  throw new TransactionConflict("the transaction in doubt has not ended");
 }
 
 async function rollBackOrDisconnect(
@@ -54,7 +85,7 @@ async function rollBackOrDisconnect(
 /** Counts the failure, and returns whether to retry. Waits first if the connection was lost. */
 async function prepareRetry(
   error: unknown,
-  failures: { conflicts: number; connectionLosses: number },
+  failures: Failures,
   isInDoubt: boolean,
 ): Promise<boolean> {
   // A transaction in doubt may still hold its locks, and only a retry can tell its outcome.
@@ -63,6 +94,7 @@ async function prepareRetry(
     return failures.conflicts <= conflictsMax;
   }
   if (!isConnectionLost(error) || failures.connectionLosses === reconnectsMax) return false;
+  if (failures.connectingMs > connectingMsMax) return false;
   await setTimeout(5 * 2 ** failures.connectionLosses);
   failures.connectionLosses += 1;
   return true;

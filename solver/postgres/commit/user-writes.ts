@@ -1,3 +1,4 @@
+import type pg from "pg";
 import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
@@ -102,14 +103,9 @@ async function runCallback(
   const failures: unknown[] = [];
   const pending: Promise<unknown>[] = [];
   let isOpen = true;
-  const runQuery: TransactionClient["query"] = async (text, values = []) => {
+  const runQuery: TransactionClient["query"] = async (query, values) => {
     if (!isOpen) throw new Error("the transaction has ended; await each query within `write`");
-    if (typeof text !== "string") throw new Error("call client.query(text, values) with a string");
-    if (transactionControlPattern.test(text))
-      throw new Error("yichus begins and ends the transaction; throw an error to roll it back");
-    // The driver would report a value that it cannot serialize like a lost connection.
-    for (const value of values.flat()) if (typeof value === "object") JSON.stringify(value);
-    return connection.queryAsUser(text, values);
+    return connection.queryAsUser(toQueryConfig(query, values));
   };
   const query: TransactionClient["query"] = (text, values) => {
     const result = runQuery(text, values);
@@ -129,4 +125,25 @@ async function runCallback(
   if (cause instanceof QueryFailure) throw cause;
   const reason = cause instanceof Error ? cause.message : String(cause);
   throw new AdmissionError("operation", `Your write failed: ${reason}.`, { cause });
+}
+
+/** Checks the arguments of `client.query`, and returns them in the driver's form. */
+function toQueryConfig(...[query, given]: Parameters<TransactionClient["query"]>): pg.QueryConfig {
+  const config: Exclude<typeof query, string> = typeof query === "string" ? { text: query } : query;
+  const { text, values: own, rowMode, types } = config;
+  const values = given ?? own ?? [];
+  if (
+    typeof text !== "string" ||
+    !Array.isArray(values) ||
+    "submit" in config ||
+    "callback" in config
+  )
+    throw new Error(
+      "call client.query with a string or { text }, and an array of values; cursors and callbacks are not supported",
+    );
+  if (transactionControlPattern.test(text))
+    throw new Error("yichus begins and ends the transaction; throw an error to roll it back");
+  // The driver would report a value that it cannot serialize like a lost connection.
+  for (const value of values.flat()) if (typeof value === "object") JSON.stringify(value);
+  return { text, values: [...values], rowMode, types } as pg.QueryConfig;
 }

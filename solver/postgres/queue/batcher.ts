@@ -28,8 +28,8 @@ export function createBatcher(
   { batchMax, queueMax }: BatcherLimits,
 ): Batcher {
   const unsettled = new Set<Submission>();
-  const queue = createCommitQueue(target, batchMax, unsettled);
   let closing: Promise<void> | undefined;
+  const queue = createCommitQueue(target, batchMax, unsettled, () => closing !== undefined);
   return {
     enqueue: (request) => {
       if (closing !== undefined) throw new AdmissionError("closed", "The admitter is closed.");
@@ -50,6 +50,7 @@ function createCommitQueue(
   target: CommitTarget,
   batchMax: number,
   unsettled: ReadonlySet<Submission>,
+  isClosing: () => boolean,
 ) {
   const split = createBatchSplitter(target, batchMax);
   const waits = createLockWaits(target);
@@ -90,6 +91,7 @@ function createCommitQueue(
       if (hasLockWaits(waits)) await commitAroundLocks();
       else if (queue.length > 0) await commitNext(queue.splice(0));
       else break;
+      if (isClosing()) rejectIfUnreachable(target, unsettled);
     }
     draining = undefined;
   };
@@ -101,6 +103,14 @@ function createCommitQueue(
     },
     drained: () => Promise.resolve(draining),
   };
+}
+
+/** Rejects the waiting operations if reconnecting has just failed, so that each batch does not try again in turn. */
+function rejectIfUnreachable({ connection }: CommitTarget, waiting: ReadonlySet<Submission>): void {
+  const cause = connection.getConnectError();
+  if (cause === undefined) return;
+  const error = new AdmissionError("database", `Nothing was written: ${cause.message}.`, { cause });
+  for (const submission of waiting) submission.reject(error);
 }
 
 /**
