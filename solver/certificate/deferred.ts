@@ -53,17 +53,22 @@ export const checkDeferred: CheckGroup = (indexedResult, check) => {
   }
 };
 
-/** Returns whether the key initially violates a bound that the operation does not move it towards. */
+/**
+ * Returns whether the key initially violates a bound that the operation does not move it towards. With a database, an
+ * operation that moves it further away may be deferred instead.
+ */
 function isBlockedByKey(
-  { keys }: IndexedResult,
-  { effects }: AdmissionOperation,
+  { keys, admission }: IndexedResult,
+  { effects, verdict }: AdmissionOperation,
   key: string,
 ): boolean {
   const { initial = "0", bounds = [] } = keys.get(key) ?? {};
   return bounds.some((bound) => {
     if (getBoundHeadroom(initial, bound) >= 0n) return false;
     const effect = effects.find((each) => each.key === key);
-    return effect === undefined || getDeltaSide(effect.delta) === getBoundSide(bound);
+    if (effect === undefined) return true;
+    if (admission.database !== undefined && verdict === "deferred") return false;
+    return getDeltaSide(effect.delta) === getBoundSide(bound);
   });
 }
 

@@ -5,6 +5,7 @@ import {
   type DecidedOperation,
   getBoundHeadroom,
   getBoundSide,
+  getDeltaSide,
   type IndexedResult,
 } from "./indexed-result.ts";
 
@@ -56,6 +57,17 @@ export function canEnumerateSubsets({
   return admission.components.length === 0 && decided.length <= enumeratedOperationsMax;
 }
 
+/** Returns the decided operations, except those that move a key further beyond a bound that it violates initially. */
+function listCounted({ decided, keys }: IndexedResult): readonly DecidedOperation[] {
+  return decided.filter(({ effects }) =>
+    effects.every(({ key, delta }) => {
+      const { initial = "0", bounds = [] } = keys.get(key) ?? {};
+      const opposing = bounds.filter((bound) => getBoundSide(bound) === getDeltaSide(delta));
+      return opposing.every((bound) => getBoundHeadroom(initial, bound) >= 0n);
+    }),
+  );
+}
+
 type Change = { readonly key: string; readonly delta: bigint };
 
 function getChanges({ effects }: DecidedOperation): readonly Change[] {
@@ -70,7 +82,7 @@ function getInitialBalances({ keys }: Admission): Map<string, bigint> {
 
 /**
  * Returns a function that checks whether the given balances are within their keys' bounds. It leaves out the bounds
- * that are violated initially, because `checkDeferred` has shown that no decided operation moves away from them.
+ * that are violated initially, because no operation of `listCounted` moves away from them.
  */
 function createBoundsCheck({ keys }: Admission): (balances: Balances) => boolean {
   const bounds = new Map(
@@ -90,11 +102,12 @@ function createBoundsCheck({ keys }: Admission): (balances: Balances) => boolean
 }
 
 /** Counts the operations that fit when applied one by one in arrival order. */
-function countAdmittedSerially({ admission, decided }: IndexedResult): number {
+function countAdmittedSerially(indexedResult: IndexedResult): number {
+  const { admission } = indexedResult;
   const isWithinBounds = createBoundsCheck(admission);
   const balances = getInitialBalances(admission);
   let count = 0;
-  for (const operation of decided) {
+  for (const operation of listCounted(indexedResult)) {
     const after = applyChanges(balances, getChanges(operation));
     if (!isWithinBounds(after)) continue;
     count += 1;
@@ -117,17 +130,18 @@ function applyChanges(from: Balances, changes: readonly Change[]): Balances {
  * with all its credits and no debit. The `fixedOrder` set has at least one order in which every state is within
  * bounds.
  */
-function findLargestSets({ admission, decided }: IndexedResult): {
+function findLargestSets(indexedResult: IndexedResult): {
   readonly anyOrder: number;
   readonly fixedOrder: number;
 } {
+  const { admission } = indexedResult;
   const isWithinBounds = createBoundsCheck(admission);
   const initial = getInitialBalances(admission);
-  const changes = decided.map(getChanges);
+  const changes = listCounted(indexedResult).map(getChanges);
   const isReachable = [true];
   let anyOrder = 0;
   let fixedOrder = 0;
-  for (let subset = 1; subset < 2 ** decided.length; subset += 1) {
+  for (let subset = 1; subset < 2 ** changes.length; subset += 1) {
     const members = changes.filter((_, index) => (subset & (1 << index)) !== 0);
     const allChanges = members.flat();
     const debits = allChanges.filter(({ delta }) => delta < 0n);

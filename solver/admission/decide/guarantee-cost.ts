@@ -35,7 +35,8 @@ type BestSize = { readonly size: number; readonly proof: MaximumProof };
 
 /**
  * The cost of guaranteeing that the admitted operations are safe in any order: their number, compared with what other
- * strategies could admit. Rejected and inconclusive operations are not counted.
+ * strategies could admit. Rejected and inconclusive operations are not counted, nor are those that move a key further
+ * beyond a bound that it violates initially.
  */
 export type GuaranteeCost = {
   readonly admitted: number;
@@ -54,7 +55,11 @@ export function computeGuaranteeCost(
   problem: AdmissionProblem,
   decision: AdmissionDecision,
 ): GuaranteeCost {
-  const operations = problem.operations.filter((_, index) => decision.reasons[index] === undefined);
+  const decidable = problem.operations.filter((_, index) => decision.reasons[index] === undefined);
+  const headroom = getHeadroom(problem.keys);
+  const operations = decidable.filter(({ effects }) =>
+    effects.every(({ key, delta }) => (headroom[getSide(delta)][key] ?? 0) >= 0),
+  );
   const admitted = decision.admitted.filter((isAdmitted) => isAdmitted).length;
   const operationCount = operations.length;
   if (admitted === operationCount && decision.components.length === 0) {
@@ -76,8 +81,8 @@ export function computeGuaranteeCost(
     bestAnyOrder: { size: sizeUpperBound, proof },
     arrivalSerial: countAdmittedSerially(problem, operations),
     bestFixedOrder:
-      operations.length > tableOperationsMax
-        ? { size: computeFixedOrderBound(problem, decision, operations), proof: "bound" }
+      decidable.length > tableOperationsMax
+        ? { size: computeFixedOrderBound(problem, decision, decidable), proof: "bound" }
         : {
             size: getLargestSize(operations.length, tabulateOrderableSubsets(problem, operations)),
             proof: "table",
@@ -157,7 +162,7 @@ function createOutOfBoundsCheck({
   const headroom = getHeadroom(keys);
   const allowedRanges = keys.map(({ initial }, key) => {
     const [below, above] = [headroom.debits[key], headroom.credits[key]];
-    // A bound that is violated initially is left out, because no decidable operation moves away from it.
+    // A bound that is violated initially is left out, because no counted operation moves away from it.
     return {
       low: below === undefined || below < 0 ? undefined : subtract(initial, below),
       high: above === undefined || above < 0 ? undefined : add(initial, above),

@@ -13,7 +13,8 @@ import {
  * Returns, for each operation, why it cannot be decided regardless of the other operations, or `undefined` if it can
  * be. An unknown key takes precedence over a key whose initial balance already violates a bound or a property. Such a
  * key blocks the operation because no order can then make the invariant hold at every step. The exception is an
- * operation that moves the key towards the bounds that it violates, such as a deposit to an overdrawn account.
+ * operation that moves the key towards the bounds that it violates, such as a deposit to an overdrawn account. With
+ * `defersBeyondBounds`, so is one that moves it further away, which never fits.
  */
 export function findInitialReasons(
   problem: AdmissionProblem,
@@ -46,7 +47,7 @@ function findReason(
   if (violationsByKey.size === 0) return undefined;
   const isBlocking = (key: number): boolean =>
     violationsByKey.has(key) &&
-    (keysOfViolatedProperties.has(key) || !movesTowardsBounds(problem, operation, key));
+    (keysOfViolatedProperties.has(key) || !isDecidedByBounds(problem, operation, key));
   return listTouched(operation).some(isBlocking)
     ? findViolationReason(operation, violationsByKey)
     : undefined;
@@ -68,14 +69,15 @@ function listTouched({ touches, sums = [] }: ProblemOperation): readonly number[
   return [...touches, ...sums];
 }
 
-/** Returns whether the operation changes the key, and in a direction in which the key violates no bound. */
-function movesTowardsBounds(
-  { keys }: AdmissionProblem,
+/** Returns whether the operation changes the key, and in a direction for which the bounds give a verdict. */
+function isDecidedByBounds(
+  { keys, defersBeyondBounds = false }: AdmissionProblem,
   { effects }: ProblemOperation,
   key: number,
 ): boolean {
   const effect = effects.find((each) => each.key === key);
-  return effect !== undefined && (getHeadroom(keys)[getSide(effect.delta)][key] ?? 0) >= 0;
+  if (effect === undefined) return false;
+  return defersBeyondBounds || (getHeadroom(keys)[getSide(effect.delta)][key] ?? 0) >= 0;
 }
 
 /** Returns, for each key, the names of the bounds and then the properties that the initial state violates. */

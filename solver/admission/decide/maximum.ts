@@ -176,7 +176,9 @@ function createMembershipTracker({ problem, search, headroom }: Contention): Mem
   const countViolation = ({ key, delta }: KeyEffect): number => {
     const side = getSide(delta);
     const available = headroom[side][key];
-    return available !== undefined && (reserved[side][key] ?? 0) > available ? 1 : 0;
+    const total = reserved[side][key] ?? 0;
+    // The headroom is negative if the bound is violated initially, which is no fault of an empty set.
+    return available !== undefined && total > 0 && total > available ? 1 : 0;
   };
   const countUnsafe = (component: number): number => {
     const searchTables = search.components[component]?.searchTables;

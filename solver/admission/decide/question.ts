@@ -10,6 +10,8 @@ export type AdmissionProblem = {
   readonly operations: readonly ProblemOperation[];
   /** The largest number of interdependent operations (a component) for which a safe order is searched. */
   readonly searchBound: number;
+  /** Whether an operation that moves a key further beyond a bound is deferred. By default it is inconclusive. */
+  readonly defersBeyondBounds?: boolean;
 };
 
 export type KeyState = {

@@ -110,13 +110,13 @@ function createFittingRangeLookup(
     for (const { key, delta } of effects) {
       const side = getSide(delta);
       const oppositeSide = getOppositeSide(side);
-      const oppositeHeadroom = toReverseLimit(headroom[oppositeSide][key]);
+      const oppositeHeadroom = toAmountLimit(headroom[oppositeSide][key]);
       if (oppositeHeadroom !== undefined)
         reverseLimit = minDefined(
           reverseLimit,
           subtract(oppositeHeadroom, getReserved(reserved, oppositeSide, key)),
         );
-      const sameSideHeadroom = headroom[side][key];
+      const sameSideHeadroom = toAmountLimit(headroom[side][key]);
       if (sameSideHeadroom === undefined) continue;
       const remaining = subtract(sameSideHeadroom, getReserved(reserved, side, key));
       high = minDefined(high, isReserved ? add(remaining, getMagnitude(delta)) : remaining);
@@ -126,7 +126,7 @@ function createFittingRangeLookup(
 }
 
 /** If a bound is violated initially, any positive amount moves towards it, and no other amount is admitted. */
-function toReverseLimit(headroom: Int | undefined): Int | undefined {
+function toAmountLimit(headroom: Int | undefined): Int | undefined {
   return headroom !== undefined && headroom < 0 ? -1 : headroom;
 }
 

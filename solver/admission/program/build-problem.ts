@@ -1,3 +1,4 @@
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { findFailedRequirement } from "../../declared/legs.ts";
@@ -21,6 +22,8 @@ export type OperationRequest = {
   readonly id: string;
   readonly handler: string;
   readonly input: Value;
+  /** The input as it was given, if it may have notes that are not strings. */
+  readonly submitted?: ExactJson;
 };
 
 /**

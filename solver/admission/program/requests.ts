@@ -17,6 +17,7 @@ import { toResultJson } from "../../program/result-json.ts";
 import type { OperationRequest } from "./build-problem.ts";
 import { createFlatInputCodec, type FlatInputCodec } from "./flat-input.ts";
 import type { AdmissionProgram } from "./program.ts";
+import { hasNote, stringifyKeysAndNotes } from "./rule-values.ts";
 
 export type ParsedBatch = {
   readonly requests: readonly OperationRequest[];
@@ -179,8 +180,13 @@ function toRequest(
   const { name } = handler.exported;
   const value = flatCodecs.get(name)?.read(input);
   if (value !== undefined) return { id, handler: name, input: value };
-  const decoded = valueFromJson(input, handler.input, types);
-  if (decoded.ok) return { id, handler: name, input: decoded.value };
+  const fields = program.rules?.operations.get(name)?.fields;
+  const json = fields === undefined ? input : stringifyKeysAndNotes(input, fields);
+  const submitted = fields?.some(hasNote) ? { submitted: input } : {};
+  const converted = fields && flatCodecs.get(name)?.read(json);
+  if (converted !== undefined) return { id, handler: name, input: converted, ...submitted };
+  const decoded = valueFromJson(json, handler.input, types);
+  if (decoded.ok) return { id, handler: name, input: decoded.value, ...submitted };
   const [first] = decoded.error;
   if (first === undefined) throw new Error("an input was refused without a problem");
   return createError(`/input${first.pointer}`, first.message);

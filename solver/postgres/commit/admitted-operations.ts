@@ -1,4 +1,5 @@
 import { listLegs } from "../../admission/program/legs.ts";
+import { restoreNotes } from "../../admission/program/rule-values.ts";
 import { getWitnessOrder } from "../../admission/replay/orders.ts";
 import { add } from "../../bosatsu/evaluate/int.ts";
 import { splitKeyParts } from "../../declared/composite-key.ts";
@@ -35,7 +36,9 @@ export function listAdmittedOperations(
         after: formatUnits(after, scale),
       };
     });
-    const input = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
-    return { id: request.id, operation: request.handler, input: JSON.parse(input), legs };
+    const text = scale === 0 ? getStoredInput(model, entry) : encodeDecimalInput(format, entry);
+    const fields = model.program.rules?.operations.get(request.handler)?.fields ?? [];
+    const input = restoreNotes(JSON.parse(text), request.submitted, fields);
+    return { id: request.id, operation: request.handler, input, legs };
   });
 }

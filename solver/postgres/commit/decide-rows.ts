@@ -69,7 +69,7 @@ export function decideRows(
   );
   const declaredProblem = applyRowRules(
     scope.program,
-    buildProblem(requests, searchBound),
+    { ...buildProblem(requests, searchBound), defersBeyondBounds: true },
     requests,
     snapshot.selectedRows,
   );

@@ -47,11 +47,7 @@ function toExactJson(
   depth: number,
   createError: (reason: string) => Error,
 ): ExactJson {
-  if (typeof value === "number") {
-    if (Number.isSafeInteger(value)) return BigInt(value);
-    if (!Number.isInteger(value)) return value;
-    throw createError(`${value} may have been rounded; pass a bigint or a string`);
-  }
+  if (typeof value === "number") return toExactNumber(value, createError);
   if (typeof value === "string" || typeof value === "bigint" || typeof value === "boolean") {
     return value;
   }
@@ -59,11 +55,23 @@ function toExactJson(
   if (value === null) return null;
   if (depth === jsonDepthMax)
     throw createError(`the input is nested more than ${jsonDepthMax} levels deep`);
-  if (Array.isArray(value)) return value.map((item) => toExactJson(item, depth + 1, createError));
+  if (Array.isArray(value))
+    return Array.from(value, (item) => toExactJson(item, depth + 1, createError));
+  // A Date or a Map has no fields, so as a note it would lose its contents.
+  const kind = Object.prototype.toString.call(value).slice("[object ".length, -1);
+  if (kind !== "Object" && (Symbol.iterator in value || Object.keys(value).length === 0))
+    throw createError(`expected JSON data, found an instance of ${kind}; convert it first`);
   const fields = new Map<string, ExactJson>();
   for (const name of Object.keys(value)) {
     const field: unknown = Reflect.get(value, name);
     if (field !== undefined) fields.set(name, toExactJson(field, depth + 1, createError));
   }
   return fields;
+}
+
+function toExactNumber(value: number, createError: (reason: string) => Error): bigint | number {
+  if (Number.isSafeInteger(value)) return BigInt(value);
+  if (!Number.isFinite(value)) throw createError(`expected JSON data, found ${value}`);
+  if (!Number.isInteger(value)) return value;
+  throw createError(`${value} may have been rounded; pass a bigint or a string`);
 }
