@@ -20,6 +20,7 @@ function createProject(): string {
   writeFileSync(join(cwd, "package.json"), "{}\n");
   mkdirSync(join(cwd, "node_modules/.bin"), { recursive: true });
   symlinkSync(resolve("solver"), join(cwd, "node_modules/yichus"));
+  symlinkSync(resolve("node_modules/pg"), join(cwd, "node_modules/pg"));
   symlinkSync(resolve("solver/yichus.mjs"), join(cwd, "node_modules/.bin/yichus"));
   return cwd;
 }
@@ -42,6 +43,7 @@ test("the five-line PostgreSQL quick start in the docs commits a batch, and the 
 
 test.for([
   "Wallet with a version column and history",
+  "Holds: reserve, then capture, release or expire",
   ...nightly("Inventory with a cart", "Multi-currency ledger with a fee"),
 ])("the recipe %s prints the verdicts and leaves the rows that the docs show", async (title) => {
   const sections = readFileSync("docs/admit/recipes.md", "utf8").split("\n## ");

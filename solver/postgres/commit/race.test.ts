@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import type pg from "pg";
 import { expect, test } from "vitest";
 import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
@@ -15,6 +16,7 @@ type Batches = Readonly<Record<string, readonly Operation[]>>;
 type RaceOptions = {
   readonly rules?: object;
   readonly setup?: string;
+  readonly table?: { readonly table: string; readonly balanceColumn: string };
   readonly search?: Partial<Parameters<typeof expectNoRace>[0]>;
   /** The calls that try a guarded write before the transaction. */
   readonly guarded?: readonly string[];
@@ -24,14 +26,14 @@ type RaceOptions = {
 /** Runs the batches concurrently, in every interleaving. Each must have the same outcome as some serial order. */
 async function raceBatches(
   batches: Batches,
-  { rules = {}, setup = "", search, guarded = [], editSql = (sql) => sql }: RaceOptions = {},
+  { rules = {}, setup = "", table, search, guarded = [], editSql = (sql) => sql }: RaceOptions = {},
 ) {
   const model = await compileRules(rules);
   let tables: Omit<CommitTarget, "connection"> | undefined;
   const schema = (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       await session({ text: `${accountsTableSql}; ${setup}` });
-      tables = await inspectTarget(session, model, targetSettings);
+      tables = await inspectTarget(session, model, { ...targetSettings, ...table });
       // The timestamp would make every run's final state differ.
       await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
     });
@@ -43,6 +45,8 @@ async function raceBatches(
       const connection = {
         getSession: async () => session,
         queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
+        hasAbandonedTransaction: async () => false,
+        getConnectError: () => undefined,
         disconnect: async () => undefined,
       };
       const target = { ...tables, connection };
@@ -149,3 +153,56 @@ if (includesNightly) {
     ).toBeGreaterThan(2);
   });
 }
+
+/** Races two services on the holds recipe of the docs, with an open hold of 80 of the 100 credits. */
+function raceHolds(
+  batches: Batches,
+  search: RaceOptions["search"],
+  editSchema = (sql: string) => sql,
+) {
+  const [, recipe = ""] = readFileSync("docs/admit/recipes.md", "utf8").split("\n## Holds");
+  const [schema = "", rules = ""] = Array.from(
+    recipe.matchAll(/```\w.*\n([^`]*)```/g),
+    ([, text]) => text,
+  );
+  // The time of expiry would make every run's final state differ.
+  const setup = `${editSchema(schema)}; alter table holds alter expires_at type date;
+    update credits set available = 20; insert into holds values ('h', 'ann', 80, now())`;
+  const totalSql = `select available + (select sum(coalesce(used, h.held)) from holds as h
+    left join (select hold, sum(used) as used from settlements group by hold) as s on hold = id) as total from credits`;
+  const rule = async (db: pg.Pool) => {
+    expect((await db.query(totalSql)).rows).toEqual([{ total: "100" }]);
+    expect((await db.query("select from settlements")).rowCount).toBe(1);
+  };
+  const table = { table: "credits", balanceColumn: "available" };
+  return raceBatches(batches, {
+    rules: JSON.parse(rules),
+    setup,
+    table,
+    search: { rule, ...search },
+  });
+}
+
+function createSettlements(captureId: string, expiryId: string): Batches {
+  const input = { hold: "h", account: "ann", held: 80 };
+  return {
+    ana: [{ id: captureId, operation: "capture", input: { ...input, used: 30 } }],
+    ben: [{ id: expiryId, operation: "expire", input }],
+  };
+}
+
+test("in the holds recipe, a capture that races the expiry settles the hold once", async () => {
+  const search = includesNightly ? {} : { preemptions: 1 };
+  const { orders } = await raceHolds(createSettlements("settle-h", "settle-h"), search);
+  expect(Number(orders)).toBeGreaterThan(2);
+});
+
+if (includesNightly)
+  test("the holds recipe settles a hold twice only with neither the shared id nor the primary key", async () => {
+    const search = { preemptions: 1, first: true };
+    const dropKey = (sql: string) => sql.replace("hold text primary key", "hold text");
+    await raceHolds(createSettlements("settle-h", "settle-h"), search, dropKey);
+    await raceHolds(createSettlements("capture-h", "expire-h"), search);
+    const unprotected = raceHolds(createSettlements("capture-h", "expire-h"), search, dropKey);
+    await expect(unprotected).rejects.toThrow("credits: account ann, available 150");
+  });
