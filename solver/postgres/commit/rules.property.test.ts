@@ -82,7 +82,7 @@ function isRefused(rows: readonly Row[], { buyer, unit, items, fee }: Order): bo
   return fee < 0 || total === 0 || rows[findRow(buyer, unit)]?.isFrozen === true;
 }
 
-/** Returns whether the order names a row that starts beyond a bound, and does not move it towards that bound. */
+/** Returns whether the order names a row that starts beyond a bound, and does not change it. */
 function isInconclusive(rows: readonly Row[], order: Order): boolean {
   const after = applyOrder(
     rows.map(({ balance }) => balance),
@@ -92,10 +92,8 @@ function isInconclusive(rows: readonly Row[], order: Order): boolean {
     const index = findRow(name, order.unit);
     const { balance = 0, credit = 0, isSource = false } = rows[index] ?? {};
     const to = after[index] ?? 0;
-    return (
-      (balance < -credit && !isSource && to <= balance) ||
-      (balance > 20 && name !== "fees" && to >= balance)
-    );
+    const isBeyond = (balance < -credit && !isSource) || (balance > 20 && name !== "fees");
+    return isBeyond && to === balance;
   });
 }
 
@@ -132,7 +130,7 @@ test("property: a committed batch keeps each row's limits in every order, and ap
         const batch = orders.map((order, index) => ({
           id: `${batchCount}-${index}`,
           operation: "order",
-          input: { ...order, unit: String(order.unit) },
+          input: order,
         }));
         const { stdout } = await db.admit(
           { "rules.json": rulesFile.text, "batch.json": JSON.stringify(batch) },

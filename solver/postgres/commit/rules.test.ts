@@ -159,7 +159,7 @@ describe("an overdrawn account", () => {
     expect(verifyCertificate(stdout)).toMatchObject({ ok: true });
     expect(JSON.parse(stdout).operations).toMatchObject([
       { verdict },
-      { verdict: "inconclusive" },
+      { verdict: "deferred" },
       { verdict: "admitted" },
     ]);
     expect(await db.readBalances()).toMatchObject({ bo: "61", cy: balance });
