@@ -38,6 +38,8 @@ Type the command after two dashes, from the directory where you normally run it:
 
   receipts add cities/people -- python3 people.py cities.csv
 
+To change a run, add it again with the same ID and all of its flags.
+
 receipts runs it in a scratch copy of the project, and records the files that it
 reads and writes. It then runs it again in isolation with only those inputs, and
 adds it only if both results agree.`,
@@ -90,7 +92,7 @@ adds it only if both results agree.`,
     },
     withhold: {
       valueName: "file",
-      description: "an input or output to pin, but never publish",
+      description: "an input, an output, stdout.txt or stderr.txt to pin, but never publish",
       many: "repeated",
     },
     needs: {
@@ -162,8 +164,8 @@ export const accept = command({
   description: "accept the current results, for you to review and commit",
   notes: `
 Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
-the markers in Markdown files. An output that git tracks is updated in its place
-too. accepted.html shows each change, and accepted.md has the same for a pull
+the markers in Markdown files. Each output is also written to its place in the
+project. accepted.html shows each change, and accepted.md has the same for a pull
 request; both are in .receipts/, or in build/ if the project has no .receipts/.
 Results cannot be accepted in CI.
 
@@ -182,12 +184,12 @@ command could not run.`,
     },
     withhold: {
       valueName: "file",
-      description: "an input or output to withhold from now on",
+      description: "an input, an output, or the named runs' stdout.txt or stderr.txt to withhold",
       many: "repeated",
     },
     "tracked-outputs": {
       valueName: "mode",
-      description: "whether to update and check the outputs that git tracks, from now on",
+      description: "whether to update and check the outputs in their places, from now on",
       choices: ["update", "ignore"],
     },
   },

@@ -1,5 +1,9 @@
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type FileChoices, withAcceptedChoices } from "../privacy/choices.ts";
+import { checkSecretValues } from "../privacy/secret-values.ts";
+import { withWithheldList } from "../privacy/withheld-list.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { withInstalledTools } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
@@ -16,9 +20,11 @@ export function withSettings(accepted: RerunResult, settings: AcceptSettings): R
     trackedOutputs !== undefined && selected.has(run.id) ? { ...run, trackedOutputs } : run,
   );
   const byId = new Map(runs.map((run) => [run.id, run]));
+  for (const run of settings.publish.length > 0 ? runs : []) checkPublished(run, accepted, runs);
+  const former = accepted.before.runs.filter(({ outputRule }) => outputRule !== undefined);
   return {
     ...accepted,
-    after: { ...after, runs },
+    after: withWithheldList({ ...after, runs }, former, settings.publish),
     comparisons: comparisons.map((each) => ({ ...each, run: byId.get(each.run.id) ?? each.run })),
   };
 }
@@ -47,4 +53,14 @@ export function splitAcceptable(rerun: RerunResult): {
     accepted: { ...rerun, comparisons, executions, after: { ...rerun.after, runs } },
     rejected: rerun.comparisons.filter(isRejected),
   };
+}
+
+/** Throws `CannotRunError` if an output that was withheld while the run executed would now publish a secret variable. */
+function checkPublished(run: Run, { executions }: RerunResult, runs: readonly Run[]): void {
+  const execution = executions.get(run.id);
+  try {
+    if (execution !== undefined) checkSecretValues(run, execution, runs);
+  } catch (error) {
+    throw new CannotRunError(`accept: ${run.id} ${getErrorMessage(error)} Nothing was accepted.`);
+  }
 }

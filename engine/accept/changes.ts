@@ -4,7 +4,7 @@ import { mapPointerLines } from "@receipts/formats/json/json-location.ts";
 import { splitPointer } from "@receipts/formats/json/json-pointer.ts";
 import { isText, sha256, tryParseJson } from "../bytes.ts";
 import { readFileAtCommit } from "../git/git.ts";
-import { getOutputPath } from "../paths/outputs.ts";
+import { listRunOutputs } from "../paths/outputs.ts";
 import { findWithheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { getAcceptedPath, readAccepted } from "../runs/comparison/accepted-files.ts";
@@ -87,23 +87,22 @@ function findInputChanges(accepted: Run, { materials }: Execution): readonly Fil
 }
 
 function findOutputChanges(run: Run, execution: Execution, entry?: Run): readonly FileChange[] {
-  const changes: FileChange[] = [];
-  for (const [file, bytes] of getOutputFiles(execution)) {
-    if (run.products.some((output) => output.name === file && isWithheld(output))) {
-      const accepted = entry?.products.find(({ name }) => name === file)?.digest?.sha256;
-      if (accepted !== sha256(bytes))
-        changes.push(createWithheldChange(getOutputPath(run, { name: file })));
-      continue;
+  const [outputs, former] = [listRunOutputs(run), entry ? listRunOutputs(entry) : []];
+  return [...getOutputFiles(execution)].flatMap(([file, bytes]) => {
+    const output = outputs.find((each) => each.file === file);
+    if (output !== undefined && isWithheld(output)) {
+      const accepted = former.find((each) => each.file === file)?.digest?.sha256;
+      return accepted === sha256(bytes) ? [] : createWithheldChange(output.path);
     }
-    const old = readAccepted(run, file);
     const isStream = !execution.products.has(file);
     // An empty stream is not stored.
-    const [before, after] = [old, isStream && bytes.length === 0 ? undefined : bytes];
-    if (before === undefined && after === undefined) continue;
-    if (before !== undefined && after?.equals(before) === true) continue;
-    changes.push(createFileChange(getAcceptedPath(run, file), "places", [before, after]));
-  }
-  return changes;
+    const [before, after] = [
+      readAccepted(run, file),
+      isStream && bytes.length === 0 ? undefined : bytes,
+    ];
+    const isSame = before && after ? after.equals(before) : before === after;
+    return isSame ? [] : createFileChange(getAcceptedPath(run, file), "places", [before, after]);
+  });
 }
 
 /** Returns the change of a withheld file, which shows neither its content nor its digests. */

@@ -1,10 +1,11 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
-import { discardsStderr, isWithheld } from "@receipts/formats/engine/manifest.ts";
+import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
 import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
 import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
+import { listWithheldNames } from "../paths/outputs.ts";
 import { inRoot } from "../project.ts";
 import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
@@ -92,6 +93,6 @@ function getOutputs(id: string, { executions, unavailable, after }: Results) {
     ...[...getOutputFiles(outputs)].filter(
       ([name]) => name !== "stderr.txt" || !discardsStderr(run),
     ),
-    ...run.products.filter(isWithheld).map(({ name }) => [name, "withheld"] as const),
+    ...listWithheldNames(run).map((name) => [name, "withheld"] as const),
   ]);
 }

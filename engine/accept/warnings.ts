@@ -1,12 +1,11 @@
 import { formatExposureWarnings } from "../privacy/notices.ts";
 import { formatVariableWarnings } from "../privacy/secret-values.ts";
-import { formatEveryFileWarnings } from "../runs/inputs/assumed-inputs.ts";
 import { formatCacheWarnings } from "../runs/inputs/committed-caches.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
-import { formatUntrackedOutputWarnings } from "./changed-outputs.ts";
-import { formatTrackedOutputWarnings } from "./tracked-outputs.ts";
+import { formatSharedPlaceWarnings, formatTrackedOutputWarnings } from "./place-warnings.ts";
+import { formatStoredRunWarnings } from "./stored-runs.ts";
 
-/** Returns the warnings about outputs that need a decision from the user. */
+/** Returns the refreshed copies, and the warnings about outputs that need a decision from the user. */
 export function formatOutputWarnings({
   comparisons,
   executions,
@@ -15,14 +14,15 @@ export function formatOutputWarnings({
   const ids = new Set(comparisons.map(({ run }) => run.id));
   const selected = before.runs.filter(({ id }) => ids.has(id));
   return [
+    ...comparisons.flatMap(({ refreshed = [] }) => refreshed.map((file) => `updated  ${file}`)),
+    ...formatStoredRunWarnings(selected),
     ...formatTrackedOutputWarnings(selected),
-    ...formatUntrackedOutputWarnings(selected),
+    ...formatSharedPlaceWarnings(selected, before.runs),
     ...formatExposureWarnings(selected, before.runs),
     ...comparisons.flatMap(({ run }) => {
       const execution = executions.get(run.id);
       return execution === undefined ? [] : formatVariableWarnings(run, execution, before.runs);
     }),
     ...formatCacheWarnings(selected),
-    ...formatEveryFileWarnings(selected),
   ];
 }

@@ -176,7 +176,8 @@ function checkObserved(requested: Run, observation: Observation): void {
   if (copy.writable.length > 0 && written.size + stdout.length === 0)
     throw createModifiedInputError(copy.writable);
   const missing = requested.products.find(
-    (each) => !observation.written.has(getOutputPath(requested, each)),
+    // An output with a digest comes from the run that this one replaces.
+    (each) => !each.digest && !observation.written.has(getOutputPath(requested, each)),
   );
   if (missing !== undefined) {
     throw new CannotRecordError(`the command does not write ${missing.name}. Correct --writes.`);

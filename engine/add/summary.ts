@@ -64,7 +64,7 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
   }
   if (accesses === undefined && run.globs?.includes(everyFile)) {
     notes.push(
-      "The files that the command needs could not all be found without strace, so every file that git tracks is an input. None is published through the glob **. To narrow them, remove the run and add it with --reads.",
+      "The files that the command needs could not all be found without strace, so every file that git tracks is an input. None is published through the glob **. To narrow them, add it again with --reads.",
     );
   }
   const probed = run.materials.filter(
@@ -74,7 +74,7 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
   if (probed.length > 0) {
     const names = probed.slice(0, shownNamesMax).map(({ name }) => name);
     notes.push(
-      `The command checks for ${names.join(", ")} without reading it. If it generates such a file, remove the run and add it with --writes FILE.`,
+      `The command checks for ${names.join(", ")} without reading it. If it generates such a file, add it again with --writes FILE.`,
     );
   }
   if (discardsStderr(run) && stderr.length > 0) {
@@ -86,7 +86,7 @@ function formatNotes(run: Run, { observation }: Proposal, runs: readonly Run[]):
 function formatProcessNotes({ run, observation, execution }: Proposal): readonly string[] {
   return [
     run.modifiedInputs &&
-      `The command modifies its input ${run.modifiedInputs.join(", ")}. It gets a private copy, and its changes are not results. If the file is only an output, remove the run and add it with --writes FILE.`,
+      `The command modifies its input ${run.modifiedInputs.join(", ")}. It gets a private copy, and its changes are not results. If the file is only an output, add it again with --writes FILE.`,
     execution.failsWhenTraced &&
       "The command fails under strace, so it was executed without it, as with RECEIPTS_TRACE=0. Every rerun executes it again.",
     observation.hadLeftovers &&

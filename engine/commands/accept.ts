@@ -2,18 +2,18 @@ import path from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { type AcceptSettings, splitAcceptable, withSettings } from "../accept/acceptable.ts";
-import { formatDroppedOutputWarnings } from "../accept/changed-outputs.ts";
 import { collectChanges } from "../accept/changes.ts";
+import { applyCopyPlan, planCopies } from "../accept/copy-updates.ts";
 import { checkNotFiltered } from "../accept/filtered-files.ts";
 import { checkNotIgnored } from "../accept/ignored-files.ts";
 import { formatChangesMarkdown } from "../accept/markdown.ts";
 import { checkMarkedFiles } from "../accept/marked-files.ts";
 import { renderChangesPage } from "../accept/page.ts";
-import { planCopyUpdates, writeCopyUpdates } from "../accept/tracked-outputs.ts";
 import { formatOutputWarnings } from "../accept/warnings.ts";
 import { resolveManifest } from "../merge/resolve-manifest.ts";
 import { createEditGuard } from "../ownership/edit-file.ts";
 import { writeAcceptReports } from "../ownership/reports.ts";
+import { joinChoices, splitStreamChoices } from "../privacy/choices.ts";
 import { formatNewlyWithheld } from "../privacy/notices.ts";
 import { acceptedDirectory, manifestPath, reportsDirectory, root } from "../project.ts";
 import { writeAccepted } from "../runs/comparison/accepted-files.ts";
@@ -76,7 +76,7 @@ export async function accept(
     return 2;
   }
   const { rejected, accepted: measured } = splitAcceptable(rerun);
-  const accepted = withSettings(measured, withProjectPaths(settings));
+  const accepted = withSettings(measured, withProjectPaths(settings, ids));
   const { comparisons, executions, before, after } = accepted;
   const changes = collectChanges(comparisons, executions, before.runs);
   writeAcceptReports(renderChangesPage(changes), formatChangesMarkdown(changes));
@@ -107,12 +107,14 @@ export async function accept(
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
 }
 
-function withProjectPaths({ publish, withhold, ...rest }: AcceptSettings): AcceptSettings {
+function withProjectPaths(settings: AcceptSettings, ids: readonly string[]): AcceptSettings {
+  const { files, streams } = splitStreamChoices(settings, ids);
   const resolve = (file: string) => path.relative(root, path.resolve(file));
-  return { ...rest, publish: publish.map(resolve), withhold: withhold.map(resolve) };
+  const paths = { publish: files.publish.map(resolve), withhold: files.withhold.map(resolve) };
+  return { ...settings, ...joinChoices(paths, streams) };
 }
 
-/** Writes `accepted/`, the tracked copies and the manifest. Throws `UnusableFileError` if a file is in the way. */
+/** Writes `accepted/`, the outputs in their places and the manifest. Throws `UnusableFileError` if a file is in the way. */
 function saveResults({ comparisons, executions, before, after }: RerunResult): void {
   const results = comparisons.flatMap(({ run }) => {
     const execution = executions.get(run.id);
@@ -120,12 +122,12 @@ function saveResults({ comparisons, executions, before, after }: RerunResult): v
   });
   checkNotIgnored(results);
   checkNotFiltered(results);
-  const updates = planCopyUpdates(results, before.runs);
+  const plan = planCopies(results, { before: before.runs, after: after.runs });
+  // The manifest identifies the old files, so it changes last: an interrupted command can be repeated.
   writeAccepted(results, before.runs);
-  writeCopyUpdates(updates);
+  const lines = applyCopyPlan(plan);
   saveManifest(after);
-  for (const { file } of updates) printLine(`updated  ${file}`);
-  for (const line of formatDroppedOutputWarnings(before.runs, after.runs)) printLine(line);
+  for (const line of lines) printLine(line);
 }
 
 /** Explains why runs cannot be accepted, and returns the exit code. */

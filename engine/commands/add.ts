@@ -2,6 +2,7 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
+import { withFormerEntry, withFormerResults } from "../add/replaced-run.ts";
 import {
   type AddOptions,
   createRequestedRun,
@@ -12,13 +13,17 @@ import { findStandardInput, pipeAdvice, type StandardInput } from "../add/standa
 import { formatRunSummary } from "../add/summary.ts";
 import { createEditGuard } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
-import { withNewRunChoices } from "../privacy/choices.ts";
+import { getStreamPath } from "../paths/outputs.ts";
+import { joinChoices, splitStreamChoices, withNewRunChoices } from "../privacy/choices.ts";
+import { withWithheldList } from "../privacy/withheld-list.ts";
 import { artifactsDirectory, manifestPath } from "../project.ts";
 import { CannotRecordError } from "../runs/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
+import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
+import { formatCommand } from "../runs/report/format-command.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 
@@ -36,7 +41,7 @@ export async function addFromShell(
   }
 }
 
-/** Observes and verifies a command, then adds it to the manifest. Throws `CannotRunError` before any change. */
+/** Observes and verifies a command, then adds or replaces its run. Throws `CannotRunError` before any change. */
 export async function add(
   id: string,
   command: readonly string[],
@@ -53,35 +58,45 @@ export async function add(
       `add: invalid ID "${id}". Use lower-case words joined by / and -, with at least one /, such as cities/people.`,
     );
   }
-  if (manifest.runs.some((run) => run.id === id)) {
-    throw new CannotRunError(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
-  }
-  const requested = createRequestedRun(id, [program, ...args], options, manifest.runs);
+  const former = manifest.runs.find((run) => run.id === id);
+  const typed = createRequestedRun(id, [program, ...args], options, manifest.runs);
+  const requested = former ? withFormerEntry(typed, former, options.title !== undefined) : typed;
   const provider = await loadProjectProvider();
-  const choices = resolveInputChoices(options);
+  const { files, streams } = splitStreamChoices(options, [id]);
+  if (!options.stderr && Object.values(streams).flat().includes(getStreamPath(id, "stderr.txt")))
+    throw new CannotRunError("add: stderr.txt is not recorded. Pass --stderr too.");
+  const choices = resolveInputChoices(files);
   const chosen = [...choices.publish, ...choices.withhold];
   const context = { runs: manifest.runs, provider, chosen, warn: printError, input };
   // Data may arrive late, and then also explains a failure.
   const proposal = await proposeOrReject(requested, context).finally(input?.check);
-  const run = withNewRunChoices(proposal.run, toRunChoices(choices, proposal.run), manifest.runs);
-  const runs = [...manifest.runs, run];
+  const observed = former ? withFormerResults(proposal.run, former, manifest.runs) : proposal.run;
+  const runChoices = joinChoices(toRunChoices(choices, observed), streams);
+  const replaced = former ? [former] : [];
+  const others = withSettingsOf(
+    replaced,
+    manifest.runs.filter((each) => each !== former),
+  );
+  const run = withNewRunChoices(observed, runChoices, others);
+  const runs = others.toSpliced(former ? manifest.runs.indexOf(former) : others.length, 0, run);
   const graph = createRunGraph(runs);
   checkUnedited();
   checkArtifacts([run], runs);
-  saveManifest({ ...manifest, runs });
+  saveManifest(withWithheldList({ ...manifest, runs }, replaced, runChoices.publish));
+  if (former) printLine(`replaced ${id}, which was: ${formatCommand(former)}`);
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   if (input?.isPending())
     printLine(
       `Standard input is a pipe that has sent nothing yet, and the command got no input. If it needs some, remove the run. ${pipeAdvice}`,
     );
-  const readers = manifest.runs.filter((other) => graph.getProducers(other.id).includes(id));
+  const readers = others.filter((other) => graph.getProducers(other.id).includes(id));
   for (const reader of readers)
     printLine(`${reader.id} now reads an output of this run. Accept it again.`);
   await rerunAll({
     provider,
     only: (each) => each === id,
     reuse: true,
-    known: [run, proposal.execution],
+    known: [{ ...run, products: proposal.run.products }, proposal.execution],
   });
   printLine(
     `\nReview its results in ${artifactsDirectory}/${id}/. Then accept them: receipts accept ${id}`,

@@ -1,6 +1,7 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
+import { withWithheldList } from "../privacy/withheld-list.ts";
 import { manifestPath } from "../project.ts";
 import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
@@ -19,7 +20,7 @@ export async function remove(ids: readonly string[]): Promise<number> {
   const runs = withSettingsOf(removed, remaining);
   // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
   const kept = removed.flatMap((run) => removeRunFiles(run, runs));
-  saveManifest({ ...manifest, runs });
+  saveManifest(withWithheldList({ ...manifest, runs }, removed));
   for (const { id } of removed) printLine(`removed  ${id}`);
   for (const file of new Set(kept)) printLine(`kept     ${file} (changed since receipts wrote it)`);
   return 0;

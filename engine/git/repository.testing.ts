@@ -65,10 +65,12 @@ export async function editRuns(edit: (run: Run) => Run): Promise<void> {
 
 /** Turns the runs into those that a release with version 3 of the manifest would have added. */
 export function downgradeRuns(): Promise<void> {
-  return editRuns(({ trackedOutputs: _tracked, ignoredOutputs: _ignored, ...run }) => ({
-    ...run,
-    materials: run.materials.map(({ publish: _, ...input }) => input),
-  }));
+  return editRuns(
+    ({ trackedOutputs: _tracked, ignoredOutputs: _ignored, outputRule: _rule, ...run }) => ({
+      ...run,
+      materials: run.materials.map(({ publish: _, ...input }) => input),
+    }),
+  );
 }
 
 /** Returns the text of all files below a directory. */

@@ -112,7 +112,8 @@ function readContent(
   const bytes = outputs.get(marker.file);
   if (bytes === undefined) return { ok: false, reason: `the run has no output ${marker.file}` };
   if (bytes === "withheld") {
-    const advice = "To publish it, pass its path in the project to `receipts accept --publish`";
+    const advice =
+      "To publish it, pass its path in the project, or the name of a stream, to `receipts accept ID --publish`";
     return {
       ok: false,
       reason: `the output ${marker.file} is withheld, so no page can show it. ${advice}`,

@@ -77,3 +77,9 @@ test("inputs that accept found on both branches of an observed run are all kept"
   const merged = mergeManifests(reading("a", "gone"), reading("a", "b"), reading("a", "c", "gone"));
   expect(merged).toEqual(reading("a", "b", "c"));
 });
+
+test("a merge withholds the files that either branch withheld, unless one published them", () => {
+  const listing = (...withheld: string[]) => ({ ...manifest([]), withheld });
+  const merged = mergeManifests(listing("a", "b"), listing("a", "c"), listing("a", "b", "d"));
+  expect(merged.withheld).toEqual(["a", "c", "d"]);
+});

@@ -17,7 +17,13 @@ export function mergeManifests(
   const runs = [...new Set([...left.keys(), ...right.keys()])].flatMap(
     (id) => mergeRun(original.get(id), left.get(id), right.get(id)) ?? [],
   );
-  return { ...ours, runs };
+  // A file stays withheld unless a branch published it.
+  const withheld = [...new Set([ours, theirs].flatMap((side) => side.withheld ?? []))].filter(
+    (name) =>
+      !base?.withheld?.includes(name) ||
+      [ours, theirs].every((side) => side.withheld?.includes(name)),
+  );
+  return { schema: ours.schema, runs, ...(withheld.length > 0 && { withheld: withheld.sort() }) };
 }
 
 function mergeRun(

@@ -1,5 +1,5 @@
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
-import { getOutputPath } from "../paths/outputs.ts";
+import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatAcceptCommand } from "./accept-command.ts";
 import { findPrivateFiles } from "./private-files.ts";
@@ -19,9 +19,10 @@ export function formatFileLists(runs: readonly Run[]): readonly string[] {
   const describe = (name: string, { part, reason }: Withholding) =>
     `${name} (only its ${part} is public): ${reason}`;
   const withheldOutputs = runs.flatMap((run) =>
-    [...(outputs.get(run.id) ?? [])].map(([name, it]) =>
-      describe(getOutputPath(run, { name }), it),
-    ),
+    listRunOutputs(run).flatMap((output) => {
+      const withholding = outputs.get(run.id)?.get(output.file);
+      return withholding ? describe(nameOutput(run, output), withholding) : [];
+    }),
   );
   const advice = "To publish a withheld file: npx --no -- receipts accept --publish FILE";
   return [
@@ -65,12 +66,11 @@ export function formatNewlyWithheld(
   const others = runs.filter(({ id }) => !unmarked.some((run) => run.id === id));
   const causes = findWithheldFiles([...others, ...unmarked], root).outputs;
   return unmarked.flatMap((run) =>
-    run.products.flatMap((output) => {
-      const isNew = !isWithheld(output) && outputs.get(run.id)?.has(output.name);
-      const reason = isNew ? causes.get(run.id)?.get(output.name)?.reason : undefined;
+    listRunOutputs(run).flatMap((output) => {
+      const isNew = !isWithheld(output) && outputs.get(run.id)?.has(output.file);
+      const reason = isNew ? causes.get(run.id)?.get(output.file)?.reason : undefined;
       if (reason === undefined) return [];
-      const file = getOutputPath(run, output);
-      return `${file} is withheld: ${reason}. It is neither published nor copied to accepted/. To publish it: ${formatAcceptCommand(run.id, "--publish", file)}`;
+      return `${nameOutput(run, output)} is withheld: ${reason}. It is neither published nor copied to accepted/. To publish it: ${formatPublishCommand(run, output)}`;
     }),
   );
 }
@@ -92,16 +92,27 @@ export function formatExposureWarnings(
       ].join("\n"),
     );
   const copied = selected.flatMap((run) =>
-    run.products.flatMap(({ name, digest, publish }) => {
-      const reason = digest && !publish ? outputs.get(run.id)?.get(name)?.reason : undefined;
+    listRunOutputs(run).flatMap((output) => {
+      const { file, digest } = output;
+      const reason =
+        digest && !isWithheld(output) ? outputs.get(run.id)?.get(file)?.reason : undefined;
       if (reason === undefined) return [];
-      const file = getOutputPath(run, { name });
       return [
-        `warning: the output ${file} of ${run.id} is now withheld, because ${reason}.`,
+        `warning: the output ${output.part === "product" ? output.path : file} of ${run.id} is now withheld, because ${reason}.`,
         `  To delete its copy in accepted/: ${formatAcceptCommand(run.id)}`,
-        `  To publish it: ${formatAcceptCommand(run.id, "--publish", file)}`,
+        `  To publish it: ${formatPublishCommand(run, output)}`,
       ].join("\n");
     }),
   );
   return [...published, ...copied];
+}
+
+function nameOutput({ id }: Run, { part, file, path }: ListedOutput): string {
+  return part === "product" ? path : `${file} of ${id}`;
+}
+
+function formatPublishCommand({ id }: Run, { part, file, path }: ListedOutput): string {
+  return part === "product"
+    ? formatAcceptCommand(id, "--publish", path)
+    : `${formatAcceptCommand(id, "--publish")} ${file}`;
 }

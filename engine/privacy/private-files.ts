@@ -1,7 +1,9 @@
+import path from "node:path";
 import { findProjectBoundary, isInWorkingTree, listResolvedPaths } from "../git/repositories.ts";
 import { findFilters, findIgnoreRules } from "../git/rules.ts";
 import { findTrackedFiles } from "../git/tracked-files.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
+import { listedReason, readWithheldList } from "./withheld-list.ts";
 
 /** Project files by name, each with a reason such as `git ignores it`. */
 type Reasons = ReadonlyMap<string, string>;
@@ -14,6 +16,7 @@ const recentAnswers = new Map<string, Reasons>();
 /**
  * Returns the project files whose content a reader of the repository does not get: git ignores them, stores them
  * through a filter such as git-crypt, or has only a link to them. If git cannot answer, that is every file.
+ * The files in the manifest's `withheld` list are private too.
  * An answer is reused until the calling code awaits something.
  */
 export function findPrivateFiles(names: readonly string[], project: string): Reasons {
@@ -46,12 +49,14 @@ function askAboutFiles(names: readonly string[], project: string): Reasons {
   const files = [...paths.values()].flat();
   const [rules, filters] = [findIgnoreRules(files, root), findFilters(files, root)];
   const boundary = findProjectBoundary(root);
+  const isListed = readWithheldList(root);
   const getReason = (file: string, isTarget: boolean) => {
     const [rule, filter] = [rules.get(file), filters.get(file)];
     if (isTarget && !isInWorkingTree(file, boundary))
       return "it is behind a link that leaves the repository";
     if (typeof rule === "symbol" || typeof filter === "symbol") return noGitReason;
     if (rule !== undefined) return "git ignores it";
+    if (isListed(path.relative(root, file))) return listedReason;
     return filter === undefined || filter === "lfs"
       ? undefined
       : `git stores it through the filter ${filter}`;

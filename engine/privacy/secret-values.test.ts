@@ -41,7 +41,7 @@ test("a printed variable of --env gives a warning, until its value suggests a cr
   });
   await printed(() => publish("../site", { allowUnavailable: false }));
   expect(read(manifestPath)).toContain("receipts.manifest/5");
-  expect(read(`../site/${manifestPath}`)).toContain("receipts.manifest/4");
+  expect(read(`../site/${manifestPath}`)).not.toContain("inOutputs");
   expect(read(manifestPath)).not.toContain("southeast");
   vi.stubEnv("REGION", "0f3a9c1b7d2e4f68");
   await expect(acceptWith()).rejects.toThrow("cannot be accepted");

@@ -13,6 +13,11 @@ type PrintedVariable = { readonly isAllowed: boolean; readonly message: string }
 /** A shorter value can occur in an output by chance. */
 const secretLengthMin = 8;
 
+const streamNames = new Map([
+  ["stdout.txt", "standard output"],
+  ["stderr.txt", "standard error"],
+]);
+
 /** Throws if a public output of a run contains the value of one of its secret variables. */
 export function checkSecretValues(run: Run, outputs: RunOutputs, runs: readonly Run[]): void {
   const secret = findPrintedVariables(run, outputs, runs).find(({ isAllowed }) => !isAllowed);
@@ -37,11 +42,7 @@ function findPrintedVariables(
   { stdout, stderr, products }: RunOutputs,
   runs: readonly Run[],
 ): readonly PrintedVariable[] {
-  const outputs = [
-    ["standard output", stdout] as const,
-    ["standard error", stderr] as const,
-    ...products,
-  ];
+  const outputs = [["stdout.txt", stdout] as const, ["stderr.txt", stderr] as const, ...products];
   return (run.environment ?? []).filter(isSecret).flatMap(({ name, inOutputs }) => {
     const value = process.env[name] ?? "";
     if (value.length < secretLengthMin) return [];
@@ -49,9 +50,11 @@ function findPrintedVariables(
     if (found.length === 0) return [];
     const current = runs.map((each) => (each.id === run.id ? run : each));
     const withheld = findWithheldFiles(current, root).outputs.get(run.id);
-    const exposed = found.filter((output) => !withheld?.has(output));
+    const exposed = found
+      .filter((output) => !withheld?.has(output))
+      .map((output) => streamNames.get(output) ?? output);
     if (exposed.length === 0) return [];
-    const message = `writes the value of ${name} to ${exposed.join(", ")}, which would be published. If the value is a secret, change the command, or remove the run and add it with --withhold FILE. Otherwise declare the variable public: in ${manifestPath}, replace its entry with { "name": "${name}", "value": "VALUE" }, as --env ${name}=VALUE records it.`;
+    const message = `writes the value of ${name} to ${exposed.join(", ")}, which would be published. If the value is a secret, change the command, or add it again with --withhold FILE. Otherwise declare the variable public: in ${manifestPath}, replace its entry with { "name": "${name}", "value": "VALUE" }, as --env ${name}=VALUE records it.`;
     return { isAllowed: inOutputs === "warn" && !suggestsCredential(name, value), message };
   });
 }

@@ -93,7 +93,7 @@ describe.for(machines)("%s", ([, variables]) => {
     );
     const { notChecked } = await audit(await placeOf(site()));
     expect(JSON.stringify(notChecked)).toContain(
-      "Withheld outputs of study/clean: data/clean.json.",
+      "Withheld outputs of study/clean: data/clean.json, stdout.txt.",
     );
     commit();
 
@@ -158,7 +158,7 @@ describe("an ignored output", () => {
   ] as const)("is accepted if %s", async ([, command, options]) => {
     newRepository(files);
     await added("a/clean", command, options);
-    expect(await acceptWith()).not.toContain("withheld");
+    expect(await acceptWith()).not.toContain("clean.json is withheld");
     expect(fs.existsSync(inRoot(acceptedCopy))).toBe(true);
   });
 
@@ -182,7 +182,7 @@ describe("an ignored output", () => {
     await expect(acceptWith({ withhold: ["clean.json"] })).rejects.toThrow(
       "no run reads or writes clean.json",
     );
-    expect(await acceptWith({ withhold: ["data/clean.json"] })).not.toContain("warning");
+    expect(await acceptWith({ withhold: ["data/clean.json"] })).not.toContain(advice);
     await publishSite();
     expectNoLeak(readAllBelow(site()) + readAllBelow(inRoot("accepted")));
   });

@@ -1,8 +1,15 @@
 import path from "node:path";
-import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import {
+  discardsStderr,
+  isWithheld,
+  type Run,
+  type RunOutput,
+} from "@receipts/formats/engine/manifest.ts";
 import { everyFile, matchesGlob } from "../paths/globs.ts";
+import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { isSecret } from "./credentials.ts";
 import { findPrivateFiles, findUntrackedFiles } from "./private-files.ts";
+import { listedReason, readWithheldList } from "./withheld-list.ts";
 
 // Decides which inputs and outputs are withheld. Everything that shows a file to the public asks here.
 
@@ -14,7 +21,7 @@ type WithholdingByName = ReadonlyMap<string, Withholding>;
 export type WithheldFiles = {
   /** By their path in the project. */
   readonly inputs: WithholdingByName;
-  /** By run ID, and by their name in the run. */
+  /** By run ID, and by their name in the run. The streams are `stdout.txt` and `stderr.txt`. */
   readonly outputs: ReadonlyMap<string, WithholdingByName>;
   /** The outputs that are public only because their run lacks `ignoredOutputs`. */
   readonly exposed: readonly {
@@ -40,29 +47,31 @@ export function findWithheldFiles(runs: readonly Run[], root: string): WithheldF
   const outputs = new Map<string, Map<string, Withholding>>();
   const getDefaultReason = createOutputRule(runs, { inputs, settings }, root);
   const all = runs.flatMap((run) =>
-    run.products.map((output) => ({
-      run,
-      output,
-      file: path.posix.join(run.directory, output.name),
-    })),
+    listRunOutputs(run).map((output) => ({ run, output, file: output.path })),
   );
   const withhold = ({ run, output, file }: (typeof all)[number], reason: string) => {
     const withholding = { part: getPublicPart(output.publish, settings.get(file)), reason };
-    outputs.set(run.id, (outputs.get(run.id) ?? new Map()).set(output.name, withholding));
-    if (isRead(file, run.id, runs) && inputs.get(file)?.part !== "name")
-      inputs.set(file, withholding);
+    outputs.set(run.id, (outputs.get(run.id) ?? new Map()).set(output.file, withholding));
+    if (isRead(file, run, runs) && inputs.get(file)?.part !== "name") inputs.set(file, withholding);
   };
   for (const each of all.filter(({ output }) => isWithheld(output))) withhold(each, settingReason);
   // Each pass may withhold further inputs, whose readers the next pass looks at again.
   for (let count = -1; count !== inputs.size; ) {
     count = inputs.size;
-    for (const each of all.filter(({ run }) => run.ignoredOutputs)) {
-      const reason = getDefaultReason(each.run, each.output, each.file);
+    for (const each of all.filter(({ run }) => run.ignoredOutputs ?? run.outputRule)) {
+      const reason = getDefaultReason(each.run, each.output);
       if (reason !== undefined) withhold(each, reason);
     }
   }
+  // Standard error that is no result is still stored and quoted when the run fails.
+  for (const run of runs.filter(discardsStderr)) {
+    const own = outputs.get(run.id) ?? new Map<string, Withholding>();
+    const reason = own.get("stdout.txt")?.reason ?? getStreamReason(run, inputs);
+    if (reason !== undefined) outputs.set(run.id, own.set("stderr.txt", { part: "name", reason }));
+  }
   const exposed = all.flatMap(({ run, output, file }) => {
-    const reason = run.ignoredOutputs ? undefined : getDefaultReason(run, output, file);
+    const reason =
+      (run.ignoredOutputs ?? run.outputRule) ? undefined : getDefaultReason(run, output);
     return reason === undefined ? [] : [{ id: run.id, file, reason }];
   });
   return { inputs, outputs, exposed };
@@ -79,9 +88,18 @@ function getPublicPart(...settings: readonly RunOutput["publish"][]): Withholdin
   return settings.includes("digest") && !settings.includes("name") ? "digest" : "name";
 }
 
-function isRead(file: string, producer: string, runs: readonly Run[]): boolean {
+function getStreamReason(run: Run, inputs: WithholdingByName): string | undefined {
+  const source = run.outputRule && run.products.length > 0 && findWithheldSource(run, inputs);
+  return source ? `the run writes files, and reads the withheld ${source}` : undefined;
+}
+
+/** Returns whether a run reads an output, from its writer or from the copy in its place. */
+function isRead(file: string, writer: Run, runs: readonly Run[]): boolean {
   return runs.some((run) =>
-    run.materials.some(({ name, from }) => from === producer && name === file),
+    run.materials.some(
+      ({ name, from }) =>
+        name === file && (from === writer.id || (writer.outputRule ?? run.outputRule)),
+    ),
   );
 }
 
@@ -139,9 +157,14 @@ function createOutputRule(
   root: string,
 ) {
   let reasons: ReadonlyMap<string, string> | undefined;
-  return (run: Run, { publish }: RunOutput, file: string): string | undefined => {
-    if (publish !== undefined || settings.get(file) === "content") return undefined;
-    if (settings.has(file)) return "a run that reads it withholds it";
+  const isListed = readWithheldList(root);
+  const marked = new Set(
+    runs
+      .flatMap(listRunOutputs)
+      .filter(isWithheld)
+      .map((it) => it.path),
+  );
+  const getFileReason = (run: Run, file: string): string | undefined => {
     const source = findWithheldSource(run, inputs);
     if (source === undefined) return undefined;
     reasons ??= findPrivateFiles(
@@ -153,5 +176,17 @@ function createOutputRule(
     return reasons.has(file)
       ? `${reasons.get(file)}, and the run reads the withheld ${source}`
       : undefined;
+  };
+  const getOthersReason = ({ outputRule }: Run, file: string): string | undefined => {
+    if (isWithheld({ publish: settings.get(file) })) return "a run that reads it withholds it";
+    return outputRule && marked.has(file) ? "another run that writes it withholds it" : undefined;
+  };
+  return (run: Run, { publish, part, path: file }: ListedOutput): string | undefined => {
+    if (publish !== undefined)
+      return publish === "content" && run.outputRule ? getOthersReason(run, file) : undefined;
+    const reason = getOthersReason(run, file);
+    if (reason !== undefined || settings.has(file)) return reason;
+    if (isListed(file)) return listedReason;
+    return part === "byproduct" ? getStreamReason(run, inputs) : getFileReason(run, file);
   };
 }

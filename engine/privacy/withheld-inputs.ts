@@ -44,6 +44,11 @@ export function toPublicManifest({ runs: pinned }: Manifest, root: string): Mani
       if (publish === "digest") return { ...output, publish };
       return { name: output.name, mediaType: output.mediaType, publish };
     }),
+    byproducts: run.byproducts.map((stream) => {
+      const publish = outputs.get(run.id)?.get(`${stream.name}.txt`)?.part;
+      if (publish === undefined) return stream;
+      return publish === "digest" ? { ...stream, publish } : { name: stream.name, publish };
+    }),
     ...(run.environment && {
       environment: run.environment.map(
         ({ digest: _digest, inOutputs: _inOutputs, ...variable }) => variable,

@@ -13,6 +13,7 @@ import {
 import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
+import { listWithheldNames } from "../paths/outputs.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
@@ -166,7 +167,8 @@ function addRunFiles(
   outputs: RunOutputs & Pick<Execution, "materials">,
 ): void {
   const streams = discardsStderr(run) ? ["stdout.txt"] : ["stdout.txt", "stderr.txt"];
-  const names = new Set([...listPublicNames(run.products), ...streams]);
+  const names = new Set([...run.products.map(({ name }) => name), ...streams]);
+  for (const name of listWithheldNames(run)) names.delete(name);
   for (const [name, bytes] of getOutputFiles(outputs)) {
     if (names.has(name)) files.set(`artifacts/${run.id}/${name}`, bytes);
   }

@@ -5,7 +5,7 @@ import {
   type Manifest,
   type Run,
 } from "@receipts/formats/engine/manifest.ts";
-import { listPublicOutputs } from "../paths/outputs.ts";
+import { listPublicOutputs, listRunOutputs } from "../paths/outputs.ts";
 
 type Entity = {
   readonly "@id": string;
@@ -180,14 +180,17 @@ function createWithheldEntities(runs: readonly Run[]): readonly Entity[] {
   }));
 }
 
-function createWithheldOutputEntities({ id, products }: Run): readonly Entity[] {
-  return products.filter(isWithheld).map(({ name, digest }) => ({
-    "@id": `#withheld-output:${fileId(`${id}/${name}`)}`,
-    "@type": "CreativeWork",
-    name,
-    description: "This output is withheld.",
-    ...(digest === undefined ? {} : { sha256: digest.sha256 }),
-  }));
+function createWithheldOutputEntities(run: Run): readonly Entity[] {
+  const { id } = run;
+  return listRunOutputs(run)
+    .filter(isWithheld)
+    .map(({ file: name, digest }) => ({
+      "@id": `#withheld-output:${fileId(`${id}/${name}`)}`,
+      "@type": "CreativeWork",
+      name,
+      description: "This output is withheld.",
+      ...(digest === undefined ? {} : { sha256: digest.sha256 }),
+    }));
 }
 
 function inputId(input: Run["materials"][number]): string {

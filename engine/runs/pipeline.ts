@@ -3,11 +3,8 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { checkSecretValues } from "../privacy/secret-values.ts";
 import { openRunCache, type RunCache } from "./cache/run-cache.ts";
 import { compareRun, type RunResult } from "./comparison/compare-run.ts";
-import {
-  checkTrackedCopies,
-  createCopyFinder,
-  type TrackedCopies,
-} from "./comparison/tracked-copies.ts";
+import { checkCopies, findDifferingCopies, isRefreshable } from "./comparison/output-copies.ts";
+import { createPlaceFinder, type Places } from "./comparison/output-places.ts";
 import { createRedactor, type Redactor } from "./comparison/withheld-content.ts";
 import { discoverRun } from "./discovery/discover-run.ts";
 import {
@@ -29,7 +26,7 @@ export type Pipeline = {
   readonly graph: RunGraph;
   readonly programs: ProgramSet;
   readonly cache: RunCache;
-  readonly getTrackedCopies: () => TrackedCopies;
+  readonly getPlaces: () => Places;
   readonly redact: Redactor;
 };
 
@@ -49,7 +46,11 @@ export async function processRun(entry: Run, pipeline: PipelineOptions): Promise
   const cached = pipeline.reuse ? cache.get(resolved) : undefined;
   let result = cached && compareRun(resolved, cached, manifestText);
   // The machine may have caused a cached failure, by a timeout or a full disk, so that run is executed again.
-  if (result === undefined || result.comparison.verdict === "fail") {
+  if (
+    result === undefined ||
+    result.comparison.verdict === "fail" ||
+    needsRawOutputs(result, pipeline)
+  ) {
     pipeline.onStarted?.(entry.id);
     result = compareRun(resolved, await executeAndDiscover(resolved.run, pipeline), manifestText);
   }
@@ -75,10 +76,18 @@ export async function executeAndDiscover(
   }
 }
 
-/** Completes the comparison stage with what git knows: the tracked copies of outputs, and the withheld files. */
-function finishComparison(result: RunResult, { getTrackedCopies, redact }: Pipeline): RunResult {
-  const { products } = result.execution ?? result.accepted ?? {};
-  const checked = checkTrackedCopies(result.comparison, products, getTrackedCopies);
+/** Returns whether a copy is to be refreshed with text that the cache has only in normalized form. */
+function needsRawOutputs(
+  { comparison: { run }, execution }: RunResult,
+  { getPlaces }: Pipeline,
+): boolean {
+  if (run.normalize === undefined || execution === undefined) return false;
+  return findDifferingCopies(run, execution.products, getPlaces).some(isRefreshable);
+}
+
+/** Completes the comparison stage with what git knows: the copies of outputs, and the withheld files. */
+function finishComparison(result: RunResult, { getPlaces, redact }: Pipeline): RunResult {
+  const checked = checkCopies(result.comparison, result.execution ?? result.accepted, getPlaces);
   return { ...result, comparison: redact(checked) };
 }
 
@@ -95,7 +104,7 @@ export async function openPipeline(
     graph,
     programs,
     cache: openRunCache(programs, graph),
-    getTrackedCopies: createCopyFinder(runs),
+    getPlaces: createPlaceFinder(graph.runs),
     redact: createRedactor(graph),
   };
 }

@@ -14,7 +14,8 @@ import { root } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 import type { RunComparison } from "./comparison/compare.ts";
 import { compareWithEntry, type RunResult } from "./comparison/compare-run.ts";
-import { checkTrackedCopies, createCopyFinder } from "./comparison/tracked-copies.ts";
+import { checkCopies } from "./comparison/output-copies.ts";
+import { createPlaceFinder } from "./comparison/output-places.ts";
 import { createRedactor } from "./comparison/withheld-content.ts";
 import { type Execution, getOutputFiles, storedExecutionSchema } from "./execution/execution.ts";
 import { withAssumedInputs } from "./inputs/assumed-inputs.ts";
@@ -57,7 +58,11 @@ export async function saveShard(
   const { inputs: withheld, outputs } = findWithheldFiles(before.runs, root);
   const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
-    const [secret] = outputs.get(id)?.keys() ?? [];
+    const files = getOutputFiles(execution);
+    // An empty stream discloses nothing.
+    const secret = [...(outputs.get(id)?.keys() ?? [])].find(
+      (name) => execution.products.has(name) || files.get(name)?.length,
+    );
     if (secret !== undefined) {
       throw new UnusableFileError(
         `${id}: the output ${secret} is withheld, and a shard would take it to another machine. Execute the runs on one machine.`,
@@ -66,7 +71,7 @@ export async function saveShard(
     // The outputs alone do not show that an observed run reads undeclared files, so such a run is left out.
     const { run: measured, verdict } = comparisons.find(({ run }) => run.id === id) ?? {};
     if (measured && getRunOptions(measured).isTraced && verdict !== "good") continue;
-    for (const [name, bytes] of getOutputFiles(execution)) write.set(`runs/${id}/${name}`, bytes);
+    for (const [name, bytes] of files) write.set(`runs/${id}/${name}`, bytes);
     const { exitCode, undeclared, materials, usage } = execution;
     const run = before.runs.find((each) => each.id === id);
     const versions = [...materials].map(([name, bytes]) => [
@@ -101,12 +106,12 @@ export async function joinShards(
   const graph = createRunGraph(file.manifest.runs);
   const { readOutput } = graph;
   const redact = createRedactor(graph);
-  const getCopies = createCopyFinder(file.manifest.runs);
+  const getPlaces = createPlaceFinder(file.manifest.runs);
   for (const entry of file.manifest.runs) {
     const run = withAssumedInputs(entry, graph.getCurrent(entry));
     const execution = await readExecution(run, saved, readOutput);
     const compared = compareWithEntry(entry, run, execution, file.text);
-    const comparison = redact(checkTrackedCopies(compared, execution.products, getCopies));
+    const comparison = redact(checkCopies(compared, execution, getPlaces));
     onCompared(comparison);
     results.push({ comparison, execution });
   }

@@ -5,7 +5,12 @@ import { getAcceptedPath, readAcceptedFiles } from "./comparison/accepted-files.
 import { describeAcceptedMismatch, findChangedInputs, isUnaccepted } from "./comparison/compare.ts";
 import { compareWithEntry } from "./comparison/compare-run.ts";
 import { findEntryChanges } from "./comparison/entry-changes.ts";
-import { describeStaleCopy, findStaleCopies } from "./comparison/tracked-copies.ts";
+import {
+  describeStaleCopy,
+  findDifferingCopies,
+  isRefreshable,
+  isStale,
+} from "./comparison/output-copies.ts";
 import { findInstalledTracer } from "./execution/tracing/strace.ts";
 import { hasAssumedInputs, withAssumedInputs } from "./inputs/assumed-inputs.ts";
 import { type InputContent, readContent } from "./inputs/content.ts";
@@ -63,7 +68,9 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
   }
   const cached = missing === undefined ? pipeline.cache.get(resolved) : undefined;
   const { products } = cached?.execution ?? readAcceptedFiles(entry).outputs;
-  const copies = findStaleCopies(entry, products, pipeline.getTrackedCopies);
+  const copies = findDifferingCopies(entry, products, pipeline.getPlaces).filter(
+    (copy) => isStale(copy) && !isRefreshable(copy),
+  );
   if (copies.length > 0) {
     const reasons = copies.map((copy) => `output ${copy.name}: ${describeStaleCopy(copy)}`);
     return { state: "stale", reasons: [...reasons, ...notes] };
@@ -75,7 +82,9 @@ function getStatus(resolved: ResolvedRun, pipeline: Pipeline, text: string): Omi
         : "not executed on this machine with its current command, program and inputs";
     return { state: "unverified", reasons: [reason, ...inputs, ...notes] };
   }
-  const { verdict, findings } = compareWithEntry(entry, cached.run, cached.execution, text);
+  const { verdict, findings } = pipeline.redact(
+    compareWithEntry(entry, cached.run, cached.execution, text),
+  );
   const reasons = [...findings.map((each) => `last execution: ${formatFinding(each)}`), ...notes];
   return { state: verdict === "good" ? "current" : "stale", reasons };
 }

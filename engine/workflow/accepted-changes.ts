@@ -58,7 +58,10 @@ function findRunChange(
       .map(({ file, digest }) => ({ name: file, digest }));
   const results = findChangedFiles(versions, outputs).map(([name, digests]) =>
     withheld.some((files) => files.outputs.get(run.id)?.has(name))
-      ? createWithheldChange(getOutputPath(run, { name }))
+      ? createWithheldChange(
+          listRunOutputs(run).find(({ file }) => file === name)?.path ??
+            getOutputPath(run, { name }),
+        )
       : compareFile({ path: getAcceptedPath(run, name), by: "places", digests, commit }),
   );
   if (inputs.length === 0 && results.length === 0) return undefined;

@@ -94,6 +94,8 @@ export async function bundleRerunProgram(
 function encodeStandaloneManifest({ materials, environment, ...run }: Run): Buffer {
   const standalone: Run = {
     ...run,
+    // The archive has the outputs only in accepted/.
+    ...(run.outputRule && { trackedOutputs: "ignore" }),
     materials: materials.map(({ from: _, ...input }) => input),
     ...(environment && { environment: environment.map(({ inherit: _, ...variable }) => variable) }),
   };

@@ -62,14 +62,20 @@ export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] 
 function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const { id, exitCode, directory } = run;
   const { worker } = Object(run["browser"]);
-  const [inputs, outputs] = [run["materials"], run["products"]];
-  if (!Array.isArray(inputs) || !Array.isArray(outputs)) return undefined;
+  const [inputs, outputs, streams] = [run["materials"], run["products"], run["byproducts"]];
+  if (!Array.isArray(inputs) || !Array.isArray(outputs) || !Array.isArray(streams))
+    return undefined;
   const withheld = schema === manifestSchemas[0] ? [] : inputs.filter(isWithheld);
   const withheldOutputs = schema < manifestSchemas[3] ? [] : outputs.filter(isWithheld);
+  const withheldStreams = schema < manifestSchemas[4] ? [] : streams.filter(isWithheld);
+  const withheldNames = [
+    ...withheldOutputs.map(({ name }) => name),
+    ...withheldStreams.map(({ name }) => `${name}.txt`),
+  ];
   const [materials, products, byproducts] = [
     inputs.filter((input) => !withheld.includes(input)),
     outputs.filter((output) => !withheldOutputs.includes(output)),
-    run["byproducts"],
+    streams.filter((stream) => !withheldStreams.includes(stream)),
   ].map(parseFileList);
   if (typeof id !== "string" || typeof exitCode !== "number") return undefined;
   if (materials === undefined || products === undefined || byproducts === undefined) {
@@ -83,7 +89,7 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
     materials,
     withheld: withheld.map(({ name }) => name),
     products,
-    ...(withheldOutputs.length > 0 && { withheldOutputs: withheldOutputs.map(({ name }) => name) }),
+    ...(withheldNames.length > 0 && { withheldOutputs: withheldNames }),
     byproducts,
     requires: toStringList(run["requires"]),
     ...(toStringList(run["normalize"]).length > 0 || "tolerance" in run ? { isInexact: true } : {}),

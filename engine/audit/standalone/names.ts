@@ -7,5 +7,6 @@ export const manifestSchemas = [
   "receipts.manifest/2",
   "receipts.manifest/3",
   "receipts.manifest/4",
+  "receipts.manifest/5",
 ] as const;
 export const executionSchema = "receipts.execution/1";

@@ -3,6 +3,7 @@ import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../../bytes.ts";
 import { changeFiles } from "../../ownership/owned-directory.ts";
 import { createOwnershipTest, getAcceptedStore } from "../../ownership/run-files.ts";
+import { listWithheldNames } from "../../paths/outputs.ts";
 import { acceptedDirectory, readProjectFile } from "../../project.ts";
 import { getOutputFiles, type RunOutputs } from "../execution/execution.ts";
 
@@ -29,7 +30,7 @@ export function readAcceptedFiles(run: Run): {
     else products.set(name, bytes);
   }
   const streams: Record<"stdout" | "stderr", Buffer> = { stdout: Buffer.of(), stderr: Buffer.of() };
-  for (const { name, digest } of run.byproducts) {
+  for (const { name, digest } of run.byproducts.filter((stream) => !isWithheld(stream))) {
     streams[name] = readAccepted(run, `${name}.txt`) ?? Buffer.of();
     if (digest?.sha256 !== sha256(streams[name])) wrong.push(`${name}.txt`);
   }
@@ -44,11 +45,11 @@ export function readAcceptedOutputs(run: Run): RunOutputs | undefined {
 
 /** Returns the files that a result puts into `accepted/`. An empty stream and a withheld output get none. */
 export function listAcceptedFiles(run: Run, outputs: RunOutputs): ReadonlyMap<string, Buffer> {
-  const withheld = new Set(run.products.filter(isWithheld).map(({ name }) => name));
+  const withheld = new Set(listWithheldNames(run));
   return new Map(
     [...getOutputFiles(outputs)]
-      .filter(([file, bytes]) =>
-        outputs.products.has(file) ? !withheld.has(file) : bytes.length > 0,
+      .filter(
+        ([file, bytes]) => !withheld.has(file) && (outputs.products.has(file) || bytes.length > 0),
       )
       .map(([file, bytes]) => [`${run.id}/${file}`, bytes]),
   );

@@ -1,8 +1,8 @@
 import path from "node:path";
-import { isWithheld, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
+import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { sha256 } from "../../bytes.ts";
-import { listRunOutputs } from "../../paths/outputs.ts";
+import { listRunOutputs, listWithheldNames } from "../../paths/outputs.ts";
 import { artifactsDirectory, manifestPath } from "../../project.ts";
 import {
   type Execution,
@@ -30,6 +30,8 @@ export type RunComparison = {
   readonly isReused?: boolean;
   /** The names of the withheld outputs of a run that has findings. The manifest may not mark them yet. */
   readonly withheldOutputs?: readonly string[];
+  /** The ignored files that were brought up to date with the accepted result. */
+  readonly refreshed?: readonly string[];
   readonly verdict: Verdict;
   readonly findings: readonly RerunFinding[];
 };
@@ -236,7 +238,7 @@ function locate(findings: readonly RerunFinding[], run: Run, text: string): Reru
 
 /** Locates the differences between an output and its accepted file. */
 function locateDifferences(run: Run, file: string, bytes: Buffer): Partial<RerunFinding> {
-  if (run.products.some((output) => output.name === file && isWithheld(output))) return {};
+  if (listWithheldNames(run).includes(file)) return {};
   const path = getAcceptedPath(run, file);
   const accepted = readAccepted(run, file);
   if (accepted === undefined) {

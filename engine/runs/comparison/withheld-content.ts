@@ -2,9 +2,12 @@ import { isDeepStrictEqual } from "node:util";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { findWithheldFiles, type WithheldFiles } from "../../privacy/withheld-files.ts";
-import { root } from "../../project.ts";
+import { artifactsDirectory, root } from "../../project.ts";
 import type { RunGraph } from "../inputs/run-graph.ts";
 import type { RunComparison } from "./compare.ts";
+
+/** A message quotes content only after its first line. */
+const quotation = /:?\n[\s\S]*/;
 
 const omission = " (content omitted: an output is withheld)";
 
@@ -38,11 +41,16 @@ function withoutWithheldContent(
     const { accepted: _accepted, actual: _actual, ...rest } = finding;
     const { part, name, message } = finding;
     if (part === "material") return inputs.get(name)?.part === "name" ? rest : finding;
+    if (part === "exit" && own?.has("stderr.txt")) {
+      const place = ` (standard error is withheld: see ${artifactsDirectory}/${run.id}/stderr.txt)`;
+      return { ...rest, message: message.replace(quotation, place) };
+    }
+    const file = part === "byproduct" ? `${name}.txt` : name;
     // A finding about the whole run can quote any of its outputs.
-    if (!own?.has(name) && !(own && part === "process" && name === run.id)) return finding;
+    if (!own?.has(file) && !(own && part === "process" && name === run.id)) return finding;
     return {
       ...rest,
-      message: message.replace(/:?\n[\s\S]*/, omission),
+      message: message.replace(quotation, omission),
       differences: [],
       differing: 0,
     };

@@ -118,14 +118,12 @@ test.skipIf(isUntraced)(
     await added("demo/clean", "cat raw.txt > clean.txt");
     const { materials } = await added("demo/total", "cat clean.txt");
     expect(materials).toEqual([{ name: "clean.txt", from: "demo/clean" }]);
+    write("clean.txt", "2\n");
     await acceptAll();
     write("raw.txt", "200\n");
     expect(await rerunReport({ only: "demo/total" })).toMatch(/^bad demo\/total\nbad:.*2 → 200/s);
     await acceptAll();
-    expect([read("accepted/demo/total/stdout.txt"), read("clean.txt")]).toEqual([
-      "200\n",
-      "stale\n",
-    ]);
+    expect([read("accepted/demo/total/stdout.txt"), read("clean.txt")]).toEqual(["200\n", "200\n"]);
     expect(await rerunReport()).toBe("good demo/clean (cached)\ngood demo/total (cached)");
   },
 );

@@ -127,5 +127,5 @@ test("runs of earlier releases keep their inputs, and one with ** gets a warning
   expect(await listSources()).toEqual([".gitignore", "a.txt", "drafts"]);
   expect(
     formatOutputWarnings(await rerunAll({ provider: emptyProvider, only: () => true })),
-  ).toEqual([expect.stringContaining("demo/all publishes every file that git tracks")]);
+  ).toEqual([expect.stringContaining("these runs keep the defaults")]);
 });

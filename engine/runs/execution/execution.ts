@@ -64,9 +64,9 @@ export function withDigests(run: Run, execution: Execution): Run {
     ...run,
     materials: run.materials.map((input) => measure(input, execution.materials.get(input.name))),
     products: run.products.map((output) => measure(output, execution.products.get(output.name))),
-    byproducts: run.byproducts.map(({ name }) => ({
-      name,
-      digest: { sha256: sha256(execution[name]) },
+    byproducts: run.byproducts.map((stream) => ({
+      ...stream,
+      digest: { sha256: sha256(execution[stream.name]) },
     })),
   };
 }

@@ -14,16 +14,6 @@ export function publishesEveryFile(run: Run): boolean {
   return hasAssumedInputs(run) && run.inputRule === undefined;
 }
 
-/** Returns a warning for each run that publishes files which it may never read. */
-export function formatEveryFileWarnings(runs: readonly Run[]): readonly string[] {
-  return runs
-    .filter(publishesEveryFile)
-    .map(
-      ({ id }) =>
-        `warning: ${id} publishes every file that git tracks, through the glob **. To publish only the files that it reads, remove the run and add it again.`,
-    );
-}
-
 /**
  * Returns the inputs that a run has only because a glob matches them: all assumed ones, and the matches that its
  * manifest entry does not list yet. Any of them may be a new output that the author has built in the project.

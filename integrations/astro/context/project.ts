@@ -33,7 +33,7 @@ const readStored: ReadBytes = (name) =>
 export const readBytes: ReadBytes = (name) => {
   if (!getWithheldOutputs().includes(name)) return readStored(name);
   const advice =
-    "To publish it, run `npx --no -- receipts accept --publish FILE` with its path in the project";
+    "To publish it, run `npx --no -- receipts accept ID --publish FILE` with its path in the project, or the name of a stream";
   return failBuild(undefined, `${name} is withheld, so no page can show it. ${advice}`);
 };
 
@@ -82,4 +82,13 @@ export function splitOutputs({ id, products }: Run) {
   const isWithheld = ({ name }: RunOutput) =>
     getWithheldOutputs().includes(`artifacts/${id}/${name}`);
   return { shown: products.filter((it) => !isWithheld(it)), withheld: products.filter(isWithheld) };
+}
+
+/** Splits the streams of a run, such as `stdout.txt`, into those that pages may show and the recorded ones that are withheld. */
+export function splitStreams({ id, byproducts }: Run) {
+  const isWithheld = (name: string) => getWithheldOutputs().includes(`artifacts/${id}/${name}`);
+  return {
+    shown: ["stdout.txt", "stderr.txt"].filter((name) => !isWithheld(name)),
+    withheld: byproducts.map(({ name }) => `${name}.txt`).filter(isWithheld),
+  };
 }

@@ -65,6 +65,16 @@ describe("the manifest", () => {
       "Change the schema to receipts.manifest/5",
     ],
     [
+      "a withheld stream in a version 1 manifest",
+      manifestText({ ...run, byproducts: [{ name: "stdout", publish: "name" }] }),
+      'has no "byproducts[].publish" field',
+    ],
+    [
+      "a list of withheld files in a version 1 manifest",
+      manifestText(run).replace("{", '{"withheld": ["a.csv"],'),
+      'has no "withheld" field',
+    ],
+    [
       "an input rule in a version 4 manifest",
       manifestText({ ...run, observed: true, inputRule: "read" }).replace(
         "manifest/1",

@@ -202,6 +202,12 @@ export const runSchema = runV4Schema.extend({
    * needs it, and the glob `**` matches only files that git tracks, and publishes none of them.
    */
   inputRule: z.literal("read").optional(),
+  byproducts: z.array(byproductSchema.extend({ publish: publishSchema.optional() })),
+  /**
+   * Keeps every output current in its place, whether or not git tracks it. Also withholds standard output and error by
+   * default, if the run writes files and reads anything withheld.
+   */
+  outputRule: z.literal("managed").optional(),
 });
 
 export const manifestV1Schema = z.strictObject({
@@ -227,10 +233,12 @@ export const manifestV4Schema = z.strictObject({
   runs: z.array(runV4Schema),
 });
 
-/** Version 5 adds `inputRule` to runs, and `inOutputs` to environment variables. */
+/** Version 5 adds the `withheld` list, `inputRule` and `outputRule` to runs, `publish` to streams, and `inOutputs` to variables. */
 export const manifestV5Schema = z.strictObject({
   schema: z.literal("receipts.manifest/5"),
   runs: z.array(runSchema),
+  /** Files that a former run withheld. They are withheld in any run that uses them. This list is never published. */
+  withheld: z.array(pathSchema).optional(),
 });
 
 /** A manifest of any version. */
@@ -263,7 +271,11 @@ export function getRunTitle({ title }: Pick<Run, "title">, language = "en"): str
 }
 
 /** Returns the oldest version that can express the runs, so that older releases can read as much as possible. */
-export function getManifestVersion({ runs }: Pick<Manifest, "runs">): Manifest["schema"] {
+export function getManifestVersion({
+  runs,
+  withheld,
+}: Omit<Manifest, "schema">): Manifest["schema"] {
+  if (withheld !== undefined) return "receipts.manifest/5";
   return findNewestField(runs)?.schema ?? "receipts.manifest/1";
 }
 
@@ -300,6 +312,11 @@ export function decodeManifest(text: string): Manifest {
       `/schema: ${manifest.schema} has no "${newest.field}" field, which run "${newest.id}" uses. Change the schema to ${newest.schema}.`,
     );
   }
+  if (manifest.withheld !== undefined && manifest.schema < "receipts.manifest/5") {
+    throw new Error(
+      `/schema: ${manifest.schema} has no "withheld" field. Change the schema to receipts.manifest/5.`,
+    );
+  }
   for (const [index, run] of manifest.runs.entries()) {
     const field = run.observed ? undefined : findObservedField(run);
     if (field === undefined) continue;
@@ -320,12 +337,9 @@ export function decodeManifest(text: string): Manifest {
  * version 1 is sufficient.
  */
 function findNewestField(runs: readonly Run[]) {
-  for (const { id, inputRule } of runs) {
-    if (inputRule) return { id, field: "inputRule", schema: "receipts.manifest/5" } as const;
-  }
-  for (const { id, environment } of runs) {
-    if (environment?.some(({ inOutputs }) => inOutputs !== undefined))
-      return { id, field: "environment[].inOutputs", schema: "receipts.manifest/5" } as const;
+  for (const run of runs) {
+    const field = findV5Field(run);
+    if (field !== undefined) return { id: run.id, field, schema: "receipts.manifest/5" } as const;
   }
   for (const run of runs) {
     const field = findV4Field(run);
@@ -342,6 +356,12 @@ function findNewestField(runs: readonly Run[]) {
     publishingRun &&
     ({ id: publishingRun.id, field: "publish", schema: "receipts.manifest/2" } as const)
   );
+}
+
+function findV5Field(run: Run): string | undefined {
+  if (run.environment?.some(({ inOutputs }) => inOutputs)) return "environment[].inOutputs";
+  if (run.byproducts.some(({ publish }) => publish)) return "byproducts[].publish";
+  return (["inputRule", "outputRule"] as const).find((name) => run[name] !== undefined);
 }
 
 function findV4Field(run: Run): string | undefined {

@@ -106,14 +106,6 @@ describe("a tracked output that the user changed", () => {
   });
 });
 
-test("an untracked file at the place of an output is neither checked nor overwritten", async () => {
-  newRepository({ "sales.csv": "12\n" });
-  write(plot, "draft\n");
-  await added("sales/plot", command);
-  await acceptWith();
-  expect([read(plot), await rerunReport()]).toEqual(["draft\n", expect.stringMatching(/^good/)]);
-});
-
 test("a tracked output gets the command's own text, not the placeholder of --normalize", async () => {
   newRepository({ ...files, "sales.csv": "99 id=1\n" });
   await added("sales/plot", command, { normalize: ["id=\\d+"] });
@@ -129,17 +121,22 @@ test("two runs that write different content to one tracked file are refused", as
   await expect(acceptWith()).rejects.toThrow("sales/other and sales/plot write different content");
 });
 
-test("a run of a version 3 manifest gets a warning, until --tracked-outputs=update turns the check on", async () => {
+test("a stored run keeps its meaning and gets one warning, until it is added again", async () => {
   await acceptPlot();
   await downgradeRuns();
   write("sales.csv", "99\n");
-  const advice = "receipts accept sales/plot --tracked-outputs=update";
-  expect(await acceptWith()).toContain(advice);
+  const advice = "To switch, add each again";
+  expect((await acceptWith()).match(/warning|To switch, add each again/g)).toEqual([
+    "warning",
+    advice,
+  ]);
   expect([read(plot), read(manifestPath)]).toEqual(["12\n", expect.stringContaining("manifest/3")]);
   const rerun = await printed(() =>
     rerunProject(undefined, { all: false, twice: false, json: false }),
   );
   expect(rerun).toEqual({ result: 0, output: expect.stringContaining(advice) });
-  expect(await acceptWith({ trackedOutputs: "update" })).not.toContain("warning");
+  await acceptWith({ trackedOutputs: "update" });
   expect([read(plot), read(manifestPath)]).toEqual(["99\n", expect.stringContaining("manifest/4")]);
+  await added("sales/plot", command);
+  expect(await acceptWith()).not.toContain("warning");
 });

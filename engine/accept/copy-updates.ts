@@ -1,0 +1,207 @@
+import { lstatSync, rmSync } from "node:fs";
+import path from "node:path";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { isWithheld, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { sha256 } from "../bytes.ts";
+import { listResolvedPaths } from "../git/repositories.ts";
+import { isCommitted } from "../git/tracked-files.ts";
+import { type PlacedFile, placeFiles, recordPlaced, wasPlaced } from "../ownership/placed-files.ts";
+import { isCovered, listParents } from "../paths/globs.ts";
+import { getOutputPath } from "../paths/outputs.ts";
+import { resolveRealPath } from "../paths/real-path.ts";
+import { formatAcceptCommand } from "../privacy/accept-command.ts";
+import { findWithheldFiles } from "../privacy/withheld-files.ts";
+import { inRoot, root } from "../project.ts";
+import { describeLineEndingChange } from "../runs/comparison/line-endings.ts";
+import {
+  type DifferingCopy,
+  describeStaleCopy,
+  findDifferingCopies,
+  readCopy,
+} from "../runs/comparison/output-copies.ts";
+import { createPlaceFinder, findPlaces, managesPlaces } from "../runs/comparison/output-places.ts";
+import type { Execution } from "../runs/execution/execution.ts";
+import { getKindOnDisk } from "../runs/inputs/project-view.ts";
+import { normalizeOutput } from "../runs/variation.ts";
+import { UnusableFileError } from "../unusable-file.ts";
+
+// Brings the files in the places of outputs up to date with the results that are being accepted.
+
+type CopyPlan = {
+  readonly updates: readonly PlacedFile[];
+  /** The copies that have the new results already. */
+  readonly current: readonly Omit<PlacedFile, "realPath">[];
+  readonly deletions: readonly string[];
+  readonly warnings: readonly string[];
+};
+
+type AcceptedResult = readonly [Run, Execution];
+
+/** All runs of the manifest, as it was and as it will be. */
+type Versions = Readonly<Record<"before" | "after", readonly Run[]>>;
+
+/**
+ * Decides what happens to each copy, and changes nothing. Throws `UnusableFileError` if an update would destroy content
+ * that is neither committed nor a previously accepted output.
+ */
+export function planCopies(results: readonly AcceptedResult[], versions: Versions): CopyPlan {
+  const getPlaces = createPlaceFinder(versions.after);
+  const getEntry = (run: Run) => versions.before.find(({ id }) => id === run.id) ?? run;
+  const copies = results.flatMap(([run, { products, rawProducts }]) =>
+    findDifferingCopies(run, products, getPlaces).map((copy) => {
+      // A placeholder of `normalize` would show on the page, or break the file.
+      return { run, copy, bytes: rawProducts?.get(copy.name) ?? copy.output };
+    }),
+  );
+  const writable = copies.filter(({ copy }) => copy.ban === undefined);
+  const conflicts = writable.flatMap(
+    ({ run, copy }) =>
+      findRival(copy, run, versions.after) ?? findUnsavedContent(copy, run, getEntry(run)) ?? [],
+  );
+  if (conflicts.length > 0)
+    throw new UnusableFileError([...conflicts, "Nothing was accepted."].join("\n"));
+  const dropped = results.flatMap(([run]) =>
+    listDroppedOutputs(getEntry(run), run).map((output) => ({
+      id: run.id,
+      file: getOutputPath(run, output),
+      reason: findReasonToKeep(run, output, versions),
+    })),
+  );
+  const banned = copies.filter(({ copy }) => copy.ban !== undefined);
+  return {
+    updates: writable.map(({ copy, bytes }) => ({ ...copy, bytes })),
+    current: results.flatMap(([run]) => listCurrentCopies(run)),
+    deletions: dropped.flatMap(({ file, reason }) => (reason ? [] : file)),
+    warnings: [
+      ...banned.map(
+        ({ run, copy }) =>
+          `warning: ${run.id} writes ${copy.name}, but ${describeStaleCopy(copy)}.`,
+      ),
+      ...dropped.flatMap(({ id, file, reason }) =>
+        reason
+          ? `warning: ${id} no longer has the output ${file}, which was kept because ${reason}. Delete it if it is obsolete.`
+          : [],
+      ),
+    ],
+  };
+}
+
+/** Carries out a plan, and returns the lines that report it. Throws `UnusableFileError`. */
+export function applyCopyPlan({
+  updates,
+  current,
+  deletions,
+  warnings,
+}: CopyPlan): readonly string[] {
+  placeFiles(updates);
+  recordPlaced(current);
+  for (const file of deletions) {
+    try {
+      rmSync(inRoot(file), { force: true });
+    } catch (error) {
+      throw new UnusableFileError(`${file}: cannot be deleted: ${describeFsError(error)}.`);
+    }
+  }
+  return [
+    ...updates.map(({ file }) => `updated  ${file}`),
+    ...deletions.map((file) => `deleted  ${file}`),
+    ...warnings,
+  ];
+}
+
+/** Describes another run that keeps the same file current with other content. */
+function findRival(
+  { file, output, writers }: DifferingCopy,
+  run: Run,
+  runs: readonly Run[],
+): string | undefined {
+  const digest = sha256(output);
+  const rival = runs.find(
+    (other) =>
+      other.id !== run.id &&
+      writers.includes(other.id) &&
+      other.trackedOutputs === "update" &&
+      other.products.some(
+        (it) => getOutputPath(other, it) === file && it.digest && it.digest.sha256 !== digest,
+      ),
+  );
+  if (rival === undefined) return undefined;
+  return `${file}: git tracks this file, but ${run.id} and ${rival.id} write different content to it. To leave it to ${rival.id}: ${formatAcceptCommand(run.id, "--tracked-outputs=ignore")}`;
+}
+
+function findUnsavedContent(copy: DifferingCopy, run: Run, entry: Run): string | undefined {
+  const { name, file, realPath, bytes, state } = copy;
+  if (bytes === undefined) {
+    const obstacle =
+      listParents(file).find((parent) => exists(parent) && getKindOnDisk(parent) !== "directory") ??
+      (exists(file) ? file : undefined);
+    return (
+      obstacle &&
+      `${obstacle}: this is in the way of the output ${file} of ${run.id}. Move or delete it.`
+    );
+  }
+  const accepted = entry.products.find((output) => output.name === name);
+  if (hasAcceptedBytes(run, accepted, bytes) || wasPlaced(file, bytes) || isCommitted(realPath))
+    return undefined;
+  const fix = state === "tracked" ? "Commit, restore or delete" : "Move or delete";
+  return `${file}: this output of ${run.id} has uncommitted changes, which accept would overwrite. ${fix} the file. To keep it as it is: ${formatAcceptCommand(run.id, "--tracked-outputs=ignore")}`;
+}
+
+/** Lists the copies that have the new results, although receipts did not write them. */
+function listCurrentCopies(run: Run): CopyPlan["current"] {
+  return (managesPlaces(run) ? run.products : []).flatMap((output) => {
+    const file = getOutputPath(run, output);
+    const bytes = readCopy(file);
+    return bytes && hasAcceptedBytes(run, output, bytes) && !wasPlaced(file, bytes)
+      ? { file, bytes }
+      : [];
+  });
+}
+
+/** Lists the accepted outputs that a run no longer has, and whose places are still taken. */
+function listDroppedOutputs(entry: Run, run: Run): readonly RunOutput[] {
+  if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
+  const names = new Set(run.products.map(({ name }) => name));
+  return entry.products.filter(
+    (output) => !names.has(output.name) && getKindOnDisk(getOutputPath(entry, output)) === "file",
+  );
+}
+
+function findReasonToKeep(
+  run: Run,
+  output: RunOutput,
+  { before, after }: Versions,
+): string | undefined {
+  if (!managesPlaces(run)) return "an earlier release added the run";
+  const file = getOutputPath(run, output);
+  if (isWithheld(output) || findWithheldFiles(before, root).outputs.get(run.id)?.has(output.name))
+    return "it is withheld";
+  const place = findPlaces([{ ...run, products: [output] }]).get(file);
+  if (place?.state === "outside" || lstatSync(inRoot(file)).isSymbolicLink())
+    return "a symbolic link leads to it";
+  const top = resolveRealPath(root);
+  const isSameFile = (name: string) => listResolvedPaths(name, top).at(-1) === place?.realPath;
+  const user = after.find(
+    (other) =>
+      other.materials.some(({ name }) => isSameFile(name)) ||
+      other.products.some((it) => isSameFile(getOutputPath(other, it))) ||
+      isCovered(file, other.temporary ?? []),
+  );
+  if (user !== undefined) return `${user.id} reads or writes it`;
+  const bytes = readCopy(file);
+  const isAccepted = bytes && (hasAcceptedBytes(run, output, bytes) || wasPlaced(file, bytes));
+  return isAccepted ? undefined : "it differs from the accepted version";
+}
+
+function hasAcceptedBytes(run: Run, output: RunOutput | undefined, bytes: Buffer): boolean {
+  const [normalized, accepted] = [normalizeOutput(run, bytes), output?.digest?.sha256];
+  return (
+    sha256(normalized) === accepted || describeLineEndingChange(normalized, accepted) !== undefined
+  );
+}
+
+/** Returns whether a path is taken, even by a broken link. */
+function exists(name: string): boolean {
+  const isReachable = getKindOnDisk(path.posix.dirname(name)) === "directory";
+  return isReachable && lstatSync(inRoot(name), { throwIfNoEntry: false }) !== undefined;
+}

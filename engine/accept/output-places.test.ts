@@ -1,0 +1,151 @@
+import fs from "node:fs";
+import { describe, expect, test } from "vitest";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { publish } from "../commands/publish.ts";
+import { remove } from "../commands/remove.ts";
+import { status } from "../commands/status.ts";
+import { acceptWith, commit, git, newRepository } from "../git/repository.testing.ts";
+import { inRoot, manifestPath } from "../project.ts";
+import { runInProject } from "../runs/discovery/machines.testing.ts";
+import {
+  added,
+  newProject,
+  printed,
+  read,
+  rerunReport,
+  shareProject,
+  write,
+} from "../runs/discovery/project.testing.ts";
+
+const files = { ".gitignore": "/ignored/\n", names: "new/a ignored/b", value: "1 id=1\n" };
+const script = 'for n in $(cat names); do mkdir -p $(dirname $n); cat value > "$n"; done';
+const exists = (name: string) => fs.existsSync(inRoot(name));
+const publishSite = () => printed(() => publish(inRoot("../site"), { allowUnavailable: false }));
+
+const acceptPages = shareProject(async () => {
+  newRepository(files);
+  await added("site/pages", script, { normalize: ["id=\\d+"] });
+  await acceptWith();
+});
+
+describe("an output that git does not track", () => {
+  test("is written and updated, and may be absent only if git ignores it", async () => {
+    await acceptPages();
+    write("value", "2\n");
+    await acceptWith();
+    expect(["new/a", "ignored/b"].map(read)).toEqual(["2\n", "2\n"]);
+    runInProject("rm -r ignored");
+    expect(await publishSite()).toEqual({
+      result: 0,
+      output: expect.stringMatching(/lacks ignored\/b.*\n.*receipts accept site\/pages/),
+    });
+    runInProject("rm -r new");
+    expect(await rerunReport()).toContain("new/a, is missing");
+  });
+
+  test.for([
+    ["an edited ignored file", "echo mine > ignored/b", "ignored/b: this output"],
+    ["a file in place of its directory", "rm -r new; echo mine > new", "new: this is in the way"],
+    ...nightly(
+      ["an edited untracked file", "echo mine > new/a", "new/a: this output"],
+      ["a directory", "rm new/a; mkdir new/a", "new/a: this is in the way"],
+      ["a broken link", "ln -sf nowhere new/a", "new/a: this is in the way"],
+    ),
+  ] as const)("fails rerun and stops accept if it meets %s", async ([, edit, message]) => {
+    await acceptPages();
+    runInProject(edit);
+    expect(await rerunReport()).not.toMatch(/^good/);
+    write("value", "2\n");
+    const manifest = read(manifestPath);
+    await expect(acceptWith()).rejects.toThrow(message);
+    expect(read(manifestPath)).toBe(manifest);
+  });
+
+  test("is refreshed after a pull, and publish refuses a site that was built before", async () => {
+    await acceptPages();
+    commit();
+    write("value", "2 id=2\n");
+    await acceptWith();
+    git("checkout", "--", ".");
+    expect((await printed(() => status({ json: false }))).result).toBe(0);
+    write("../site/index.html", "");
+    expect(await publishSite()).toEqual({
+      result: 1,
+      output: expect.stringContaining("Build it again"),
+    });
+    expect(read("ignored/b")).toBe("1 id=1\n");
+  });
+
+  test("is left alone with a warning if several runs write it", async () => {
+    newRepository({ log: "" });
+    for (const id of ["a", "b"]) await added(`site/${id}`, `echo ${id} > out`);
+    expect(await acceptWith()).toContain("site/a and site/b write out, so");
+    expect([exists("out"), await rerunReport()]).toEqual([
+      false,
+      expect.not.stringContaining("bad"),
+    ]);
+  });
+
+  test("is written only where git ignores it if it is withheld", async () => {
+    newRepository(files);
+    await added("site/pages", script, { withhold: ["new/a", "ignored/b"] });
+    await acceptWith();
+    expect(["new/a", "ignored/b"].map(exists)).toEqual([false, true]);
+    write("names", "new/a");
+    write("new/a", "old\n");
+    const output = await acceptWith();
+    expect(output).toContain("ignored/b, which was kept because it is withheld");
+    expect([read("new/a"), exists("ignored/b")]).toEqual(["old\n", true]);
+    expect(await rerunReport()).toContain("receipts does not write it, because it is withheld");
+  });
+
+  if (includesNightly) {
+    test("is written and checked in a project without git", async () => {
+      newProject(files);
+      await added("site/pages", script);
+      await acceptWith();
+      write("new/a", "old\n");
+      expect([read("ignored/b"), await rerunReport()]).toEqual([
+        files.value,
+        expect.stringContaining("new/a, differs"),
+      ]);
+    });
+  }
+});
+
+describe("an output that is no longer written", () => {
+  test("is deleted, unless it was edited, and remove deletes no output", async () => {
+    await acceptPages();
+    write("ignored/b", "mine\n");
+    write("names", "new/c");
+    expect(await acceptWith()).toContain("ignored/b, which was kept because it differs");
+    await printed(() => remove(["site/pages"]));
+    expect(["new/a", "ignored/b", "new/c"].map(exists)).toEqual([false, true, true]);
+  });
+
+  test("is deleted after the command was replaced, unless another run reads it", async () => {
+    await acceptPages();
+    await added("site/pages", "echo 1 > other");
+    await acceptWith();
+    expect(["new/a", "ignored/b", "other"].map(exists)).toEqual([false, false, true]);
+    await added("site/reader", "cat other");
+    await added("site/pages", "echo 1");
+    await expect(acceptWith()).rejects.toThrow("other, which was kept because site/reader reads");
+    await acceptWith();
+    expect(exists("other")).toBe(true);
+  });
+});
+
+test("a run fails while its command would give a tracked link another target", async () => {
+  newRepository({ version: "1", "v1.txt": "", "v2.txt": "" });
+  const script = "ln -sf v$(cat version).txt latest.txt";
+  runInProject(script);
+  commit();
+  await added("site/latest", script);
+  await acceptWith();
+  write("version", "2");
+  await expect(acceptWith()).rejects.toThrow("points the link latest.txt to v2.txt");
+  runInProject(script);
+  await acceptWith();
+  expect(await rerunReport()).toMatch(/^good/);
+});

@@ -1,0 +1,52 @@
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { withFormerSettings } from "../privacy/choices.ts";
+import { manifestPath } from "../project.ts";
+import { createRunGraph } from "../runs/inputs/run-graph.ts";
+
+// A second `add` with a run's ID replaces that run.
+
+/**
+ * Returns the requested run with what no flag can restate, and with the accepted outputs of the `former` one, so that
+ * their copies in the project are not taken for inputs. Throws `CannotRunError` if that run cannot be replaced.
+ */
+export function withFormerEntry(requested: Run, former: Run, isTitled: boolean): Run {
+  const { id, directory, title, pages, requires, trackedOutputs = "update" } = former;
+  if (!former.observed || directory !== requested.directory) {
+    const [kind, fix] = former.observed
+      ? [`starts in the directory ${directory}`, "Add it from there"]
+      : ["is declared by hand", "Edit its entry"];
+    throw new CannotRunError(
+      `add: ${manifestPath} already has a run ${id}, which ${kind}. ${fix}, or choose another ID.`,
+    );
+  }
+  const accepted = former.products.filter(({ digest }) => digest !== undefined);
+  return {
+    ...requested,
+    title: isTitled ? { ...title, ...requested.title } : title,
+    products: joinOutputs(accepted, requested.products),
+    pages,
+    requires,
+    trackedOutputs,
+  };
+}
+
+/**
+ * Returns an observed run with the `publish` settings and the accepted digests of the `former` one. An output that is no
+ * longer written stays listed until `accept` has dealt with its copies.
+ */
+export function withFormerResults(run: Run, former: Run, runs: readonly Run[]): Run {
+  const accepted = former.products.filter(({ digest }) => digest !== undefined);
+  const byproducts = run.byproducts.map(
+    (stream) => former.byproducts.find(({ name }) => name === stream.name) ?? stream,
+  );
+  const products = joinOutputs(run.products, accepted);
+  return withFormerSettings(
+    { ...run, products, byproducts },
+    createRunGraph(runs).getCurrent(former),
+  );
+}
+
+function joinOutputs(first: Run["products"], second: Run["products"]): Run["products"] {
+  return [...first, ...second.filter(({ name }) => !first.some((it) => it.name === name))];
+}

@@ -1,0 +1,58 @@
+import { mkdirSync } from "node:fs";
+import path from "node:path";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { writeFilesAtomic } from "@receipts/disk/write.ts";
+import { sha256 } from "../bytes.ts";
+import { artifactsDirectory, inRoot } from "../project.ts";
+import { UnusableFileError } from "../unusable-file.ts";
+import { appendToRecord, readRecord } from "./record.ts";
+
+// Writes outputs to their places among the user's files, and keeps a local record of their content.
+
+/** The content of an output in its place. `file` is its path in the project. */
+export type PlacedFile = {
+  readonly file: string;
+  readonly realPath: string;
+  readonly bytes: Buffer;
+};
+
+const recordName = ".owned-outputs";
+
+/** Returns whether receipts left a file with these bytes on this machine. */
+export function wasPlaced(file: string, bytes: Buffer): boolean {
+  const entry = readRecord(inRoot(artifactsDirectory, recordName))?.get(file);
+  return entry?.digests.includes(sha256(bytes)) ?? false;
+}
+
+/** Records that files have, or are about to get, an accepted result. */
+export function recordPlaced(
+  files: readonly Omit<PlacedFile, "realPath">[],
+  state: "writing" | "written" = "written",
+): void {
+  const record = inRoot(artifactsDirectory, recordName);
+  if (files.length === 0 || readRecord(record) === undefined) return;
+  appendToRecord(
+    record,
+    files.map(({ file, bytes }) => [state, sha256(bytes), file]),
+  );
+}
+
+/** Writes all of the files, or none. Throws `UnusableFileError`. */
+export function placeFiles(files: readonly PlacedFile[]): void {
+  for (const { file, realPath } of files) {
+    try {
+      mkdirSync(path.dirname(realPath), { recursive: true });
+    } catch (error) {
+      throw new UnusableFileError(`${file}: cannot be written: ${describeFsError(error)}.`);
+    }
+  }
+  recordPlaced(files, "writing");
+  const error = writeFilesAtomic(
+    files.map(({ realPath, bytes }) => ({ path: realPath, chunks: [bytes] })),
+  );
+  if (error !== undefined) {
+    const failed = files.find(({ realPath }) => realPath === error.path);
+    throw new UnusableFileError(`${failed?.file}: cannot be written: ${error.reason}.`);
+  }
+  recordPlaced(files);
+}

@@ -1,0 +1,111 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { withoutCarriageReturns } from "../../audit/standalone/index.ts";
+import { isText } from "../../bytes.ts";
+import { placeFiles, wasPlaced } from "../../ownership/placed-files.ts";
+import { getOutputPath } from "../../paths/outputs.ts";
+import { readProjectFile } from "../../project.ts";
+import type { Execution } from "../execution/execution.ts";
+import { getKindOnDisk } from "../inputs/project-view.ts";
+import { isEquivalent, normalizeOutput } from "../variation.ts";
+import { createFinding, type RunComparison } from "./compare.ts";
+import { findDifferences } from "./differences.ts";
+import { findWriteBan, isShared, managesPlaces, type Place, type Places } from "./output-places.ts";
+
+// Compares each output with its copy: the file in its place, such as a plot that a page shows.
+
+/** A copy that differs from its output. `bytes` is undefined if it is missing. */
+export type DifferingCopy = Place & {
+  readonly name: string;
+  readonly file: string;
+  readonly bytes: Buffer | undefined;
+  readonly output: Buffer;
+  /** Why receipts does not write it. */
+  readonly ban: string | undefined;
+};
+
+type Outputs = Pick<Execution, "products" | "rawProducts">;
+
+/** Returns the copies that differ from a run's outputs, among those that the run keeps current. */
+export function findDifferingCopies(
+  run: Run,
+  products: Outputs["products"],
+  getPlaces: () => Places,
+): readonly DifferingCopy[] {
+  if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
+  return run.products.flatMap((entry) => {
+    const [file, output] = [getOutputPath(run, entry), products.get(entry.name)];
+    const bytes = readCopy(file);
+    if (output === undefined || (bytes !== undefined && isCurrent(run, bytes, output))) return [];
+    const place = getPlaces().get(file);
+    if (place === undefined || isShared(place)) return [];
+    if (place.state !== "tracked" && !managesPlaces(run)) return [];
+    const ban = findWriteBan(run, entry, place);
+    if (bytes === undefined && (place.state === "sparse" || ban !== undefined)) return [];
+    return [{ ...place, name: entry.name, file, bytes, output, ban }];
+  });
+}
+
+/** Returns whether a copy is wrong. A fresh clone lacks the ignored ones. */
+export function isStale({ bytes, state }: DifferingCopy): boolean {
+  return bytes !== undefined || state === "tracked" || state === "untracked";
+}
+
+/** Returns whether a copy is ignored and still as receipts left it, so that `git pull` could not update it. */
+export function isRefreshable({ state, file, bytes }: DifferingCopy): boolean {
+  return state === "ignored" && bytes !== undefined && wasPlaced(file, bytes);
+}
+
+/** Turns `good` and `unavailable` into `bad` if a copy is stale, unless it can be refreshed. */
+export function checkCopies(
+  comparison: RunComparison,
+  outputs: Outputs | undefined,
+  getPlaces: () => Places,
+): RunComparison {
+  const { run, verdict } = comparison;
+  if (outputs === undefined || (verdict !== "good" && verdict !== "unavailable")) return comparison;
+  const stale = findDifferingCopies(run, outputs.products, getPlaces).filter(isStale);
+  // A placeholder of `normalize` would show on the page, or break the file.
+  const written = run.normalize ? outputs.rawProducts : outputs.products;
+  const updates = stale.filter(isRefreshable).flatMap((copy) => {
+    const bytes = written?.get(copy.name);
+    return bytes === undefined ? [] : [{ ...copy, bytes }];
+  });
+  placeFiles(updates);
+  const refreshed = updates.map(({ file }) => file);
+  const findings = stale
+    .filter(({ file }) => !refreshed.includes(file))
+    .map((copy) => {
+      const line = copy.bytes
+        ? findDifferences(normalizeOutput(run, copy.bytes), copy.output).line
+        : 1;
+      const message = `is unchanged, but ${describeStaleCopy(copy)}`;
+      return { ...createFinding("product", copy.name, message), source: { path: copy.file, line } };
+    });
+  const result = { ...comparison, ...(refreshed.length > 0 && { refreshed }) };
+  if (findings.length === 0) return result;
+  return { ...result, verdict: "bad", findings: [...comparison.findings, ...findings] };
+}
+
+export function describeStaleCopy({ file, bytes, state, ban }: DifferingCopy): string {
+  const copy = state === "tracked" ? "the copy that git tracks" : "the copy in its place";
+  const advice = ban
+    ? `. receipts does not write it, because ${ban}. Delete it, or run the command yourself`
+    : "";
+  return `${copy}, ${file}, ${bytes === undefined ? "is missing" : "differs from it"}${advice}`;
+}
+
+/** Reads the file in an output's place. Reading a named pipe there would never end. */
+export function readCopy(file: string): Buffer | undefined {
+  return getKindOnDisk(file) === "file" ? readProjectFile(file) : undefined;
+}
+
+/** Git may convert the line endings of a tracked file in either direction, so they do not count. */
+function isCurrent(run: Run, copy: Buffer, output: Buffer): boolean {
+  const normalized = normalizeOutput(run, copy);
+  if (isEquivalent(run, normalized, output)) return true;
+  return isText(copy) && isEquivalent(run, toLineFeeds(normalized), toLineFeeds(output));
+}
+
+function toLineFeeds(bytes: Buffer): Buffer {
+  return Buffer.from(withoutCarriageReturns(bytes));
+}
