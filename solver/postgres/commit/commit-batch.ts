@@ -33,9 +33,8 @@ import {
 import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
 import { TransactionConflict, transact } from "./retry.ts";
 import { computeScope } from "./scope.ts";
-import { inspectSharedRows } from "./shared-rows.ts";
+import { haveRuleValuesChanged, inspectSharedRows } from "./shared-rows.ts";
 import { runUserWrites, type UserWrites } from "./user-writes.ts";
-import { verifyRowRules } from "./verify-row-rules.ts";
 import { buildWriteSet, type WriteSet } from "./write-set.ts";
 
 /** Everything that the batches of one table share. */
@@ -57,6 +56,8 @@ export type CommitTarget = DecisionSettings & {
   readonly failsOnIdConflict: boolean;
   /** Called whenever operations have to be decided one at a time. */
   readonly onSerial: () => void;
+  /** Set once a transaction has changed the value of a rule on one of its rows. All later ones are then serial. */
+  readonly ruleValues: { haveChanged: boolean };
 };
 
 export type CommitOutcome = {
@@ -205,15 +206,18 @@ async function finishWrites(
   { entries, decidedRows, snapshot, writes }: WrittenBatch,
   mustVerify: boolean,
 ): Promise<void> {
-  const { connection, model, table, userWrites, paddedKeys } = target;
+  const { connection, table, userWrites, paddedKeys } = target;
   if (userWrites !== undefined) {
     const operations = listAdmittedOperations(target, entries, decidedRows);
     await runUserWrites({ session, connection }, userWrites, operations);
   }
   if (mustVerify || runsUserCode(target)) {
     const rows = await verifyBalances(session, table, snapshot.rows, writes);
-    const admitted = entries.filter((_, index) => decidedRows.decision.admitted[index]);
-    verifyRowRules(model.program, admitted, snapshot, rows);
+    if (haveRuleValuesChanged(snapshot.selectedRows, rows)) {
+      target.ruleValues.haveChanged = true;
+      // Any of the operations may have caused the change, and those after it were decided on the old value.
+      if (entries.length > 1) throw new TransactionConflict("the writes change a rule's value");
+    }
   }
   if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, writes.created.keys);
 }
@@ -253,6 +257,8 @@ type LockedRows = {
 function beginUnshared(target: CommitTarget, operationCount: number): SqlStatement {
   const { table, ids, lockWaitMs, isDryRun } = target;
   if (isDryRun || ids === undefined) return sql.beginDryRun;
+  // Two admitters whose writes change each other's rows would deadlock under the shared lock.
+  if (target.ruleValues.haveChanged) return sql.begin(operationCount, lockWaitMs, lockAsReader);
   const lock = runsUserCode(target) ? lockAsWriter : lockOwnTables([table.sql, ids.sql]);
   return sql.begin(operationCount, lockWaitMs, lock);
 }
@@ -261,8 +267,7 @@ function beginUnshared(target: CommitTarget, operationCount: number): SqlStateme
 async function beginShared(session: QuerySession, target: CommitTarget, operationCount: number) {
   await session(sql.begin(operationCount, target.lockWaitMs, lockAsReader));
   const { tables, isSerial } = await inspectSharedRows(session, target);
-  if (isSerial) target.onSerial();
-  return { lockTables: lockReadTables(tables), isSerial };
+  return { statement: lockReadTables(tables), isSerial: isSerial || target.ruleValues.haveChanged };
 }
 
 /**
@@ -279,10 +284,12 @@ async function lockAndRead(
   const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
   const rereads = !isDryRun && table.rowExpressions.readsOtherRows;
-  const shared = rereads ? await beginShared(session, target, entries.length) : undefined;
-  const isSerial = shared?.isSerial === true;
+  const { statement, isSerial } = rereads
+    ? await beginShared(session, target, entries.length)
+    : { statement: beginUnshared(target, entries.length), isSerial: target.ruleValues.haveChanged };
+  if (isSerial) target.onSerial();
   const pendingRead = session(
-    shared?.lockTables ?? beginUnshared(target, entries.length),
+    statement,
     isDryRun ? sql.readRows(table, storableKeys) : sql.lockRows(table, storableKeys),
     ...(rereads ? [sql.readRows(table, storableKeys)] : []),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),

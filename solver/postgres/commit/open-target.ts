@@ -80,6 +80,7 @@ export async function inspectTarget(
   return {
     ...{ model, table, facts, ids, searchBound, mode, replay },
     ...{ isDryRun, failsOnIdConflict, lockWaitMs, userWrites, onSerial },
+    ruleValues: { haveChanged: false },
     inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
     paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,
   };

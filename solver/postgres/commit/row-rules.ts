@@ -56,13 +56,13 @@ export function applyRowRules(
 }
 
 /** Returns the first requirement that refuses a leg with this change. */
-export function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | undefined {
+function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | undefined {
   return outcome?.failures.find(
     ({ on }) => on === undefined || (on === "takes" ? delta < 0 : delta > 0),
   );
 }
 
-export function evaluateRow(
+function evaluateRow(
   row: QueryRows[number],
   bounds: readonly RuleBound[],
   conditions: readonly RowCondition[],

@@ -71,13 +71,13 @@ describe("a batch whose writes change a limit or a condition", () => {
     expect(await collectOutcomes(submitted)).toEqual(["admitted", verdict]);
   });
 
-  test("leaves only the second operation on a row out of the command's transaction", async () => {
+  test("refuses the second operation on a row in the command", async () => {
     const db = await createDatabase(holdsSql);
-    const { stderr } = await db.admit({
+    const { stdout } = await db.admit({
       "rules.json": createRulesFile({ ...unused, writes }).text,
       "batch.csv": "id,source,target,amount\nt1,ann,cy,1\nt2,bo,cy,2\nt3,ann,cy,4\n",
     });
-    expect(stderr).toMatch(/"t3".*"unused" on "ann"/);
+    expect(stdout).toMatch(/t3 +transfer +refused.*unused on ann/);
     expect(await db.readBalances()).toEqual({ ann: "99", bo: "98", cy: "103" });
   });
 });
