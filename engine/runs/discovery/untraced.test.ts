@@ -128,4 +128,7 @@ test("runs of earlier releases keep their inputs, and one with ** gets a warning
   expect(
     formatOutputWarnings(await rerunAll({ provider: emptyProvider, only: () => true })),
   ).toEqual([expect.stringContaining("these runs keep the defaults")]);
+  await added("demo/all", "echo 1");
+  await acceptWith();
+  expect(await listSources()).toEqual([]);
 });
