@@ -70,7 +70,8 @@ if (missingFiles.length > 0)
 
 /**
  * Starts the slowest files first, because a slow file that starts last keeps one core busy while the others are idle.
- * Without earlier timings, Vitest would sort by file size.
+ * Without earlier timings, Vitest would sort by file size. A project's files stay together, because a worker serves only
+ * one project.
  */
 class SlowestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -78,7 +79,12 @@ class SlowestFirstSequencer extends BaseSequencer {
       const index = slowestFiles.findIndex((name) => moduleId.endsWith(`/${name}`));
       return index === -1 ? slowestFiles.length : index;
     };
-    return (await super.sort(files)).sort((left, right) => getRank(left) - getRank(right));
+    const getProjectRank = ({ project }: TestSpecification) =>
+      Object.keys(nodeProjects).indexOf(project.name);
+    return (await super.sort(files)).sort(
+      (left, right) =>
+        getProjectRank(left) - getProjectRank(right) || getRank(left) - getRank(right),
+    );
   }
 }
 
@@ -102,6 +108,17 @@ const largeHeap = [
 /** For tests that start many processes: each start forks the worker, at a cost that grows with its memory. */
 const smallHeap = ["--max-semi-space-size=8"];
 
+/** The projects whose tests Node loads without Vite, in the order in which they run. */
+const nodeProjects: Readonly<Record<string, NodeProject>> = {
+  engine: { directories: "engine", heap: smallHeap },
+  site: { directories: "tests/site", heap: largeHeap },
+  commands: { directories: "{bench,scripts,tests}", heap: smallHeap },
+  race: { directories: "solver/race", heap: smallHeap },
+  others: { directories: "{integrations,ledger,lib,site,solver}", heap: largeHeap },
+};
+
+type NodeProject = { readonly directories: string; readonly heap: string[] };
+
 // Everything runs in Node, and the browser tests drive real browsers themselves. Files share one process per core, so
 // a test must restore any process state that it changes. Node loads the sources itself, as it does for users, because
 // Vite turns each import into a getter, which slows the solver down.
@@ -114,32 +131,33 @@ export default defineConfig({
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,
     expect: { poll: { timeout: timeoutMs / 5 } },
-    maxWorkers: availableParallelism(),
+    // Tests often wait for a server or a browser, so one more worker keeps the cores busy.
+    maxWorkers: availableParallelism() + 1,
     sequence: { sequencer: SlowestFirstSequencer },
-    // `scripts/test.ts` runs the first three projects while the site is being built, so their tests must not read the
-    // built site.
+    // A file belongs to the first project that matches it. `scripts/test.ts` runs the first while the site is being built.
     projects: [
-      createNodeProject("programs", "{ledger,lib,solver}"),
+      ...Object.keys(nodeProjects).map(createNodeProject),
       { extends: true, test: { name: "vite", include: viteOnlyFiles } },
-      createNodeProject("engine", "engine", smallHeap),
-      createNodeProject("others", "{bench,integrations,scripts,site,tests}"),
     ],
   },
 });
 
-/** Returns a project for the tests in these directories, which Node loads without Vite. */
-function createNodeProject(
-  name: string,
-  directories: string,
-  heap = largeHeap,
-): TestProjectInlineConfiguration {
+function createNodeProject(name: string, index: number): TestProjectInlineConfiguration {
+  const patterns = Object.values(nodeProjects).map(
+    ({ directories }) => `${directories}/**/*.test.ts`,
+  );
   return {
     extends: true,
     test: {
       name,
-      execArgv: heap,
-      include: [`${directories}/**/*.test.ts`],
-      exclude: ["**/node_modules/**", ...viteOnlyFiles, ...excludedFiles],
+      execArgv: nodeProjects[name]?.heap ?? [],
+      include: patterns.slice(index, index + 1),
+      exclude: [
+        "**/node_modules/**",
+        ...patterns.slice(0, index),
+        ...viteOnlyFiles,
+        ...excludedFiles,
+      ],
       experimental: { viteModuleRunner: false, nodeLoader: false },
     },
   };

@@ -23,7 +23,7 @@ import {
 } from "./test-report.ts";
 
 // Runs everything that a change must pass. The site is built from scratch under a base path, and then Vitest runs
-// every suite, including the linters and the browser tests. The solver and ledger tests need no site, so a second
+// every suite, including the linters and the browser tests. The engine's tests need no site, so a second
 // runner starts them during the build. With arguments, a single runner starts after the build and receives them.
 
 const siteDirectory = "build/site";
@@ -68,7 +68,7 @@ async function testEverything(args: readonly string[]): Promise<number> {
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
   );
   await installActionlint();
-  const earlyRunners = isFullRun ? [runProgramTests(controller.signal)] : [];
+  const earlyRunners = isFullRun ? [runEngineTests(controller.signal)] : [];
   const buildResult = await pendingBuild;
   if (buildResult.status !== 0) {
     controller.abort();
@@ -77,18 +77,18 @@ async function testEverything(args: readonly string[]): Promise<number> {
   }
   process.env["CHROME_PATH"] = requireChromium();
   process.env["FIREFOX_PATH"] = findBrowser(firefox) ?? "";
-  const mainRunner = runTests("test", isFullRun ? ["--project=others"] : args);
+  const mainRunner = runTests("test", isFullRun ? ["--project=!engine"] : args);
   return printSummary(
     await Promise.all([...earlyRunners, mainRunner]),
     forbidsSkips(process.env, args),
   );
 }
 
-/** Runs the solver and ledger tests, which use the CPU time that the build and the other tests leave idle. */
-function runProgramTests(signal: AbortSignal): Promise<RunnerResult> {
+/** Runs the engine's tests, which use the CPU time that the build leaves idle. */
+function runEngineTests(signal: AbortSignal): Promise<RunnerResult> {
   const workers = Math.ceil(availableParallelism() / 2);
-  const args = ["--project=!others", `--maxWorkers=${workers}`];
-  return runTests("programs-test", args, { captureOutput: true, signal });
+  const args = ["--project=engine", `--maxWorkers=${workers}`];
+  return runTests("engine-test", args, { captureOutput: true, signal });
 }
 
 /** Runs the test runner, which writes `build/<name>-report.json` and `build/<name>-durations.json`. */
