@@ -101,11 +101,8 @@ const programs: readonly TestProgram[] = [
   rails,
   jdbc,
   mkdocsAndJupyter,
-  ...[chromium, firefox].map((browser) => ({
-    ...browser,
-    isInstalled: () => findBrowser(browser) !== undefined,
-    testedFeature: "the site in that browser",
-  })),
+  toTestProgram(chromium),
+  { ...toTestProgram(firefox), neededOnlyBy: ["tests/site/firefox.test.ts"] },
   { ...japaneseFont, testedFeature: "the layout of Japanese text" },
   {
     name: "hledger",
@@ -178,6 +175,11 @@ async function installMissing(wanted: readonly TestProgram[]): Promise<void> {
   for (const each of missing.filter(({ isInstalled }) => !isInstalled())) {
     printLine(`${each.name} was not found, so ${each.testedFeature} is not tested.`);
   }
+}
+
+function toTestProgram(browser: typeof chromium): TestProgram {
+  const isInstalled = () => findBrowser(browser) !== undefined;
+  return { ...browser, isInstalled, testedFeature: "the site in that browser" };
 }
 
 /** Returns whether Debian's Python has these packages. Finding them is much faster than importing them. */
