@@ -46,6 +46,7 @@ const slowestFiles = [
  * the command line.
  */
 const nightlyFiles = [
+  "ledger/delivery/upgrade.test.ts",
   "solver/race/replay/time-limits.test.ts",
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",

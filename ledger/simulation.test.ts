@@ -13,7 +13,7 @@ import { createTestLedgers } from "./testing/fresh-ledger.ts";
 import { simulate, simulateGroup } from "./testing/simulate.ts";
 
 /** The number of simulated groups, one per seed. The nightly workflow runs many more, through `npm run simulate`. */
-const SEEDS = includesNightly ? 45 : 6;
+const SEEDS = includesNightly ? 45 : 3;
 const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());

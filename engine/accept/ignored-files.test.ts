@@ -1,5 +1,6 @@
 import fs from "node:fs";
 import { expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { init } from "../commands/init.ts";
 import { acceptWith, commit, git, newRepository } from "../git/repository.testing.ts";
 import { inRoot, manifestPath } from "../project.ts";
@@ -9,9 +10,8 @@ const command = "mkdir -p build && echo 1 > build/plot.png";
 const file = "accepted/a/plot/build/plot.png";
 
 test.for([
-  [".gitignore", "*.png"],
   [".gitignore", "build/"],
-  [".git/info/exclude", "*.png"],
+  ...nightly([".gitignore", "*.png"], [".git/info/exclude", "*.png"]),
 ] as const)("accept writes nothing and names the rule if %s has %s", async ([source, rule]) => {
   newRepository({});
   write(source, `.receipts/\n${rule}\n`);
@@ -24,7 +24,7 @@ test.for([
   expect(read(file)).toBe("1\n");
 });
 
-test.for(["*.png\nbuild/", "accepted/\n*.json", "/*\n!/.gitignore"])(
+test.for(["/*\n!/.gitignore", ...nightly("*.png\nbuild/", "accepted/\n*.json")])(
   "after init, git commits the accepted files despite the rules %j and a later one",
   async (rules) => {
     newRepository({ ".gitignore": rules });

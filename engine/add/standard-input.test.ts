@@ -22,7 +22,7 @@ async function expectOutcome(script: string, exitCode: number, message: string):
 
 describe("add with standard input", () => {
   test.for([
-    ["from a file", `${add} cat < list`, 2, "sh -c"],
+    ...nightly(["from a file", `${add} cat < list`, 2, "sh -c"]),
     [
       "from a pipe, which the command reads only because it is one",
       `echo 1 | ${add} /usr/bin/python3 -ISc 'import os, stat; stat.S_ISFIFO(os.fstat(0).st_mode) and os.read(0, 9)'`,
@@ -37,10 +37,10 @@ describe("add with standard input", () => {
   ] as const)("%s", ([, script, exitCode, message]) => expectOutcome(script, exitCode, message));
 
   const loop = `{ read -r name; ${add} sh -c 'cat list | wc -l' && echo "left: $(cat)"; }`;
-  test.skipIf(findWorkingTracer() === undefined).for([
-    ["a file", `${loop} < list`],
-    ["a pipe", `cat list | ${loop}`],
-  ] as const)("from %s that the command ignores leaves the rest to the loop", ([, script]) =>
-    expectOutcome(script, 0, "left: second"),
+  test
+    .skipIf(findWorkingTracer() === undefined)
+    .for([...nightly(["a file", `${loop} < list`]), ["a pipe", `cat list | ${loop}`]] as const)(
+    "from %s that the command ignores leaves the rest to the loop",
+    ([, script]) => expectOutcome(script, 0, "left: second"),
   );
 });

@@ -12,19 +12,21 @@ import {
   write,
 } from "../runs/discovery/project.testing.ts";
 
-test.for([
-  ['echo "using $TOKEN"', "standard output"],
-  ['echo "$TOKEN" > settings.txt', "settings.txt"],
-] as const)("a run fails, and does not show the secret, once it does %s", async ([line, place]) => {
+test("a run fails, and does not show the secret, once it prints it or writes it to a file", async () => {
   newRepository({ "run.sh": "echo 1\n" });
   vi.stubEnv("TOKEN", "PRIVATE-VALUE");
   await added("demo/a", ["sh", "run.sh"], { "secret-env": ["TOKEN"] });
   await acceptWith();
-  write("run.sh", `${line}\n`);
-  const report = await rerunReport();
-  expect(report).toContain(`writes the value of TOKEN to ${place}`);
-  await expect(acceptWith()).rejects.toThrow("cannot be accepted");
-  expect(report + readAllBelow(inRoot("accepted"))).not.toContain("PRIVATE-");
+  for (const [line, place] of [
+    ['echo "using $TOKEN"', "standard output"],
+    ['echo "$TOKEN" > settings.txt', "settings.txt"],
+  ]) {
+    write("run.sh", `${line}\n`);
+    const report = await rerunReport();
+    expect(report).toContain(`writes the value of TOKEN to ${place}`);
+    await expect(acceptWith()).rejects.toThrow("cannot be accepted");
+    expect(report + readAllBelow(inRoot("accepted"))).not.toContain("PRIVATE-");
+  }
 });
 
 const warning = "warning: demo/a writes the value of REGION to standard output";

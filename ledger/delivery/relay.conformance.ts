@@ -318,21 +318,31 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
-    test("is detected even if the new cluster's transaction ids have caught up with those in the outbox", async () => {
-      const { ledger } = await setUp();
-      // A restore inserts each row again, so its xmin differs from its inserted_xid.
-      await insertOutboxEvent(ledger, created, { xid: "5" });
-      await ledger.transaction("owner", (session) =>
+    const changeClusterId = (ledger: Database) =>
+      ledger.transaction("owner", (session) =>
         session.script(`
           alter table relay_epochs disable trigger relay_epochs_append_only;
           update relay_epochs set cluster = cluster - 1;
           alter table relay_epochs enable always trigger relay_epochs_append_only`),
       );
+
+    test("is detected even if the new cluster's transaction ids have caught up with those in the outbox", async () => {
+      const { ledger } = await setUp();
+      // A restore inserts each row again, so its xmin differs from its inserted_xid.
+      await insertOutboxEvent(ledger, created, { xid: "5" });
+      await changeClusterId(ledger);
       expect(await checkTransactionIds(ledger)).toMatchObject({
         ok: false,
         error: { code: "another_cluster" },
       });
       await rebaseOutbox(ledger, "restored");
+      expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
+    });
+
+    test("is not reported if only the cluster's identifier changed, as after pg_upgrade", async () => {
+      const { ledger } = await setUp();
+      await insertOutboxEvent(ledger, created);
+      await changeClusterId(ledger);
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
     });
 

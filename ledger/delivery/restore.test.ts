@@ -2,6 +2,7 @@ import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type ClientPrograms, findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { createCluster, startServer } from "../../scripts/servers/postgres.ts";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import type { Database } from "../store/database.ts";
@@ -80,7 +81,7 @@ async function populateSource(fixture: Fixture): Promise<void> {
 
 beforeAll(() => fixture && populateSource(fixture));
 
-test.for(restoreTargets)(
+test.for(includesNightly ? restoreTargets : restoreTargets.slice(0, 1))(
   "a ledger dumped and restored in %s fails the transaction id check, and loses no event after rebaseOutbox",
   async ([, restore], { skip }) => {
     if (fixture === undefined) return skip("no PostgreSQL here has pg_dump and psql beside it");

@@ -2,6 +2,7 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import type { Database } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
@@ -111,7 +112,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
           );
           expect(await dumpRows(batchLedger, groups)).toEqual(await dumpRows(singleLedger, groups));
         }),
-        { numRuns: 15, seed: 1 },
+        { numRuns: includesNightly ? 15 : 5, seed: 1 },
       );
     });
 

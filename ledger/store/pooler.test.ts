@@ -65,7 +65,7 @@ describe.skipIf(program === undefined || installation === undefined)(
       const engine = await openPostgres(pooler.url());
       const ledger = await createTestLedgers(() => withRetries(engine), "pooled").fresh();
       const fault = disconnectFault();
-      const seeds = includesNightly ? 10 : 3;
+      const seeds = includesNightly ? 10 : 2;
       for (let seed = 1; seed <= seeds; seed += 1) {
         const { violations } = await simulateGroup(ledger, `pooled ${seed}`, fault);
         expect(violations, `seed ${seed}`).toEqual([]);
@@ -75,6 +75,6 @@ describe.skipIf(program === undefined || installation === undefined)(
       await engine.close();
     });
 
-    concurrencyConformance("a pooler", () => openPostgres(pooler.url()));
+    if (includesNightly) concurrencyConformance("a pooler", () => openPostgres(pooler.url()));
   },
 );

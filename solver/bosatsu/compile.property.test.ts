@@ -2,12 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { readCase } from "./cases/case-file.testing.ts";
 import { compile } from "./compile.ts";
 import { renderProblem } from "./report/render.ts";
 import type { Source } from "./tree/source.ts";
 
-const runs = Number(process.env["PROPERTY_RUNS"] ?? 300);
+const runs = Number(process.env["PROPERTY_RUNS"] ?? (includesNightly ? 300 : 100));
 
 const directory = join(import.meta.dirname, "cases");
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { check } from "./check/check.ts";
 import { compile, problemsMax } from "./compile.ts";
 import { librarySources } from "./library/sources.ts";
@@ -144,7 +145,7 @@ describe("very long programs", () => {
     "  match o:\n    case Some(n): f(n)\n    case None: None\n",
   ].join("\n");
   const rows: readonly (readonly [string, string])[] = [
-    ["bindings with patterns", `x = (${repeatMany("\n  (a, _) = (1, 2)")}\n  a)`],
+    ...nightly(["bindings with patterns", `x = (${repeatMany("\n  (a, _) = (1, 2)")}\n  a)`]),
     ["`<-` bindings", `${thenDefinition}x = (${repeatMany("\n  a <- Some(1).then()")}\n  Some(a))`],
     ["method calls", `x = 1${repeatMany(".add(1)")}`],
     ["operators", `operator + = add\nx = 1${repeatMany(" + 1")}`],

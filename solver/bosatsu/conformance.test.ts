@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { compile } from "./compile.ts";
 import { createLibraryExternals } from "./evaluate/externals.ts";
 import { testPackage } from "./evaluate/package-tests.ts";
@@ -20,7 +21,11 @@ const silentHost = { write: () => undefined, read: () => new Uint8Array(0) };
 
 test("there are more than 15 conformance files", () => expect(files.length).toBeGreaterThan(15));
 
-test.each(files)("the Bosatsu tests in %s pass", (name) => {
+/** The build runs these too, so only their repeat on the explicit stack is nightly. */
+const slowFiles = /^(library-json|predef-dict|predef-list)\./;
+const testedFiles = files.filter((name) => includesNightly || !slowFiles.test(name));
+
+test.each(testedFiles)("the Bosatsu tests in %s pass", (name) => {
   const source = { path: name, text: readFileSync(join(directory, name), "utf8") };
   const { packages, problems } = compile([source]);
   expect(problems).toEqual([]);

@@ -1,6 +1,7 @@
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import { anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { type CertificateResult, verifyAdmission, verifyCertificate } from "./certificate.ts";
 import type { RefutedClaim } from "./claim.ts";
 import { fixtureNames, getFixtureResult } from "./results.testing.ts";
@@ -28,7 +29,10 @@ const rerunOnlyClaims: readonly (readonly [string, RegExp])[] = [
   ["the behavior of the handlers during replay", /^\/replay\b/],
 ];
 
-test.for(fixtureNames)(
+/** These have the same kinds of claims as other fixtures, with more or larger operations. */
+const largerFixtures = ["many holders", "effects of two sizes"];
+
+test.for(fixtureNames.filter((name) => includesNightly || !largerFixtures.includes(name)))(
   "every tampered copy of a result is refuted or listed as needing a rerun, for the fixture: %s",
   async (name) => {
     const result = await getFixtureResult(name);

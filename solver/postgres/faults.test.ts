@@ -280,7 +280,7 @@ async function runPlainTransfer(client: pg.Client): Promise<void> {
 
 test.for([
   ["in transactions, with its history and outbox rows", { newKeys: 0, writes }, 240],
-  ["under a shared limit", sharedLimit, 150],
+  ...nightly(["under a shared limit", sharedLimit, 150]),
   ["in guarded writes and their fallback", { newKeys: 0 }, 120],
 ] as const)(
   "despite killed workers, dropped and silent connections and concurrent SQL writers, each id is applied exactly once %s",

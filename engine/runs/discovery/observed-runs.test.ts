@@ -143,7 +143,7 @@ describe.skipIf(isUnobserved)("add refuses a command, and changes no file", () =
     ["that looks beside the project", "cat ../beside.txt || :", /beside.txt outside the project/],
     ["that edits its input", "sed -i s/1/2/ a.txt", /modifies its input a.txt/],
     ["that edits its input by its absolute path", "echo 2 >> $PROJECT/a.txt", /modifies its input/],
-    ["that exceeds its time limit", "sleep 600", /time limit of 1 s/],
+    ...nightly(["that exceeds its time limit", "sleep 600", /time limit of 1 s/]),
   ] as const)("%s", async ([, script, message]) => {
     newProject({ "a.txt": "1\n", ".git/HEAD": "x\n", "../beside.txt": "x\n" });
     vi.stubEnv("YEAR", "2025");

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test, vi } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { audit } from "../../commands/audit.ts";
 import { publish } from "../../commands/publish.ts";
 import { rerunProject } from "../../commands/rerun.ts";
@@ -47,14 +47,17 @@ describe.for(usualMachines)("with $name", (machine) => {
     expectTimesRefusal(machine, newest, script),
   );
 
-  test("add records archives with the fixed times, and they reproduce after the files are touched", async () => {
-    newProjectOn(machine, { "d/a.csv": "1\n", "d/b.csv": "2\n" });
-    await added("demo/a", "gzip -c d/a.csv > a.gz; tar --sort=name -czf d.tgz d");
-    await acceptAll();
-    expect(runInProject("TZ=UTC tar -tvzf accepted/demo/a/d.tgz | grep -c 1980-01-02")).toBe("3\n");
-    runInProject("touch -t 202401010000 d/a.csv");
-    expect(await rerunReport({ reuse: false })).toBe("good demo/a");
-  });
+  if (includesNightly || machine === usualMachines[0])
+    test("add records archives with the fixed times, and they reproduce after the files are touched", async () => {
+      newProjectOn(machine, { "d/a.csv": "1\n", "d/b.csv": "2\n" });
+      await added("demo/a", "gzip -c d/a.csv > a.gz; tar --sort=name -czf d.tgz d");
+      await acceptAll();
+      expect(runInProject("TZ=UTC tar -tvzf accepted/demo/a/d.tgz | grep -c 1980-01-02")).toBe(
+        "3\n",
+      );
+      runInProject("touch -t 202401010000 d/a.csv");
+      expect(await rerunReport({ reuse: false })).toBe("good demo/a");
+    });
 
   test("a file is withheld if the link to it is, by git or by a flag", async () => {
     newProjectOn(machine, { "a.csv": "1\n", "b.csv": "2\n", ".gitignore": "ignored\n" });
@@ -134,27 +137,28 @@ const python = "/usr/bin/python3";
 const connect = "import os, sqlite3; c = sqlite3.connect('shop.db')";
 
 describe.for(machines)("with $name", (machine) => {
-  test("rows in the log of a large database change the result, and the project's files stay as they are", async () => {
-    newProjectOn(machine, { ".gitignore": "*-wal\n" });
-    const fill = `pragma journal_mode=wal; create table t(x); insert into t values (zeroblob(${inMemoryBytesMax}))`;
-    spawnSync(python, ["-Sc", `${connect}; c.executescript('${fill}'); c.close()`]);
-    const query = `${connect}; print(*c.execute('select count(*) from t').fetchone()); c.close()`;
-    expect((await added("demo/a", [python, "-ISc", query])).products).toEqual([]);
-    await acceptAll();
-    spawnSync(python, [
-      "-Sc",
-      `${connect}; c.execute('insert into t values (1)'); c.commit(); os._exit(0)`,
-    ]);
-    const before = runInProject("cksum shop.db*");
-    expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*1 → 2/s);
-    await acceptAll();
-    expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([
-      ["shop.db"],
-      before,
-    ]);
-    spawnSync(python, ["-Sc", query]);
-    expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is missing/s);
-  });
+  if (includesNightly || machine === machines[0])
+    test("rows in the log of a large database change the result, and the project's files stay as they are", async () => {
+      newProjectOn(machine, { ".gitignore": "*-wal\n" });
+      const fill = `pragma journal_mode=wal; create table t(x); insert into t values (zeroblob(${inMemoryBytesMax}))`;
+      spawnSync(python, ["-Sc", `${connect}; c.executescript('${fill}'); c.close()`]);
+      const query = `${connect}; print(*c.execute('select count(*) from t').fetchone()); c.close()`;
+      expect((await added("demo/a", [python, "-ISc", query])).products).toEqual([]);
+      await acceptAll();
+      spawnSync(python, [
+        "-Sc",
+        `${connect}; c.execute('insert into t values (1)'); c.commit(); os._exit(0)`,
+      ]);
+      const before = runInProject("cksum shop.db*");
+      expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is new.*1 → 2/s);
+      await acceptAll();
+      expect([runNamed("demo/a").modifiedInputs, runInProject("cksum shop.db*")]).toEqual([
+        ["shop.db"],
+        before,
+      ]);
+      spawnSync(python, ["-Sc", query]);
+      expect(await rerunReport()).toMatch(/^bad.*input shop.db-wal is missing/s);
+    });
 
   test("a large file can be opened for reading and writing", async () => {
     newProjectOn(machine, { "big.bin": "a".repeat(inMemoryBytesMax + 1) });

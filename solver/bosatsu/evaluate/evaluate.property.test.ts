@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { compile } from "../compile.ts";
 import type { Value } from "../tree/value.ts";
 import { evaluate } from "./evaluate.ts";
@@ -32,6 +33,6 @@ test("property: the closure evaluator, the explicit-stack interpreter and the re
         names.map((name) => toComparable(stackMachineEvaluation.value(randomPackage, name))),
       ).toEqual(expected);
     }),
-    { numRuns: 1500 },
+    { numRuns: includesNightly ? 1500 : 300 },
   );
 });

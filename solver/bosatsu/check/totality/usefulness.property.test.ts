@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../../../tests/support/nightly.ts";
 import type { CorePattern, CoreStringPart } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { intType, stringType } from "../../tree/type.ts";
@@ -188,7 +189,7 @@ const domains: readonly (readonly [string, Domain])[] = [
 
 for (const [name, { type, values, pattern }] of domains) {
   const rows = fc.array(withUnions(pattern), { maxLength: 5 });
-  const options = { numRuns: 300, seed: 20 };
+  const options = { numRuns: includesNightly ? 300 : 100, seed: 20 };
 
   test(`property: a match on ${name} is reported as non-exhaustive if and only if some value matches no pattern`, () => {
     fc.assert(
