@@ -48,9 +48,11 @@ const slowestFiles = [
 const nightlyFiles = [
   "ledger/delivery/upgrade.test.ts",
   "solver/race/replay/time-limits.test.ts",
+  "tests/clients/expect-no-race.test.ts",
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",
   "tests/deploy/author.test.ts",
+  "tests/deploy/first-dev.test.ts",
   "tests/packages/application-quick-starts.test.ts",
   "tests/packages/from-git.test.ts",
   "tests/packages/receipts-recipes.test.ts",

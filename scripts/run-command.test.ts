@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { includesNightly, nightly } from "../tests/support/nightly.ts";
 import { inRoot } from "./paths.ts";
 
 const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
@@ -11,8 +12,7 @@ const ownScripts = Object.entries<string>(scripts)
 
 test.each([
   ["--unheard-of", "unknown option --unheard-of"],
-  ["--only", "--only <id> needs a value"],
-  ["a.b", 'unexpected argument "a.b"'],
+  ...nightly(["--only", "--only <id> needs a value"], ["a.b", 'unexpected argument "a.b"']),
 ])("rerun %s prints a one-sentence error and exits with code 2", (argument, message) => {
   const result = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), argument], {
     encoding: "utf8",
@@ -28,7 +28,9 @@ test("package.json has scripts that take options, including build", () => {
   expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
 });
 
-test.each(scriptsWithOptions)(
+test.each(
+  scriptsWithOptions.filter(({ name }) => includesNightly || name === "build" || name === "dev"),
+)(
   "npm run $name rejects an unknown option with an error that names the script",
   ({ name, file }) => {
     const result = spawnSync(process.execPath, [file, "--unheard-of"], { encoding: "utf8" });

@@ -4,6 +4,7 @@ import path from "node:path";
 import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { findFreePort } from "../../scripts/free-port.ts";
+import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 
 // Tests the pages of a build that did not execute the runs shown on the home page and in a post's opening figure.
@@ -43,7 +44,7 @@ afterAll(() => {
   copy.remove();
 });
 
-const pages = ["", "audit/", "runs/race/shop/last-ticket/", "blog/why-the-watermark/"];
+const pages = ["", "audit/", "runs/race/shop/last-ticket/", ...nightly("blog/why-the-watermark/")];
 const executionClaimPattern =
   /when this site was built|was computed at build time|did not reproduce|program (ran|wrote)|Each run started|ビルド時に(PostgreSQL|、|プログラムが)|違う実行があります|置いたフォルダーで実行しました/;
 

@@ -4,6 +4,7 @@ import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, expect, test } from "vitest";
 import { createPathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv } from "../support/repository-copy.ts";
 
 // This site's observed run, and the steps before the build with which an author adds another.
@@ -24,11 +25,16 @@ function runReceipts(args: readonly string[], directory = ".", environment = {})
   return { status, output: stdout + stderr };
 }
 
-test("the currency conversion reproduces without strace and bubblewrap", () => {
-  const environment = { RECEIPTS_TRACE: "0", PATH: createPathWithBlockedBubblewrap() };
-  const { status, output } = runReceipts(["rerun", "--all", "ledger/conversion"], ".", environment);
-  expect([status, output]).toEqual([0, expect.stringContaining("1 run, 1 good")]);
-});
+if (includesNightly)
+  test("the currency conversion reproduces without strace and bubblewrap", () => {
+    const environment = { RECEIPTS_TRACE: "0", PATH: createPathWithBlockedBubblewrap() };
+    const { status, output } = runReceipts(
+      ["rerun", "--all", "ledger/conversion"],
+      ".",
+      environment,
+    );
+    expect([status, output]).toEqual([0, expect.stringContaining("1 run, 1 good")]);
+  });
 
 test("the currency conversion fails when the ledger's own code ignores an exponent", () => {
   const source = "ledger/money/convert.ts";

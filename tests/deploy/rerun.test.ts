@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { nightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import {
   copyRepository,
   type RepositoryCopy,
@@ -77,13 +77,14 @@ describe("rerunning after a change to something other than the inputs", () => {
     expect(status).toBe(1);
   });
 
-  test("a program or lock file change that keeps the result leaves the run good", () => {
-    const lock = path.join(copy.directory, "package-lock.json");
-    writeFileSync(lock, `${readFileSync(lock, "utf8")}\n`);
-    const result = rerunWith("solver/main.ts", (text) => `${text}\n// Said otherwise.\n`);
-    expect(result.output).toContain("1 run, 1 good");
-    expect(result.status).toBe(0);
-  });
+  if (includesNightly)
+    test("a program or lock file change that keeps the result leaves the run good", () => {
+      const lock = path.join(copy.directory, "package-lock.json");
+      writeFileSync(lock, `${readFileSync(lock, "utf8")}\n`);
+      const result = rerunWith("solver/main.ts", (text) => `${text}\n// Said otherwise.\n`);
+      expect(result.output).toContain("1 run, 1 good");
+      expect(result.status).toBe(0);
+    });
 });
 
 describe("rerun with an invalid manifest", () => {

@@ -59,8 +59,8 @@ function findNodeExecutables(): readonly string[] {
 describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
   const packageDirectory = () => path.join(directory, "node_modules", program);
 
-  // evenly's quick start runs its example, and the `check` workflow repeats that on other versions of Node.
-  if (program === "yichus" || includesNightly)
+  // The `check` workflow also follows the quick starts on other versions of Node.
+  if (includesNightly)
     test("prints the same output for its example on every installed Node", () => {
       const commands = {
         yichus:

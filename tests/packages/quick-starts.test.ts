@@ -6,13 +6,11 @@ import { parseCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 import { getPackage } from "./packed.ts";
 
-// `npm test` follows one guide for each package. The `check` workflow follows all of them, on two versions of Node.
+// `npm test` follows one guide. The `check` workflow follows all of them, on two versions of Node.
 
 test.for([
-  ["race", "yichus"],
-  ["evenly", "evenly"],
   ["receipts", "receipts"],
-  ...nightly(["admit", "yichus"]),
+  ...nightly(["race", "yichus"], ["evenly", "evenly"], ["admit", "yichus"]),
 ] as const)(
   "the %s quick start works from the packed package and shows the real output in both languages",
   async ([name, packageName]) => {

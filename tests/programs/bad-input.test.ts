@@ -265,7 +265,7 @@ describe("a JSON text with a byte order mark", () => {
       admitCommand,
       createTransferBatch('{"source": "alice", "target": "bob", "amount": "1"}'),
     ],
-    ["events", balancesCommand, events],
+    ...nightly(["events", balancesCommand, events]),
     [
       "a scenario",
       interleaveCommand,

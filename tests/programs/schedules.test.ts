@@ -22,7 +22,7 @@ import { compile } from "../../solver/bosatsu/compile.ts";
 import { buildModel } from "../../solver/interleaving/check.ts";
 import type { InterleavingModel } from "../../solver/interleaving/program/model.ts";
 import { simulate } from "../../solver/interleaving/simulate.ts";
-import { includesNightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 
 /**
  * For each demo that has a database schema, executes every interleaving on a real PostgreSQL server. Two or three
@@ -125,9 +125,9 @@ function sample(schedules: Demo["schedules"]): Demo["schedules"] {
 const scenarios = [
   ["correction", "in-two", 3],
   ["correction", "in-one", 3],
-  ["outbox", "by-id", 90],
+  ...nightly(["outbox", "by-id", 90]),
   ["outbox", "below-watermark", 90],
-  ["outbox", "id-before-lock", 56],
+  ...nightly(["outbox", "id-before-lock", 56]),
   ["outbox", "lock-before-id", 14],
   ["idempotency", "check-then-act", 6],
   ["idempotency", "unique-key", 6],

@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump, fixtureLines } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { startPostgres } from "./support.ts";
+import { nightly, startPostgres } from "./support.ts";
 
 const { run } = installedPackages("yichus");
 
@@ -73,8 +73,10 @@ test("a queue written by release 27229b4 is carried into the next batch, and giv
 describe("a race of release 27229b4", () => {
   test.each([
     ["race", "deposit.sql --expect result.json"],
-    ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
-    ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
+    ...nightly(
+      ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
+      ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
+    ),
     // Without the flag, the race needs a machine on which bubblewrap works.
     ["application", "shop.json --no-sandbox --expect result.json"],
   ])("gives its stored result: %s/%s", (name, args) => {

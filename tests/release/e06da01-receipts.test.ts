@@ -4,6 +4,7 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { copyOfFixture, fixturePath, fixtureText, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
+import { nightly } from "./support.ts";
 
 const { run } = installedPackages("receipts");
 
@@ -40,7 +41,7 @@ describe("a project created by release e06da01", () => {
 
   test.each([
     ["a file that matches its glob", "data/2027.csv", "city,amount\nWest,10\n", "2519.75"],
-    ["a file that was absent", "skip.txt", "South\n", "1709.75"],
+    ...nightly(["a file that was absent", "skip.txt", "South\n", "1709.75"]),
   ])(
     "detects the creation of %s, and accept updates the dependent results",
     (_, name, text, total) => {

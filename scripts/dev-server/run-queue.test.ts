@@ -1,0 +1,54 @@
+import { rmSync } from "node:fs";
+import { artifactsDirectory, inRoot } from "receipts/project.ts";
+import {
+  findReaders,
+  findStaleRuns,
+  readManifest,
+  showAcceptedResults,
+} from "receipts/runs/index.ts";
+import { expect, test } from "vitest";
+import {
+  acceptAll,
+  added,
+  newProject,
+  printed,
+  read,
+  write,
+} from "../../engine/runs/discovery/project.testing.ts";
+import { readLastReport } from "../../engine/runs/report/artifacts.ts";
+import { runtimeProvider } from "../programs/provider.ts";
+import { createLivePages } from "./live-pages.ts";
+import { openRunQueue } from "./run-queue.ts";
+
+// The nightly tests/deploy/first-dev.test.ts follows the same steps with the whole site and its server.
+
+const readVerdicts = () =>
+  Object.fromEntries(readLastReport().map(({ id, verdict }) => [id, verdict]));
+const readOutput = (id: string) => read(`${artifactsDirectory}/${id}/stdout.txt`);
+
+test("accepted results are shown as not run, an edited run is executed first, and the background runs then continue", async () => {
+  newProject({ "a.txt": "1\n", "b.txt": "2\n" });
+  await added("demo/a", ["cat", "a.txt"]);
+  await added("demo/b", ["cat", "b.txt"]);
+  await acceptAll();
+  rmSync(inRoot(artifactsDirectory), { recursive: true, force: true });
+
+  const { manifest } = await readManifest();
+  const deferred = await showAcceptedResults(await findStaleRuns(manifest, runtimeProvider));
+  expect(readVerdicts()).toEqual({ "demo/a": "unavailable", "demo/b": "unavailable" });
+  expect(readOutput("demo/b")).toBe("2\n");
+
+  const verdictsAtReload: unknown[] = [];
+  const queue = openRunQueue({
+    ...createLivePages(),
+    reload: () => void verdictsAtReload.push(readVerdicts()),
+  });
+  write("b.txt", "3\n");
+  const edited = findReaders(new Set(["b.txt"]), manifest.runs);
+  await printed(() => Promise.all([queue.runInBackground(deferred), queue.runNow(edited)]));
+  expect(verdictsAtReload).toEqual([
+    { "demo/a": "unavailable", "demo/b": "edited" },
+    { "demo/a": "good", "demo/b": "edited" },
+  ]);
+  expect(readOutput("demo/b")).toBe("3\n");
+});
