@@ -3,6 +3,7 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { raceCalls } from "./library/race-calls.ts";
 import type { RaceOptions } from "./library/types.ts";
@@ -83,7 +84,7 @@ test("a race that fails only when autocommit writes overlap is reported as broke
   expect(compareRaces(stored, result).join()).toContain("expected none broken, found 4 of 6");
 });
 
-test.for([false, true])(
+test.for([false, ...nightly(true)])(
   "a lock wait with lock_timeout set passes with a note (exhaustive: %s)",
   async (isExhaustive) => {
     const result = await raceCaseFile("lock-timeout", { isExhaustive });
@@ -132,7 +133,7 @@ test("a commit inside a multi-statement query is not reordered with a reader, an
   );
 });
 
-test.for(["shop-eu", "shop--eu", "shop/*eu"])(
+test.for([...nightly("shop-eu"), "shop--eu", "shop/*eu"])(
   "a query that follows BEGIN and a setting with the value %j in one text is scheduled",
   async (name) => {
     const { race: result } = await runRace({
@@ -192,10 +193,7 @@ test("a JavaScript counter whose value depends on the interleaving is not mistak
   expect(JSON.stringify(result)).not.toContain("varies");
 });
 
-test.for([
-  ["", "12 of 14"],
-  ["for update", "0 of 6"],
-])(
+test.for([["", "12 of 14"], ...nightly(["for update", "0 of 6"])])(
   "only the random value in a JSON column is ignored: with the locking clause %j, %s interleavings fail",
   async ([lock, expected]) => {
     const add = (name: string) =>

@@ -99,16 +99,17 @@ test.for([
   );
 });
 
-test.for([
-  ["read committed", "6 broken: ok, ok, ok; 414: ok, ok, ok"],
-  ...nightly(["repeatable read", "8 broken: ok, ok, ok; 412: ok, ok, ok"]),
-] as const)(
-  "at %s, a reader that polls an outbox table by id breaks the rule in few interleavings",
-  async ([level, expected]) => {
-    const { levels } = await raceSql(readDemo("outbox"), { levels: [level] });
-    expect(levels.map(summarizeLevel)).toEqual([expected]);
-  },
-);
+if (includesNightly)
+  test.for([
+    ["read committed", "6 broken: ok, ok, ok; 414: ok, ok, ok"],
+    ["repeatable read", "8 broken: ok, ok, ok; 412: ok, ok, ok"],
+  ] as const)(
+    "at %s, a reader that polls an outbox table by id breaks the rule in few interleavings",
+    async ([level, expected]) => {
+      const { levels } = await raceSql(readDemo("outbox"), { levels: [level] });
+      expect(levels.map(summarizeLevel)).toEqual([expected]);
+    },
+  );
 
 /** Races with steps that look independent but are not. */
 const hiddenDependencies: Readonly<Record<string, string>> = {
@@ -129,6 +130,35 @@ begin; update a set n = n * 2; commit;
 begin; select n from b; commit;
 -- rule: never two
 select /*clara.n*/0 <> 2;`,
+  "a transaction tries an advisory lock without waiting": `
+-- setup
+create table a (n int not null);
+-- transaction ana
+begin; select pg_advisory_xact_lock(1); insert into a values (1); commit;
+-- transaction ben
+begin; select pg_try_advisory_xact_lock(1) as free; select count(*) as n from a; commit;
+-- rule: who gets it sees nothing half done
+select /*ben.free*/'t' or /*ben.n*/0 = 0;`,
+  "transactions set their own isolation level": `
+-- setup
+create table doctors (name text primary key, on_call boolean not null);
+insert into doctors values ('ana', true), ('ben', true);
+-- transaction ana
+begin isolation level serializable;
+select count(*) as others from doctors where on_call and name <> 'ana';
+update doctors set on_call = false where name = 'ana' and /*others*/1 > 0;
+commit;
+-- transaction ben
+begin; set transaction isolation level serializable;
+select count(*) as others from doctors where on_call and name <> 'ben';
+update doctors set on_call = false where name = 'ben' and /*others*/1 > 0;
+commit;
+-- rule: somebody is on call
+select count(*) > 0 from doctors where on_call;`,
+};
+
+/** Further races of the same kinds, which run nightly. */
+const moreHiddenDependencies: Readonly<Record<string, string>> = {
   "an unblocked transaction waits again": `
 -- setup
 create table a (id int primary key, n int not null);
@@ -150,15 +180,6 @@ begin; lock table a; insert into a values (1); commit;
 begin; select count(*) as n from a; select count(*) as m from a; commit;
 -- rule: both see the same
 select /*ben.n*/0 = /*ben.m*/0;`,
-  "a transaction tries an advisory lock without waiting": `
--- setup
-create table a (n int not null);
--- transaction ana
-begin; select pg_advisory_xact_lock(1); insert into a values (1); commit;
--- transaction ben
-begin; select pg_try_advisory_xact_lock(1) as free; select count(*) as n from a; commit;
--- rule: who gets it sees nothing half done
-select /*ben.free*/'t' or /*ben.n*/0 = 0;`,
   "a rollback to a savepoint unblocks another transaction": `
 -- setup
 create table a (n int not null);
@@ -169,22 +190,6 @@ begin; savepoint s; update a set n = 1; rollback to s; select n from a; commit;
 update a set n = n + 10;
 -- rule: ten
 select n = 10 from a;`,
-  "transactions set their own isolation level": `
--- setup
-create table doctors (name text primary key, on_call boolean not null);
-insert into doctors values ('ana', true), ('ben', true);
--- transaction ana
-begin isolation level serializable;
-select count(*) as others from doctors where on_call and name <> 'ana';
-update doctors set on_call = false where name = 'ana' and /*others*/1 > 0;
-commit;
--- transaction ben
-begin; set transaction isolation level serializable;
-select count(*) as others from doctors where on_call and name <> 'ben';
-update doctors set on_call = false where name = 'ben' and /*others*/1 > 0;
-commit;
--- rule: somebody is on call
-select count(*) > 0 from doctors where on_call;`,
   "a deferred constraint is checked at commit": `
 -- setup
 create table a (n int primary key deferrable initially deferred);
@@ -196,7 +201,10 @@ begin; insert into a values (1); commit;
 select count(*) = 1 from a;`,
 };
 
-test.for(Object.entries(hiddenDependencies))(
+test.for([
+  ...Object.entries(hiddenDependencies),
+  ...nightly(...Object.entries(moreHiddenDependencies)),
+])(
   "partial-order reduction gives the same result as an exhaustive search when %s",
   async ([, text]) => {
     const levels = allLevels.slice(0, includesNightly ? 2 : 1);
@@ -309,11 +317,12 @@ test("timestamps are marked as varying between runs, and other values are not", 
   expect(rows).toContainEqual([[{ varies: true }, "5"]]);
 });
 
-test("without a rule, every interleaving must be serializable", async () => {
-  const { rules, levels } = await raceSql(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
-  expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
-  expect(levels.map(summarizeLevel)).toEqual(expectedOutcomes.doctors);
-});
+if (includesNightly)
+  test("without a rule, every interleaving must be serializable", async () => {
+    const { rules, levels } = await raceSql(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
+    expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
+    expect(levels.map(summarizeLevel)).toEqual(expectedOutcomes.doctors);
+  });
 
 const otherInstallations = findInstallations().slice(1);
 

@@ -317,9 +317,9 @@ test.for([
 
 test.for([
   ["10.5::float8", "round(/*v*/1 * 2, 2) = 21", "/*v*/1::numeric"],
-  ["2::numeric", "repeat('a', /*v*/1) = 'aa'", "/*v*/1::integer"],
+  ...nightly(["2::numeric", "repeat('a', /*v*/1) = 'aa'", "/*v*/1::integer"]),
   ...nightly(["40000::bigint", "date '2000-01-01' + /*v*/1 > '2100-01-01'", "/*v*/1::integer"]),
-  ["'glad'::mood", "upper(/*v*/'sad') = 'GLAD'", "/*v*/'sad'::text"],
+  ...nightly(["'glad'::mood", "upper(/*v*/'sad') = 'GLAD'", "/*v*/'sad'::text"]),
   ["'12'::text", "length(/*v*/1) = 2", "/*v*/'1'"],
 ] as const)(
   "if the substituted value %s has the wrong type in %s, the message suggests %s, which works",

@@ -105,7 +105,7 @@ test.for([
     false,
     "no serial order has this error (ana: no response, ben: HTTP 200)",
   ],
-  ["early", [soldOnceRule], false, "BROKEN in 22 of 24"],
+  ...nightly(["early", [soldOnceRule], false, "BROKEN in 22 of 24"]),
 ] as const)(
   "racing two requests to the sample shop's /%s route with the rules %j reports the expected failure",
   async ([route, rule, isPass, expected]) => {
@@ -122,16 +122,28 @@ test("the report says when a call never writes to a table", async () => {
   );
 });
 
-test("an application race passes with rules that return no row or null, and a note for each counts those interleavings", async () => {
+test("a passing application race begins its notes with a warning for each rule that reads only unchanged tables, and counts the interleavings in which a rule returns no row or null", async () => {
   const counts = {
     "select true from stock where n = 0": "in 3 of 6 interleavings",
     "select nullif(n, 1) = 0 from stock": "in 3 of 6 interleavings",
     "select null::boolean from stock": "in 6 of 6 interleavings",
   };
+  const untestedTables = {
+    "select count(*) <= 1 from orders": "(orders)",
+    "select (select count(*) from flags) = (select count(*) from users)": "(flags, users)",
+    "select count(*) <= 1 from buyers": "(orders)",
+  };
+  const testedRules = ["select count(*) <= 1 from orders, stock", "select /*ana.status*/0 < 500"];
   // The last writer determines n.
   const result = await raceRoute("", {
+    setup: `${nodeCommand} shop.mjs setup`,
     call: ["ana: POST /set/0", "ben: POST /set/1"],
-    rule: [...Object.keys(counts), "select n < 5 from stock"],
+    rule: [
+      ...Object.keys(counts),
+      "select n < 5 from stock",
+      ...testedRules,
+      ...Object.keys(untestedTables),
+    ],
     runsMax: firstPassRuns,
   });
   expect(isPassingRace(result)).toBe(true);
@@ -140,20 +152,6 @@ test("an application race passes with rules that return no row or null, and a no
       expect.stringContaining(`"${rule}" returned no row or null ${count}`),
     ),
   );
-});
-
-test("a passing application race begins its notes with a warning for each rule that reads only tables that no call changes", async () => {
-  const untestedTables = {
-    "select count(*) <= 1 from orders": "(orders)",
-    "select (select count(*) from flags) = (select count(*) from users)": "(flags, users)",
-    "select count(*) <= 1 from buyers": "(orders)",
-  };
-  const testedRules = ["select count(*) <= 1 from orders, stock", "select /*ana.status*/0 < 500"];
-  const result = await raceRoute("claim", {
-    setup: `${nodeCommand} shop.mjs setup`,
-    rule: [...testedRules, ...Object.keys(untestedTables)],
-    runsMax: firstPassRuns,
-  });
   const warnings = Object.entries(untestedTables).map(([rule, tables]) =>
     expect.stringContaining(
       `POSSIBLY UNTESTED: no call changes a table that the rule "${rule}" reads ${tables}`,
@@ -165,11 +163,11 @@ test("a passing application race begins its notes with a warning for each rule t
 });
 
 test.for([
-  ["expiring/users", ["22 of 24"], "took no step"],
+  ...nightly(["expiring/users", ["22 of 24"], "took no step"]),
   ...nightly(["expiring/users/locked", ["0 of 8"], "took no step"]),
   ["expiring/stock", [expect.stringContaining("is not deterministic")], "housekeeping"],
-  ["polling/users", ["22 of 24"], "took no step"],
-  ["polling/stock", [expect.stringContaining("on its own")], "housekeeping"],
+  ...nightly(["polling/users", ["22 of 24"], "took no step"]),
+  ...nightly(["polling/stock", [expect.stringContaining("on its own")], "housekeeping"]),
 ] as const)(
   "a background query from the sample shop's /%s route is tolerated only if no call writes to the queried table",
   async ([route, expected, note]) => {
@@ -212,11 +210,11 @@ test("when an in-memory cache hides a write, the race throws an error that sugge
 });
 
 test.for([
-  [
+  ...nightly([
     "forbidden",
     {},
     "ana fails or is redirected in every interleaving, so nothing was tested. It last ended with HTTP 403 (status 403).",
-  ],
+  ]),
   ["read", {}, "No call writes to a table in any interleaving, so nothing was tested."],
   [
     "",

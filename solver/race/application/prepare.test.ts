@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
@@ -47,50 +47,47 @@ function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<Ra
 
 const render = (race: Race) => renderRaceText(race, 1000);
 
-test("requests use the tokens that the prepare command obtained, which sees the values of the setup", async () => {
+test("a request and a command beside it use the tokens that the prepare command obtained, which sees the values of the setup", async () => {
   const race = await raceStore({
     setup: `psql -c select && echo "users='ana ben'" >> $YICHUS_VALUES`,
     prepare: logIn.replace("ana ben", "$users"),
+    call: ["ana: POST /checkout", "ben: $ curl -s -X POST $YICHUS_URL/checkout"],
     header: ["ana: Authorization: {{ana}}", "ben: Authorization: {{ben}}"],
   });
   expect(isPassingRace(race)).toBe(false);
   expect(render(race)).toContain("(ana: HTTP 201, ben: HTTP 201)");
 });
 
-test.for([
-  ["checkout", false, "(ana: HTTP 201, ben: HTTP 201)"],
-  ...nightly(["checkout-locked", true, "(ana: HTTP 201, ben: HTTP 409)"]),
-] as const)(
-  "commands that send several requests and end with /%s are raced, with the status of their last request",
-  async ([route, isPass, expected]) => {
-    vi.stubEnv("http_proxy", "http://127.0.0.1:0");
-    const race = await raceStore({
-      call: [`ana: $ ${send("ana", "cart", route)}`, `ben: $ ${send("ben", route)}`],
-    });
-    expect(render(race)).toContain(expected);
-    expect(isPassingRace(race)).toBe(isPass);
-  },
-);
+if (includesNightly)
+  test.for([
+    ["checkout", false, "(ana: HTTP 201, ben: HTTP 201)"],
+    ["checkout-locked", true, "(ana: HTTP 201, ben: HTTP 409)"],
+  ] as const)(
+    "commands that send several requests and end with /%s are raced, with the status of their last request",
+    async ([route, isPass, expected]) => {
+      vi.stubEnv("http_proxy", "http://127.0.0.1:0");
+      const race = await raceStore({
+        call: [`ana: $ ${send("ana", "cart", route)}`, `ben: $ ${send("ben", route)}`],
+      });
+      expect(render(race)).toContain(expected);
+      expect(isPassingRace(race)).toBe(isPass);
+    },
+  );
 
-test("a command beside a request gets a server only if it sends a request, and gets the call's headers", async () => {
+test("a command beside a request gets no server if it sends no request", async () => {
   // The fixture cannot tell its copies apart, so each start is counted in a table of its own.
   const serve = `psql -c 'create table if not exists starts ()' -c 'insert into starts default values'; exec '${process.execPath}' store.mjs`;
-  const header = ["Authorization: {{ana}}"];
   const job = await raceStore({
     serve,
-    header,
+    header: ["Authorization: {{ana}}"],
     call: ["ana: POST /cart", "ben: $ psql -c 'update stock set n = 2'"],
     rule: ["select count(*) = 2 from starts"],
   });
   expect(isPassingRace(job)).toBe(true);
-  const script = await raceStore({
-    header,
-    call: ["ana: POST /checkout", "ben: $ curl -s -X POST $YICHUS_URL/checkout"],
-  });
-  expect(render(script)).toContain("(ana: HTTP 201, ben: HTTP 201)");
 });
 
 test("a server error in a command's last request fails the race although the command exits with 0", async () => {
+  vi.stubEnv("http_proxy", "http://127.0.0.1:0");
   const race = await raceStore({ call: sendAsBoth("fragile") });
   expect(render(race)).toContain("no serial order has this error (ana: HTTP 200, ben: HTTP 503)");
   expect(isPassingRace(race)).toBe(false);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, test } from "vitest";
-import { includesNightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../server/start-server.ts";
 import { compareSearches } from "./compare-searches.testing.ts";
 import { createProgramArbitrary, type RaceProgram, snippetsByFeature } from "./programs.testing.ts";
@@ -43,7 +43,7 @@ test("partial-order reduction and exhaustive search agree on the rows of a table
   }));
 
 test.for([
-  ["an autocommit write", ["update b set n = 9", "begin", "select n from a", "commit"]],
+  ...nightly(["an autocommit write", ["update b set n = 9", "begin", "select n from a", "commit"]]),
   ["COMMIT", ["begin", "update b set n = 9", "commit", "begin", "select n from a", "commit"]],
 ] as const)(
   "partial-order reduction and exhaustive search agree when %s is immediately followed by BEGIN",
@@ -59,8 +59,8 @@ const deferredKeySchema = `create table b (n int); create table early (at timest
 
 test.for([
   ["insert into tied values (1)", "delete from loose where id = 1"],
-  ["insert into loose values (3)", "insert into tied values (3)"],
-  ["delete from tied", "delete from loose where id = 2"],
+  ...nightly(["insert into loose values (3)", "insert into tied values (3)"]),
+  ...nightly(["delete from tied", "delete from loose where id = 2"]),
   ["insert into tied values (1)", "select id from loose order by id for update skip locked"],
 ])(
   "partial-order reduction and exhaustive search agree on a deferred foreign key when %s races with %s",

@@ -134,11 +134,11 @@ test.for([
     "inserts with a foreign key",
     "update cart set n = 1 where id = :me; insert into line values (:me:i, :me, 0)",
   ],
-  [
+  ...nightly([
     "sorted joins",
     "update line set n = 1 where cart = :me; select l.n from cart c join line l on l.cart = c.id where c.id = :me order by l.id limit 5",
-  ],
-  ["inserts with random ids", "insert into token (owner, n) values (:me, :i)"],
+  ]),
+  ...nightly(["inserts with random ids", "insert into token (owner, n) values (:me, :i)"]),
 ])("calls that repeat %s on rows of their own need at most 12 runs", async ([, text = ""]) => {
   const repeat = (me: string) =>
     ["1", "2", "3", "4"]

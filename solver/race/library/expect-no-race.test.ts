@@ -1,5 +1,6 @@
 import type pg from "pg";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 
@@ -119,46 +120,49 @@ test("two buyers with a row lock buy the last ticket only once in every interlea
   expect(result.orders).toBe("8");
 });
 
-test("a rule can check what the calls returned", async () => {
-  const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
-  expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
-    "22 of 24 interleavings of ana and ben fail at read committed",
-  );
-});
-
-test("without a rule, every interleaving must be serializable", async () => {
-  expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
-    "rule failed: the outcome matches a serial order",
-  );
-  expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
-    orders: "8",
+if (includesNightly)
+  test("a rule can check what the calls returned", async () => {
+    const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
+    expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
+      "22 of 24 interleavings of ana and ben fail at read committed",
+    );
   });
-});
 
-test("calls that branch on a result and send parallel queries are explored", async () => {
-  const buyIfInStock = async (pool: pg.Pool) => {
-    const { rows } = await pool.query("select stock from products");
-    const [{ stock }] = rows;
-    if (stock === 0) return "nothing";
-    await Promise.all([
-      pool.query("update products set stock = 0"),
-      pool.query("insert into orders (buyer) values ($1)", ["somebody"]),
-    ]);
-    return "bought";
-  };
-  const rule: RaceOptions["rule"] = async (db, results) => {
-    const { rows } = await db.query("select count(*)::int as n from orders");
-    return rows[0].n === Object.values(results).filter((each) => each === "bought").length;
-  };
-  const result = await expectNoRace({
-    schema,
-    calls: { ana: buyIfInStock, ben: buyIfInStock },
-    rule,
+if (includesNightly)
+  test("without a rule, every interleaving must be serializable", async () => {
+    expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
+      "rule failed: the outcome matches a serial order",
+    );
+    expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
+      orders: "8",
+    });
   });
-  // Either call can read first. The other call then reads either immediately, which allows all six interleavings of
-  // their writes, or at one of two later points.
-  expect(result.orders).toBe(String(2 * (6 + 1 + 1)));
-});
+
+if (includesNightly)
+  test("calls that branch on a result and send parallel queries are explored", async () => {
+    const buyIfInStock = async (pool: pg.Pool) => {
+      const { rows } = await pool.query("select stock from products");
+      const [{ stock }] = rows;
+      if (stock === 0) return "nothing";
+      await Promise.all([
+        pool.query("update products set stock = 0"),
+        pool.query("insert into orders (buyer) values ($1)", ["somebody"]),
+      ]);
+      return "bought";
+    };
+    const rule: RaceOptions["rule"] = async (db, results) => {
+      const { rows } = await db.query("select count(*)::int as n from orders");
+      return rows[0].n === Object.values(results).filter((each) => each === "bought").length;
+    };
+    const result = await expectNoRace({
+      schema,
+      calls: { ana: buyIfInStock, ben: buyIfInStock },
+      rule,
+    });
+    // Either call can read first. The other call then reads either immediately, which allows all six interleavings of
+    // their writes, or at one of two later points.
+    expect(result.orders).toBe(String(2 * (6 + 1 + 1)));
+  });
 
 test("a call that queries the pool inside its own transaction is reported as blocked by itself", async () => {
   const message = await getFailureMessage({

@@ -118,13 +118,13 @@ test.for([
       "read committed",
     ],
   ),
-  ["a race at serializable", forBothCalls(buyTicket()), "serializable"],
+  ...nightly(["a race at serializable", forBothCalls(buyTicket()), "serializable"]),
   [
     "a race of overlapping autocommit writes",
     forBothCalls(sendStatements("insert into orders select 'x' where not exists (table orders)")),
     "read committed",
   ],
-  [
+  ...nightly([
     "a deadlock",
     {
       ana: (pool: pg.Pool) =>
@@ -139,7 +139,7 @@ test.for([
         })(pool, "ben"),
     },
     "read committed",
-  ],
+  ]),
 ] as const)(
   "%s gives the same result through the proxy as through the pool that the race provides",
   async ([, calls, isolation]) => {
@@ -228,7 +228,11 @@ test("the configured isolation level still applies after RESET ALL, but a level 
 });
 
 test.for([
-  ["its connection's options", "", { options: "-c default_transaction_isolation=serializable" }],
+  ...nightly([
+    "its connection's options",
+    "",
+    { options: "-c default_transaction_isolation=serializable" },
+  ]),
   [
     "a setting of its role",
     "alter role postgres set default_transaction_isolation = serializable",

@@ -160,31 +160,34 @@ function createCounterRace(work: (pool: pg.Pool) => unknown): RaceOptions {
   };
 }
 
-test.for(["pool", "proxy"])("expectNoRace replays a failure through the %s", async (backend) => {
-  let clause = "";
-  const race = {
-    ...createCounterRace(async (pool) => {
-      const { rows } = await pool.query(`select n from counter ${clause}`);
-      await pool.query("update counter set n = $1", [rows[0].n + 1]);
-    }),
-    ...(backend === "proxy" && { database: await raceDatabase() }),
-  };
-  const replay = findSchedule(await getMessage(race));
-  expect(await getMessage({ ...race, replay })).toContain("at read committed fails");
-  expect(await expectNoRace({ ...race, replay, rule: () => true })).toEqual({
-    orders: "1",
-    runs: 1,
-    notes: [expect.stringContaining("one interleaving only")],
-  });
-  expect(vi.spyOn(console, "warn")).toHaveBeenLastCalledWith(
-    expect.stringContaining("one interleaving only"),
-  );
-  expect(await getMessage({ ...race, replay, first: true })).toContain("combined with first");
-  const short = replay.replace("b2a1", "b1");
-  expect(await getMessage({ ...race, replay: short })).toContain("it ends after 2 steps");
-  clause = "limit 1";
-  expect(await getMessage({ ...race, replay })).toContain("have changed");
-});
+test.for(["pool", ...nightly("proxy")])(
+  "expectNoRace replays a failure through the %s",
+  async (backend) => {
+    let clause = "";
+    const race = {
+      ...createCounterRace(async (pool) => {
+        const { rows } = await pool.query(`select n from counter ${clause}`);
+        await pool.query("update counter set n = $1", [rows[0].n + 1]);
+      }),
+      ...(backend === "proxy" && { database: await raceDatabase() }),
+    };
+    const replay = findSchedule(await getMessage(race));
+    expect(await getMessage({ ...race, replay })).toContain("at read committed fails");
+    expect(await expectNoRace({ ...race, replay, rule: () => true })).toEqual({
+      orders: "1",
+      runs: 1,
+      notes: [expect.stringContaining("one interleaving only")],
+    });
+    expect(vi.spyOn(console, "warn")).toHaveBeenLastCalledWith(
+      expect.stringContaining("one interleaving only"),
+    );
+    expect(await getMessage({ ...race, replay, first: true })).toContain("combined with first");
+    const short = replay.replace("b2a1", "b1");
+    expect(await getMessage({ ...race, replay: short })).toContain("it ends after 2 steps");
+    clause = "limit 1";
+    expect(await getMessage({ ...race, replay })).toContain("have changed");
+  },
+);
 
 test("a failure that needs parallel queries in reverse order is replayed in that order", async () => {
   const race = createCounterRace((pool) =>

@@ -62,18 +62,19 @@ test("a call that goes on without the lock after four attempts is explored in fu
   expect(text).not.toContain("ben polls");
 });
 
-test("a call may enter between another call's early unlock and its write", async () => {
-  const ana = async (pool: pg.Pool) => {
-    await pool.query("select pg_advisory_lock(1)");
-    const isAvailable = await hasRow(pool, "select from stock where n > 0");
-    await pool.query("select pg_advisory_unlock(1)");
-    if (isAvailable) await pool.query("update stock set n = n - 1");
-  };
-  expect(await renderRace({ ana, ben: buy() }, isNotOversold)).toContain("BROKEN in");
-});
+if (includesNightly)
+  test("a call may enter between another call's early unlock and its write", async () => {
+    const ana = async (pool: pg.Pool) => {
+      await pool.query("select pg_advisory_lock(1)");
+      const isAvailable = await hasRow(pool, "select from stock where n > 0");
+      await pool.query("select pg_advisory_unlock(1)");
+      if (isAvailable) await pool.query("update stock set n = n - 1");
+    };
+    expect(await renderRace({ ana, ben: buy() }, isNotOversold)).toContain("BROKEN in");
+  });
 
 test.for([
-  ["gives up", "select true"],
+  ...nightly(["gives up", "select true"]),
   ["gets another result by itself", "select where nextval('counter') < 160"],
 ] as const)(
   "a call that %s after 160 repetitions keeps all of its interleavings",
@@ -171,6 +172,8 @@ test.for([
     for (let index = 0; index < count; index += 1) await pool.query(text);
   };
   const calls = { ana, ben: (pool: pg.Pool) => pool.query("table locks") };
-  const { race } = await raceCalls(server.directory, { schema, calls, ...options });
+  // The default rule would repeat the loop in each serial order.
+  const rule = includesNightly ? {} : { rule: isNotOversold };
+  const { race } = await raceCalls(server.directory, { schema, calls, ...rule, ...options });
   expect(renderRaceText(race, 110)).toContain(verdict);
 });

@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { nightly } from "../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace, raceDatabase } from "../library/expect-no-race.ts";
 import type { RaceOptions } from "../library/types.ts";
 import type { RaceCommandOptions } from "../race-task.ts";
@@ -90,17 +90,18 @@ test("FOR UPDATE is added to the stale read of each call if the calls send diffe
   );
 });
 
-test("only serializable fixes a check-then-insert, and the unique index is unverified", async () => {
-  const register = `begin; select exists (select from users where name = 'cy') as taken;
+if (includesNightly)
+  test("only serializable fixes a check-then-insert, and the unique index is unverified", async () => {
+    const register = `begin; select exists (select from users where name = 'cy') as taken;
     insert into users select 'cy' where not /*taken*/false; commit;`;
-  const fixes = await suggest(`-- setup\ncreate table users (name text);
+    const fixes = await suggest(`-- setup\ncreate table users (name text);
 -- transaction ana\n${register}\n-- transaction ben\n${register}
 -- rule: one user\nselect count(*) <= 1 from users;`);
-  expect(fixes).toMatch(
-    /read +still fails\n +serializable +holds, but.*\n +FOR UPDATE +still fails/,
-  );
-  expect(fixes).toMatch(/^Unverified: .* unique index on users/m);
-});
+    expect(fixes).toMatch(
+      /read +still fails\n +serializable +holds, but.*\n +FOR UPDATE +still fails/,
+    );
+    expect(fixes).toMatch(/^Unverified: .* unique index on users/m);
+  });
 
 test("a candidate is not decided if it makes one call fail in every interleaving", async () => {
   const guard = "select 1 / (current_setting('transaction_isolation') <> 'serializable')::int;";
@@ -128,15 +129,18 @@ test.for([{ expect: "race.json" }, { format: "json" }, { replay: "rc-a1" }] as c
   },
 );
 
-test("the fixes of an application are verified through the proxy", async () => {
-  const flags = { ...createShopFlags("buy"), first: true };
-  const fixes = await suggest(undefined, flags);
-  expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
-  expect(fixes).toMatch(
-    /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
-  );
-  expect(fixes).toMatch(/^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m);
-});
+if (includesNightly)
+  test("the fixes of an application are verified through the proxy", async () => {
+    const flags = { ...createShopFlags("buy"), first: true };
+    const fixes = await suggest(undefined, flags);
+    expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
+    expect(fixes).toMatch(
+      /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
+    );
+    expect(fixes).toMatch(
+      /^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m,
+    );
+  });
 
 /** Increments a counter with a named prepared statement, which outlives a race on a connection to the proxy. */
 async function increment(pool: pg.Pool): Promise<true> {
@@ -161,13 +165,14 @@ const counterRace: RaceOptions = {
 
 const getMessage = (options: RaceOptions) => expectNoRace(options).then(String, String);
 
-test("expectNoRace still fails with suggest, and its message has the verdicts and the line of the read", async () => {
-  const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
-  expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
-  expect(fixes).toMatch(
-    /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
-  );
-});
+if (includesNightly)
+  test("expectNoRace still fails with suggest, and its message has the verdicts and the line of the read", async () => {
+    const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
+    expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
+    expect(fixes).toMatch(
+      /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
+    );
+  });
 
 test("the proxy adds FOR UPDATE to a statement that is already prepared, and leaves no fix behind for the next race", async () => {
   const database = await raceDatabase();
@@ -175,6 +180,7 @@ test("the proxy adds FOR UPDATE to a statement that is already prepared, and lea
   onTestFinished(() => pool.end());
   const calls = { ana: () => increment(pool), ben: () => increment(pool) };
   const message = await getMessage({ ...counterRace, database, calls, suggest: true });
+  expect(getFixes(message)).toMatch(/repeatable read +holds, but \d+ need a retry/);
   expect(getFixes(message)).toMatch(/FOR UPDATE +holds in all/);
   expect(message).toContain((await getMessage({ ...counterRace, database, calls })).trimEnd());
 });
