@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { fixtureText } from "./fixture-files.ts";
-import { createSharedTab, nightly, setUpSite } from "./support.ts";
+import { createSharedTab, decodeFragment, nightly, setUpSite } from "./support.ts";
 
 const site = setUpSite();
 const openFreshTab = createSharedTab(site);
@@ -61,8 +61,22 @@ const links: readonly {
   readonly shows: object;
 }[] = JSON.parse(fixtureText("share-links.json"));
 
-/** These links have the same parameters as others, with different values. */
-const variants = links.filter(({ link }) => /:edit=(?!credit-twice)/.test(link));
+/** The workbench links with edits. `npm test` decodes them, and the nightly run also opens them. */
+const variants = links.filter(({ kind, link }) => kind === "workbench" && !link.includes("#w1:n="));
+
+test.each(variants)(
+  "a workbench link shared from an earlier release decodes to the same state: $name",
+  async ({ link, shows }) => {
+    const decoded = await decodeFragment(link.slice(link.indexOf("#") + 1));
+    if (decoded.tag !== "shared") return expect.fail(JSON.stringify(decoded));
+    const { settings, edit, texts } = decoded.shared;
+    expect(shows).toMatchObject({ parity: settings.parity, edited: [...texts.keys()] });
+    expect(shows).toHaveProperty("numbers.3", String(settings.searchBound));
+    expect(settings.generatorParams).toBeUndefined();
+    expect(edit).toBe(/(?<=:edit=).*/.exec(link)?.[0]);
+    for (const [name, text] of texts) expect(text).toContain(`shared-${name}`);
+  },
+);
 
 test.each([...links.filter((link) => !variants.includes(link)), ...nightly(...variants)])(
   "a $kind link shared from an earlier release restores the page state: $name",

@@ -11,6 +11,7 @@ import { shellProgram } from "../../solver/shell-commands.ts";
 // and leave the tests as they are.
 
 export { createTemporaryDirectory } from "../../lib/disk/cleanup-on-exit.ts";
+export { decodeFragment } from "../../site/islands/workbench/fragment.ts";
 export { getPackage, type PackageName } from "../packages/packed.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";
 export { setUpSite } from "../site/support/site-fixture.ts";

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "v
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import type { AuditModule } from "../../site/islands/audit/audit-module.ts";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
-import { includesNightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { createReducedSite, type ReducedSite } from "./support/reduced-site.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -180,20 +180,23 @@ test("the page states the size of the site before the audit starts", async () =>
     .toContain(`(${(bytes / 1e6).toFixed(1)} MB before compression)`);
 });
 
-test("changing one byte of an artifact on the host marks only that run's row as bad", async () => {
-  editSiteFiles(["artifacts/admission/escrow/admission.json"], (text) =>
-    text.replace('"admitted"', '"admittee"'),
-  );
-  await openAuditPage({ language: "ja" });
-  await toggleOption("ページ、スクリプト、スタイルを含める");
-  expect(await runAudit()).toContain("結果：不合格。");
-  // The rerun is a separate check, and its output still matches the manifest.
-  expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
-  expect(await findRowsWithMark("unknown")).toEqual([]);
-  expect(await getRowText("admission/escrow")).toContain(
-    "artifacts/admission/escrow/admission.json",
-  );
-});
+// The next test changes an artifact too, and a later one changes a file on the host.
+if (includesNightly) {
+  test("changing one byte of an artifact on the host marks only that run's row as bad", async () => {
+    editSiteFiles(["artifacts/admission/escrow/admission.json"], (text) =>
+      text.replace('"admitted"', '"admittee"'),
+    );
+    await openAuditPage({ language: "ja" });
+    await toggleOption("ページ、スクリプト、スタイルを含める");
+    expect(await runAudit()).toContain("結果：不合格。");
+    // The rerun is a separate check, and its output still matches the manifest.
+    expect(await findRowsWithMark("bad")).toEqual(["admission/escrow bad/good"]);
+    expect(await findRowsWithMark("unknown")).toEqual([]);
+    expect(await getRowText("admission/escrow")).toContain(
+      "artifacts/admission/escrow/admission.json",
+    );
+  });
+}
 
 test("the audit detects a reader's edit to a published result and attributes it to the reader", async () => {
   await openAuditPage();
@@ -241,13 +244,16 @@ test("the ledger runs are included by default, and can be skipped", async () => 
 
   const choice = page.locator("audit-here label.choice", { hasText: "ledger" });
   expect(await choice.textContent()).toMatch(/loads PostgreSQL, \d\.\d MB/);
-  await toggleOption("Include the ledger runs");
-  await runAudit();
-  expect(await findRowsWithMark("good")).toContain(`${run.id} good/good`);
-  expect(databaseRequests.length).toBeGreaterThan(0);
+  // `rerun.test.ts` also repeats a ledger run in the browser.
+  if (includesNightly) {
+    await toggleOption("Include the ledger runs");
+    await runAudit();
+    expect(await findRowsWithMark("good")).toContain(`${run.id} good/good`);
+    expect(databaseRequests.length).toBeGreaterThan(0);
+  }
 });
 
-test("an altered program marks its own file and the runs whose outputs change as bad", async () => {
+test("an altered program marks the runs whose outputs change as bad", async () => {
   page = await openIsolatedTab(fullSite);
   const scripts = readdirSync(path.join(reducedSite.directory, "_astro")).filter((name) =>
     name.endsWith(".js"),
@@ -256,10 +262,13 @@ test("an altered program marks its own file and the runs whose outputs change as
     scripts.map((name) => `_astro/${name}`),
     (text) => text.replaceAll("yichus.admission/1", "yichus.admission/9"),
   );
-  expect(await openAndAudit()).toContain("Result: failed.");
+  await openAuditPage();
+  // Only the nightly run also downloads the pages and scripts, which `audit.test.ts` alters too.
+  if (!includesNightly) await toggleOption("Include pages");
+  expect(await runAudit()).toContain("Result: failed.");
   const admissions = rerunnableRuns.filter(({ id }) => id.startsWith("admission/"));
   expect(await findRowsWithMark("bad")).toEqual([
-    "pages bad/none",
+    ...nightly("pages bad/none"),
     ...admissions.map(({ id }) => `${id} good/bad`),
   ]);
   expect(await getRowText("admission/escrow")).toContain(

@@ -26,7 +26,7 @@ test("the built site passes the audit as a directory", async () => {
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
 });
 
-// The last test of this file audits a smaller site over HTTP.
+// `hosts.test.ts` and `audit-page.test.ts` also audit over HTTP.
 if (includesNightly) {
   test("the built site passes the audit over HTTP", async () => {
     expect(await audit(addressPlace(site.url("")))).toMatchObject({ status: 0, problems: [] });
@@ -116,21 +116,24 @@ function flipBit(bytes: Uint8Array<ArrayBuffer>, index: number): Uint8Array<Arra
   return changed;
 }
 
-test("audit.mjs runs in a page and audits the site that serves it", async () => {
-  const reducedSite = await createReducedSite(["admission/escrow"]);
-  const host = await serveSite(reducedSite.directory, base);
-  try {
-    const page = await openIsolatedTab(site);
-    await page.goto(`${host.origin}${base}en/`);
-    // Passed as a string, so that the test runner leaves the import to the browser.
-    const report = await page.evaluate<AuditReport>(
-      `import("${base}audit.mjs").then(({ addressPlace, audit }) =>
+// `audit-page.test.ts` runs the same auditor in a page.
+if (includesNightly) {
+  test("audit.mjs runs in a page and audits the site that serves it", async () => {
+    const reducedSite = await createReducedSite(["admission/escrow"]);
+    const host = await serveSite(reducedSite.directory, base);
+    try {
+      const page = await openIsolatedTab(site);
+      await page.goto(`${host.origin}${base}en/`);
+      // Passed as a string, so that the test runner leaves the import to the browser.
+      const report = await page.evaluate<AuditReport>(
+        `import("${base}audit.mjs").then(({ addressPlace, audit }) =>
          audit(addressPlace(new URL("${base}", location.href).href)))`,
-    );
-    expect(report).toMatchObject({ status: 0, problems: [] });
-    expect(report.files).toBe(readFileTree(reducedSite.directory).size - 1);
-  } finally {
-    await host.close();
-    reducedSite.remove();
-  }
-});
+      );
+      expect(report).toMatchObject({ status: 0, problems: [] });
+      expect(report.files).toBe(readFileTree(reducedSite.directory).size - 1);
+    } finally {
+      await host.close();
+      reducedSite.remove();
+    }
+  });
+}

@@ -2,7 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
-import { nightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -181,12 +181,15 @@ describe("the experiments that the admission demo suggests", () => {
     },
   );
 
-  test("deleting the handler's guard changes no verdict", async () => {
-    await openDemo();
-    await button("delete-the-guard").press("Enter");
-    expect(await waitForStatus("edited")).toContain("only the input digests differ");
-    expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
-  });
+  // `prepared-edits.test.ts` checks the same edit without a browser.
+  if (includesNightly) {
+    test("deleting the handler's guard changes no verdict", async () => {
+      await openDemo();
+      await button("delete-the-guard").press("Enter");
+      expect(await waitForStatus("edited")).toContain("only the input digests differ");
+      expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+    });
+  }
 
   test("a batch of 8190 operations can be cancelled, and its result is summarized by account", async () => {
     await openDemo();
@@ -313,42 +316,48 @@ describe("the admission demo's editor", () => {
     expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
-  test("completes a name with its import, and formats the source", async () => {
-    await openDemo();
-    await button("editor").press("Enter");
-    await workbench().locator("[role=tab][data-tab=ledger]").click();
-    await waitForLanguageFeatures();
-    await editorContent().focus();
-    await page.keyboard.press("Control+End");
-    await page.keyboard.press("Enter");
-    await page.keyboard.insertText("more   = render_");
-    await page.keyboard.type("J");
-    await workbench()
-      .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
-      .first()
-      .waitFor();
-    // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
-    await page.waitForTimeout(200);
-    await page.keyboard.press("Enter");
-    await editorContent().getByText("more   = render_Json").waitFor();
-    await page.keyboard.press("Shift+Alt+F");
-    await editorContent().getByText("more = render_Json").waitFor();
-    await page.keyboard.press("Control+Home");
-    // The editor draws lines that scroll into view in a later frame.
-    await expect
-      .poll(() => editorContent().textContent())
-      .toContain("from Bosatsu/Json import render_Json");
-  });
+  // The compiler's tests cover completion and formatting, and the previous test loads the language features.
+  if (includesNightly) {
+    test("completes a name with its import, and formats the source", async () => {
+      await openDemo();
+      await button("editor").press("Enter");
+      await workbench().locator("[role=tab][data-tab=ledger]").click();
+      await waitForLanguageFeatures();
+      await editorContent().focus();
+      await page.keyboard.press("Control+End");
+      await page.keyboard.press("Enter");
+      await page.keyboard.insertText("more   = render_");
+      await page.keyboard.type("J");
+      await workbench()
+        .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
+        .first()
+        .waitFor();
+      // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
+      await page.waitForTimeout(200);
+      await page.keyboard.press("Enter");
+      await editorContent().getByText("more   = render_Json").waitFor();
+      await page.keyboard.press("Shift+Alt+F");
+      await editorContent().getByText("more = render_Json").waitFor();
+      await page.keyboard.press("Control+Home");
+      // The editor draws lines that scroll into view in a later frame.
+      await expect
+        .poll(() => editorContent().textContent())
+        .toContain("from Bosatsu/Json import render_Json");
+    });
+  }
 
-  test("has no axe violations in either colour scheme", async () => {
-    await openDemo("", "ja");
-    await button("credit-twice").press("Enter");
-    await waitForStatus("inconclusive");
-    await workbench().locator(".marked-line").waitFor();
-    expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
-      [],
-    );
-  });
+  // `interleavings.test.ts` runs axe on an open editor, and `pages.test.ts` on this page.
+  if (includesNightly) {
+    test("has no axe violations in either colour scheme", async () => {
+      await openDemo("", "ja");
+      await button("credit-twice").press("Enter");
+      await waitForStatus("inconclusive");
+      await workbench().locator(".marked-line").waitFor();
+      expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
+        [],
+      );
+    });
+  }
 });
 
 describe("a share link of the admission demo", () => {

@@ -33,8 +33,10 @@ async function open(
  */
 const heroes = [
   ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
-  ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
-  ["blog/admission-without-locks/", "no-lock input", "no-lock .says"],
+  ...nightly<readonly [string, string, string]>(
+    ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
+    ["blog/admission-without-locks/", "no-lock input", "no-lock .says"],
+  ),
   ["demos/admission/", "no-lock input", "no-lock .says"],
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
@@ -65,7 +67,7 @@ describe("the relay interleavings widget", () => {
   const interleavingCount = Number(explored?.interleavings);
   const failingCount = Number(properties[0]?.interleavings);
 
-  test("steps through all of the model's interleavings by keyboard", async () => {
+  test("steps through all of the model's interleavings, and responds to the keyboard", async () => {
     const page = await open("en/blog/why-the-watermark/");
     expect(await page.locator("h1").textContent()).toContain(
       `${failingCount} of ${interleavingCount} interleavings`,
@@ -78,11 +80,21 @@ describe("the relay interleavings widget", () => {
     expect(await slider.getAttribute("aria-valuetext")).toBe(
       `interleaving 1 of ${interleavingCount}: passes`,
     );
-    const valueTexts: string[] = [];
-    for (let index = 1; index < interleavingCount; index += 1) {
-      await slider.press("ArrowRight");
-      valueTexts.push((await slider.getAttribute("aria-valuetext")) ?? "");
-    }
+    await slider.press("ArrowRight");
+    // The remaining steps are taken inside the page, because each key press from outside is slow.
+    const valueTexts = await slider.evaluate(async (input: HTMLInputElement) => {
+      const texts = [input.getAttribute("aria-valuetext") ?? ""];
+      while (input.value !== input.max) {
+        await new Promise((resolve) => {
+          new MutationObserver(resolve).observe(input, { attributeFilter: ["aria-valuetext"] });
+          input.stepUp();
+          input.dispatchEvent(new Event("input", { bubbles: true }));
+        });
+        texts.push(input.getAttribute("aria-valuetext") ?? "");
+      }
+      return texts;
+    });
+    expect(new Set(valueTexts).size).toBe(interleavingCount - 1);
     expect(valueTexts.filter((text) => text.endsWith("fails"))).toHaveLength(failingCount);
     await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
     await expect.poll(() => status.textContent()).toContain("An event is lost.");

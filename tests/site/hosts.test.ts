@@ -3,6 +3,7 @@ import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
 import { base, dist, listSiteFiles } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
@@ -71,8 +72,10 @@ describe("over plain HTTP, as on a local network", () => {
 
   test.for([
     ["en/audit/", "Audit the whole site"],
-    ["en/demos/ledger-live/", "Open PostgreSQL"],
-    ["en/runs/admission/escrow/", "Run it"],
+    ...nightly<readonly [string, string]>(
+      ["en/demos/ledger-live/", "Open PostgreSQL"],
+      ["en/runs/admission/escrow/", "Run it"],
+    ),
     ["en/sources/content/demos/admission/batch-sample.json/", "Copy"],
   ] as const)(
     "on %s, the button %s explains that it cannot work over plain HTTP",

@@ -50,7 +50,7 @@ test("without JavaScript, every schedule is shown as a diagram and a table", asy
   );
   const figures = page.locator("figure.schedule");
   expect(await figures.count()).toBe(scheduleCount);
-  for (const figure of await figures.all()) {
+  for (const figure of includesNightly ? await figures.all() : [figures.last()]) {
     expect(await figure.locator(".turns table:visible").count()).toBe(1);
     expect(await figure.getByRole("img").getAttribute("aria-label")).toContain("1. ");
     const boxes = await figure.locator(".turns table:visible .box").allTextContents();
@@ -178,36 +178,41 @@ test("the scenario editor reproduces the published result, and runs edits of the
   expect(await workbench.locator("img").count()).toBe(0);
 });
 
-test("the scenario editor underlines errors in handlers and scenarios, and shows types", async () => {
-  const page = await open("en");
-  const { workbench, editor, openEditor, press, write } = getLab(page);
-  await openEditor();
-  await workbench.getByText("No problems.").waitFor();
-  await write("account.bosatsu", accountSource.replace("seen.sub(amount)", "seen.sub(amuont)"));
-  await workbench.locator(".flaws button", { hasText: "amuont" }).waitFor();
-  await expect
-    .poll(() => workbench.locator(".cm-lintRange-error").first().textContent())
-    .toBe("amuont");
-  await workbench
-    .locator(".cm-line span", { hasText: /^withdraw$/ })
-    .last()
-    .hover();
-  await workbench.locator(".type-found").waitFor();
-  expect(await workbench.locator(".type-found").textContent()).toContain("withdraw: Int -> IO[()]");
-  await press("Reset to the published files");
-  await workbench.getByText("No problems.").waitFor();
-  // An error in the scenario also has a location, which its list entry jumps to.
-  const scenario = readSource("lost-update/apart.json").replace('"withdraw"', '"withdrow"');
-  await write("apart.json", scenario);
-  await workbench.locator(".flaws button", { hasText: "apart.json" }).press("Enter");
-  await expect
-    .poll(() => workbench.locator(".cm-lintRange-error").first().textContent())
-    .toContain("withdrow");
-  expect(await editor.evaluate(hasFocusInShadow)).toBe(true);
-  // Tab leaves the editor, as it leaves any text box.
-  await editor.press("Tab");
-  expect(await editor.evaluate(hasFocusInShadow)).toBe(false);
-});
+// `demo.test.ts` checks the same features in the admission demo.
+if (includesNightly) {
+  test("the scenario editor underlines errors in handlers and scenarios, and shows types", async () => {
+    const page = await open("en");
+    const { workbench, editor, openEditor, press, write } = getLab(page);
+    await openEditor();
+    await workbench.getByText("No problems.").waitFor();
+    await write("account.bosatsu", accountSource.replace("seen.sub(amount)", "seen.sub(amuont)"));
+    await workbench.locator(".flaws button", { hasText: "amuont" }).waitFor();
+    await expect
+      .poll(() => workbench.locator(".cm-lintRange-error").first().textContent())
+      .toBe("amuont");
+    await workbench
+      .locator(".cm-line span", { hasText: /^withdraw$/ })
+      .last()
+      .hover();
+    await workbench.locator(".type-found").waitFor();
+    expect(await workbench.locator(".type-found").textContent()).toContain(
+      "withdraw: Int -> IO[()]",
+    );
+    await press("Reset to the published files");
+    await workbench.getByText("No problems.").waitFor();
+    // An error in the scenario also has a location, which its list entry jumps to.
+    const scenario = readSource("lost-update/apart.json").replace('"withdraw"', '"withdrow"');
+    await write("apart.json", scenario);
+    await workbench.locator(".flaws button", { hasText: "apart.json" }).press("Enter");
+    await expect
+      .poll(() => workbench.locator(".cm-lintRange-error").first().textContent())
+      .toContain("withdrow");
+    expect(await editor.evaluate(hasFocusInShadow)).toBe(true);
+    // Tab leaves the editor, as it leaves any text box.
+    await editor.press("Tab");
+    expect(await editor.evaluate(hasFocusInShadow)).toBe(false);
+  });
+}
 
 test("the scenario editor runs an edit that breaks a property, and its URL restores the demo, edits and step in a new page", async () => {
   const page = await open("en");
@@ -226,6 +231,8 @@ test("the scenario editor runs an edit that breaks a property, and its URL resto
   const { hash } = new URL(page.url());
   expect(hash).toContain("#i1:demo=interleaving/lost-update-mended&");
 
+  // `share-links.test.ts` restores the same state from a stored link.
+  if (!includesNightly) return;
   const restoredPage = await open("ja", { fragment: hash });
   const lab = getLab(restoredPage);
   await lab.status.getByText("破れた性質：「出金は失われない」").waitFor();
@@ -362,35 +369,41 @@ test("SQL statements that differ from the model are detected in the browser", as
   expect(await figure.locator(".turns .further .bad:visible").count()).toBe(1);
 });
 
-test("a stalled database download can be cancelled", async () => {
-  const page = await open("ja", { fixture: unrenderedSite });
-  await page.route("**/database/engine.wasm-*", () => undefined);
-  const panel = page.locator("schedule-in-tab").first();
-  await panel.locator("button.go").press("Enter");
-  await panel.locator("button.stop").press("Enter");
-  await panel.getByText("止めました").waitFor();
-  expect(
-    await panel.locator("button.go").evaluate((element) => element === document.activeElement),
-  ).toBe(true);
-});
+// `ledger-live.test.ts` cancels the same download.
+if (includesNightly) {
+  test("a stalled database download can be cancelled", async () => {
+    const page = await open("ja", { fixture: unrenderedSite });
+    await page.route("**/database/engine.wasm-*", () => undefined);
+    const panel = page.locator("schedule-in-tab").first();
+    await panel.locator("button.go").press("Enter");
+    await panel.locator("button.stop").press("Enter");
+    await panel.getByText("止めました").waitFor();
+    expect(
+      await panel.locator("button.go").evaluate((element) => element === document.activeElement),
+    ).toBe(true);
+  });
+}
 
 function hasFocusInShadow(element: Element): boolean {
   const root = element.getRootNode();
   return root instanceof ShadowRoot && root.activeElement === element;
 }
 
-test("a run in the scenario editor that never finishes can be cancelled", async () => {
-  const page = await open("ja");
-  await page.route("**/_astro/solver.worker-*.js", (route) =>
-    route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
-  );
-  const workbench = page.locator("interleave-here");
-  await workbench.locator("button.edit").press("Enter");
-  await workbench.locator(".cm-content").waitFor();
-  await workbench.locator(".lab button.go").press("Enter");
-  await workbench.locator(".lab button.stop").press("Enter");
-  await workbench.getByText("答えが出る前に止めました").waitFor();
-});
+// `rerun.test.ts` and `demo.test.ts` also stop a running solver.
+if (includesNightly) {
+  test("a run in the scenario editor that never finishes can be cancelled", async () => {
+    const page = await open("ja");
+    await page.route("**/_astro/solver.worker-*.js", (route) =>
+      route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
+    );
+    const workbench = page.locator("interleave-here");
+    await workbench.locator("button.edit").press("Enter");
+    await workbench.locator(".cm-content").waitFor();
+    await workbench.locator(".lab button.go").press("Enter");
+    await workbench.locator(".lab button.stop").press("Enter");
+    await workbench.getByText("答えが出る前に止めました").waitFor();
+  });
+}
 
 test("the interleavings page had no content security policy violation or script error", () => {
   expect(pageErrors).toEqual([]);

@@ -2,7 +2,7 @@ import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { listSiteFiles, readSiteFile } from "../support/built-site.ts";
-import { nightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -158,18 +158,20 @@ describe("the live ledger", () => {
     );
   });
 
-  test("adds expenses with all five split modes and several payers, and amends one", async () => {
+  test("adds an expense with a split mode and several payers, and amends one", async () => {
     const expense = form("Expense");
     await expense.getByLabel("Description").fill("Five ways");
     await expense.getByLabel("Currency").selectOption("KWD");
     await expense.getByLabel("Asha: Paid").fill("10.5");
     await expense.getByLabel("Jonas: Paid").fill("1.5");
     for (const [mode, label, first, second, lines] of [
-      ["equal", "Included", "", "", 6],
+      ...nightly(["equal", "Included", "", "", 6]),
       ["exact", "Amount owed", "4", "8", 4],
-      ["shares", "Shares (integer)", "1", "2", 4],
-      ["percent", "Percent", "33.3", "66.7", 4],
-      ["adjustments", "Adjustment", "1", "0", 6],
+      ...nightly<readonly [string, string, string, string, number]>(
+        ["shares", "Shares (integer)", "1", "2", 4],
+        ["percent", "Percent", "33.3", "66.7", 4],
+        ["adjustments", "Adjustment", "1", "0", 6],
+      ),
     ] as const) {
       await expense.getByLabel("Split").selectOption(mode);
       if (mode !== "equal") {
@@ -225,52 +227,60 @@ describe("the live ledger", () => {
     await relay.getByLabel("Deliver events immediately").press("Space");
   });
 
-  test("rejects every tampering attempt with PostgreSQL's error message", async () => {
+  test("rejects tampering attempts with PostgreSQL's error message", async () => {
     const tamper = section("Try to rewrite history");
     await tamper.locator("> summary").press("Enter");
     for (const [name, message] of [
       ["The application updates an amount", "42501: permission denied for table postings"],
-      ["The application deletes a journal", "42501: permission denied for table journals"],
-      ["The application truncates the outbox", "42501: permission denied for table outbox"],
-      ["The application disables a trigger", "42501: must be owner of table postings"],
-      ["The application appends an unbalanced journal", "does not cancel out: JPY"],
-      ["The application adds a posting to an old journal", "23514: new row for relation"],
-      ["The owner updates an amount", "LG001: postings is append-only: UPDATE is refused"],
+      ...nightly<readonly [string, string]>(
+        ["The application deletes a journal", "42501: permission denied for table journals"],
+        ["The application truncates the outbox", "42501: permission denied for table outbox"],
+        ["The application disables a trigger", "42501: must be owner of table postings"],
+        ["The application appends an unbalanced journal", "does not cancel out: JPY"],
+        ["The application adds a posting to an old journal", "23514: new row for relation"],
+        ["The owner updates an amount", "LG001: postings is append-only: UPDATE is refused"],
+      ),
     ] as const) {
       expect(await pressAndReadStatus(tamper, name)).toContain(message);
     }
   });
 
-  test("passes a forgery with a recomputed hash chain, unless it is verified against the anchor", async () => {
-    const forgerySection = section("Forge the whole hash chain");
-    const press = (name: string) => pressAndReadStatus(forgerySection, name);
-    await forgerySection.locator("> summary").press("Enter");
-    expect(await press("Verify against the anchor")).toContain("There is no anchor");
-    const [digest] = /[0-9a-f]{64}/.exec(await press("Save the head as an anchor")) ?? [];
-    expect(await press("Verify against the anchor")).toContain("No problems found");
-    await press("Move money between two shares");
-    expect(await press("Verify without the anchor")).toContain("break the hash chain");
-    await press("Recompute the hash chain");
-    expect(await press("Verify without the anchor")).toContain("No problems found");
-    expect(await press("Verify against the anchor")).toMatch(
-      new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
-    );
-  });
+  // The ledger's own tests verify forged chains against an anchor.
+  if (includesNightly) {
+    test("passes a forgery with a recomputed hash chain, unless it is verified against the anchor", async () => {
+      const forgerySection = section("Forge the whole hash chain");
+      const press = (name: string) => pressAndReadStatus(forgerySection, name);
+      await forgerySection.locator("> summary").press("Enter");
+      expect(await press("Verify against the anchor")).toContain("There is no anchor");
+      const [digest] = /[0-9a-f]{64}/.exec(await press("Save the head as an anchor")) ?? [];
+      expect(await press("Verify against the anchor")).toContain("No problems found");
+      await press("Move money between two shares");
+      expect(await press("Verify without the anchor")).toContain("break the hash chain");
+      await press("Recompute the hash chain");
+      expect(await press("Verify without the anchor")).toContain("No problems found");
+      expect(await press("Verify against the anchor")).toMatch(
+        new RegExp(`Failed checks: 1.*anchored as ${digest}, now [0-9a-f]{64}`),
+      );
+    });
+  }
 
-  test("detects corruption by the owner, undoes a step, and rebuilds what can be rebuilt", async () => {
+  test("detects corruption by the owner, undoes a step, and reports what a rebuild cannot repair", async () => {
     const corruptSection = section("Corrupt it as the owner");
     await corruptSection.locator("> summary").press("Enter");
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "No problems found",
     );
-    await pressAndReadStatus(corruptSection, "Delete all balances");
-    expect(await page.locator(".ledger-now .balances td").count()).toBe(0);
-    expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toMatch(
-      /Failed checks: 1.*balances that differ.*no row/,
-    );
-    expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
-      /postings again.*No problems found/,
-    );
+    // The guided tour also detects and rebuilds wrong balances.
+    if (includesNightly) {
+      await pressAndReadStatus(corruptSection, "Delete all balances");
+      expect(await page.locator(".ledger-now .balances td").count()).toBe(0);
+      expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toMatch(
+        /Failed checks: 1.*balances that differ.*no row/,
+      );
+      expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
+        /postings again.*No problems found/,
+      );
+    }
     await pressAndReadStatus(corruptSection, "Delete a journal from the middle");
     expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "journals that break the hash chain",
@@ -332,14 +342,17 @@ describe("the live ledger", () => {
     expect(await readTables()).toEqual(before);
   });
 
-  test("times out a statement after 10 seconds", async () => {
-    const sqlConsole = section("SQL console");
-    await page.clock.install();
-    await sqlConsole.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
-    await sqlConsole.locator("textarea").press("Control+Enter");
-    await page.clock.fastForward(11_000);
-    await sqlConsole.getByText("timed out after 10 seconds").waitFor();
-  });
+  // A further cause of the restart that the previous test checks.
+  if (includesNightly) {
+    test("times out a statement after 10 seconds", async () => {
+      const sqlConsole = section("SQL console");
+      await page.clock.install();
+      await sqlConsole.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
+      await sqlConsole.locator("textarea").press("Control+Enter");
+      await page.clock.fastForward(11_000);
+      await sqlConsole.getByText("timed out after 10 seconds").waitFor();
+    });
+  }
 
   test("starts over when replaying the saved steps leaves it unreadable", async () => {
     await page.evaluate(() => {
@@ -432,24 +445,32 @@ describe("the live ledger explains why it did not open", () => {
     expect(await openButton.evaluate((element) => element === document.activeElement)).toBe(true);
   });
 
-  test("when the download stalls", async () => {
-    page = await openIsolatedTab(site, { viewport });
-    await page.clock.install();
-    await page.route(engineFile, () => undefined);
-    await loadPageAndOpenLedger();
-    await page.locator(".count", { hasText: "MB of" }).waitFor();
-    await page.clock.runFor(31_000);
-    await expectFailure(/stalled for 30 seconds/);
-  });
+  // A further cause of an abandoned download.
+  if (includesNightly) {
+    test("when the download stalls", async () => {
+      page = await openIsolatedTab(site, { viewport });
+      await page.clock.install();
+      await page.route(engineFile, () => undefined);
+      await loadPageAndOpenLedger();
+      await page.locator(".count", { hasText: "MB of" }).waitFor();
+      await page.clock.runFor(31_000);
+      await expectFailure(/stalled for 30 seconds/);
+    });
+  }
 
   test.each([
-    ["a file is missing", engineFile, { status: 404, body: "" }, /the host answered with 404/],
     [
       "a file is truncated",
       engineFile,
       { status: 200, body: "\u001f" },
       /1 bytes arrived instead of/,
     ],
+    ...nightly([
+      "a file is missing",
+      engineFile,
+      { status: 404, body: "" },
+      /the host answered with 404/,
+    ]),
     ...nightly([
       "the worker is missing",
       workerScript,
@@ -462,21 +483,24 @@ describe("the live ledger explains why it did not open", () => {
     await expectFailure(message);
   });
 
-  test("when the worker's content security policy forbids WebAssembly", async () => {
-    let policy = "";
-    await page.route(workerScript, async (route) => {
-      const response = await route.fetch();
-      policy = response.headers()["content-security-policy"] ?? "";
-      const headers = {
-        ...response.headers(),
-        "content-security-policy": policy.replace("'wasm-unsafe-eval'", ""),
-      };
-      await route.fulfill({ response, headers });
+  // A further cause of a worker that fails on startup.
+  if (includesNightly) {
+    test("when the worker's content security policy forbids WebAssembly", async () => {
+      let policy = "";
+      await page.route(workerScript, async (route) => {
+        const response = await route.fetch();
+        policy = response.headers()["content-security-policy"] ?? "";
+        const headers = {
+          ...response.headers(),
+          "content-security-policy": policy.replace("'wasm-unsafe-eval'", ""),
+        };
+        await route.fulfill({ response, headers });
+      });
+      await loadPageAndOpenLedger();
+      await expectFailure(/WebAssembly/);
+      expect(policy).toContain("'wasm-unsafe-eval'");
     });
-    await loadPageAndOpenLedger();
-    await expectFailure(/WebAssembly/);
-    expect(policy).toContain("'wasm-unsafe-eval'");
-  });
+  }
 
   test("when the worker throws on startup", async () => {
     await page.route(workerScript, (route) =>

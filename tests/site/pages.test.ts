@@ -7,24 +7,25 @@ import { includesNightly, nightly } from "../support/nightly.ts";
 import { createSharedTab, openIsolatedTab, resizePage } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-// One page of each kind. Every other page uses one of the same templates.
+// One page of each kind. Every other page uses one of the same templates. `audit-page.test.ts` runs axe on the audit.
 const samplePages = [
   ["home", "en/"],
   ["blog", "ja/blog/"],
-  ["post", "ja/blog/the-append-only-ledger/"],
   ["post with a slider", "en/blog/why-the-watermark/"],
   ["demos", "en/demos/"],
   ["demo", "en/demos/admission/"],
   ["run", "ja/runs/ledger/rebuild/"],
-  ["audit", "en/audit/"],
   ["bench", "ja/bench/"],
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
   ["quick start", "ja/docs/race/"],
   ["library", "en/library/"],
-  ["package", "ja/library/bosatsu/predef/"],
+  ["package", "ja/library/bosatsu/json/"],
   ["missing", "en/nowhere/"],
   ...nightly<readonly [string, string]>(
     ["root", ""],
+    ["post", "ja/blog/the-append-only-ledger/"],
+    ["audit", "en/audit/"],
+    ["package", "ja/library/bosatsu/predef/"],
     ["home", "ja/"],
     ["blog", "en/blog/"],
     ["post", "en/blog/the-append-only-ledger/"],
@@ -143,14 +144,14 @@ async function measureOverflow(session: CDPSession, width: number): Promise<numb
 }
 
 /**
- * Returns the pages to check: the samples, and the demos, which each have their own widgets. The nightly run checks all
+ * Returns the pages to check: the samples, and a few with other widgets. The nightly run checks all
  * pages except redirects, and except most source pages and documentation, which each come from one template.
  */
 function listPagesToVisit(): readonly BuiltPage[] {
   return listContentPages().filter(({ url }) => {
     const path = url.slice(base.length);
     if (samplePages.some(([, sample]) => sample === path)) return true;
-    if (!includesNightly) return /^en\/(?:demos|search|accessibility)\//.test(path);
+    if (!includesNightly) return /^en\/(?:audit|demos\/races|search|accessibility)\//.test(path);
     if (/^\w+\/docs\//.test(path)) return false;
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });

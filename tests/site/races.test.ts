@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { readSiteFile } from "../support/built-site.ts";
-import { nightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
@@ -306,15 +306,18 @@ test("without JavaScript, the simplest failing interleaving is shown complete an
   expect(await page.locator("race-here").isVisible()).toBe(false);
 });
 
-test("a played race has no axe violations in either colour scheme", async () => {
-  const page = await open("en/demos/races/#race-transfer");
-  const { button, boxes } = getRaceWidget(page, "transfer");
-  await button("clearest").press("Enter");
-  await expect.poll(() => boxes.count()).toBeGreaterThan(0);
-  await getRaceWidget(page, "last-ticket").button("go 0").press("Enter");
-  await expect.poll(() => getRaceWidget(page, "last-ticket").boxes.count()).toBe(1);
-  expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);
-});
+// `pages.test.ts` runs axe on the race of the home page, and `race-report.test.ts` on its player.
+if (includesNightly) {
+  test("a played race has no axe violations in either colour scheme", async () => {
+    const page = await open("en/demos/races/#race-transfer");
+    const { button, boxes } = getRaceWidget(page, "transfer");
+    await button("clearest").press("Enter");
+    await expect.poll(() => boxes.count()).toBeGreaterThan(0);
+    await getRaceWidget(page, "last-ticket").button("go 0").press("Enter");
+    await expect.poll(() => getRaceWidget(page, "last-ticket").boxes.count()).toBe(1);
+    expect(await listViolationsInBothSchemes(page, { within: [".race"] })).toEqual([]);
+  });
+}
 
 test("the race pages had no content security policy violation or script error", () => {
   expect(pageErrors).toEqual([]);

@@ -10,8 +10,7 @@ const site = setUpSite({ rendersFrames: false });
 
 const pagesWithDates = [
   "ja/blog/the-append-only-ledger/",
-  "en/audit/",
-  ...nightly("en/", "ja/", "en/blog/"),
+  ...nightly("en/audit/", "en/", "ja/", "en/blog/"),
 ];
 
 describe("a page", () => {

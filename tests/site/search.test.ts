@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { createSearch } from "../../site/search/search.ts";
 import { readSiteFile } from "../support/built-site.ts";
+import { nightly } from "../support/nightly.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
@@ -76,15 +77,18 @@ describe("the search page", () => {
   const site = setUpSite({ rendersFrames: false });
   const openFreshTab = createSharedTab(site);
 
-  test.for(["/", "Control+k"])("opens from another page with %s, ready for typing", async (key) => {
-    const page = await openFreshTab();
-    await page.goto(site.url("ja/docs/install/"));
-    await page.keyboard.press(key);
-    await page.waitForURL(/ja\/search\//);
-    await page.locator("#query:focus").waitFor();
-    await page.keyboard.type("a/b");
-    expect(await page.locator("#query").inputValue()).toBe("a/b");
-  });
+  test.for(["/", ...nightly("Control+k")])(
+    "opens from another page with %s, ready for typing",
+    async (key) => {
+      const page = await openFreshTab();
+      await page.goto(site.url("ja/docs/install/"));
+      await page.keyboard.press(key);
+      await page.waitForURL(/ja\/search\//);
+      await page.locator("#query:focus").waitFor();
+      await page.keyboard.type("a/b");
+      expect(await page.locator("#query").inputValue()).toBe("a/b");
+    },
+  );
 
   test("searches as the reader types, names dropped words, and shows the query as text only", async () => {
     const page = await openFreshTab();

@@ -147,15 +147,18 @@ test("the audit page's command reruns the runs of each program", async () => {
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });
 
-test("the audit page's commands download the site and check it", async () => {
-  const html = readSiteFile("en/audit/index.html").toString();
-  const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
-    (pattern) => pattern.exec(html)?.[0] ?? "false",
-  );
-  const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
-  const { output, status } = await runInCleanShell(script);
-  expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
-});
+// `second-opinion.test.ts` runs the same checker on the same results.
+if (includesNightly) {
+  test("the audit page's commands download the site and check it", async () => {
+    const html = readSiteFile("en/audit/index.html").toString();
+    const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
+      (pattern) => pattern.exec(html)?.[0] ?? "false",
+    );
+    const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
+    const { output, status } = await runInCleanShell(script);
+    expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
+  });
+}
 
 test("rerunning a downloaded archive reports the first line at which an output differs", async () => {
   const home = path.join(scratch, "changed");

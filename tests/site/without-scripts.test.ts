@@ -1,6 +1,7 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
+import { includesNightly } from "../support/nightly.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 // Loads every kind of page without JavaScript. No page may have a non-functional control or an empty section.
@@ -14,7 +15,11 @@ beforeAll(async () => {
   page = await context.newPage();
 });
 
-test.each(samplePagePaths)(
+/** Further pages of a template, and pages that the tests of their widgets also load without JavaScript. */
+const variantPaths =
+  /^ja\/|^en\/(?:blog\/.|notes\/|demos\/(?:admission|interleavings|ledger-live)\/)/;
+
+test.each(samplePagePaths.filter((path) => includesNightly || !variantPaths.test(path)))(
   "without JavaScript, /%s has no visible control and no empty section",
   async (path) => {
     await page.goto(site.url(path));
