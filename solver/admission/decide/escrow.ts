@@ -57,7 +57,7 @@ function findTightestHeadroom(state: KeyState, side: BalanceSide): Int | undefin
 }
 
 /** Returns the side that a limit restricts: debits for a lower bound, and credits for an upper bound. */
-export function getLimitedSide(limit: KeyLimit): BalanceSide {
+export function getLimitedSide(limit: Pick<KeyLimit, "kind">): BalanceSide {
   return limit.kind === "at_least" ? "debits" : "credits";
 }
 

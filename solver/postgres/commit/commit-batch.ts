@@ -24,6 +24,7 @@ import type { TableFacts } from "../table/table-facts.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
 import { type InputFormat, isSameInput } from "./applied-inputs.ts";
 import { applyWriteSet, verifyBalances } from "./apply-writes.ts";
+import { findBrokenLimits } from "./broken-limits.ts";
 import {
   type DecidedRows,
   type DecisionSettings,
@@ -101,11 +102,12 @@ export function commitBatch(
   const scope = computeScope(model.program, entries);
   /** The keys to read. The set grows when a handler reads a key outside its footprint (its declared keys). */
   const keys = new Set(scope.keys);
+  const savepoints = { areNeeded: false };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);
     const { records, isSerial, ...locked } = await lockAndRead(session, target, entries, keys);
     const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), records);
-    const transaction = { session, target, keys, mustVerify: isTrial || isSerial };
+    const transaction = { session, target, keys, savepoints, mustVerify: isTrial || isSerial };
     const newScope =
       newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
     const steps =
@@ -126,6 +128,8 @@ type Transaction = {
   readonly keys: Set<string>;
   /** Whether to run the deferred triggers after each step, even if none are known. */
   readonly mustVerify: boolean;
+  /** Set once an operation of the batch had to be undone. Until then, no step pays for a subtransaction. */
+  readonly savepoints: { areNeeded: boolean };
 };
 
 /** Decides each operation on the rows as the operations before it, with their writes and triggers, have left them. */
@@ -155,10 +159,11 @@ async function runSerially(
 
 /** Decides the operations together, and writes those that are admitted. After drift, the caller must roll back. */
 async function runStep(
-  { session, target, keys, mustVerify }: Transaction,
+  transaction: Transaction,
   newEntries: readonly BatchEntry[],
   { rows, spellings, scope }: Pick<LockedRows, "rows" | "spellings"> & Pick<RowSnapshot, "scope">,
 ): Promise<DecidedStep> {
+  const { session, target, keys, mustVerify, savepoints } = transaction;
   const { model, table, ids, isDryRun } = target;
   const snapshot = {
     scope,
@@ -170,6 +175,8 @@ async function runStep(
   if (spellings !== undefined)
     assertNoPaddedDuplicates(table, decidedRows.problem, snapshot.rows, spellings);
   const writes = isDryRun ? undefined : buildWriteSet(decidedRows, newEntries, snapshot, target);
+  if (writes !== undefined && savepoints.areNeeded)
+    await session({ text: "savepoint yichus_step" });
   // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
   const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
   const { batchDecision, missedKeys } = await runAlongside(pendingWrite, decidedRows.replay);
@@ -184,8 +191,22 @@ async function runStep(
   // A trigger that was added after the target was opened may have changed any table.
   if (hasTriggers && !runsUserCode(target)) await session({ text: lockAsWriter });
   const written = { entries: newEntries, decidedRows, snapshot, writes };
-  await finishWrites(session, target, written, hasTriggers || mustVerify);
-  return { newEntries, batchDecision, isWritten: true };
+  const amendedRows = await finishWrites(session, target, written, hasTriggers || mustVerify);
+  await endStep(transaction, amendedRows !== undefined);
+  return amendedRows === undefined
+    ? { newEntries, batchDecision, isWritten: true }
+    : runStep(transaction, newEntries, { rows: amendedRows, spellings, scope });
+}
+
+/** Keeps or undoes the writes of a step. Undoing one that has no savepoint restarts the transaction. */
+async function endStep({ session, savepoints }: Transaction, mustUndo: boolean): Promise<void> {
+  if (savepoints.areNeeded) {
+    const undo = mustUndo ? "rollback to yichus_step; " : "";
+    await session({ text: `${undo}release yichus_step` });
+  } else if (mustUndo) {
+    savepoints.areNeeded = true;
+    throw new TransactionConflict("an operation breaks a limit that it changes");
+  }
 }
 
 function runsUserCode({ userWrites, facts, ids }: CommitTarget): boolean {
@@ -199,14 +220,17 @@ type WrittenBatch = {
   readonly writes: WriteSet;
 };
 
-/** Makes the user's writes, and verifies the rows if any code but ours has run. Otherwise it sends nothing. */
+/**
+ * Makes the user's writes, and verifies the rows if any code but ours has run. Otherwise it sends nothing.
+ * If the operation has left a limit broken, returns the rows on which to decide it again.
+ */
 async function finishWrites(
   session: QuerySession,
   target: CommitTarget,
   { entries, decidedRows, snapshot, writes }: WrittenBatch,
   mustVerify: boolean,
-): Promise<void> {
-  const { connection, table, userWrites, paddedKeys } = target;
+): Promise<QueryRows | undefined> {
+  const { connection, model, table, userWrites, paddedKeys } = target;
   if (userWrites !== undefined) {
     const operations = listAdmittedOperations(target, entries, decidedRows);
     await runUserWrites({ session, connection }, userWrites, operations);
@@ -217,9 +241,19 @@ async function finishWrites(
       target.ruleValues.haveChanged = true;
       // Any of the operations may have caused the change, and those after it were decided on the old value.
       if (entries.length > 1) throw new TransactionConflict("the writes change a rule's value");
+      const bounds = model.program.rules?.bounds ?? [];
+      const around = { before: snapshot.selectedRows, after: rows };
+      const amendedRows = findBrokenLimits(
+        bounds,
+        table.rowExpressions,
+        decidedRows.problem,
+        around,
+      );
+      if (amendedRows !== undefined) return amendedRows;
     }
   }
   if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, writes.created.keys);
+  return undefined;
 }
 
 /**

@@ -62,22 +62,34 @@ function findFailure(outcome: RowOutcome | undefined, delta: Int): RowFailure | 
   );
 }
 
+/** Returns the column with the limit of the row bound at `index`. The next column has its exemption. */
+export function getLimitColumn(index: number): number {
+  return leadingColumnCount + 2 * index;
+}
+
+/** Returns whether the row bound at `index` applies to the row. */
+export function isBoundBy(row: QueryRows[number], bound: RuleBound, index: number): boolean {
+  const key = row[0] ?? "";
+  const { key: boundedKey = key, except } = bound;
+  const isExempt =
+    row[getLimitColumn(index) + 1] === "true" || (Array.isArray(except) && except.includes(key));
+  return !isExempt && boundedKey === key;
+}
+
 function evaluateRow(
   row: QueryRows[number],
   bounds: readonly RuleBound[],
   conditions: readonly RowCondition[],
 ): RowOutcome {
-  const key = row[0] ?? "";
   const values = row.slice(leadingColumnCount);
   const limits: KeyLimit[] = [];
   const failures: RowFailure[] = conditions.filter(
     (_, index) => values[2 * bounds.length + index] !== "true",
   );
-  for (const [index, { name, kind, key: boundedKey = key, except }] of bounds.entries()) {
-    const isExempt =
-      values[2 * index + 1] === "true" || (Array.isArray(except) && except.includes(key));
-    if (isExempt || boundedKey !== key) continue;
-    const limit = parseUnits(values[2 * index] ?? "NULL", 0);
+  for (const [index, bound] of bounds.entries()) {
+    if (!isBoundBy(row, bound, index)) continue;
+    const { name, kind } = bound;
+    const limit = parseUnits(row[getLimitColumn(index)] ?? "NULL", 0);
     // A missing limit could mean "none" or "zero", so nothing may move the balance in its direction.
     if (limit === undefined)
       failures.push({ name: `${name} is a number`, on: kind === "at_least" ? "takes" : "adds" });

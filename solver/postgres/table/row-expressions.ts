@@ -11,7 +11,11 @@ export type RowExpressions = {
    * One entry per bound that depends on the row, in the order of the rules. `limit` is a `numeric` in minor units,
    * rounded towards the stricter side; it may be NULL, NaN or infinite. `isExempt` is a `boolean` that is never NULL.
    */
-  readonly bounds: readonly { readonly limit: string; readonly isExempt: string }[];
+  readonly bounds: readonly {
+    readonly limit: string;
+    readonly isExempt: string;
+    readonly readsOtherRows: boolean;
+  }[];
   /** One `boolean` per condition, in the order of the rules. It is never NULL. */
   readonly conditions: readonly string[];
   /**
@@ -47,6 +51,10 @@ export async function prepareRowExpressions(
   const checks = listChecks(rules);
   await checkExpressions(session, table, checks);
   const toBoolean = (sql: string) => `(${enclose(sql, table)} is true)`;
+  const createProbe = (expressions: readonly { readonly sql: string }[]) => {
+    const items = expressions.map(({ sql }) => enclose(sql, table));
+    return { text: `select ${items} from (select (null::${table.sql}).* offset 0) as a` };
+  };
   const bounds = [];
   for (const { kind, limit, except } of (rules?.bounds ?? []).filter(isRowBound)) {
     const round = kind === "at_least" ? "ceil" : "floor";
@@ -55,10 +63,11 @@ export async function prepareRowExpressions(
         ? `${round}(${await toNumeric(session, table, limit.sql)} * ${10n ** BigInt(table.scale)})`
         : `(${limit})::numeric`,
       isExempt: isRowExpression(except) ? toBoolean(except.sql) : "false",
+      readsOtherRows:
+        isRowExpression(limit) && (await mayReadOtherRows(session, createProbe([limit]))),
     });
   }
-  const items = checks.map(({ sql }) => enclose(sql, table));
-  const probe = { text: `select ${items} from (select (null::${table.sql}).* offset 0) as a` };
+  const probe = createProbe(checks);
   return {
     probe,
     bounds,
@@ -126,7 +135,7 @@ async function checkExpressions(
     const names = changing.map((name) => quoteIdentifier(name)).join(" or ");
     throw new AdmissionError(
       "setup",
-      `${subject} reads ${names}, which changes within a batch; compare the balance through atLeast or atMost, and use only other columns in SQL.`,
+      `${subject} reads ${names}, which changes within a batch; compare the balance through atLeast or atMost, and use only other columns in SQL. For a total that rows share, write a limit that subtracts the sum of the other rows' balances in a subquery (see "Shared limits" in docs/admit/rules.md).`,
     );
   }
 }

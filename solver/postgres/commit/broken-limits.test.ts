@@ -1,0 +1,111 @@
+import { readFileSync } from "node:fs";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { expect, test } from "vitest";
+import { verifyAdmission } from "../../certificate/certificate.ts";
+import { collectOutcomes, createRulesFile, useTestServer } from "../database.testing.ts";
+
+const { createDatabase } = await useTestServer();
+
+const venueSql = `
+create table venues (id int primary key, seats int);
+insert into venues values (1, 10);
+create table tiers (id text primary key, venue int default 1, sold int not null default 0, quota int default 10);
+insert into tiers values ('adult'), ('child');
+create table sales (tier text, seats int)`;
+
+const table = { table: "tiers", keyColumn: "id", balanceColumn: "sold" };
+const operations = {
+  buy: { adds: ["items.tier"], amount: "items.seats" },
+  refund: { takes: ["items.tier"], amount: "items.seats" },
+};
+const cart = (id: string, seatsByTier: Record<string, number>, operation = "buy") => {
+  const items = Object.entries(seatsByTier).map(([tier, seats]) => ({ tier, seats }));
+  return { id, operation, input: { items } };
+};
+
+const manual = readFileSync(new URL("../../../docs/admit/rules.md", import.meta.url), "utf8");
+const manualSql = /"sql": "(\(select seats [^"]*)"/.exec(manual)?.[1] ?? "";
+const salesSql = "(select 10 - coalesce(sum(seats), 0) from sales where tier <> tiers.id)";
+const recordSales = "insert into sales select id, delta from admitted";
+const triggerSql = `create function record_sale() returns trigger language plpgsql as $$
+  begin insert into sales values (new.id, new.sold - old.sold); return null; end $$;
+  create constraint trigger sale after update on tiers initially deferred for each row execute function record_sale()`;
+const shareQuota =
+  "update tiers set quota = 10 - (select sum(sold) from tiers o where o.id <> tiers.id)";
+
+type Case = { sql: string; except?: object; writes?: readonly string[]; setup?: string };
+
+async function createVenue({ sql, except, writes, setup = "" }: Case) {
+  const db = await createDatabase(`${venueSql}; ${setup}`);
+  const limits = { venue: { atMost: { sql }, except } };
+  const rules = createRulesFile({ operations, limits, writes });
+  const readSold = async () => (await db.sql("select sold from tiers order by id")).flat();
+  return { db, rules, readSold, open: () => db.open({ ...table, sources: [rules] }) };
+}
+
+const tooLarge = cart("large", { adult: 6, child: 6 });
+const batch = [
+  cart("a", { adult: 1, child: 1 }),
+  tooLarge,
+  cart("b", { adult: 4, child: 4 }),
+  cart("c", { child: 1 }),
+  cart("d", { adult: 2, child: 1 }, "refund"),
+  cart("e", { child: 4 }),
+];
+const verdicts = ["admitted", "deferred", "admitted", "deferred", "admitted", "deferred"];
+
+test.for<readonly [string, Case]>([
+  ["the balances, as in the manual", { sql: manualSql }],
+  ["a table that a write keeps", { sql: salesSql, writes: [recordSales] }],
+  ["a table that a deferred trigger keeps", { sql: salesSql, setup: triggerSql }],
+  ["a column that a write keeps", { sql: "quota", writes: [shareQuota] }],
+])("a service defers a cart that exceeds a total in %s", async ([, options]) => {
+  const { open, readSold } = await createVenue(options);
+  const admitter = await open();
+  expect(await admitter.submit(tooLarge)).toMatchObject({
+    verdict: "deferred",
+    reasons: expect.arrayContaining([expect.stringContaining("venue")]),
+  });
+  const withCart = batch.with(1, cart("large", { adult: 5, child: 5 }));
+  expect(await collectOutcomes(withCart.map(admitter.submit))).toEqual(verdicts);
+  expect(await readSold()).toEqual([3, 4]);
+});
+
+test("the command defers such a cart, alone or in a batch, with a result that verifies", async () => {
+  const { db, rules, readSold } = await createVenue({ sql: manualSql, writes: [recordSales] });
+  const flags = { table: "tiers", "key-column": "id", "balance-column": "sold" };
+  const run = async (requests: readonly object[]) => {
+    const files = { "rules.json": rules.text, "batch.json": JSON.stringify(requests) };
+    const { stdout } = await db.admit(files, { ...flags, batch: "batch.json", format: "json" });
+    const result: Admission = JSON.parse(stdout);
+    expect(verifyAdmission(result)).toMatchObject({ ok: true });
+    return result;
+  };
+  expect(await run([tooLarge])).toMatchObject({
+    database: { committed: false },
+    operations: [{ verdict: "deferred", why: [{ limit: "4", shortfall: "2" }, { key: "child" }] }],
+  });
+  expect((await run(batch)).operations.map(({ verdict }) => verdict)).toEqual(verdicts);
+  expect(await readSold()).toEqual([3, 4]);
+  expect(await db.sql("select sum(seats)::int from sales")).toEqual([[7]]);
+});
+
+const endQuota = ["update tiers set quota = 0"];
+const [single, refund] = [cart("a", { adult: 6 }), cart("a", { adult: 1, child: 1 }, "refund")];
+
+// biome-ignore format: one case per line.
+test.for<readonly [string, string, Case, typeof single]>([
+  ["lowers its row's quota for later ones", "admitted", { sql: "quota", writes: endQuota }, single],
+  ["ends its own exemption", "admitted", { sql: "quota", except: { sql: "quota > 0" }, writes: endQuota }, tooLarge],
+  ["repairs rows that stay beyond their limit", "admitted", { sql: manualSql, setup: "update tiers set sold = 9" }, refund],
+  ["uses up a shared limit in its write", "deferred", { sql: "(select seats from venues)", writes: ["update venues set seats = 5"] }, single],
+  ["leaves a shared limit NULL", "refused", { sql: "(select seats from venues)", writes: ["delete from venues"] }, single],
+])("an operation that %s is %s", async ([, verdict, options, request]) => {
+  const admitter = await (await createVenue(options)).open();
+  expect(await admitter.submit(request)).toMatchObject({ verdict });
+});
+
+test("the refusal of a limit that reads its own balance names the form for a shared total", async () => {
+  const { open } = await createVenue({ sql: "sold + (select seats from venues)" });
+  await expect(open()).rejects.toThrow(/subtracts the sum of the other rows.*Shared limits/);
+});
