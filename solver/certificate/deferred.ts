@@ -55,7 +55,7 @@ export const checkDeferred: CheckGroup = (indexedResult, check) => {
 
 /**
  * Returns whether the key initially violates a bound that the operation does not move it towards. With a database, an
- * operation that moves it further away may be deferred instead.
+ * operation that leaves it unchanged is not blocked, and one that moves it further away may be deferred instead.
  */
 function isBlockedByKey(
   { keys, admission }: IndexedResult,
@@ -66,7 +66,7 @@ function isBlockedByKey(
   return bounds.some((bound) => {
     if (getBoundHeadroom(initial, bound) >= 0n) return false;
     const effect = effects.find((each) => each.key === key);
-    if (effect === undefined) return true;
+    if (effect === undefined) return admission.database === undefined;
     if (admission.database !== undefined && verdict === "deferred") return false;
     return getDeltaSide(effect.delta) === getBoundSide(bound);
   });

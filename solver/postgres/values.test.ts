@@ -33,13 +33,14 @@ test("integer keys and JSON notes are admitted, and the user's writes see each n
   const { submit } = await db.open({ sources });
   const memos = [null, 17, 1.5, true, "text", [1, "a"], { b: { c: null }, a: 2 }];
   const cart = { id: "z", operation: "cart", input: { items: [{ account: 2n, memo: { a: 1 } }] } };
-  const operations = [...memos.map((memo, index) => spend(`s${index}`, 1, memo)), cart];
+  const noted = memos.map((memo, index) => spend(`s${index}`, 1, memo));
+  const operations = [spend("omitted", 1), ...noted, cart];
   expect(new Set(await collectOutcomes(operations.map(submit)))).toEqual(new Set(["admitted"]));
   expect((await db.sql("select input from history order by id")).flat()).toEqual([
-    ...memos.map((memo) => ({ account: "1", amount: "1", memo })),
+    ...["", ...memos].map((memo) => ({ account: "1", amount: "1", memo })),
     { items: [{ account: "2", memo: { a: 1 } }] },
   ]);
-  expect(await db.readBalances()).toEqual({ 1: "93", 2: "99" });
+  expect(await db.readBalances()).toEqual({ 1: "92", 2: "99" });
 });
 
 test("a retry matches the stored id if its keys and notes have the same text", async () => {
@@ -79,15 +80,29 @@ test("a service defers an operation that moves a row further beyond its limit, a
   expect(await collectOutcomes(batch.map(submit))).toEqual(["admitted", "deferred", "admitted"]);
 });
 
+test("a service admits the capture of a whole hold on an overdrawn row, and makes its writes", async () => {
+  const db = await createDatabase(`${beyondLimitsSql}; create table charges (id text)`);
+  const legs = [
+    { adds: ["account"], amount: "held" },
+    { takes: ["account"], amount: "used" },
+  ];
+  const writes = ["insert into charges select operation_id from admitted where leg = 1"];
+  const rules = createRulesFile({ operations: { capture: { legs } }, writes });
+  const { submit } = await db.open({ sources: [rules] });
+  const input = { account: "ann", held: 80, used: 80 };
+  expect((await submit({ id: "h", operation: "capture", input })).verdict).toBe("admitted");
+  expect(await db.sql("table charges")).toEqual([["h"]]);
+});
+
 test.for(["greedy", "maximum"])(
-  "in %s mode, the command defers operations on rows beyond their limits, and its result verifies",
+  "in %s mode, the command defers only operations that move a row further beyond its limit, and its result verifies",
   async (mode) => {
     const db = await createDatabase(beyondLimitsSql);
     const rows = ["a,ann,bo,1", "b,bo,cy,1", "c,cy,ann,30", "d,ann,cy,2", "e,ann,ann,1"];
     const batch = ["id,source,target,amount", ...rows, ""].join("\n");
     const files = { "rules.json": cappedRules.text, "batch.csv": batch };
     const { stdout } = await db.admit(files, { mode, format: "json" });
-    const verdicts = ["deferred", "deferred", "admitted", "deferred", "inconclusive"];
+    const verdicts = ["deferred", "deferred", "admitted", "deferred", "admitted"];
     expect(JSON.parse(stdout).operations).toMatchObject(verdicts.map((verdict) => ({ verdict })));
     expect(verifyCertificate(stdout)).toMatchObject({ ok: true });
   },

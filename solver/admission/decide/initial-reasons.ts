@@ -14,7 +14,7 @@ import {
  * be. An unknown key takes precedence over a key whose initial balance already violates a bound or a property. Such a
  * key blocks the operation because no order can then make the invariant hold at every step. The exception is an
  * operation that moves the key towards the bounds that it violates, such as a deposit to an overdrawn account. With
- * `defersBeyondBounds`, so is one that moves it further away, which never fits.
+ * `defersBeyondBounds`, so is one that leaves it unchanged, and one that moves it further away, which never fits.
  */
 export function findInitialReasons(
   problem: AdmissionProblem,
@@ -69,15 +69,15 @@ function listTouched({ touches, sums = [] }: ProblemOperation): readonly number[
   return [...touches, ...sums];
 }
 
-/** Returns whether the operation changes the key, and in a direction for which the bounds give a verdict. */
+/** Returns whether the bounds of a key that violates one of them give a verdict on the operation. */
 function isDecidedByBounds(
   { keys, defersBeyondBounds = false }: AdmissionProblem,
   { effects }: ProblemOperation,
   key: number,
 ): boolean {
+  if (defersBeyondBounds) return true;
   const effect = effects.find((each) => each.key === key);
-  if (effect === undefined) return false;
-  return defersBeyondBounds || (getHeadroom(keys)[getSide(effect.delta)][key] ?? 0) >= 0;
+  return effect !== undefined && (getHeadroom(keys)[getSide(effect.delta)][key] ?? 0) >= 0;
 }
 
 /** Returns, for each key, the names of the bounds and then the properties that the initial state violates. */

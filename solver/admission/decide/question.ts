@@ -10,7 +10,10 @@ export type AdmissionProblem = {
   readonly operations: readonly ProblemOperation[];
   /** The largest number of interdependent operations (a component) for which a safe order is searched. */
   readonly searchBound: number;
-  /** Whether an operation that moves a key further beyond a bound is deferred. By default it is inconclusive. */
+  /**
+   * Whether an operation that moves a key further beyond a bound is deferred, and one that leaves such a key unchanged
+   * is decided by its other keys. By default both are inconclusive.
+   */
   readonly defersBeyondBounds?: boolean;
 };
 
