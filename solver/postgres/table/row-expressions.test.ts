@@ -40,6 +40,17 @@ describe("a SQL expression", () => {
     expect(outcomes).toEqual(["deferred", "admitted"]);
   });
 
+  test.each(["cap(accounts)", "cap(accounts.*)", "accounts.cap", "SCHEMA.accounts.credit"])(
+    "%s is refused with a way through",
+    async (sql) => {
+      const db = await createDatabase(
+        `${holdsSql}; create function cap(accounts) returns real return $1.credit`,
+      );
+      const sources = [createRulesFile(atLeast(sql.replace("SCHEMA", db.role)))];
+      await expect(db.open({ sources })).rejects.toThrow("pass columns to a function");
+    },
+  );
+
   test("accounts.balance is refused because it reads the balance of its own row", async () => {
     const db = await createDatabase(holdsSql);
     const sources = [createRulesFile(atLeast("accounts.balance"))];

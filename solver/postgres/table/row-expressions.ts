@@ -126,7 +126,10 @@ async function checkExpressions(
     const query = `select from ${table.sql} as a where (${enclose(sql, table)}${test})`;
     const problem = await findProblem(session, query);
     if (problem !== undefined) {
-      const message = `${subject} cannot be evaluated on ${table.sql}: ${problem}.`;
+      const hint = sql.toLowerCase().includes(table.name.toLowerCase())
+        ? " Name the row's columns without a schema, and pass columns to a function instead of the whole row."
+        : "";
+      const message = `${subject} cannot be evaluated on ${table.sql}: ${problem}.${hint}`;
       throw new AdmissionError("setup", message);
     }
     const condition = `${enclose(sql, { ...table, columns })}${test}`;
