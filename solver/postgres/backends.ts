@@ -36,6 +36,12 @@ export async function endAbandonedTransactions(client: pg.ClientBase, tag: strin
   });
 }
 
+/** Cancels the statements with this tag that wait for a lock. */
+export async function cancelLockWaits(client: pg.ClientBase, tag: string): Promise<void> {
+  const condition = `${formatHasTag(tag)} and wait_event_type = 'Lock'`;
+  await findBackends(client, condition, "pg_cancel_backend(pid)");
+}
+
 function formatHasTag(tag: string): string {
   return `starts_with(query, '${tag}')`;
 }

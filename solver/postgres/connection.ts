@@ -16,6 +16,8 @@ export type DatabaseConnection = {
   readonly queryAsUser: SendQuery;
   /** Asks on the open session whether a lost session's transaction is still open. Rejects with a `QueryFailure`. */
   readonly hasAbandonedTransaction: () => Promise<boolean>;
+  /** Fails the open session's statement if it waits for a lock. Does nothing if a second connection cannot do that. */
+  readonly cancelLockWait: () => Promise<void>;
   /** Returns the error of the last attempt to connect, if it failed. */
   readonly getConnectError: () => Error | undefined;
   /** Disconnects, which rolls back any open transaction. The next call to `getSession` connects again. */
@@ -70,6 +72,11 @@ export function createLazyConnection(
       const { client, watch } = requireOpen();
       return watch(backends.hasOpenTransaction(client, server.tag));
     },
+    cancelLockWait: () =>
+      connect(server, async (client) => {
+        await backends.cancelLockWaits(client, server.tag);
+        await endClient(client);
+      }).catch(() => undefined),
     getConnectError: () => connectError,
     disconnect: async () => {
       const previous = current;

@@ -46,6 +46,7 @@ async function raceBatches(
         getSession: async () => session,
         queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
         hasAbandonedTransaction: async () => false,
+        cancelLockWait: async () => undefined,
         getConnectError: () => undefined,
         disconnect: async () => undefined,
       };

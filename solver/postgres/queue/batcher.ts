@@ -1,4 +1,4 @@
-import { setImmediate } from "node:timers/promises";
+import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import type { CommitTarget } from "../commit/commit-batch.ts";
 import { createGuardedWriter } from "../commit/guarded-write.ts";
 import { AdmissionError } from "../error.ts";
@@ -20,6 +20,9 @@ export type Batcher = {
   readonly close: () => Promise<void>;
 };
 
+/** How often a closing admitter looks whether anyone still awaits its batch, in milliseconds. */
+const cancelIntervalMs = 250;
+
 type BatcherLimits = { readonly batchMax: number; readonly queueMax: number };
 
 /** Creates a queue that commits one batch at a time. The operations that arrive during a commit form the next batch. */
@@ -40,10 +43,22 @@ export function createBatcher(
       queue.push(createSubmission(request, unsettled));
     },
     close: () => {
-      closing ??= queue.drained().then(target.connection.disconnect);
+      closing ??= disconnectWhenDrained(target, queue.drained(), unsettled);
       return closing;
     },
   };
+}
+
+/** Waits for the queue, but not for a lock that only aborted operations need. */
+async function disconnectWhenDrained(
+  { connection }: CommitTarget,
+  drained: Promise<void>,
+  unsettled: ReadonlySet<Submission>,
+): Promise<void> {
+  const isDrained = drained.then(() => true);
+  while (!(await Promise.race([isDrained, delay(cancelIntervalMs, false, { ref: false })])))
+    if (unsettled.size === 0) await connection.cancelLockWait();
+  await connection.disconnect();
 }
 
 function createCommitQueue(
