@@ -36,6 +36,7 @@ import { TransactionConflict, transact } from "./retry.ts";
 import { computeScope } from "./scope.ts";
 import { haveRuleValuesChanged, inspectSharedRows } from "./shared-rows.ts";
 import { runUserWrites, type UserWrites } from "./user-writes.ts";
+import { waitForRows } from "./wait-for-rows.ts";
 import { buildWriteSet, type WriteSet } from "./write-set.ts";
 
 /** Everything that the batches of one table share. */
@@ -105,7 +106,12 @@ export function commitBatch(
   const savepoints = { areNeeded: false };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);
-    const { records, isSerial, ...locked } = await lockAndRead(session, target, entries, keys);
+    const { records, isSerial, ...locked } = await waitForRows(
+      session,
+      target,
+      keys,
+      (lockWaitMs) => lockAndRead(session, { ...target, lockWaitMs }, entries, keys),
+    );
     const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), records);
     const transaction = { session, target, keys, savepoints, mustVerify: isTrial || isSerial };
     const newScope =

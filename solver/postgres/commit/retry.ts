@@ -124,7 +124,7 @@ function isRaised(error: unknown): boolean {
   return error instanceof QueryFailure && error.routine === "exec_stmt_raise";
 }
 
-function isLockTimeout(error: unknown): boolean {
+export function isLockTimeout(error: unknown): boolean {
   return hasSqlState(error, /^55P03$/) && !isRaised(error);
 }
 
