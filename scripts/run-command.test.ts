@@ -13,7 +13,7 @@ const ownScripts = Object.entries<string>(scripts)
 test.each([
   ["--unheard-of", "unknown option --unheard-of"],
   ...nightly(["--only", "--only <id> needs a value"], ["a.b", 'unexpected argument "a.b"']),
-])("rerun %s prints a one-sentence error and exits with code 2", (argument, message) => {
+] as const)("rerun %s prints a one-sentence error and exits with code 2", (argument, message) => {
   const result = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), argument], {
     encoding: "utf8",
   });

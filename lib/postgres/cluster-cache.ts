@@ -89,7 +89,7 @@ function openCacheDirectory(): string {
   return directory;
 }
 
-/** Reads a file through the descriptor that was checked, so that nobody can replace the file in between. */
+/** Reads a file through the descriptor that was checked, so that the file cannot be replaced in between. */
 function readPrivateFile(path: string): Buffer {
   const descriptor = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW);
   try {

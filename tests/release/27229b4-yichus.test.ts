@@ -79,7 +79,7 @@ describe("a race of release 27229b4", () => {
     ),
     // Without the flag, the race needs a machine on which bubblewrap works.
     ["application", "shop.json --no-sandbox --expect result.json"],
-  ])("gives its stored result: %s/%s", (name, args) => {
+  ] as const)("gives its stored result: %s/%s", (name, args) => {
     openFixture(name).yichus(`race ${args}`);
   });
 

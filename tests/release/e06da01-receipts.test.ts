@@ -42,7 +42,7 @@ describe("a project created by release e06da01", () => {
   test.each([
     ["a file that matches its glob", "data/2027.csv", "city,amount\nWest,10\n", "2519.75"],
     ...nightly(["a file that was absent", "skip.txt", "South\n", "1709.75"]),
-  ])(
+  ] as const)(
     "detects the creation of %s, and accept updates the dependent results",
     (_, name, text, total) => {
       const { project, receipts } = openProject();
