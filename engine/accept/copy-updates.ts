@@ -22,6 +22,7 @@ import {
 import { createPlaceFinder, findPlaces, managesPlaces } from "../runs/comparison/output-places.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { getKindOnDisk } from "../runs/inputs/project-view.ts";
+import { isSamePicture } from "../runs/png.ts";
 import { normalizeOutput } from "../runs/variation.ts";
 import { UnusableFileError } from "../unusable-file.ts";
 
@@ -48,16 +49,21 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
   const getPlaces = createPlaceFinder(versions.after);
   const getEntry = (run: Run) => versions.before.find(({ id }) => id === run.id) ?? run;
   const copies = results.flatMap(([run, { products, rawProducts }]) =>
-    findDifferingCopies(run, products, getPlaces).map((copy) => {
+    findDifferingCopies(run, products, getPlaces, getEntry(run)).map((copy) => {
       // A placeholder of `normalize` would show on the page, or break the file.
-      return { run, copy, bytes: rawProducts?.get(copy.name) ?? copy.output };
+      const bytes = rawProducts?.get(copy.name) ?? copy.output;
+      if (copy.ban !== undefined) return { run, copy, bytes };
+      const conflict =
+        findRival(copy, run, versions.after) ?? findUnsavedContent(copy, run, getEntry(run));
+      return { run, copy, bytes, conflict };
     }),
   );
-  const writable = copies.filter(({ copy }) => copy.ban === undefined);
-  const conflicts = writable.flatMap(
-    ({ run, copy }) =>
-      findRival(copy, run, versions.after) ?? findUnsavedContent(copy, run, getEntry(run)) ?? [],
+  // A command that puts the time into a PNG leaves such a copy whenever the user runs it.
+  const kept = copies.filter(
+    ({ copy, conflict }) => conflict && copy.bytes && isSamePicture(copy.bytes, copy.output),
   );
+  const writable = copies.filter((each) => each.copy.ban === undefined && !kept.includes(each));
+  const conflicts = writable.flatMap(({ conflict }) => conflict ?? []);
   if (conflicts.length > 0)
     throw new UnusableFileError([...conflicts, "Nothing was accepted."].join("\n"));
   const dropped = results.flatMap(([run]) =>
@@ -76,6 +82,10 @@ export function planCopies(results: readonly AcceptedResult[], versions: Version
       ...banned.map(
         ({ run, copy }) =>
           `warning: ${run.id} writes ${copy.name}, but ${describeStaleCopy(copy)}.`,
+      ),
+      ...kept.map(
+        ({ run, copy }) =>
+          `warning: ${copy.file} was kept: it is the picture that ${run.id} writes, but with other text, time or compression. To replace it, delete it and accept again.`,
       ),
       ...dropped.flatMap(({ id, file, reason }) =>
         reason

@@ -16,6 +16,7 @@ import {
   shareProject,
   write,
 } from "../runs/discovery/project.testing.ts";
+import { createHeader, createImageData, encodePng } from "../runs/png.testing.ts";
 
 const files = { ".gitignore": "/ignored/\n", names: "new/a ignored/b", value: "1 id=1\n" };
 const script = 'for n in $(cat names); do mkdir -p $(dirname $n); cat value > "$n"; done';
@@ -134,6 +135,23 @@ describe("an output that is no longer written", () => {
     await acceptWith();
     expect(exists("other")).toBe(true);
   });
+});
+
+test("a PNG gets the accepted bytes when only its text changes, unless it is the user's own", async () => {
+  const draw = (author: string) =>
+    encodePng(createHeader(1, 1), ["tEXt", `Author\0${author}`], createImageData([0, 0]));
+  const acceptAuthor = (author: string) => {
+    fs.writeFileSync(inRoot("source"), draw(author));
+    return acceptWith();
+  };
+  newRepository({ source: "" });
+  await added("site/plot", "cat source > a.png");
+  await acceptAuthor("private");
+  await acceptAuthor("nobody");
+  expect(fs.readFileSync(inRoot("a.png"))).toEqual(draw("nobody"));
+  fs.writeFileSync(inRoot("a.png"), draw("mine"));
+  expect(await acceptAuthor("other")).toContain("a.png was kept");
+  expect(fs.readFileSync(inRoot("a.png"))).toEqual(draw("mine"));
 });
 
 test("a run fails while its command would give a tracked link another target", async () => {

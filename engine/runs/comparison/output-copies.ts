@@ -6,6 +6,7 @@ import { getOutputPath } from "../../paths/outputs.ts";
 import { readProjectFile } from "../../project.ts";
 import type { Execution } from "../execution/execution.ts";
 import { getKindOnDisk } from "../inputs/project-view.ts";
+import { isSamePicture } from "../png.ts";
 import { isEquivalent, normalizeOutput } from "../variation.ts";
 import { createFinding, type RunComparison } from "./compare.ts";
 import { findDifferences } from "./differences.ts";
@@ -25,17 +26,22 @@ export type DifferingCopy = Place & {
 
 type Outputs = Pick<Execution, "products" | "rawProducts">;
 
-/** Returns the copies that differ from a run's outputs, among those that the run keeps current. */
+/**
+ * Returns the copies that differ from a run's outputs, among those that the run keeps current. Given the entry that
+ * the run replaces, a PNG with new bytes differs even from a copy of the same picture, whose text may be private.
+ */
 export function findDifferingCopies(
   run: Run,
   products: Outputs["products"],
   getPlaces: () => Places,
+  replaced: Run = run,
 ): readonly DifferingCopy[] {
   if (run.trackedOutputs !== "update" && !managesPlaces(run)) return [];
   return run.products.flatMap((entry) => {
     const [file, output] = [getOutputPath(run, entry), products.get(entry.name)];
     const bytes = readCopy(file);
-    if (output === undefined || (bytes !== undefined && isCurrent(run, bytes, output))) return [];
+    const isNew = getDigest(replaced, entry.name) !== getDigest(run, entry.name);
+    if (output === undefined || (bytes && isCurrent(run, bytes, output, isNew))) return [];
     const place = getPlaces().get(file);
     if (place === undefined || isShared(place)) return [];
     if (place.state !== "tracked" && !managesPlaces(run)) return [];
@@ -100,10 +106,15 @@ export function readCopy(file: string): Buffer | undefined {
 }
 
 /** Git may convert the line endings of a tracked file in either direction, so they do not count. */
-function isCurrent(run: Run, copy: Buffer, output: Buffer): boolean {
+function isCurrent(run: Run, copy: Buffer, output: Buffer, isNew: boolean): boolean {
+  if (isNew && isSamePicture(copy, output)) return copy.equals(output);
   const normalized = normalizeOutput(run, copy);
   if (isEquivalent(run, normalized, output)) return true;
   return isText(copy) && isEquivalent(run, toLineFeeds(normalized), toLineFeeds(output));
+}
+
+function getDigest({ products }: Run, name: string): string | undefined {
+  return products.find((output) => output.name === name)?.digest?.sha256;
 }
 
 function toLineFeeds(bytes: Buffer): Buffer {
