@@ -37,6 +37,12 @@ test.for([
   ["page.md", `\`\`\`\n${value}`, "2: .*not closed"],
   ["page.md", `\`\`\`{custom}\n${value}\n\`\`\``, "2: .*use a ::: fence"],
   ["page.md", `\`\`\`{eval-rst}\n${restValue}\`\`\``, "2: .*may not be Markdown"],
+  ["page.md", "% receipts a/b stdout.txt /0\n12\n% /receipts", "1: .*Write it as <!-- receipts"],
+  ["page.md", "[//]: # (receipts a/b stdout.txt /0)", "1: .*Write it as <!-- receipts"],
+  ["page.md", "{% comment %}receipts a/b stdout.txt{% endcomment %}", "1: .*kind of comment"],
+  ["page.md", restValue, "1: .*Write it as <!-- receipts"],
+  ["page.mdx", "It is {# receipts a/b stdout.txt /0 #}12", "1: .*Write it as \\{/"],
+  ["page.rst", "It is {# receipts a/b stdout.txt /0 #}12", "1: .*In reStructuredText"],
   ["page.rst", `It is ${value}`, "1: .*In reStructuredText"],
   ["page.rst", "- .. receipts a/b stdout.txt /0\n\n  12", "1: .*In reStructuredText"],
   ["page.rst", "|.. receipts a/b stdout.txt /0 |", "1: .*In reStructuredText"],
@@ -51,3 +57,12 @@ test.for([
     expect(read(name)).toBe(text);
   },
 );
+
+test("another kind of comment is no marker in code, nor is a command or a percentage", async () => {
+  const comment = "% receipts a/b stdout.txt /0";
+  newProject({
+    "page.md": `\`\`\`\n${comment}\n\`\`\`\n\n% receipts accept a/b\n\n5% receipts and/or bills`,
+    "page.rst": `Write::\n\n   ${comment}\n`,
+  });
+  expect(await check("a/b", true)).toEqual({ stale: [], errors: [], warnings: [] });
+});

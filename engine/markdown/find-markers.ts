@@ -39,12 +39,17 @@ export const prettierIgnore = /<!-- prettier-ignore -->|\{\/\* prettier-ignore \
 const htmlComments = ["<!-- receipts ID FILE /POINTER -->", "<!-- /receipts -->"] as const;
 const mdxComments = ["{/* receipts ID FILE /POINTER */}", "{/* /receipts */}"] as const;
 
+/** Returns a whole marker, as messages show it. */
+export function formatExample(isMdx: boolean): string {
+  return (isMdx ? mdxComments : htmlComments).join("VALUE");
+}
+
 /** Returns the markers of a Markdown text, and its malformed or unpaired comments. Markers in code are examples. */
 export function findMarkers(text: string, { isMdx = false } = {}): FoundMarkers {
   const layout = parseLayout(text, { isMdx });
   const { pairs, errors } = pairComments(text, findCommentStarts(text, layout), (at) => {
-    const [opening, closing] = text[at] === "{" ? mdxComments : htmlComments;
-    return { example: `${opening}VALUE${closing}`, closing };
+    const [, closing] = text[at] === "{" ? mdxComments : htmlComments;
+    return { example: formatExample(text[at] === "{"), closing };
   });
   const markers = pairs.map((pair) => createMarker(pair, { text, layout, isMdx }));
   // No value has several paragraphs, so this is the author's text between the halves of two different markers.

@@ -13,6 +13,21 @@ export const markerStart = /(?:<!-+|\{\s*\/(?:\\?\*|_)+)\s*(?:\/\s*)?receipts(?=
 /** The same in reStructuredText. */
 export const restMarkerStart = /(?<![^\s|])\.\.[ \t]+(?:\/[ \t]*)?receipts(?=[\s:]|$)/gi;
 
+/** The openings of comments in which no marker is filled. */
+const foreignOpenings = [
+  /(?<!\S)%+/, // MyST and Obsidian
+  /\]:[ \t]*(?:#|<>)[ \t]*["'(]/, // An unused link definition
+  /\{#-?|\{%-?\s*(?:#|comment\s*-?%\})/, // Jinja and Liquid
+  /\{\{(?:-?\s*\/\*|!-*)|<%#/, // Go templates, Handlebars and ERB
+  /<![–—]+/, // An HTML comment after an editor replaced its hyphens
+];
+
+/** The start of a marker in such a comment. The group is the run ID. */
+const foreignMarkerStart = new RegExp(
+  `(?:${foreignOpenings.map(({ source }) => source).join("|")})\\s*receipts[ \\t]+([^\\s/]+/\\S+)[ \\t]+\\S`,
+  "gi",
+);
+
 /** The opening, the content and the closing of each kind of comment. An unclosed one ends where the next begins. */
 const commentSyntaxes = [
   /^(<!--?)([\s\S]*?)(?:(-->)|(?=<!--)|$)/,
@@ -57,8 +72,14 @@ export function parseMarkerComment(text: string, start: number): MarkerComment {
   return { kind: "prose", isBare: body.toLowerCase() === "receipts" };
 }
 
+/** Returns the run ID and the offset of each marker in a comment syntax that is never filled. */
+export function findForeignMarkers(text: string): readonly { id: string; at: number }[] {
+  return [...text.matchAll(foreignMarkerStart)].map(({ 1: id = "", index }) => ({ id, at: index }));
+}
+
 /** Returns whether a text has a marker or half of one. Without a parser, examples in code count too. */
 export function hasMarkerComment(text: string): boolean {
+  if (findForeignMarkers(text).length > 0) return true;
   return [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].some(
     ({ index }) => !parseMarkerComment(text, index).kind.startsWith("prose"),
   );

@@ -6,7 +6,12 @@
 //     .. /receipts
 import { isCodeDirective } from "./directives.ts";
 import { createLineFinder, findLineStart, type Range } from "./markdown-layout.ts";
-import { markerStart, parseMarkerComment, restMarkerStart } from "./marker-syntax.ts";
+import {
+  findForeignMarkers,
+  markerStart,
+  parseMarkerComment,
+  restMarkerStart,
+} from "./marker-syntax.ts";
 import {
   type CommentPair,
   createOverlongError,
@@ -38,9 +43,10 @@ const linePrefix = /^\s*(?:(?:[-*+•]|\(?(?:\d+|#|[a-z])[.)])\s+)*/i;
 /** Returns the markers of a reStructuredText page, and the problems with them. Markers in code are examples. */
 export function findRestMarkers(text: string): FoundRestMarkers {
   const code = findCode(text);
+  const isProse = (at: number) => !code.some(({ start, end }) => start <= at && at < end);
   const starts = [...text.matchAll(restMarkerStart), ...text.matchAll(markerStart)]
     .map(({ index }) => index)
-    .filter((at) => !code.some(({ start, end }) => start <= at && at < end));
+    .filter(isProse);
   const getPrefix = (at: number) => text.slice(findLineStart(text, at), at);
   const isComment = (at: number) => text[at] === "." && getPrefix(at).trim() === "";
   const { pairs, errors } = pairComments(text, starts.filter(isComment), () => spelling);
@@ -58,12 +64,14 @@ export function findRestMarkers(text: string): FoundRestMarkers {
     .filter(({ end, indentation }) => getPrefix(end) !== indentation)
     .map(({ line }) => ({ line, message: `malformed marker. Write it as ${spelling.example}` }));
   const getLine = createLineFinder(text);
-  const unfilled = starts.flatMap((at) => {
+  const misplaced = starts.flatMap((at) => {
     const comment = parseMarkerComment(text, at);
-    if (comment.kind !== "open" || isComment(at)) return [];
-    const message = `the marker cannot be filled. In reStructuredText, write it as ${spelling.example}`;
-    return [{ id: comment.target.id, line: getLine(at), message }];
+    return comment.kind !== "open" || isComment(at) ? [] : [{ id: comment.target.id, at }];
   });
+  const message = `the marker cannot be filled. In reStructuredText, write it as ${spelling.example}`;
+  const unfilled = [...misplaced, ...findForeignMarkers(text)]
+    .filter(({ at }) => isProse(at))
+    .map(({ id, at }) => ({ id, line: getLine(at), message }));
   const overlong = markers.filter(hasParagraphs).map(createOverlongError);
   return { markers, errors: [...errors, ...misaligned, ...overlong], unfilled };
 }

@@ -1,8 +1,9 @@
 // Finds the markers that are not filled, although some renderers show them as prose.
 import { classifyFence } from "./directives.ts";
-import { findMarkers } from "./find-markers.ts";
+import { findMarkers, formatExample } from "./find-markers.ts";
 import { createLineFinder, findPart, type MarkdownLayout, parseLayout } from "./markdown-layout.ts";
 import {
+  findForeignMarkers,
   markerStart,
   type PageFormat,
   parseMarkerComment,
@@ -24,13 +25,25 @@ export function findUnfilledMarkers(
   }
   const layout = parseLayout(text, { isMdx: format === "mdx" });
   const getLine = createLineFinder(text);
-  return [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].flatMap(({ index }) => {
-    const comment = parseMarkerComment(text, index);
-    const place = describeDoubtfulCode(text, layout, index);
-    if (place === undefined || comment.kind !== "open") return [];
-    const message = `the marker cannot be filled, because it is in ${place}`;
-    return [{ id: comment.target.id, line: getLine(index), message }];
+  const inCode = [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].flatMap(
+    ({ index }) => {
+      const comment = parseMarkerComment(text, index);
+      const place = describeDoubtfulCode(text, layout, index);
+      if (place === undefined || comment.kind !== "open") return [];
+      const message = `the marker cannot be filled, because it is in ${place}`;
+      return [{ id: comment.target.id, line: getLine(index), message }];
+    },
+  );
+  const inRest = [...text.matchAll(restMarkerStart)].flatMap(({ index: at }) => {
+    const comment = parseMarkerComment(text, at);
+    return comment.kind === "open" ? [{ id: comment.target.id, at }] : [];
   });
+  const code = [...layout.fencedCode, ...layout.indentedCode, ...layout.inlineCode];
+  const message = `a marker cannot be filled in this kind of comment. Write it as ${formatExample(format === "mdx")}`;
+  const foreign = [...inRest, ...findForeignMarkers(text)]
+    .filter(({ at }) => findPart(code, at) === undefined)
+    .map(({ id, at }) => ({ id, line: getLine(at), message }));
+  return [...inCode, ...foreign];
 }
 
 /** Describes the code block at an offset if some renderers show it as prose, and says what to do. */
