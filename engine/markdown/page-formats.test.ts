@@ -7,6 +7,8 @@ const files = {
   "n.txt": "99\n",
   "signs.txt": "{{ id }} <5\n1. *a* |b| c_ d_e::\n",
   "t.csv": "route,n\n/{id},\n",
+  "colons.txt": "10:100:3 a:x:b 12:30:45+01:00 http://a/b:c:d --all\n",
+  "colons.csv": "n\n1:100:3\n",
   "heading.csv": "n\n",
   "code.txt": "{a}\n\n.. /receipts\n",
   "fence.txt": "```\n",
@@ -106,6 +108,18 @@ test.for([
   },
 );
 
+test.for([
+  ["colons.txt /0", "10&#58;100:3 a&#58;x:b 12:30:45+01:00 http://a/b:c:d --all"],
+  ["colons.csv", "\n\n| n |\n| --- |\n| 1&#58;100:3 |\n\n"],
+] as const)(
+  "an emoji name in %s is escaped, but is current without that",
+  async ([target, shown]) => {
+    await expectFilled(`It is ${html(target)}`, `It is ${html(target, shown)}`, "markdown");
+    const stored = `It is ${html(target, shown.replaceAll("&#58;", ":"))}`;
+    await expectFilled(stored, stored, "markdown");
+  },
+);
+
 test("a code block does not close the directive around it", async () => {
   const note = (text: string) => `\`\`\`{note}\n${text}\n\`\`\`\n`;
   const block = "\n\n~~~\n99\n~~~\n\n";
@@ -121,6 +135,7 @@ test("an MDX comment within emphasis, or at the start of a line, gets no warning
 test.for([
   ["signs.txt /1", "\\ 1. \\*a\\* \\|b\\| c\\_ d_e:\\:"],
   ["code.txt", ".. code:: text\n\n   {a}\n\n   .. /receipts"],
+  ["colons.txt /0", "10:100:3 a:x:b 12:30:45+01:00 http://a/b:c:d -\\-all"],
   ["empty.txt", undefined],
   ["heading.csv", ".. list-table::\n\n   * - n"],
   [

@@ -20,6 +20,9 @@ const references: Readonly<Record<string, string>> = { "<": "&lt;", "~": "&#126;
 /** MDX evaluates braces, as do Vue and Liquid. Unlike a backslash, a character reference hides them from all three. */
 const braces = /[{}]/g;
 
+/** The first colon of a possible emoji name, such as `:100:`. The minutes of a time are none, and a URL must stay whole. */
+const emojiStart = /:(?=(?:[+-]1|\d{3,4}|[\d_+-]*[a-z][\w+-]*):)(?<!:\/\/\S*)/g;
+
 const delimiters = { left: ":---", right: "---:", center: ":---:", none: "---" };
 
 /**
@@ -65,6 +68,7 @@ function renderValue(value: string, { isInHtml }: Marker): string {
   if (isInHtml) return escapeHtml(text).replaceAll(markup, toReference);
   const escaped = text
     .replaceAll(ampersand, "&amp;")
+    .replaceAll(emojiStart, toReference)
     .replaceAll(markup, escapeSign)
     .replaceAll(text.includes("<") && text.includes(">") ? /[<>]/g : /<(?![ \t])/g, escapeSign);
   return withoutMath(escaped);
@@ -86,7 +90,7 @@ function renderCode(text: string, previous: string, { fenceSign }: Marker): read
 }
 
 function renderCell(cell: string): string {
-  const text = toOneLine(cell).replaceAll(ampersand, "&amp;");
+  const text = toOneLine(cell).replaceAll(ampersand, "&amp;").replaceAll(emojiStart, toReference);
   return withoutMath(text.replaceAll(markup, escapeSign).replaceAll(/[<>]/g, escapeSign));
 }
 

@@ -2,8 +2,8 @@
 import type { MarkerContent } from "./render-value.ts";
 import type { RestMarker } from "./rest-markers.ts";
 
-/** Inline syntax, and the second of two final colons, which would announce a literal block. */
-const markup = /[\\`*|]|_(?![\p{L}\p{N}])|(?<![\p{L}\p{N}])_|(?<=:):$/gu;
+/** Inline syntax, hyphens that Sphinx would join into a dash, and a final `::`, which would announce a literal block. */
+const markup = /[\\`*|]|_(?![\p{L}\p{N}])|(?<![\p{L}\p{N}])_|(?<=-)-|(?<=:):$/gu;
 
 /** A text that cannot be taken for the start of a list, a field, a comment or a rule. */
 const plainStart = /^(?!\w+[.)](?: |$))(?:[\p{L}\p{N}]|[-+$]\d)/u;
