@@ -11,7 +11,7 @@ import { readAcceptedOutputs } from "../runs/comparison/accepted-files.ts";
 import { getOutputFiles } from "../runs/execution/execution.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
 
-type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
+export type Results = Pick<RerunResult, "executions" | "unavailable" | "after">;
 
 /** Messages that begin with a location. `accept` fixes the stale figures; the user must fix the errors. */
 type MarkerReport = Readonly<Record<"stale" | "errors" | "warnings", readonly string[]>>;
@@ -83,7 +83,7 @@ function describeEncodingError(bytes: Buffer, text: string): string | undefined 
   return `${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
 }
 
-function getOutputs(id: string, { executions, unavailable, after }: Results) {
+export function getOutputs(id: string, { executions, unavailable, after }: Results) {
   const run = after.runs.find((each) => each.id === id);
   if (run === undefined) return "unknown run";
   const outputs = executions.get(id) ?? unavailable.get(id) ?? readAcceptedOutputs(run);

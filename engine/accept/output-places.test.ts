@@ -4,7 +4,13 @@ import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { publish } from "../commands/publish.ts";
 import { remove } from "../commands/remove.ts";
 import { status } from "../commands/status.ts";
-import { acceptWith, commit, git, newRepository } from "../git/repository.testing.ts";
+import {
+  acceptWith,
+  commit,
+  downgradeRuns,
+  git,
+  newRepository,
+} from "../git/repository.testing.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import { runInProject } from "../runs/discovery/machines.testing.ts";
 import {
@@ -134,6 +140,39 @@ describe("an output that is no longer written", () => {
     await expect(acceptWith()).rejects.toThrow("other, which was kept because site/reader reads");
     await acceptWith();
     expect(exists("other")).toBe(true);
+  });
+});
+
+test("publish refuses a site with an earlier output or figure, and only warns for a stored run", async () => {
+  const figure = (text: string) => `<!-- receipts site/pages new/a /0 -->${text}<!-- /receipts -->`;
+  await acceptPages();
+  write("value", "2\n");
+  write("v1/b", files.value);
+  git("add", "v1");
+  await acceptWith();
+  const site = {
+    "img/a": files.value,
+    "index.html": figure("1"),
+    // None of these is known to be stale.
+    "new/a": "2\n",
+    "v1/b": files.value,
+    "artifacts/site/pages/new/a": files.value,
+    "other.html": `${figure("2")}${figure("&#50;")}<script>${figure("1")}</script>`,
+  };
+  for (const [name, text] of Object.entries(site)) write(`../site/${name}`, text);
+  const { result, output } = await publishSite();
+  expect([result, output.match(/(?<=\/site\/)\S+: .*/g)]).toEqual([
+    1,
+    [
+      "img/a: this is an earlier version of new/a",
+      "index.html: site/pages new/a /0 is 2; the page says 1",
+    ],
+  ]);
+  runInProject("rm -r ../site/artifacts");
+  await downgradeRuns();
+  expect(await publishSite()).toEqual({
+    result: 0,
+    output: expect.stringContaining("index.html: warning: site/pages new/a /0 is 2"),
   });
 });
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { findOldResults } from "../accept/built-site.ts";
 import { formatAbsentOutputNotes } from "../accept/place-warnings.ts";
 import { publishInto, type Rerun, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
@@ -27,6 +28,7 @@ export async function publish(
     const skipped = allowUnavailable ? undefined : formatUnavailableError(rerun.runs);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     checkBuiltAfterRefresh(path.resolve(directory), rerun);
+    checkBuiltSite(path.resolve(directory), rerun);
     const { files, bytes } = await publishInto(path.resolve(directory), rerun, { startedOn });
     for (const line of formatFileLists(rerun.after.runs)) printLine(line);
     for (const line of formatAbsentOutputNotes(rerun.after.runs)) printLine(line);
@@ -38,6 +40,22 @@ export async function publish(
     printError(`${error.message}\n\npublish: nothing was written to ${directory}.`);
     return 1;
   }
+}
+
+/** Throws if the site in a directory shows an old result. A run that an earlier release added only gets a warning. */
+function checkBuiltSite(directory: string, rerun: Rerun): void {
+  const errors = new Set<string>();
+  for (const { run, file, message } of findOldResults(directory, rerun)) {
+    const location = path.relative(".", file);
+    if (run.outputRule !== undefined) errors.add(`${location}: ${message}`);
+    else printLine(`${location}: warning: ${message}. Build the site again.`);
+  }
+  if (errors.size === 0) return;
+  throw new ResultMismatchError(
+    [...errors, "Build the site again, and delete any of these files that remain unchanged."].join(
+      "\n",
+    ),
+  );
 }
 
 /** Throws if the directory has a site, which was built before an output was refreshed, and so may show the old one. */

@@ -5,7 +5,7 @@ import { writeFilesAtomic } from "@receipts/disk/write.ts";
 import { sha256 } from "../bytes.ts";
 import { artifactsDirectory, inRoot } from "../project.ts";
 import { UnusableFileError } from "../unusable-file.ts";
-import { appendToRecord, readRecord } from "./record.ts";
+import { appendToRecord, readRecord, readRecordLines } from "./record.ts";
 
 // Writes outputs to their places among the user's files, and keeps a local record of their content.
 
@@ -22,6 +22,14 @@ const recordName = ".owned-outputs";
 export function wasPlaced(file: string, bytes: Buffer): boolean {
   const entry = readRecord(inRoot(artifactsDirectory, recordName))?.get(file);
   return entry?.digests.includes(sha256(bytes)) ?? false;
+}
+
+/** Returns the digests of all versions that receipts ever left in each place on this machine. */
+export function listPlacedDigests(): ReadonlyMap<string, ReadonlySet<string>> {
+  const digests = new Map<string, Set<string>>();
+  for (const [, digest, file] of readRecordLines(inRoot(artifactsDirectory, recordName)))
+    digests.set(file, (digests.get(file) ?? new Set<string>()).add(digest));
+  return digests;
 }
 
 /** Records that files have, or are about to get, an accepted result. */

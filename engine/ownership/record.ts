@@ -40,12 +40,22 @@ export function readRecord(file: string): Map<string, RecordEntry> | undefined {
 function parseRecord(text: string): Map<string, RecordEntry> {
   const isContinued = text.startsWith(parsed.text) && parsed.text.endsWith("\n");
   const entries = new Map(isContinued ? parsed.entries : []);
-  for (const each of text.slice(isContinued ? parsed.text.length : 0).split("\n")) {
-    const line = each === "" ? undefined : lineSchema.safeParse(tryParseJson(each)).data;
-    if (line !== undefined) applyLine(entries, line);
-  }
+  for (const line of parseLines(text.slice(isContinued ? parsed.text.length : 0)))
+    applyLine(entries, line);
   parsed = { text, entries: new Map(entries) };
   return entries;
+}
+
+/** Reads the lines of a record, including those that later ones have superseded. */
+export function readRecordLines(file: string): readonly RecordLine[] {
+  return readRecord(file)?.size ? parseLines(readFileSync(file, "utf8")) : [];
+}
+
+function parseLines(text: string): readonly RecordLine[] {
+  return text.split("\n").flatMap((each) => {
+    const line = each === "" ? undefined : lineSchema.safeParse(tryParseJson(each)).data;
+    return line === undefined ? [] : [line];
+  });
 }
 
 /** Updates the entries with one line. */
