@@ -76,6 +76,7 @@ export function createRequestedRun(
     ...(timeout === undefined ? {} : { timeout }),
     observed: true,
     trackedOutputs: "update",
+    outputRule: "managed",
     ...(environment.length === 0 ? {} : { environment }),
     ...(normalize.length === 0 ? {} : { normalize: [...normalize] }),
     ...(tolerance === undefined ? {} : { tolerance }),

@@ -66,7 +66,13 @@ export async function editRuns(edit: (run: Run) => Run): Promise<void> {
 /** Turns the runs into those that a release with version 3 of the manifest would have added. */
 export function downgradeRuns(): Promise<void> {
   return editRuns(
-    ({ trackedOutputs: _tracked, ignoredOutputs: _ignored, outputRule: _rule, ...run }) => ({
+    ({
+      trackedOutputs: _tracked,
+      ignoredOutputs: _ignored,
+      outputRule: _rule,
+      unread: _unread,
+      ...run
+    }) => ({
       ...run,
       materials: run.materials.map(({ publish: _, ...input }) => input),
     }),

@@ -69,6 +69,7 @@ const discovered = [
   "absent",
   "dependencies",
   "temporary",
+  "unread",
 ] as const;
 
 type Entry = string | { readonly name: string };

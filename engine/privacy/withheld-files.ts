@@ -122,20 +122,20 @@ function findWithheldSources(
   settings: Settings,
   root: string,
 ): Map<string, Withholding> {
-  const [unread, guessed, named] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const { materials, globs = [], inputRule } of runs) {
-    const assumed = inputRule ? unread : guessed;
+  const unread = new Map<string, string>();
+  const [guessed, named] = [new Set<string>(), new Set<string>()];
+  for (const { materials, globs = [], inputRule, unread: lookedAt } of runs) {
     const own = globs.filter((glob) => glob !== everyFile);
     // An input that another run writes follows that output.
     for (const { name } of materials.filter(({ name, from }) => !from && !settings.has(name))) {
       const isGuessed = globs.includes(everyFile) && !own.some((glob) => matchesGlob(glob, name));
-      (isGuessed ? assumed : named).add(name);
+      if (isGuessed && inputRule) unread.set(name, "only the glob ** matches it");
+      else if (lookedAt?.includes(name)) unread.set(name, "no run is known to read its content");
+      else (isGuessed ? guessed : named).add(name);
     }
   }
   const reasons = [
-    ...[...unread]
-      .filter((name) => !named.has(name) && !guessed.has(name))
-      .map((name) => [name, "only the glob ** matches it"] as const),
+    ...[...unread].filter(([name]) => !named.has(name) && !guessed.has(name)),
     ...findUntrackedFiles(
       [...guessed].filter((name) => !named.has(name)),
       root,

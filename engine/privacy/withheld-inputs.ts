@@ -26,11 +26,11 @@ export function listWithheldOutputs(runs: readonly Run[], root: string): readonl
 /**
  * Returns the manifest as it is published: each withheld input and output is marked, and loses its digest and size
  * unless its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
- * A variable always loses its digest. An audit needs neither `inOutputs` nor `inputRule`.
+ * A variable always loses its digest. An audit needs none of `inOutputs`, `inputRule` and `unread`.
  */
 export function toPublicManifest({ runs: pinned }: Manifest, root: string): Manifest {
   const { inputs, outputs } = findWithheldFiles(pinned, root);
-  const runs = pinned.map(({ inputRule: _inputRule, ...run }) => ({
+  const runs = pinned.map(({ inputRule: _inputRule, unread: _unread, ...run }) => ({
     ...run,
     materials: run.materials.map((input): Input => {
       const publish = inputs.get(input.name)?.part;

@@ -3,6 +3,7 @@ import path from "node:path";
 import { inputSchema, isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { isCovered, isGlob, isWithin, listParents } from "../../paths/globs.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
+import { acceptedDirectory } from "../../project.ts";
 import { type Accesses, looksForGit } from "../execution/tracing/accesses.ts";
 import { withInputs } from "../inputs/current-inputs.ts";
 import { getDependencyPath, isInHome } from "../inputs/dependencies.ts";
@@ -10,13 +11,15 @@ import { followLinks, withLinks } from "../inputs/links.ts";
 import { isMarkdown, isNeverInput, type ProjectView } from "../inputs/project-view.ts";
 import { getMediaType } from "./media-type.ts";
 import { CannotRecordError, type Observation } from "./observe.ts";
+import { withoutGitAccesses, withUnreadInputs } from "./unread-inputs.ts";
 
 // Turns an observation into a manifest entry.
 
 type Project = { readonly view: ProjectView; readonly runs: readonly Run[] };
 
 /** Returns the run with the outputs of an observation, and with its inputs added. Throws `CannotRecordError`. */
-export function declareObserved(run: Run, observation: Observation, project: Project): Run {
+export function declareObserved(run: Run, whole: Observation, project: Project): Run {
+  const observation = withoutGitAccesses(run, whole);
   const temporary = observation.temporary.filter((name) => !isCovered(name, run.temporary ?? []));
   const { accesses, used, copy } = observation;
   const links = copy.links.filter(({ name }) => used?.has(name) && !observation.written.has(name));
@@ -26,11 +29,12 @@ export function declareObserved(run: Run, observation: Observation, project: Pro
     { ...withLinks(run, links), materials, products: listOutputs(run, observation) },
     { temporary, modifiedInputs: copy.writable },
   );
-  const inputs = listUsedFiles(observation, project.view).filter((name) =>
+  const inputs = listUsedFiles(run, observation, project.view).filter((name) =>
     isCertainInput(name, run, observation),
   );
   for (const name of [...inputs, ...observation.written.keys()]) checkName(name);
-  const result = withInputs(withOutputs, [...inputs, ...copy.writable], project);
+  const extended = withInputs(withOutputs, [...inputs, ...copy.writable], project);
+  const result = withUnreadInputs(extended, run, observation);
   const directories = listDirectories(result, observation, project.view);
   if (accesses === undefined) return withLists(result, { directories });
   const unnamed = observation.copy.unnamed.find((name) =>
@@ -51,7 +55,8 @@ export function declareObserved(run: Run, observation: Observation, project: Pro
  * one that was listed before any of its files was opened: Python also lists the directory of a script, and make the
  * working directory.
  */
-export function inferGlobs(run: Run, { accesses, used }: Observation, view: ProjectView): string[] {
+export function inferGlobs(run: Run, observation: Observation, view: ProjectView): string[] {
+  const { accesses, used } = withoutGitAccesses(run, observation);
   const openedAt = (name: string) => used?.get(name)?.openedAt;
   const inputs = new Set(run.materials.map(({ name }) => name));
   return [...(used ?? [])].flatMap(([directory, { uses, openedAt: listedAt = 0 }]) => {
@@ -72,7 +77,8 @@ export function inferGlobs(run: Run, { accesses, used }: Observation, view: Proj
 
 /** Returns the run with every file that the command used, also those that are inputs only if the result needs them. */
 export function withUsedFiles(run: Run, observation: Observation, project: Project): Run {
-  return withInputs(run, listUsedFiles(observation, project.view), project);
+  const extended = withInputs(run, listUsedFiles(run, observation, project.view), project);
+  return withUnreadInputs(extended, run, observation);
 }
 
 /** Returns an untraced run with the directories that it listed, and the links to its inputs, whose use may not show. */
@@ -90,7 +96,7 @@ export function withUntracedPaths(run: Run, { accesses, used, copy }: Observatio
 /** Returns the run with the entries of each directory that the command listed, for a result that depends on names. */
 export function withListings(run: Run, observation: Observation, project: Project): Run {
   const { view } = project;
-  const { accesses, copy } = observation;
+  const { accesses, copy } = withoutGitAccesses(run, observation);
   const listed = [".", ...copy.directories].filter((name) => accesses && wasListed(name, accesses));
   // Python and make list the working directory, which must not make all of it an input.
   const below = listed.filter((name) => name !== "." && name !== run.directory && !isGlob(name));
@@ -99,7 +105,8 @@ export function withListings(run: Run, observation: Observation, project: Projec
     .flatMap(view.listEntries)
     .filter((name) => copy.directories.includes(name));
   const files = globs.flatMap(view.findMatches).filter((name) => !observation.written.has(name));
-  return withInputs(withLists(run, { globs, directories }), files, project);
+  const extended = withInputs(withLists(run, { globs, directories }), files, project);
+  return withUnreadInputs(extended, run, observation);
 }
 
 /** Returns an untraced run with the libraries in the home directory, any of which the command may have used. */
@@ -167,18 +174,19 @@ function isCertainInput(name: string, run: Run, { accesses, used, copy }: Observ
   return accesses !== undefined && (wasRead || !isMarkdown(name));
 }
 
-function listUsedFiles(observation: Observation, view: ProjectView): readonly string[] {
+function listUsedFiles(run: Run, observation: Observation, view: ProjectView): readonly string[] {
   const { copy, written, temporary, readOnly, used } = observation;
   const isShownInPlace = (name: string) =>
     copy.readOnly.some((each) => isWithin(name, each) && !copy.libraries.includes(each)) &&
     view.getKind(name) === "file";
   const tools = readOnly.filter((each) => !copy.readOnly.includes(each));
+  const accepted = run.outputRule ? [`${acceptedDirectory}/${run.id}`] : [];
   return [...(used?.keys() ?? [])].filter(
     (name) =>
       (copy.files.has(name) || isShownInPlace(name)) &&
       !isNeverInput(name) &&
       !written.has(name) &&
-      ![...temporary, ...tools].some((each) => isWithin(name, each)),
+      ![...temporary, ...tools, ...accepted].some((each) => isWithin(name, each)),
   );
 }
 

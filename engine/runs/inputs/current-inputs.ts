@@ -91,7 +91,18 @@ export function withInputs(
     return publish === undefined ? input : { ...input, publish };
   });
   if (added.length > 0) materials.sort((left, right) => (left.name < right.name ? -1 : 1));
-  return { ...run, materials };
+  return withUnreadMatches({ ...run, materials }, added);
+}
+
+/** Counts a new file as unread if it matches the same glob as an unread one. */
+function withUnreadMatches(run: Run, added: readonly string[]): Run {
+  const { globs = [], unread = [] } = run;
+  const shared = globs.filter(
+    (glob) => glob !== everyFile && unread.some((name) => matchesGlob(glob, name)),
+  );
+  const matches = added.filter((name) => shared.some((glob) => matchesGlob(glob, name)));
+  if (matches.length === 0) return run;
+  return { ...run, unread: [...new Set([...unread, ...matches])].sort() };
 }
 
 /** Returns the logs of the databases among some files. They hold rows that the databases do not have yet. */

@@ -202,6 +202,8 @@ export const runSchema = runV4Schema.extend({
    * needs it, and the glob `**` matches only files that git tracks, and publishes none of them.
    */
   inputRule: z.literal("read").optional(),
+  /** The inputs that the command only looks at, or finds in a listing. This run does not make them public. */
+  unread: z.array(pathSchema).optional(),
   byproducts: z.array(byproductSchema.extend({ publish: publishSchema.optional() })),
   /**
    * Keeps every output current in its place, whether or not git tracks it. Also withholds standard output and error by
@@ -233,7 +235,7 @@ export const manifestV4Schema = z.strictObject({
   runs: z.array(runV4Schema),
 });
 
-/** Version 5 adds the `withheld` list, `inputRule` and `outputRule` to runs, `publish` to streams, and `inOutputs` to variables. */
+/** Version 5 adds the `withheld` list, `inputRule`, `outputRule` and `unread` to runs, `publish` to streams, and `inOutputs` to variables. */
 export const manifestV5Schema = z.strictObject({
   schema: z.literal("receipts.manifest/5"),
   runs: z.array(runSchema),
@@ -361,7 +363,7 @@ function findNewestField(runs: readonly Run[]) {
 function findV5Field(run: Run): string | undefined {
   if (run.environment?.some(({ inOutputs }) => inOutputs)) return "environment[].inOutputs";
   if (run.byproducts.some(({ publish }) => publish)) return "byproducts[].publish";
-  return (["inputRule", "outputRule"] as const).find((name) => run[name] !== undefined);
+  return (["inputRule", "outputRule", "unread"] as const).find((name) => run[name] !== undefined);
 }
 
 function findV4Field(run: Run): string | undefined {

@@ -15,6 +15,8 @@ import { readTrace } from "./strace.ts";
 export type Accesses = {
   /** By name in the project; "." is its top. */
   readonly project: ReadonlyMap<string, Access>;
+  /** The same without the accesses of git, which looks at the whole working tree. */
+  readonly withoutGit: ReadonlyMap<string, Access>;
   /** By absolute path: the system, tools and libraries, which an isolated run sees too. */
   readonly machine: ReadonlyMap<string, Access>;
   /** By absolute path: the rest of the home and temporary directories. */
@@ -40,13 +42,14 @@ export function looksForGit({ project }: Accesses): boolean {
   return [...project.keys()].some((name) => isWithin(name, ".git"));
 }
 
-function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): Accesses {
+function classifyAccesses({ paths, ownPaths, usedNetwork }: Trace, workspace: Workspace): Accesses {
   const { scratch, copy: projectCopy, home } = workspace.visible;
   const projectRoot = resolveRealPath(root);
   const concealed = [...listHiddenDirectories(), os.tmpdir()];
   const tools = workspace.tools.flatMap((tool) => [tool, resolveRealPath(tool)]);
   const isSandboxed = hasBubblewrap();
   const project = new Map<string, Access>();
+  const withoutGit = new Map<string, Access>();
   const machine = new Map<string, Access>();
   const hidden = new Map<string, Access>();
   const missedAbove: string[] = [];
@@ -65,16 +68,18 @@ function classifyAccesses({ paths, usedNetwork }: Trace, workspace: Workspace): 
   for (const [file, access] of paths) {
     const base = [projectCopy, projectRoot].find((directory) => isWithin(file, directory));
     const inHome = `~${file.slice(home.length)}`;
-    if (base !== undefined)
-      addThroughLinks(project, path.relative(base, file) || ".", access, workspace);
-    else if (!isWithin(file, home)) addOutside(file, access);
+    if (base !== undefined) {
+      const [name, own] = [path.relative(base, file) || ".", ownPaths.get(file)];
+      addThroughLinks(project, name, access, workspace);
+      if (own !== undefined) addThroughLinks(withoutGit, name, own, workspace);
+    } else if (!isWithin(file, home)) addOutside(file, access);
     else if (workspace.inHome.some((library) => isWithin(inHome, library))) {
       addAccess(machine, getDependencyPath(inHome), access);
     } else if (workspace.settings.asUser)
       addAccess(hidden, path.join(os.homedir(), inHome.slice(1)), access);
   }
   const probedStandardInput = standardInputPaths.some((file) => paths.get(file)?.uses.has("probe"));
-  return { project, machine, hidden, missedAbove, usedNetwork, probedStandardInput };
+  return { project, withoutGit, machine, hidden, missedAbove, usedNetwork, probedStandardInput };
 }
 
 /** Records an access under the real name, and a probe of each link on the way. */

@@ -19,15 +19,23 @@ export type Access = {
 };
 
 /** The accesses by absolute path. */
-export type Trace = { readonly paths: ReadonlyMap<string, Access>; readonly usedNetwork: boolean };
+export type Trace = {
+  readonly paths: ReadonlyMap<string, Access>;
+  /** Without those of git, which looks at the whole working tree. */
+  readonly ownPaths: ReadonlyMap<string, Access>;
+  readonly usedNetwork: boolean;
+};
 
 /** Threads share one such object, and a new process gets a copy. */
-type WorkingDirectory = { path: string };
+type WorkingDirectory = { path: string; isGit?: boolean };
 
 type Call = { readonly name: string; readonly args: string; readonly result: string };
 
+type PathUse = readonly [file: string | undefined, use: Use];
+
 type State = {
   readonly paths: Map<string, Access>;
+  readonly ownPaths: Map<string, Access>;
   readonly directories: Map<string, WorkingDirectory>;
   /** Calls that another process interrupted, by process. */
   readonly unfinished: Map<string, string>;
@@ -44,6 +52,7 @@ export function createTraceParser(directory: string): {
 } {
   const state: State = {
     paths: new Map(),
+    ownPaths: new Map(),
     directories: new Map(),
     unfinished: new Map(),
     early: new Map(),
@@ -66,7 +75,7 @@ export function createTraceParser(directory: string): {
     },
     finish() {
       for (const pid of state.early.keys()) adopt(state, pid, { path: directory });
-      return { paths: state.paths, usedNetwork: state.usedNetwork };
+      return { paths: state.paths, ownPaths: state.ownPaths, usedNetwork: state.usedNetwork };
     },
   };
 }
@@ -104,27 +113,25 @@ function record(state: State, pid: string, call: Call): void {
     state.usedNetwork ||= args.includes("sa_family=AF_INET");
     return;
   }
-  recordFiles(state, call, directory);
+  for (const [file, use] of followCall(call, directory)) {
+    recordUse(state.paths, file, use, state.position);
+    if (!directory.isGit) recordUse(state.ownPaths, file, use, state.position);
+  }
 }
 
-function recordFiles(
-  state: State,
-  { name, args, result }: Call,
-  directory: WorkingDirectory,
-): void {
+/** Returns the paths that a call uses, and notes a change of the process's directory or program. */
+function followCall({ name, args, result }: Call, directory: WorkingDirectory): PathUse[] {
   const { files, descriptor, flags } = parseArguments(args, directory);
   const [first] = files;
-  if (name.startsWith("getdents")) {
-    recordUse(state, descriptor, "list");
-    return;
-  }
+  if (name.startsWith("getdents")) return [[descriptor, "list"]];
   if (name.endsWith("chdir") && result === "0") directory.path = first ?? descriptor ?? "/";
-  for (const [file, use] of classifyCall(name, files, flags)) {
-    recordUse(state, file, result.startsWith("-") ? classifyFailure(use, result) : use);
-    // The result names the file behind any symbolic links.
-    const opened = /<(\/.*)>/.exec(result)?.[1];
-    if (opened !== undefined) recordUse(state, path.posix.resolve(decodeEscapes(opened)), use);
-  }
+  if (name.startsWith("execve") && result === "0") directory.isGit = /\/git$/.test(first ?? "");
+  // The result names the file behind any symbolic links.
+  const opened = /<(\/.*)>/.exec(result)?.[1];
+  return classifyCall(name, files, flags).flatMap(([file, use]): PathUse[] => [
+    [file, result.startsWith("-") ? classifyFailure(use, result) : use],
+    [opened && path.posix.resolve(decodeEscapes(opened)), use],
+  ]);
 }
 
 /** Resolves each quoted path against the descriptor before it, or against the working directory. */
@@ -151,7 +158,7 @@ function classifyCall(
   name: string,
   [first, second]: readonly (string | undefined)[],
   flags: string,
-): readonly (readonly [string | undefined, Use])[] {
+): readonly PathUse[] {
   if (name.startsWith("open")) return classifyOpen(flags).map((use) => [first, use]);
   if (name.startsWith("execve")) return [[first, "read"]];
   if (name.startsWith("symlink")) return [[second, "write"]];
@@ -181,7 +188,12 @@ function classifyFailure(use: Use, result: string): Use {
   return use === "write" ? "blocked" : use;
 }
 
-function recordUse({ paths, position }: State, file: string | undefined, use: Use): void {
+function recordUse(
+  paths: State["paths"],
+  file: string | undefined,
+  use: Use,
+  position: number,
+): void {
   if (file === undefined || file.includes("\0")) return;
   const access = paths.get(file) ?? { uses: new Set(), first: undefined, openedAt: undefined };
   paths.set(file, access);

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { acceptWith, commit, newRepository } from "../../git/repository.testing.ts";
+import { findWithheldInputs } from "../../privacy/withheld-inputs.ts";
+import { root } from "../../project.ts";
+import { usualMachines } from "./machines.testing.ts";
+import { added, listNames, runNamed, write } from "./project.testing.ts";
+
+const traced = usualMachines.filter(({ tracer }) => tracer);
+const listWithheld = () => [...findWithheldInputs([runNamed("demo/a")], root).keys()].sort();
+
+test.for(traced)("with $name, git's scan and the accepted files give no inputs", async () => {
+  newRepository({ "data/a.txt": "1\n", "data/draft.txt": "", "run.sh": "cat data/a.txt" });
+  await added("demo/a", ["sh", "run.sh"]);
+  await acceptWith();
+  commit();
+  write("run.sh", "git status >&2; test -e accepted/demo/a/stdout.txt; cat data/a.txt");
+  await acceptWith();
+  for (const run of [runNamed("demo/a"), await added("demo/a", ["sh", "run.sh"])]) {
+    expect([listNames(run.materials), run.globs]).toEqual([["data/a.txt", "run.sh"], undefined]);
+  }
+});
+
+test.for(traced)("with $name, a file that is only looked at or listed is withheld", async () => {
+  newRepository({ "a.txt": "1\n", "draft.txt": "2\n", "img/a.png": "3\n" });
+  await added("demo/a", "test -e draft.txt && cat a.txt; echo img/*");
+  expect(listWithheld()).toEqual(["draft.txt", "img/a.png"]);
+  write("img/b.png", "4\n");
+  await acceptWith({ publish: ["draft.txt"] });
+  expect(listWithheld()).toEqual(["img/a.png", "img/b.png"]);
+});

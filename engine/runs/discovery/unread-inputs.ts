@@ -1,0 +1,30 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { everyFile, isWithin, matchesGlob } from "../../paths/globs.ts";
+import type { Observation } from "./observe.ts";
+
+// Tells the files that a command reads from those that it, or git, only looks at. Runs of earlier releases, which lack
+// `outputRule`, make no such difference.
+
+/** Returns an observation without git's accesses to the working tree. */
+export function withoutGitAccesses({ outputRule }: Run, observation: Observation): Observation {
+  const { accesses } = observation;
+  if (outputRule === undefined || accesses === undefined) return observation;
+  const repository = [...accesses.project].filter(([name]) => isWithin(name, ".git"));
+  const project = new Map([...accesses.withoutGit, ...repository]);
+  return { ...observation, used: project, accesses: { ...accesses, project } };
+}
+
+/** Lists in `unread` the inputs that the command did not read, unless its entry `before` had them as ordinary inputs. */
+export function withUnreadInputs(extended: Run, before: Run, observation: Observation): Run {
+  if (extended.outputRule === undefined) return extended;
+  const { unread: listed = [], ...run } = extended;
+  const { used } = withoutGitAccesses(run, observation);
+  const known = new Set(before.materials.map(({ name }) => name));
+  const isNamed = (name: string) =>
+    known.has(name) || before.globs?.some((glob) => glob !== everyFile && matchesGlob(glob, name));
+  const unread = run.materials
+    .filter(({ name, from }) => from === undefined && !used?.get(name)?.uses.has("read"))
+    .map(({ name }) => name)
+    .filter((name) => !isNamed(name) || listed.includes(name));
+  return unread.length === 0 ? run : { ...run, unread };
+}
