@@ -3,7 +3,13 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type FileChoices, withAcceptedChoices } from "../privacy/choices.ts";
 import { checkSecretValues } from "../privacy/secret-values.ts";
-import { withWithheldList } from "../privacy/withheld-list.ts";
+import {
+  findTarget,
+  listFileSettings,
+  withWithheldLinks,
+  withWithheldList,
+} from "../privacy/withheld-list.ts";
+import { root } from "../project.ts";
 import type { RunComparison } from "../runs/comparison/compare.ts";
 import { withInstalledTools } from "../runs/programs/tools.ts";
 import type { RerunResult } from "../runs/report/rerun-result.ts";
@@ -16,15 +22,23 @@ export function withSettings(accepted: RerunResult, settings: AcceptSettings): R
   const { trackedOutputs } = settings;
   const { after, comparisons, executions } = accepted;
   const selected = new Set(comparisons.map(({ run }) => run.id));
-  const runs = withAcceptedChoices(after.runs, settings, new Set(executions.keys())).map((run) =>
+  const files = new Set(after.runs.flatMap(listFileSettings).map((file) => file.path));
+  const resolve = (name: string) => (files.has(name) ? name : findTarget(name, root));
+  const choices = {
+    publish: settings.publish.map(resolve),
+    withhold: settings.withhold.map(resolve),
+  };
+  const runs = withAcceptedChoices(after.runs, choices, new Set(executions.keys())).map((run) =>
     trackedOutputs !== undefined && selected.has(run.id) ? { ...run, trackedOutputs } : run,
   );
   const byId = new Map(runs.map((run) => [run.id, run]));
   for (const run of settings.publish.length > 0 ? runs : []) checkPublished(run, accepted, runs);
   const former = accepted.before.runs.filter(({ outputRule }) => outputRule !== undefined);
+  const published = [...settings.publish, ...choices.publish];
+  const listed = withWithheldList({ ...after, runs }, former, published);
   return {
     ...accepted,
-    after: withWithheldList({ ...after, runs }, former, settings.publish),
+    after: withWithheldLinks(listed, settings.withhold, root),
     comparisons: comparisons.map((each) => ({ ...each, run: byId.get(each.run.id) ?? each.run })),
   };
 }

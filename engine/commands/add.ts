@@ -15,8 +15,8 @@ import { createEditGuard } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
 import { getStreamPath } from "../paths/outputs.ts";
 import { joinChoices, splitStreamChoices, withNewRunChoices } from "../privacy/choices.ts";
-import { withWithheldList } from "../privacy/withheld-list.ts";
-import { artifactsDirectory, manifestPath } from "../project.ts";
+import { withWithheldLinks, withWithheldList } from "../privacy/withheld-list.ts";
+import { artifactsDirectory, manifestPath, root } from "../project.ts";
 import { CannotRecordError } from "../runs/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
 import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
@@ -82,7 +82,9 @@ export async function add(
   const graph = createRunGraph(runs);
   checkUnedited();
   checkArtifacts([run], runs);
-  saveManifest(withWithheldList({ ...manifest, runs }, replaced, runChoices.publish));
+  const published = [...choices.publish, ...runChoices.publish];
+  const listed = withWithheldList({ ...manifest, runs }, replaced, published);
+  saveManifest(withWithheldLinks(listed, choices.withhold, root));
   if (former) printLine(`replaced ${id}, which was: ${formatCommand(former)}`);
   for (const line of formatRunSummary(run, proposal, runs)) printLine(line);
   if (input?.isPending())

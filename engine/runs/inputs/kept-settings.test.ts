@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { nightly } from "../../../tests/support/nightly.ts";
 import { publish } from "../../commands/publish.ts";
 import { remove } from "../../commands/remove.ts";
 import {
@@ -12,7 +13,7 @@ import { inRoot } from "../../project.ts";
 import { runInProject } from "../discovery/machines.testing.ts";
 import { added, printed, read } from "../discovery/project.testing.ts";
 
-// A withheld file stays withheld when the project changes around a run that has the glob **.
+// A withheld file stays withheld when the project changes around its run.
 
 const untraced = { RECEIPTS_TRACE: "0" };
 
@@ -46,4 +47,19 @@ test("removing the run that withholds a file does not publish it through another
   commit();
   await printed(() => remove(["demo/private"]));
   expect(await readPublished()).not.toContain("PRIVATE-");
+});
+
+test.for([
+  ["add", "latest.csv"],
+  ...nightly(["accept", "latest.csv"], ["add", "current/a.csv"]),
+] as const)("%s --withhold %s also withholds the link's next target", async ([command, file]) => {
+  newRepository({ "old/a.csv": "PRIVATE-A\n", "new/a.csv": "PRIVATE-B\n" }, untraced);
+  runInProject("ln -s old/a.csv latest.csv; ln -s old current");
+  await added("demo/a", `wc -l < ${file}`, { withhold: command === "add" ? [file] : [] });
+  if (command === "accept") await acceptWith({ withhold: [file] });
+  runInProject("ln -sf new/a.csv latest.csv; ln -sfn new current");
+  await acceptWith();
+  expect(await readPublished()).not.toContain("PRIVATE-");
+  await acceptWith({ publish: [file] });
+  expect(await readPublished()).toContain("PRIVATE-B");
 });
