@@ -19,7 +19,7 @@ import { withWithheldLinks, withWithheldList } from "../privacy/withheld-list.ts
 import { artifactsDirectory, manifestPath, root } from "../project.ts";
 import { CannotRecordError } from "../runs/discovery/observe.ts";
 import { TimeoutError } from "../runs/execution/process.ts";
-import { withSettingsOf } from "../runs/inputs/kept-settings.ts";
+import { withSettingsOf, withSuccessorsWithheld } from "../runs/inputs/kept-settings.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
@@ -77,7 +77,11 @@ export async function add(
     replaced,
     manifest.runs.filter((each) => each !== former),
   );
-  const run = withNewRunChoices(observed, runChoices, others);
+  const run = withNewRunChoices(
+    withSuccessorsWithheld(observed, manifest.runs),
+    runChoices,
+    others,
+  );
   const runs = others.toSpliced(former ? manifest.runs.indexOf(former) : others.length, 0, run);
   const graph = createRunGraph(runs);
   checkUnedited();

@@ -8,7 +8,7 @@ import { UnusableFileError } from "../../unusable-file.ts";
 import { getRunOptions } from "../manifest/run-options.ts";
 import { publishesEveryFile } from "./assumed-inputs.ts";
 import { findOwningDatabase, isLogIndex } from "./databases.ts";
-import { resemblesWithheldInput } from "./kept-settings.ts";
+import { findWithheldSuccessors, resemblesWithheldInput } from "./kept-settings.ts";
 import { followLinks, resolveLinks, withCurrentLinks, withLinks } from "./links.ts";
 import type { ProjectView } from "./project-view.ts";
 import { withCallerValue } from "./variables.ts";
@@ -44,8 +44,8 @@ export function withCurrentInputs(run: Run, view: ProjectView, runs: readonly Ru
 
 /**
  * Adds inputs to a run, with the symbolic links that lead to them and the logs of databases, and connects every input
- * to the run that writes it. A new input is withheld if it is private, or if it matches the same glob as a withheld one.
- * Throws `UnusableFileError` if several runs write an input.
+ * to the run that writes it. A new input is withheld if it is private, may be a withheld one under another name, or
+ * matches the same glob as one. Throws `UnusableFileError` if several runs write an input.
  */
 export function withInputs(
   entry: Run,
@@ -80,8 +80,11 @@ export function withInputs(
   const behindLinks = undecided.length === 0 ? [] : listPrivateTargets(run);
   // Such a run, once accepted, publishes a new file without another `accept`.
   const isUnreviewed = publishesEveryFile(run) && run.materials.some(({ digest }) => digest);
+  const keeps = (name: string) => view.getKind(name) === "file";
+  const successors = new Set(findWithheldSuccessors(run, undecided, { runs, keeps }));
   const isPrivate = (name: string) =>
     hidden.has(name) ||
+    successors.has(name) ||
     (isUnreviewed && view.getKind(name) === "file" && resemblesWithheldInput(name, { view, runs }));
   const materials = linked.map((input): Input => {
     if (!undecided.includes(input.name)) return input;

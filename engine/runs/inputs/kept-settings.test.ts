@@ -11,7 +11,7 @@ import {
 } from "../../git/repository.testing.ts";
 import { inRoot } from "../../project.ts";
 import { runInProject } from "../discovery/machines.testing.ts";
-import { added, printed, read } from "../discovery/project.testing.ts";
+import { added, printed, read, runNamed } from "../discovery/project.testing.ts";
 
 // A withheld file stays withheld when the project changes around its run.
 
@@ -62,4 +62,18 @@ test.for([
   expect(await readPublished()).not.toContain("PRIVATE-");
   await acceptWith({ publish: [file] });
   expect(await readPublished()).toContain("PRIVATE-B");
+});
+
+test("a withheld input that is renamed and edited, or copied, is withheld under its new name", async () => {
+  newRepository({ "a.csv": "PRIVATE-A\n", "public.txt": "1\n" }, untraced);
+  const listWithheld = (id: string) =>
+    runNamed(id).materials.flatMap(({ name, publish }) => (publish === "name" ? name : []));
+  await added("demo/a", "cat a.csv public.txt | wc -l", { withhold: ["a.csv"] });
+  runInProject("cp a.csv copy.txt");
+  await added("demo/copy", "cat copy.txt public.txt | wc -l");
+  expect(listWithheld("demo/copy")).toEqual(["copy.txt"]);
+  runInProject("mv a.csv b.txt; echo edited >> b.txt");
+  await expect(acceptWith()).rejects.toThrow(/withheld input a.csv, which is missing.*add demo\/a/);
+  await added("demo/a", "cat b.txt public.txt | wc -l", { reads: ["b.txt"] });
+  expect(listWithheld("demo/a")).toEqual(["b.txt"]);
 });

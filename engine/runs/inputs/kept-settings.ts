@@ -1,9 +1,11 @@
 import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
+import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
 import { inRoot } from "../../project.ts";
 import { getContentDigest, readContent } from "./content.ts";
-import { createProjectViews, type ProjectView } from "./project-view.ts";
+import { findOwningDatabase } from "./databases.ts";
+import { createProjectViews, getKindOnDisk, type ProjectView } from "./project-view.ts";
 
 // A `publish` setting belongs to one name in one run. These functions keep it when the name or the run goes away.
 
@@ -30,12 +32,46 @@ export function resemblesWithheldInput(
   return withheld.some(({ digest }) => digest?.sha256 === sha256);
 }
 
+/**
+ * Returns the files that are new to a run and may be a withheld file under another name: those with the content of one,
+ * or all if the run has lost a withheld input. `keeps` tells whether the run still has an input of its manifest entry.
+ */
+export function findWithheldSuccessors(
+  { id, outputRule }: Run,
+  names: readonly string[],
+  { runs, keeps }: { readonly runs: readonly Run[]; readonly keeps: (name: string) => boolean },
+): readonly string[] {
+  if (outputRule === undefined) return [];
+  const former = runs.find((run) => run.id === id)?.materials ?? [];
+  const added = names.filter((name) => !former.some((input) => input.name === name));
+  // A database's log comes and goes.
+  const isLost = ({ name }: Input) => !keeps(name) && findOwningDatabase(name) === undefined;
+  if (added.length === 0 || former.filter(isWithheld).some(isLost)) return added;
+  const withheld = runs.flatMap(listFiles).filter(isWithheld);
+  const digests = new Set(
+    withheld.flatMap(({ name, digest }) => digest?.sha256 ?? readDigest(name) ?? []),
+  );
+  // An empty file discloses nothing.
+  digests.delete(getContentDigest(Buffer.alloc(0)));
+  return digests.size === 0 ? [] : added.filter((name) => digests.has(readDigest(name) ?? ""));
+}
+
+/** Withholds those inputs of an added run that may be a withheld file under another name. `runs` are the earlier ones. */
+export function withSuccessorsWithheld(run: Run, runs: readonly Run[]): Run {
+  const keeps = (name: string) => run.materials.some((input) => input.name === name);
+  const unset = run.materials
+    .filter(({ name, from, publish }) => !from && !publish && !hasPublishSetting(name, runs))
+    .map(({ name }) => name);
+  const successors = new Set(findWithheldSuccessors(run, unset, { runs, keeps }));
+  const materials = run.materials.map(
+    (input): Input => (successors.has(input.name) ? { ...input, publish: "name" } : input),
+  );
+  return { ...run, materials };
+}
+
 /** Returns the remaining runs, each with the settings that withheld one of its inputs in the removed runs. */
 export function withSettingsOf(removed: readonly Run[], runs: readonly Run[]): Run[] {
-  const files = removed.flatMap((run) => [
-    ...run.materials,
-    ...run.products.map((output) => ({ ...output, name: getOutputPath(run, output) })),
-  ]);
+  const files = removed.flatMap(listFiles);
   const settings = new Map<string, "name" | "digest">();
   for (const { name, publish } of files.filter(isWithheld)) {
     if (settings.get(name) !== "name") settings.set(name, publish === "digest" ? publish : "name");
@@ -54,4 +90,13 @@ export function withSettingsOf(removed: readonly Run[], runs: readonly Run[]): R
     });
     return { ...run, materials };
   });
+}
+
+function listFiles(run: Run): readonly Input[] {
+  const outputs = run.products.map((output) => ({ ...output, name: getOutputPath(run, output) }));
+  return [...run.materials, ...outputs];
+}
+
+function readDigest(name: string): string | undefined {
+  return getKindOnDisk(name) === "file" ? getContentDigest(readContent(inRoot(name))) : undefined;
 }

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { acceptedDirectory, artifactsDirectory, inRoot } from "../../project.ts";
 import { hasAssumedInputs } from "./assumed-inputs.ts";
@@ -24,6 +24,14 @@ export function readInputs(
     ({ name, from }) =>
       !hasAssumedInputs(run) || from !== undefined || existsSync(path.join(directory, name)),
   );
+  const missing = materials.find(
+    (input) => isWithheld(input) && !input.from && !existsSync(path.join(directory, input.name)),
+  );
+  if (missing !== undefined && run.observed) {
+    throw new Error(
+      `needs the withheld input ${missing.name}, which is missing. Provide the file. If it was renamed or is no longer read, repeat: receipts add ${run.id} -- COMMAND`,
+    );
+  }
   return new Map(
     materials.map(({ name, from }) => [
       name,
