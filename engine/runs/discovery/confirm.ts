@@ -11,6 +11,7 @@ import { listGuessedInputs } from "../inputs/assumed-inputs.ts";
 import { isNeverInput } from "../inputs/project-view.ts";
 import { declareObserved } from "./declare.ts";
 import { type Observation, observe, usedMake } from "./observe.ts";
+import { checkUntrackedFiles } from "./untracked-files.ts";
 import { compareWithObservation, type VerifiedRun, verifyObservation } from "./verify.ts";
 
 const hiddenOutputMessage =
@@ -36,6 +37,8 @@ export async function confirmInputs(run: Run, execution: Execution, executor: Ex
     compareWithObservation(observation, run, execution).length === 0;
   if (isSame) return withFootprint(isolated, observation);
   const verified = withFootprint(await verifyObservation(run, observation, executor), observation);
+  if (verified.differences.length > 0)
+    await checkUntrackedFiles(verified.run, observation, executor);
   const isPrivate = verified.differences.length > 0 && mayHaveReadSecret(run, observation);
   return isPrivate ? { ...verified, differences: [hiddenOutputMessage] } : verified;
 }

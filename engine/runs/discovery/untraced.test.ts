@@ -69,6 +69,16 @@ test.for([
   expect(await listSources()).toContain("drafts");
 });
 
+test("accept names the untracked file that a listing depends on, and the fix", async () => {
+  newRepository(files, untraced);
+  await added("demo/a", "ls drafts > list.txt");
+  write("drafts/new.md", "");
+  write("offer-letter.txt", "");
+  await expect(acceptWith()).rejects.toThrow(/omits: drafts\/new.md\. Run `git add`.*--reads/);
+  runInProject("git add drafts");
+  await acceptWith();
+});
+
 test("accept records a file that a script has begun to read, even if the result is the same", async () => {
   newRepository({ ...files, "run.sh": "cat a.txt", "b.txt": "2\n" }, untraced);
   await added("demo/a", ["sh", "run.sh"], { reads: ["a.txt"] });

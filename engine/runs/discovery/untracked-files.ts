@@ -1,0 +1,38 @@
+import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { findPrivateFiles, findUntrackedFiles } from "../../privacy/private-files.ts";
+import { root } from "../../project.ts";
+import type { Executor } from "../execution/executor.ts";
+import { hasAssumedInputs } from "../inputs/assumed-inputs.ts";
+import { withInputs } from "../inputs/current-inputs.ts";
+import { CannotRecordError, type Observation } from "./observe.ts";
+import { compareWithObservation } from "./verify.ts";
+
+/** The error names at most this many files. */
+const shownMax = 5;
+
+/** Throws `CannotRecordError` if a run gives the observed result once it has the untracked files, which `**` omits. */
+export async function checkUntrackedFiles(
+  run: Run,
+  observation: Observation,
+  executor: Executor,
+): Promise<void> {
+  if (!hasAssumedInputs(run)) return;
+  const inputs = new Set(run.materials.map(({ name }) => name));
+  const others = [...observation.copy.files.keys()].filter((name) => !inputs.has(name));
+  const hidden = findPrivateFiles(others, root);
+  const untracked = [...findUntrackedFiles(others, root).keys()].filter(
+    (name) => !hidden.has(name),
+  );
+  const listed = untracked.filter((name) => observation.used?.has(path.posix.dirname(name)));
+  for (const names of listed.length < untracked.length ? [listed, untracked] : [untracked]) {
+    if (names.length === 0) continue;
+    const wider = withInputs(run, names, executor);
+    if (compareWithObservation(observation, wider, await executor.isolate(wider)).length > 0)
+      continue;
+    const more = names.length > shownMax ? ` and ${names.length - shownMax} more` : "";
+    throw new CannotRecordError(
+      `depends on files that git does not track, which the glob ** omits: ${names.slice(0, shownMax).join(", ")}${more}. Run \`git add\` on those that it needs, or add the run again with --reads DIRECTORY.`,
+    );
+  }
+}
