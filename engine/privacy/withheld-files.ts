@@ -124,14 +124,12 @@ function findWithheldSources(
 ): Map<string, Withholding> {
   const unread = new Map<string, string>();
   const [guessed, named] = [new Set<string>(), new Set<string>()];
-  for (const { materials, globs = [], inputRule, unread: lookedAt } of runs) {
-    const own = globs.filter((glob) => glob !== everyFile);
+  for (const run of runs) {
     // An input that another run writes follows that output.
-    for (const { name } of materials.filter(({ name, from }) => !from && !settings.has(name))) {
-      const isGuessed = globs.includes(everyFile) && !own.some((glob) => matchesGlob(glob, name));
-      if (isGuessed && inputRule) unread.set(name, "only the glob ** matches it");
-      else if (lookedAt?.includes(name)) unread.set(name, "no run is known to read its content");
-      else (isGuessed ? guessed : named).add(name);
+    for (const { name } of run.materials.filter(({ name, from }) => !from && !settings.has(name))) {
+      const reason = getUnreadReason(name, run);
+      if (reason !== undefined) unread.set(name, reason);
+      else (isGuessed(name, run) ? guessed : named).add(name);
     }
   }
   const reasons = [
@@ -148,6 +146,16 @@ function findWithheldSources(
   }
   for (const [name, reason] of reasons) inputs.set(name, { part: "name", reason });
   return inputs;
+}
+
+function getUnreadReason(name: string, run: Run): string | undefined {
+  if (run.inputRule && isGuessed(name, run)) return "only the glob ** matches it";
+  return run.unread?.includes(name) ? "no run is known to read its content" : undefined;
+}
+
+function isGuessed(name: string, { globs = [] }: Run): boolean {
+  const isOwnMatch = (glob: string) => glob !== everyFile && matchesGlob(glob, name);
+  return globs.includes(everyFile) && !globs.some(isOwnMatch);
 }
 
 /** Returns a function that gives the reason to withhold an output without a setting. It asks git at most once. */
