@@ -10,6 +10,7 @@ import {
   observe,
 } from "../runs/discovery/observe.ts";
 import { findResultDifferences, indent } from "../runs/discovery/results.ts";
+import { checkUntrackedFiles } from "../runs/discovery/untracked-files.ts";
 import { compareWithObservation, verifyObservation } from "../runs/discovery/verify.ts";
 import type { Execution } from "../runs/execution/execution.ts";
 import { createExecutor, type Executor } from "../runs/execution/executor.ts";
@@ -82,6 +83,7 @@ export async function proposeRun(
     const result = await verifyOrAssume(withLists(declaredRun, guessed), observation, executor);
     const { run, execution, differences } = result;
     if (differences.length > 0) {
+      await checkUntrackedFiles(run, observation, executor);
       const lines = [
         "the result in isolation (+) is not the result with your environment (-):",
         ...indent(differences),

@@ -69,12 +69,13 @@ test.for([
   expect(await listSources()).toContain("drafts");
 });
 
-test("accept names the untracked file that a listing depends on, and the fix", async () => {
+test("add and accept name the untracked file that a listing depends on, and the fix", async () => {
   newRepository(files, untraced);
   await added("demo/a", "ls drafts > list.txt");
   write("drafts/new.md", "");
   write("offer-letter.txt", "");
   await expect(acceptWith()).rejects.toThrow(/omits: drafts\/new.md\. Run `git add`.*--reads/);
+  await expect(added("demo/a", "ls drafts")).rejects.toThrow("omits: drafts/new.md. Run");
   runInProject("git add drafts");
   await acceptWith();
 });
