@@ -109,12 +109,7 @@ test.for([
     container,
     bareMachine,
   ],
-  [
-    "engine/runs/discovery/observed-runs.test.ts",
-    "output that varies x",
-    container,
-    githubRunner,
-  ],
+  ["engine/runs/discovery/observed-runs.test.ts", "output that varies x", container, githubRunner],
   [
     "solver/race/application/sandbox.test.ts",
     "inside the bubblewrap sandbox, x",

@@ -86,9 +86,9 @@ function findSeedDependentAssertions(file: string, text: string): readonly strin
 }
 
 // The test runner and the browsers already have timeouts of minutes, because a busy machine is ten times slower than
-// an idle one.
+// an idle one. A timeout of 0 leaves the limit to the runner.
 test("no test sets its own timeout", () => {
-  const timeoutPattern = /\btimeout: *\d|^ *\}, [\d_]{4,}\);$|\bsetConfig\(/;
+  const timeoutPattern = /\btimeout: *[1-9]|^ *\}, [\d_]{4,}\);$|\bsetConfig\(/;
   const offenders = execFileSync(
     "git",
     ["ls-files", "*.test.ts", "*.conformance.ts", "*.testing.ts"],
