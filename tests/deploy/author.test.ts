@@ -236,7 +236,8 @@ describe("a newly accepted demo in another checkout", () => {
   });
 
   test.for([
-    ["weights", "reproduced"],
+    // Its output is a PNG, which is compared by its pixels.
+    ["weights", "reproduced, not compared byte for byte"],
     ["mean", "reproduced, not compared byte for byte"],
   ])("publishes an archive of the Python run %s, whose rerun reports: %s", ([name, lastLine]) => {
     const archive = `./archives/fruit-shelf/${name}.tgz`;

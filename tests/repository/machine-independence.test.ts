@@ -24,11 +24,13 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
     // Used for the names of temporary cache files and directories, the ids of entries that a user appends (which no
-    // run in the manifest does), and the ports and password of an application race.
+    // run in the manifest does), the tag by which an admitter finds its statements on the server, and the ports and
+    // password of an application race.
     [
       "ledger/journal/random-bits.ts",
       "lib/disk/cache.ts",
       "lib/disk/cleanup-on-exit.ts",
+      "solver/postgres/backends.ts",
       "solver/race/application/ports.ts",
       "solver/race/proxy/listen.ts",
     ],
@@ -42,8 +44,10 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "ledger/commands/shell-user.ts",
       "ledger/in-page.ts",
       "ledger/worker.ts",
-      // When a service retries operations that wait for a locked row.
+      // When an admitter reconnects, and retries operations that wait for a locked row.
       "solver/postgres/commit/guarded-write.ts",
+      "solver/postgres/commit/retry.ts",
+      "solver/postgres/commit/wait-for-rows.ts",
       "solver/postgres/queue/batcher.ts",
       "solver/postgres/queue/lock-waits.ts",
       // Deadlines for an application's processes and connections.

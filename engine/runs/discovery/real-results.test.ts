@@ -162,7 +162,7 @@ describe.for(machines)("with $name", (machine) => {
 
   test("a large file can be opened for reading and writing", async () => {
     newProjectOn(machine, { "big.bin": "a".repeat(inMemoryBytesMax + 1) });
-    const run = await added("demo/a", "cat <> big.bin | wc -c");
+    const run = await added("demo/a", "cat <> big.bin > /dev/null && wc -c < big.bin");
     expect([listNames(run.materials), readStdout().trim()]).toEqual([
       ["big.bin"],
       `${inMemoryBytesMax + 1}`,

@@ -149,9 +149,15 @@ if (includesNightly) {
       ana: [transfer("a", "ann", "dee", 40)],
       ben: [transfer("b", "bo", "eve", 40)],
     };
-    expect(
-      Number((await raceBatches(batches, { rules: { limits, newKeys: 0 } })).orders),
-    ).toBeGreaterThan(2);
+    // The loser restarts, so its statements have no counterpart in a serial order. Only the final state is compared.
+    const rule = async (db: pg.Pool) => {
+      const { rows } =
+        await db.query(`select (select string_agg(id, ',') from yichus_applied_accounts_balance)
+        || ':' || string_agg(balance::text, ',' order by account) as state from accounts`);
+      expect(["a:160,60,40,40,0", "b:200,20,40,0,40"]).toContain(rows[0].state);
+    };
+    const options = { rules: { limits, newKeys: 0 }, search: { rule } };
+    expect(Number((await raceBatches(batches, options)).orders)).toBeGreaterThan(2);
   });
 }
 
