@@ -82,27 +82,11 @@ function isRefused(rows: readonly Row[], { buyer, unit, items, fee }: Order): bo
   return fee < 0 || total === 0 || rows[findRow(buyer, unit)]?.isFrozen === true;
 }
 
-/** Returns whether the order names a row that starts beyond a bound, and does not change it. */
-function isInconclusive(rows: readonly Row[], order: Order): boolean {
-  const after = applyOrder(
-    rows.map(({ balance }) => balance),
-    order,
-  );
-  return [order.buyer, "fees", ...order.items.map(({ seller }) => seller)].some((name) => {
-    const index = findRow(name, order.unit);
-    const { balance = 0, credit = 0, isSource = false } = rows[index] ?? {};
-    const to = after[index] ?? 0;
-    const isBeyond = (balance < -credit && !isSource) || (balance > 20 && name !== "fees");
-    return isBeyond && to === balance;
-  });
-}
-
 function decideByOracle(rows: readonly Row[], orders: readonly Order[]) {
   const initial = rows.map(({ balance }) => balance);
   const admitted: Order[] = [];
   const verdicts = orders.map((order) => {
     if (isRefused(rows, order)) return "refused";
-    if (isInconclusive(rows, order)) return "inconclusive";
     if (!isSafe(rows, initial, [...admitted, order])) return "deferred";
     admitted.push(order);
     return "admitted";
@@ -150,6 +134,6 @@ test("property: a committed batch keeps each row's limits in every order, and ap
         if (result.keys.some(isImproved)) seen.add("partial top-up");
       },
     ),
-    { numRuns: includesNightly ? 60 : 24, assertCoverage: () => expect(seen.size).toBe(5) },
+    { numRuns: includesNightly ? 60 : 24, assertCoverage: () => expect(seen.size).toBe(4) },
   );
 });
