@@ -99,7 +99,7 @@ if (includesNightly)
     newRepository(files, untraced);
     write("new.txt", "1");
     await expect(added("demo/a", "test -e new.txt || echo > other")).rejects.toThrow(
-      "--reads FILE",
+      /omits: new\.txt\. Run `git add`.*--reads/,
     );
   });
 
