@@ -33,7 +33,7 @@ export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
     file: "engine/runs/discovery/observed-runs.test.ts",
     title: /^(?!without a tracer )/,
   },
-  { file: "solver/race/application/sandbox.test.ts", title: /the bubblewrap sandbox/ },
+  { file: "solver/race/front-ends/applications/sandbox.test.ts", title: /the bubblewrap sandbox/ },
 ];
 
 /** The only tests that may be skipped in CI. */
@@ -50,7 +50,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
     reason: "It needs two PostgreSQL versions.",
   },
   {
-    file: "solver/race/isolation/isolation-specs.test.ts",
+    file: "solver/race/front-ends/files/isolation-specs.test.ts",
     title: /PostgreSQL's isolation spec/,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },

@@ -111,7 +111,7 @@ test.for([
   ],
   ["engine/runs/discovery/observed-runs.test.ts", "output that varies x", container, githubRunner],
   [
-    "solver/race/application/sandbox.test.ts",
+    "solver/race/front-ends/applications/sandbox.test.ts",
     "inside the bubblewrap sandbox, x",
     { ...debianRoot, bubblewrap: blockedBubblewrap },
     githubRunner,
@@ -138,7 +138,7 @@ test.for([
       { fullName: "inside the bubblewrap sandbox, y", status: "passed" },
       { fullName: "another test", status: "skipped" },
     ];
-    const name = inRoot("solver/race/application/sandbox.test.ts");
+    const name = inRoot("solver/race/front-ends/applications/sandbox.test.ts");
     const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
     expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
   },

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { countMax, formatFlags, resultFlags } from "./command-line.ts";
-import { ignorableOrders } from "./race/assumptions.ts";
-import { runsMaxDefault, stepsMaxDefault } from "./race/limits.ts";
+import { ignorableOrders } from "./race/common/ignored-orders.ts";
+import { runsMaxDefault, stepsMaxDefault } from "./race/common/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
 const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {

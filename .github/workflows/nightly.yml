@@ -162,7 +162,7 @@ jobs:
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run fuzz -- --seed "$GITHUB_RUN_NUMBER"
       - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run property.test
-      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/explore/reduction.test race/explore/row-reduction.test
+      - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/search/reduction.test race/search/row-reduction.test
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { findInstallations } from "@receipts/postgres/installations.ts";
-import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
-import { raceFile } from "../../solver/race/race-transactions.ts";
-import { startServer } from "../../solver/race/server/start-server.ts";
+import { startServer } from "../../solver/race/database/start-server.ts";
+import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
+import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

@@ -1,9 +1,9 @@
 import { findInstallation } from "@receipts/postgres/installations.ts";
-import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
-import { raceFile } from "../../solver/race/race-transactions.ts";
+import { startServer } from "../../solver/race/database/start-server.ts";
+import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
+import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
 import { isPassingLevel } from "../../solver/race/result/outcomes.ts";
-import type { RaceMode } from "../../solver/race/run/race-mode.ts";
-import { startServer } from "../../solver/race/server/start-server.ts";
+import type { RaceMode } from "../../solver/race/scheduler/race-mode.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

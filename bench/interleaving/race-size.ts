@@ -4,9 +4,9 @@ import path from "node:path";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import type pg from "pg";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
-import { raceCalls } from "../../solver/race/library/race-calls.ts";
-import type { RaceOptions } from "../../solver/race/library/types.ts";
-import { startServer } from "../../solver/race/server/start-server.ts";
+import { startServer } from "../../solver/race/database/start-server.ts";
+import { raceCalls } from "../../solver/race/front-ends/functions/race-calls.ts";
+import type { RaceOptions } from "../../solver/race/front-ends/functions/types.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,

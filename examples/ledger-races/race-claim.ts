@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { CommandContext } from "@receipts/command-line/context.ts";
 import { encodeRace } from "@receipts/formats/solver/race.ts";
-import { raceCalls } from "../../solver/race/library/race-calls.ts";
-import { renderRaceText } from "../../solver/race/report/text.ts";
+import { useServer } from "../../solver/race/database/use-server.ts";
+import { raceCalls } from "../../solver/race/front-ends/functions/race-calls.ts";
 import { isPassingLevel } from "../../solver/race/result/outcomes.ts";
-import { useServer } from "../../solver/race/server/use-server.ts";
+import { renderRaceText } from "../../solver/race/result/text/text.ts";
 import { claims } from "./claims.ts";
 
 const reportWidth = 100;

@@ -37,7 +37,7 @@ export function getLibraryModules(program: BundledProgram): Readonly<Record<stri
   return {
     ...(existsSync(inRoot(index)) ? { index } : {}),
     ...(program === "yichus"
-      ? { postgres: "solver/postgres/index.ts", race: "solver/race/library/expect-no-race.ts" }
+      ? { postgres: "solver/postgres/index.ts", race: "solver/race/expect-no-race.ts" }
       : {}),
   };
 }

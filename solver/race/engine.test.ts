@@ -4,14 +4,14 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
-import { parseRaceFile } from "./file/parse-file.ts";
-import { raceCalls } from "./library/race-calls.ts";
-import type { RaceOptions } from "./library/types.ts";
-import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
-import { compareRaces } from "./report/compare.ts";
-import { renderRaceText } from "./report/text.ts";
+import { type RaceServer, startServer } from "./database/start-server.ts";
+import { parseRaceFile } from "./front-ends/files/parse-file.ts";
+import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
+import { raceCalls } from "./front-ends/functions/race-calls.ts";
+import type { RaceOptions } from "./front-ends/functions/types.ts";
 import { isPassingRace } from "./result/errors.ts";
-import { type RaceServer, startServer } from "./server/start-server.ts";
+import { compareRaces } from "./result/text/compare.ts";
+import { renderRaceText } from "./result/text/text.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -21,7 +21,9 @@ afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
 function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
-  const parsed = parseRaceFile(readFileSync(new URL(`cases/${name}.sql`, import.meta.url), "utf8"));
+  const parsed = parseRaceFile(
+    readFileSync(new URL(`front-ends/files/cases/${name}.sql`, import.meta.url), "utf8"),
+  );
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: name, sha256: "0".repeat(64) };
   const defaults = { source, levels: ["read committed"], runsMax: 2000 } as const;

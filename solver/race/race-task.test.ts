@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { connect } from "./run/session.ts";
+import { connect } from "./database/session.ts";
 
 /** These tests run the real program as a child process, in its own temporary directory. */
 

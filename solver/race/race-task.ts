@@ -1,36 +1,36 @@
 import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { raceApplication } from "./application/race-application.ts";
+import type { IgnoredOrder } from "./common/ignored-orders.ts";
+import { RaceProblem } from "./common/problem.ts";
+import { canSpawn, useServer } from "./database/use-server.ts";
+import { findFailingSchedule } from "./drivers/replay/failing-schedule.ts";
+import { reportReplay } from "./drivers/replay/replay-report.ts";
+import { type SuggestOptions, suggestFixes } from "./drivers/suggest/suggest-fixes.ts";
+import { raceApplication } from "./front-ends/applications/race-application.ts";
 import {
   isSandboxed,
   noSandboxVariable,
   rerunInSandbox,
   sandboxTmpDirectory,
-} from "./application/sandbox.ts";
-import type { IgnoredOrder } from "./assumptions.ts";
-import { createStatementSources } from "./diagnosis/sources.ts";
-import type { PageOptions } from "./page/race-page.ts";
-import { RaceProblem } from "./problem.ts";
+} from "./front-ends/applications/sandbox.ts";
+import { raceFile } from "./front-ends/files/race-transactions.ts";
 import {
   type InputContext,
   type InputFlags,
   type RaceInput,
   readExpectedRace,
   readInput,
-} from "./race-input.ts";
-import { raceFile } from "./race-transactions.ts";
-import { findFailingSchedule } from "./replay/failing-schedule.ts";
-import { readReplayFlag } from "./replay/replay-flag.ts";
-import { reportReplay } from "./replay/replay-report.ts";
-import type { Schedule } from "./replay/schedule.ts";
-import { compareRaces } from "./report/compare.ts";
-import { renderRaceText } from "./report/text.ts";
+} from "./front-ends/race-input.ts";
+import { readReplayFlag } from "./front-ends/replay-flag.ts";
+import { assertSuggestFlags } from "./front-ends/suggest-flags.ts";
 import { isBoundedPass } from "./result/bounded.ts";
+import { createStatementSources } from "./result/diagnosis/sources.ts";
 import { hasStrictFailure, isPassingRace } from "./result/errors.ts";
-import type { RaceMode } from "./run/race-mode.ts";
-import { canSpawn, useServer } from "./server/use-server.ts";
-import { type SuggestOptions, suggestFixes } from "./suggest/suggest-fixes.ts";
-import { assertSuggestFlags } from "./suggest/suggest-flags.ts";
+import type { PageOptions } from "./result/page/race-page.ts";
+import { compareRaces } from "./result/text/compare.ts";
+import { renderRaceText } from "./result/text/text.ts";
+import type { RaceMode } from "./scheduler/race-mode.ts";
+import type { Schedule } from "./scheduler/schedule.ts";
 
 export type IsolationLevel = RaceLevel["level"];
 
@@ -250,7 +250,7 @@ async function reportResult(
   const page =
     report === undefined
       ? ""
-      : (await import("./page/race-page.ts")).renderRacePage(race, strict, reportOptions);
+      : (await import("./result/page/race-page.ts")).renderRacePage(race, strict, reportOptions);
   context.write([
     { path: result, text: json },
     { path: report, text: page },

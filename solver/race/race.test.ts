@@ -4,10 +4,10 @@ import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { includesNightly, nightly } from "../../tests/support/nightly.ts";
-import { parseRaceFile } from "./file/parse-file.ts";
-import { RaceProblem } from "./problem.ts";
-import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
-import { type RaceServer, startServer } from "./server/start-server.ts";
+import { RaceProblem } from "./common/problem.ts";
+import { type RaceServer, startServer } from "./database/start-server.ts";
+import { parseRaceFile } from "./front-ends/files/parse-file.ts";
+import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
 
 /** These tests run real transactions on one shared PostgreSQL server. */
 

@@ -2,13 +2,13 @@ import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterEach, expect, test, vi } from "vitest";
-import { expectNoRace } from "./library/expect-no-race.ts";
-import type { RaceOptions } from "./library/types.ts";
-import { renderRacePage } from "./page/race-page.ts";
+import { createCommandRunner, createCounterFile } from "./drivers/replay/command.testing.ts";
+import { expectNoRace } from "./expect-no-race.ts";
+import type { RaceOptions } from "./front-ends/functions/types.ts";
 import type { RaceCommandOptions } from "./race-task.ts";
-import { createCommandRunner, createCounterFile } from "./replay/command.testing.ts";
-import { compareRaces } from "./report/compare.ts";
 import { countBoundedInterleavings } from "./result/bounded.ts";
+import { renderRacePage } from "./result/page/race-page.ts";
+import { compareRaces } from "./result/text/compare.ts";
 
 const runCommand = await createCommandRunner();
 afterEach(() => void vi.restoreAllMocks());

@@ -2,14 +2,14 @@ import { once } from "node:events";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
-import { parseRaceFile } from "./file/parse-file.ts";
-import { renderRacePage } from "./page/race-page.ts";
-import { raceFile } from "./race-transactions.ts";
-import { renderRaceText } from "./report/text.ts";
+import { createEmptyDatabase } from "./database/create-database.ts";
+import { connect } from "./database/session.ts";
+import { type RaceServer, startServer } from "./database/start-server.ts";
+import { parseRaceFile } from "./front-ends/files/parse-file.ts";
+import { raceFile } from "./front-ends/files/race-transactions.ts";
 import { isPassingRace } from "./result/errors.ts";
-import { connect } from "./run/session.ts";
-import { createEmptyDatabase } from "./server/create-database.ts";
-import { type RaceServer, startServer } from "./server/start-server.ts";
+import { renderRacePage } from "./result/page/race-page.ts";
+import { renderRaceText } from "./result/text/text.ts";
 
 let server: RaceServer;
 beforeAll(async () => {

@@ -4,9 +4,9 @@ import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { describe, test } from "vitest";
 import { inRoot } from "../../scripts/paths.ts";
 import type { TestProgram } from "../../scripts/test-programs.ts";
-import { raceApplication } from "../../solver/race/application/race-application.ts";
-import { parseSettingsFlags } from "../../solver/race/application/settings.ts";
-import { useServer } from "../../solver/race/server/use-server.ts";
+import { useServer } from "../../solver/race/database/use-server.ts";
+import { raceApplication } from "../../solver/race/front-ends/applications/race-application.ts";
+import { parseSettingsFlags } from "../../solver/race/front-ends/applications/settings.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { includesNightly } from "../support/nightly.ts";
 

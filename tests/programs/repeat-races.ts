@@ -5,9 +5,9 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { runAsScript } from "../../scripts/run-command.ts";
-import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
-import { raceFile } from "../../solver/race/race-transactions.ts";
-import { startServer } from "../../solver/race/server/start-server.ts";
+import { startServer } from "../../solver/race/database/start-server.ts";
+import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
+import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
 
 await runAsScript(
   command({

@@ -31,8 +31,8 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "lib/disk/cache.ts",
       "lib/disk/cleanup-on-exit.ts",
       "solver/postgres/backends.ts",
-      "solver/race/application/ports.ts",
-      "solver/race/proxy/listen.ts",
+      "solver/race/front-ends/applications/ports.ts",
+      "solver/race/front-ends/proxy/listen.ts",
     ],
   ],
   [
@@ -51,11 +51,11 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/postgres/queue/batcher.ts",
       "solver/postgres/queue/lock-waits.ts",
       // Deadlines for an application's processes and connections.
-      "solver/race/application/processes.ts",
-      "solver/race/application/server-copy.ts",
-      "solver/race/proxy/between-interleavings.ts",
-      "solver/race/proxy/proxied-call.ts",
-      "solver/race/proxy/silence.ts",
+      "solver/race/front-ends/applications/processes.ts",
+      "solver/race/front-ends/applications/server-copy.ts",
+      "solver/race/front-ends/proxy/between-interleavings.ts",
+      "solver/race/front-ends/proxy/proxied-call.ts",
+      "solver/race/front-ends/proxy/silence.ts",
     ],
   ],
   [
@@ -63,7 +63,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     /\blocaleCompare\b|\.toLocale\w+\(|\bIntl\./,
     "a.localeCompare(b)",
     // Splits text into graphemes, with a fixed locale.
-    ["solver/race/report/lanes.ts"],
+    ["solver/race/result/text/lanes.ts"],
   ],
   [
     "names of the machine, its user or its directories",
@@ -75,9 +75,9 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "ledger/commands/legacy-lock.ts",
       "ledger/commands/shell-user.ts",
       "solver/language-server/library-files.ts",
-      "solver/race/application/sandbox.ts",
-      "solver/race/application/server-copy.ts",
-      "solver/race/server/start-server.ts",
+      "solver/race/front-ends/applications/sandbox.ts",
+      "solver/race/front-ends/applications/server-copy.ts",
+      "solver/race/database/start-server.ts",
     ],
   ],
 ];

@@ -8,12 +8,12 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { inRoot } from "../../scripts/paths.ts";
-import { renderRacePage } from "../../solver/race/page/race-page.ts";
+import { renderRacePage } from "../../solver/race/result/page/race-page.ts";
 import {
   buildDecidedRace,
   ruleName,
   sampleResults,
-} from "../../solver/race/page/sample-results.testing.ts";
+} from "../../solver/race/result/page/sample-results.testing.ts";
 import { nightly } from "../support/nightly.ts";
 import { type SiteFixture, setUpSite } from "./support/site-fixture.ts";
 

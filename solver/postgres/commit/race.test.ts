@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type pg from "pg";
 import { expect, test } from "vitest";
 import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
-import { expectNoRace } from "../../race/library/expect-no-race.ts";
+import { expectNoRace } from "../../race/expect-no-race.ts";
 import { accountsTableSql, transfer } from "../database.testing.ts";
 import type { Operation } from "../index.ts";
 import { createSession, type QuerySession } from "../session.ts";

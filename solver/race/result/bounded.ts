@@ -1,6 +1,6 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isBoundedMessage } from "../undecided.ts";
+import { isBoundedMessage } from "../common/undecided.ts";
 
 /** Returns whether a pass has found no violation within a bound on preemptions, and has left out other interleavings. */
 export function isBoundedPass({

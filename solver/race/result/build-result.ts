@@ -1,8 +1,8 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
-import type { ExplorationResult } from "../explore/graph.ts";
-import type { VaryingValues } from "../explore/varying.ts";
-import type { ExploredLevel } from "../race-level.ts";
-import type { RaceDatabaseState } from "../run/database-state.ts";
+import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { VaryingValues } from "../scheduler/varying.ts";
+import type { ExplorationResult } from "../search/graph.ts";
+import type { ExploredLevel } from "../search/race-level.ts";
 import { buildRaceTree, toCommittedState } from "./committed.ts";
 import { buildRaceDocument } from "./document.ts";
 

@@ -1,6 +1,9 @@
 import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
-import type { StepGraph } from "../explore/graph.ts";
-import { diffRows, subtractRows } from "../explore/row-diff.ts";
+import { diffRows, subtractRows } from "../common/row-diff.ts";
+import type { SchemaTable } from "../database/schema.ts";
+import type { QueryResponse } from "../database/session.ts";
+import type { TableSnapshot } from "../scheduler/database-state.ts";
+import type { ExecutedStep, SentStatement } from "../scheduler/executed-step.ts";
 import {
   formatParameter,
   locateColumn,
@@ -9,11 +12,8 @@ import {
   toColumnKey,
   toPositionKey,
   type VaryingValues,
-} from "../explore/varying.ts";
-import type { TableSnapshot } from "../run/database-state.ts";
-import type { ExecutedStep, SentStatement } from "../run/executed-step.ts";
-import type { SchemaTable } from "../run/schema.ts";
-import type { QueryResponse } from "../run/session.ts";
+} from "../scheduler/varying.ts";
+import type { StepGraph } from "../search/graph.ts";
 import type { CommittedState, RaceNode } from "./tree.ts";
 
 /** The tables of a race, and the values to mask because they vary. */

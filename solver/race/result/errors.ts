@@ -1,7 +1,7 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isSqlState } from "../sql-state.ts";
-import { isRunLimitMessage } from "../undecided.ts";
+import { isRunLimitMessage } from "../common/undecided.ts";
+import { isSqlState } from "../database/sql-state.ts";
 import { isBoundedPass } from "./bounded.ts";
 import { isPassingLevel } from "./outcomes.ts";
 

@@ -1,10 +1,10 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
-import type { Fact } from "../explore/renaming.ts";
-import { locateColumn, maskValue, toColumnKey } from "../explore/varying.ts";
-import type { TableSnapshot } from "../run/database-state.ts";
-import type { ExecutedStep } from "../run/executed-step.ts";
-import type { IdNamer } from "../run/generated-ids.ts";
-import type { QueryResponse } from "../run/session.ts";
+import type { IdNamer } from "../database/generated-ids.ts";
+import type { QueryResponse } from "../database/session.ts";
+import type { TableSnapshot } from "../scheduler/database-state.ts";
+import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import { locateColumn, maskValue, toColumnKey } from "../scheduler/varying.ts";
+import type { Fact } from "../search/renaming.ts";
 import { type MaskingContext, toRaceResponse } from "./committed.ts";
 
 export type FactContext = MaskingContext & { readonly nameId: IdNamer };

@@ -1,6 +1,6 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isBoundedMessage } from "../undecided.ts";
+import { isBoundedMessage } from "../common/undecided.ts";
 
 /** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };

@@ -5,7 +5,7 @@ import type {
   RaceStatement,
   RaceValue,
 } from "@receipts/formats/solver/race.ts";
-import type { UndecidedReason } from "../undecided.ts";
+import type { UndecidedReason } from "../common/undecided.ts";
 
 /** The rows of a table, sorted. */
 type TableContents = readonly (readonly RaceValue[])[];

@@ -1,0 +1,130 @@
+import { RaceProblem, UndecidedError } from "../common/problem.ts";
+import type { RaceConnections } from "./connections.ts";
+import { prepareRefill } from "./refill.ts";
+import { type RaceSchema, readRelations } from "./schema.ts";
+import type { DatabaseAddress, ObserverClient } from "./session.ts";
+import { type DatabaseTemplate, saveTemplate } from "./temporary-database.ts";
+import {
+  createWriteCountReader,
+  diffWriteCounts,
+  flushStatisticsSql,
+  waitForOtherSessions,
+} from "./write-counts.ts";
+
+/**
+ * Brings a database back to its state after the setup. It refills the tables and sequences that were written. After
+ * any other change, it replaces the whole database with a template copy. That is slower, so the copy is made only on
+ * demand.
+ */
+export type DatabaseRestorer = {
+  /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
+  readonly readWrittenOids: () => Promise<ReadonlySet<number>>;
+  /** The oids of the relations that any interleaving has written, up to the last restore. */
+  readonly everWritten: ReadonlySet<number>;
+  /** Restores the database. Call it after all connections have flushed their write statistics. */
+  readonly restore: () => Promise<void>;
+  /** Returns whether `restore` can undo changes to the catalog, such as CREATE TABLE. */
+  readonly hasTemplate: () => boolean;
+  /** Restores the database and copies it. */
+  readonly saveTemplate: () => Promise<void>;
+  /** Returns whether an interleaving has changed functions, triggers or other code, so that `schema.code` is outdated. */
+  readonly isCodeChanged: () => boolean;
+};
+
+/** The oids of pg_proc, pg_attrdef, pg_cast, pg_constraint, pg_operator, pg_rewrite, pg_trigger and pg_policy. */
+const codeCatalogs = [1255, 2604, 2605, 2606, 2617, 2618, 2620, 3256];
+
+/** The oids of pg_proc, pg_depend and pg_namespace, which creating and dropping a temporary function writes. */
+const functionCatalogs = [1255, 2608, 2615];
+
+const unrestorableMessage =
+  "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected";
+
+export async function prepareRestore(
+  address: DatabaseAddress,
+  connections: RaceConnections,
+  schema: RaceSchema,
+  applicationPids: readonly number[] | undefined,
+): Promise<DatabaseRestorer> {
+  const { observer } = connections;
+  const refill = await prepareRefill(observer, schema);
+  const readCounts = await createWriteCountReader(observer, schema);
+  const refillAll = refill(new Set(schema.relations.keys()));
+  // Every interleaving starts from refilled tables, whose row order and statistics differ from those of the setup.
+  await observer.query(`${refillAll}; ${flushStatisticsSql}`);
+  await waitForOtherSessions(observer, applicationPids ?? []);
+  let counts = await readCounts();
+  const functionsDigest = await readFunctionsDigest(observer);
+  let template: DatabaseTemplate | undefined;
+  let isCodeChanged = false;
+  const everWritten = new Set<number>();
+  const reconnect = async () => {
+    await connections.reconnect();
+    counts = await readCounts();
+  };
+  const isRefillable = (oid: number) => /[rS]/.test(schema.relations.get(oid)?.kind ?? "");
+  const restore = async () => {
+    const current = await readCounts();
+    const writtenOids = diffWriteCounts(counts, current);
+    const otherOids = [...writtenOids].filter((oid) => !isRefillable(oid));
+    // A function that was created and dropped again leaves nothing to undo.
+    const hasUnrefillableWrites =
+      otherOids.some((oid) => !functionCatalogs.includes(oid)) ||
+      (otherOids.length > 0 && (await readFunctionsDigest(observer)) !== functionsDigest);
+    counts = current;
+    for (const oid of writtenOids) everWritten.add(oid);
+    isCodeChanged ||= codeCatalogs.some((oid) => writtenOids.has(oid));
+    if (hasUnrefillableWrites && applicationPids !== undefined)
+      throw new UndecidedError({ code: "schema_changed", message: unrestorableMessage });
+    if (
+      template !== undefined &&
+      (hasUnrefillableWrites || (await template.isClusterChanged(observer)))
+    ) {
+      await connections.close();
+      await template.restore();
+      await reconnect();
+    } else if (hasUnrefillableWrites) {
+      await assertRelationsUnchanged(observer, schema);
+      await observer.query(refillAll);
+    } else if (writtenOids.size > 0) await observer.query(refill(writtenOids));
+  };
+  return {
+    readWrittenOids: async () => diffWriteCounts(counts, await readCounts()),
+    everWritten,
+    restore,
+    hasTemplate: () => template !== undefined,
+    saveTemplate: async () => {
+      await connections.clear();
+      await restore();
+      await connections.close();
+      template = await saveTemplate(address);
+      await reconnect();
+    },
+    isCodeChanged: () => isCodeChanged,
+  };
+}
+
+/** Returns a digest of the row versions in `functionCatalogs`, apart from the sessions' temporary schemas. */
+async function readFunctionsDigest(observer: ObserverClient): Promise<string | undefined> {
+  const { rows } = await observer.query<{ digest: string }>(`
+    select md5(string_agg(version, ',' order by version collate "C")) as digest from (
+      select oid || ' ' || xmin from pg_proc
+      union all select oid || ' ' || xmin from pg_namespace where nspname !~ '^pg_(toast_)?temp_'
+      union all select objid || ' ' || xmin from pg_depend) as versions (version)`);
+  return rows[0]?.digest;
+}
+
+/** Throws when code that was not expected to change the catalog has created or dropped a relation. */
+async function assertRelationsUnchanged(
+  observer: ObserverClient,
+  { relations }: RaceSchema,
+): Promise<void> {
+  const current = await readRelations(observer);
+  const changed = [...current, ...relations].find(
+    ([oid]) => current.has(oid) !== relations.has(oid),
+  );
+  if (changed === undefined) return;
+  throw new RaceProblem(
+    `${changed[1].name} was created or dropped by a rule or an extension, which cannot be undone between interleavings. Do that in the setup instead.`,
+  );
+}

@@ -1,0 +1,121 @@
+import { toColumnKey } from "../../scheduler/varying.ts";
+import type { CatalogColumn, CatalogTable, KeyType } from "./catalog.ts";
+import type { RowSet } from "./row-access.ts";
+
+// These functions read expressions as EXPLAIN prints them: constants are folded, keywords are in upper case, and each
+// operation is in parentheses. Any other form restricts nothing.
+
+const quotedPattern = /'(?:[^']|'')*'|"(?:[^"]|"")*"/g;
+const name = `(?:[a-z_][a-z0-9_]*|"(?:[^"]|"")*")`;
+const columnPattern = new RegExp(String.raw`^(${name})\.(${name})$`);
+
+/** Matches the parts of a condition that cannot raise an error, after `maskQuoted`. */
+const harmlessPattern = new RegExp(
+  [
+    String.raw`'_*'::[a-z0-9_ ."]+(?:\(\d+(?:,\d+)?\)(?: with(?:out)? time zone)?)?(?:\[\])?`,
+    String.raw`::text(?:\[\])?(?![\w.])|\bnow\(\)|\$\d+|\(InitPlan \d+\)\.col\d+`,
+    String.raw`${name}\.${name}(?![\w(])|\b\d+(?:\.\d+)?\b| (?:<>|[<>]=?|=)(?= )`,
+    String.raw`\b(?:AND|OR|NOT|IS|NULL|TRUE|FALSE|ANY|ALL|DISTINCT|FROM|CURRENT_TIMESTAMP|true|false)\b|[() ]`,
+  ].join("|"),
+  "g",
+);
+
+const typeNamePatterns: Readonly<Record<KeyType, RegExp>> = {
+  integer: /^(?:smallint|integer|bigint)$/,
+  text: /^(?:text|character varying(?:\(\d+\))?)$/,
+  uuid: /^uuid$/,
+};
+
+/** Returns whether a condition only compares columns and constants, so that no row can make it raise an error. */
+export function isHarmless(condition: string | undefined): boolean {
+  return maskQuoted(condition ?? "").replace(harmlessPattern, "") === "";
+}
+
+/** Replaces the content of strings and quoted names by underscores, which keeps all offsets. */
+export function maskQuoted(expression: string): string {
+  return expression.replace(
+    quotedPattern,
+    (quoted) => `${quoted[0]}${"_".repeat(quoted.length - 2)}${quoted[0]}`,
+  );
+}
+
+/** Returns the names of the functions that an expression calls. */
+export function getCalledNames(expression: string): readonly string[] {
+  return [
+    ...expression
+      .replace(quotedPattern, (q) => (q[0] === "'" ? "''" : q))
+      .matchAll(/("(?:[^"]|"")*"|\w+)\(/g),
+  ].map(([, called = ""]) => unquote(called).toLowerCase());
+}
+
+/** Returns a superset of the rows that pass a scan's filter. */
+export function readFilter(filter: string | undefined, alias: string, table: CatalogTable): RowSet {
+  // An error can come from a row that another condition excludes.
+  if (filter === undefined || !isHarmless(filter)) return new Map();
+  const conjuncts = splitOperands(filter, " AND ");
+  const equations = (conjuncts.length > 1 ? conjuncts : [filter])
+    .map((conjunct) => splitOperands(conjunct, " = "))
+    .filter((operands) => operands.length === 2)
+    .flatMap((operands) => [operands, operands.toReversed()]);
+  return new Map(
+    equations.flatMap(([left = "", right = ""]) => {
+      const column = readColumn(left, alias, table);
+      const values = column?.keyType ? readValues(right, column.keyType) : undefined;
+      return column && values ? [[toColumnKey(table.oid, column.number), values] as const] : [];
+    }),
+  );
+}
+
+/** Returns the column that an expression such as `t.id` or `(t.name)::text` refers to. */
+export function readColumn(
+  expression: string,
+  alias: string,
+  { columns }: CatalogTable,
+): CatalogColumn | undefined {
+  const uncast = /^\((.*)\)::text$/s.exec(expression)?.[1];
+  const [, qualifier = "", columnName = ""] = columnPattern.exec(uncast ?? expression) ?? [];
+  const column = columns.find((candidate) => candidate.name === unquote(columnName));
+  const keepsValue = uncast === undefined || column?.keyType === "text";
+  return unquote(qualifier) === alias && keepsValue ? column : undefined;
+}
+
+/** Returns the value of a constant such as `5` or `'ana'::text`. */
+export function readConstant(expression: string, type: KeyType): string | undefined {
+  if (/^\d+$/.test(expression)) return type === "integer" ? expression : undefined;
+  const [, value, typeName = ""] = /^'((?:[^']|'')*)'::(.*)$/s.exec(expression) ?? [];
+  // The proxy records a binary parameter of an undeclared type in hexadecimal, which is not its value as text.
+  if (value?.includes("\\x")) return undefined;
+  // A client may have declared the parameter as `character`, whose comparisons ignore trailing spaces.
+  return typeNamePatterns[type].test(typeName) ? value?.replaceAll("''", "'").trimEnd() : undefined;
+}
+
+/** Returns the values of a constant, or of a list such as `ANY ('{1,2}'::integer[])`. */
+function readValues(expression: string, type: KeyType): readonly string[] | undefined {
+  const [, list, typeName = ""] =
+    /^ANY \('\{([\w,.@-]+)\}'::([a-z ]+)\[\]\)$/.exec(expression) ?? [];
+  if (list !== undefined)
+    return typeNamePatterns[type].test(typeName) ? list.split(",") : undefined;
+  const value = readConstant(expression, type);
+  return value === undefined ? undefined : [value];
+}
+
+/** Splits `(a OP b OP c)` into its operands. Returns no operands for an expression of another form. */
+function splitOperands(expression: string, operator: string): readonly string[] {
+  const masked = maskQuoted(expression);
+  if (!masked.startsWith("(")) return [];
+  const operands: string[] = [];
+  for (let [offset, depth, start] = [0, 0, 1]; offset < masked.length; offset += 1) {
+    if (masked[offset] === "(") depth += 1;
+    else if (masked[offset] === ")") depth -= 1;
+    if (depth === 0)
+      return offset === masked.length - 1 ? [...operands, expression.slice(start, offset)] : [];
+    if (depth > 1 || !masked.startsWith(operator, offset)) continue;
+    operands.push(expression.slice(start, offset));
+    start = offset + operator.length;
+  }
+  return [];
+}
+
+function unquote(identifier: string): string {
+  return identifier.startsWith('"') ? identifier.slice(1, -1).replaceAll('""', '"') : identifier;
+}

@@ -1,0 +1,159 @@
+import { toColumnKey } from "../../scheduler/varying.ts";
+import { normalizeSql } from "../../sql/sql-text.ts";
+import type { CatalogTable, RowCatalog } from "./catalog.ts";
+import { getCalledNames, isHarmless, maskQuoted, readColumn } from "./expressions.ts";
+import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
+import type { RowSet } from "./row-access.ts";
+
+/** One scan of a table in a plan. */
+export type TableScan = {
+  readonly table: CatalogTable;
+  readonly alias: string;
+  readonly rows: RowSet;
+};
+
+/** How a statement may depend on the physical order of rows, which depends on the order of the writes. */
+export type OrderUse = {
+  /** The tables of which it may read several rows. */
+  readonly tables: readonly number[];
+  /**
+   * What their order can change if the statement succeeds without a wait: `nothing`, only the order of the `result`
+   * rows, or `anything`, such as which rows a LIMIT keeps.
+   */
+  readonly affects: "nothing" | "result" | "anything";
+  /** The LIMIT on the result, which affects anything if the result reaches it. */
+  readonly limit: number;
+};
+
+/** The nodes whose rows, as a multiset, do not depend on the order of their input. */
+const orderFreeNodePattern =
+  /^(?:Result|(?:Seq|Values|Subquery) Scan|Nested Loop|Hash Join|Hash|Materialize|Memoize|Sort|Append|Aggregate|Group)$/;
+
+const joinNodePattern = /^(?:Seq Scan|Nested Loop|Hash Join|Hash|Materialize|Memoize)$/;
+
+/** Aggregates that do not depend on the order of their input, whatever its type. */
+const countingAggregatePattern = /^(?:count|bool_and|bool_or|every)$/;
+
+/** Aggregates that do not depend on the order of exact values. */
+const exactAggregatePattern = /\b(?:sum|avg|min|max)\(((?:[^()]|\([^()]*\))*)\)/g;
+
+export function getOrderUse(
+  text: string,
+  root: PlanNode,
+  scans: readonly TableScan[],
+  catalog: RowCatalog,
+): OrderUse {
+  const tables = scans.filter((scan) => !hasOneRow(scan)).map(({ table }) => table.oid);
+  const isModifying = root["Node Type"] === "ModifyTable";
+  // Nodes at the top see each row that the statement returns or writes, and no other.
+  const top: PlanNode[] = [];
+  let body = root;
+  for (const type of ["ModifyTable", "Limit", "LockRows"]) {
+    if (body["Node Type"] !== type) continue;
+    top.push(body);
+    body = getInput(body) ?? body;
+  }
+  const nodes = listNodes(root);
+  const isOrderFree = (node: PlanNode) =>
+    (top.includes(node) || orderFreeNodePattern.test(node["Node Type"])) &&
+    raisesNoError(node) &&
+    hasOrderFreeExpressions(node, nodes, scans, catalog);
+  // A row that has several partners in a join is updated from the first one.
+  const isJoinedUpdate =
+    root.Operation === "Update" &&
+    listNodes(body).some((node) => /Join|Loop/.test(node["Node Type"]));
+  const none = Number.POSITIVE_INFINITY;
+  if (isJoinedUpdate || !nodes.every(isOrderFree))
+    return { tables, affects: "anything", limit: none };
+  const hasOneResult = body["Node Type"] === "Aggregate" && body["Group Key"] === undefined;
+  if (hasOneResult || (!isModifying && isTotallySorted(body, scans)))
+    return { tables, affects: "nothing", limit: none };
+  const hasLimit = top.some((node) => node["Node Type"] === "Limit");
+  return { tables, affects: "result", limit: hasLimit ? readLimit(text, isModifying) : none };
+}
+
+/** Returns whether a scan's filter fixes all columns of a unique key. */
+function hasOneRow({ table, rows }: TableScan): boolean {
+  return table.keys.some(({ columns }) =>
+    columns.every((number) => rows.get(toColumnKey(table.oid, number))?.length === 1),
+  );
+}
+
+/** Returns whether a node's conditions cannot fail. A scan that stops early may or may not reach the row that does. */
+function raisesNoError(node: PlanNode): boolean {
+  const isAggregate = node["Node Type"] === "Aggregate";
+  const filter = isAggregate
+    ? node.Filter?.replace(/\b(?:count|sum|min|max)\([^()]*\)/g, "0")
+    : node.Filter;
+  const compared =
+    node["Parent Relationship"] === "SubPlan" && !isAggregate ? (node.Output ?? []) : [];
+  return [filter, node["Join Filter"], node["Hash Cond"], ...compared].every(isHarmless);
+}
+
+/** Returns the number in the only LIMIT clause of a query without OFFSET, and otherwise 0. */
+function readLimit(text: string, isModifying: boolean): number {
+  const sql = normalizeSql(text);
+  const limit = /\blimit\s+(\d+)(?:\s+for\s+update)?[\s;]*$/.exec(sql)?.[1];
+  const clauses = sql.match(/\b(?:limit|offset|fetch)\b/g) ?? [];
+  return isModifying || clauses.length !== 1 ? 0 : Number(limit ?? 0);
+}
+
+function hasOrderFreeExpressions(
+  node: PlanNode,
+  nodes: readonly PlanNode[],
+  scans: readonly TableScan[],
+  { volatileNames, aggregateNames }: RowCatalog,
+): boolean {
+  // The columns of a subquery may have the name of a table's column, but another type.
+  const hasOnlyTables = nodes.every((other) => !/^(?!Seq).* Scan$|Append/.test(other["Node Type"]));
+  const isExact = (expression: string) => hasOnlyTables && isExactExpression(expression, scans);
+  const text = getNodeText(node).replace(exactAggregatePattern, (call, argument: string) =>
+    isExact(argument) ? "0" : call,
+  );
+  const isOrderFreeCall = (name: string) =>
+    countingAggregatePattern.test(name) ||
+    !(volatileNames.has(name) || aggregateNames.has(name) || name.endsWith("agg"));
+  // A group is represented by its first row, and equal values such as 1.0 and 1.00 may differ.
+  return (
+    !("Grouping Sets" in node) &&
+    (node["Group Key"] ?? []).every(isExact) &&
+    getCalledNames(text).every(isOrderFreeCall)
+  );
+}
+
+/** Returns whether an expression only adds, subtracts and multiplies integers and columns of exact types. */
+function isExactExpression(expression: string, scans: readonly TableScan[]): boolean {
+  const columns = scans.flatMap(({ table }) => table.columns);
+  const isExactColumn = (name: string) => {
+    const matches = columns.filter((column) => [column.name, `"${column.name}"`].includes(name));
+    return matches.length > 0 && matches.every(({ isExact }) => isExact);
+  };
+  return (
+    getCalledNames(expression).length === 0 &&
+    !/'|\.\*/.test(maskQuoted(expression)) &&
+    expression
+      .replace(/(?:\b[a-z_]\w*|"\w+")\./g, "")
+      .split(/[-+*() ]+/)
+      .every((operand) => /^\d*$/.test(operand) || isExactColumn(operand))
+  );
+}
+
+/** Returns whether a node sorts joined tables by a unique key of each one that may have several rows. */
+function isTotallySorted(node: PlanNode, scans: readonly TableScan[]): boolean {
+  const input = getInput(node);
+  if (node["Node Type"] !== "Sort" || input === undefined) return false;
+  if (!listNodes(input).every((below) => joinNodePattern.test(below["Node Type"]))) return false;
+  const sortKeys = (node["Sort Key"] ?? []).map((key) =>
+    key.replace(/(?: DESC)?(?: NULLS (?:FIRST|LAST))?$/, ""),
+  );
+  return scans.every((scan) => {
+    const { table, alias, rows } = scan;
+    const isDetermined = (number: number) =>
+      rows.get(toColumnKey(table.oid, number))?.length === 1 ||
+      sortKeys.some((key) => {
+        const column = readColumn(key, alias, table);
+        return column?.number === number && column.isExact && !column.isNullable;
+      });
+    return table.keys.some(({ columns }) => columns.every(isDetermined));
+  });
+}

@@ -1,0 +1,94 @@
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import { diagnoseRace } from "../../result/diagnosis/diagnose.ts";
+import type { TracedStatement } from "../../result/diagnosis/types.ts";
+import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
+import { addForUpdate } from "../../sql/add-for-update.ts";
+import { createLevelTrial, createLockTrial, type Trial, toReadKey } from "./trial.ts";
+import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
+
+/** A race with a candidate fix. `notes` are those that the result does not store. */
+type CandidateRace = { readonly race: Race; readonly notes?: readonly string[] };
+
+export type CandidateOptions = {
+  /** Races the same calls again from their setup, and stops at the first violation. */
+  readonly rerun: (
+    level: RaceLevel["level"],
+    interceptor: StatementInterceptor,
+  ) => Promise<CandidateRace>;
+  readonly isStrict: boolean;
+};
+
+export type CandidateResult = {
+  readonly label: string;
+  readonly verdict: FixVerdict;
+  /** The queries to which `for update` was added. */
+  readonly lockedReads: readonly TracedStatement[];
+};
+
+/** How often the calls are raced with `for update`, each time on the stale reads that have been found so far. */
+const lockRoundsMax = 4;
+
+const everyCallNote = "The lock was added wherever a call sends that query, with any values.";
+
+export async function tryLevel(
+  level: RaceLevel["level"],
+  options: CandidateOptions,
+): Promise<CandidateResult> {
+  const { verdict } = await runTrial(level, createLevelTrial(level), options);
+  return { label: level, verdict, lockedReads: [] };
+}
+
+/**
+ * Tries `for update` on the stale reads of a failure. A failure shows only the reads of one interleaving, so if the
+ * race then fails because of another read, that one is locked too.
+ */
+export async function tryForUpdate(
+  level: RaceLevel["level"],
+  staleReads: readonly TracedStatement[],
+  options: CandidateOptions,
+): Promise<CandidateResult> {
+  const lockedReads: TracedStatement[] = [];
+  let verdict = createNegativeVerdict(
+    "not applicable",
+    "the diagnosis found no stale read without that lock",
+  );
+  for (let [round, reads] = [0, staleReads]; round < lockRoundsMax; round += 1) {
+    const lockedCount = lockedReads.length;
+    for (const read of reads) {
+      const isNew = lockedReads.every(({ text }) => toReadKey(text) !== toReadKey(read.text));
+      if (isNew && addForUpdate(read.text) !== undefined) lockedReads.push(read);
+    }
+    if (lockedReads.length === lockedCount) break;
+    const trial = createLockTrial(lockedReads.map(({ text }) => text));
+    const result = await runTrial(level, trial, options);
+    verdict = result.verdict;
+    if (verdict.kind !== "still fails" || result.race === undefined) break;
+    reads = diagnoseRace(result.race)?.staleReads ?? [];
+  }
+  const notes = verdict.kind === "holds" ? [everyCallNote, ...verdict.notes] : [];
+  return { label: "FOR UPDATE", verdict: { ...verdict, notes }, lockedReads };
+}
+
+async function runTrial(
+  level: RaceLevel["level"],
+  { interceptor, getObstacle, isApplied }: Trial,
+  { rerun, isStrict }: CandidateOptions,
+): Promise<{ readonly verdict: FixVerdict; readonly race?: Race }> {
+  const result = await rerun(level, interceptor).catch((error: unknown) => {
+    if (error instanceof RaceProblem) return error;
+    throw error;
+  });
+  const obstacle = getObstacle();
+  if (obstacle !== undefined) return { verdict: createNegativeVerdict("not applicable", obstacle) };
+  if (result instanceof RaceProblem)
+    return { verdict: createNegativeVerdict("not decided", result.message) };
+  const { race, notes = [] } = result;
+  const verdict = judgeFix(race, isStrict);
+  if (verdict.kind !== "not decided" && !isApplied())
+    return {
+      verdict: createNegativeVerdict("not decided", "the fix did not reach the calls' statements"),
+    };
+  const allNotes = verdict.kind === "holds" ? [...verdict.notes, ...notes] : [];
+  return { verdict: { ...verdict, notes: allNotes }, race };
+}

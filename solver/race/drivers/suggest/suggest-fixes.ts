@@ -1,0 +1,78 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { analyzeFailure, findFirstFailure } from "../../result/diagnosis/analysis.ts";
+import { diagnose } from "../../result/diagnosis/diagnose.ts";
+import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
+import { formatBriefStatement } from "../../result/text/brief-statement.ts";
+import { addForUpdate } from "../../sql/add-for-update.ts";
+import { listUnverifiedAdvice } from "./advice.ts";
+import {
+  type CandidateOptions,
+  type CandidateResult,
+  tryForUpdate,
+  tryLevel,
+} from "./candidates.ts";
+import { isolationLevels } from "./trial.ts";
+
+export type SuggestOptions = CandidateOptions & {
+  /** Receives the text in parts, since each candidate takes as long as a race. */
+  readonly print: (text: string) => void;
+  readonly width: number;
+  readonly sources: StatementSources;
+};
+
+const labelWidth = "repeatable read".length + 2;
+
+/** Races the calls of a failed race again with each candidate fix, and prints the verdicts. */
+export async function suggestFixes(race: Race, options: SuggestOptions): Promise<void> {
+  const { print, isStrict } = options;
+  const failure = findFirstFailure(race, isStrict);
+  if (failure === undefined) return print("\nNo fix was tried, because no interleaving failed.\n");
+  const diagnosis = diagnose(analyzeFailure(race, failure));
+  if (diagnosis.failingSerialOrder !== undefined)
+    return print("\nNo fix was tried, because a serial order fails too.\n");
+  const { level } = failure.pass;
+  const attempts = [
+    ...isolationLevels
+      .slice(isolationLevels.indexOf(level) + 1)
+      .map((stronger) => () => tryLevel(stronger, options)),
+    () => tryForUpdate(level, diagnosis.staleReads, options),
+  ];
+  print(`\nCandidate fixes for the failure at ${level}, each raced with the same calls:\n`);
+  const results: CandidateResult[] = [];
+  for (const attempt of attempts) {
+    const result = await attempt();
+    results.push(result);
+    print(renderCandidate(result, options));
+  }
+  const hasVerifiedFix = results.some(({ verdict }) => verdict.kind === "holds");
+  const advice = listUnverifiedAdvice(diagnosis, hasVerifiedFix);
+  print(
+    `${renderCandidateNotes(results)}${advice.map((text) => `Unverified: ${text}\n`).join("")}`,
+  );
+}
+
+function renderCandidate(
+  { label, verdict, lockedReads }: CandidateResult,
+  { width, sources }: SuggestOptions,
+): string {
+  const indent = " ".repeat(labelWidth + 2);
+  const readLines = lockedReads.map((read) => {
+    const text = addForUpdate(read.text) ?? read.text;
+    const location = locateStatement(read, sources);
+    const statement = formatBriefStatement({ ...read, text }, Math.max(40, width - indent.length));
+    return location === undefined ? statement : `${statement}  (${location})`;
+  });
+  return `  ${label.padEnd(labelWidth)}${[...verdict.text.split("\n"), ...readLines].join(`\n${indent}`)}\n`;
+}
+
+/** Renders each note once, with the candidates that it qualifies. */
+function renderCandidateNotes(results: readonly CandidateResult[]): string {
+  return [...new Set(results.flatMap(({ verdict }) => verdict.notes))]
+    .map((note) => {
+      const labels = results.flatMap(({ label, verdict }) =>
+        verdict.notes.includes(note) ? label : [],
+      );
+      return `Note (${labels.join(", ")}): ${note}\n`;
+    })
+    .join("");
+}

@@ -1,0 +1,186 @@
+import pg from "pg";
+import { expect, onTestFinished, test } from "vitest";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
+import type { RaceOptions } from "../../front-ends/functions/types.ts";
+import type { RaceCommandOptions } from "../../race-task.ts";
+import {
+  createCommandRunner,
+  createCounterFile,
+  createShopFlags,
+} from "../replay/command.testing.ts";
+
+const runCommand = await createCommandRunner();
+
+const getFixes = (text: string) => text.slice(text.search(/^(?:Candidate fixes|No fix)/m));
+
+/** Returns the part of the output that `--suggest` adds, and checks that the race still fails. */
+async function suggest(sql: string | undefined, options: Partial<RaceCommandOptions> = {}) {
+  const { status, out, error } = await runCommand(sql, { suggest: true, ...options });
+  expect(status, error).toBe(1);
+  return getFixes(out);
+}
+
+const write = "update counter set n = /*n*/0 + 1;";
+const lostUpdate = createCounterFile(`begin; select n from counter; ${write} commit;`);
+const withRetries = (sql: string) => sql.replace(/transaction \w+/g, "$&, retries 1");
+
+/** The rule allows a transaction to fail, as long as no increment is lost. */
+const countedUpdate = createCounterFile(
+  `begin; select n from counter; ${write} insert into done values (1); commit;`,
+)
+  .replace("-- setup", "-- setup\ncreate table done (n int);")
+  .replace("n = 2", "n = (select count(*) from done)");
+
+test("each candidate for a lost update gets its verdict, and other advice is labelled as unverified", async () => {
+  expect(
+    await suggest(countedUpdate),
+  ).toBe(`Candidate fixes for the failure at read committed, each raced with the same calls:
+  repeatable read  holds, but 22 need a retry (serialization failure), out of 24 interleavings
+  serializable     holds, but 22 need a retry (serialization failure), out of 24 interleavings
+  FOR UPDATE       holds in all 8 interleavings
+                   select n from counter for update  (race.sql:5)
+Note (FOR UPDATE): The lock was added wherever a call sends that query, with any values.
+Unverified: Compute the new value in the UPDATE itself, or repeat the value that was read in its WHERE clause and check the row count.
+`);
+});
+
+test("a fix that needs a retry still fails with --strict", async () => {
+  const fixes = await suggest(countedUpdate, { strict: true });
+  expect(fixes).toMatch(/repeatable read +still fails: .* in strict mode 22 need a retry/);
+  expect(fixes).toMatch(/FOR UPDATE +holds in all/);
+});
+
+test("a level that fails after a serialization failure advises a retry", async () => {
+  expect(await suggest(lostUpdate)).toMatch(
+    /serializable +still fails: the rule broke after a serialization failure; add a retry/,
+  );
+});
+
+test("a candidate that reaches the run limit is not decided", async () => {
+  expect(await suggest(withRetries(lostUpdate), { runs: 4 })).toMatch(
+    /repeatable read +not decided: .*\n +serializable +not decided/,
+  );
+});
+
+test.for([
+  ...nightly("begin isolation level read committed; select n from counter;"),
+  "begin; set transaction isolation level read uncommitted; select n from counter;",
+])("a stronger level is not applicable after %s", async (start) => {
+  expect(await suggest(createCounterFile(`${start} ${write} commit;`))).toMatch(
+    /repeatable read +not applicable: .*own isolation level \(read committed\).*\n +serializable +not applicable/,
+  );
+});
+
+test("no candidate holds for a read outside a transaction", async () => {
+  const fixes = await suggest(createCounterFile(`select n from counter; ${write}`));
+  expect(fixes).toMatch(/serializable +still fails\n +FOR UPDATE +not applicable: .*outside a/);
+  expect(fixes).toContain("Unverified: Run each call in a transaction");
+});
+
+test("FOR UPDATE is not applicable to an aggregate, although the rule holds when every call fails", async () => {
+  const fixes = await suggest(countedUpdate.replaceAll("select n from", "select max(n) as n from"));
+  expect(fixes).toMatch(/FOR UPDATE +not applicable: .*not allowed with aggregate functions/);
+});
+
+test("FOR UPDATE is added to the stale read of each call if the calls send different queries", async () => {
+  const fixes = await suggest(lostUpdate.replace("from counter;", "from counter limit 1;"));
+  expect(fixes).toMatch(
+    /FOR UPDATE +holds in all \d+ interleavings\n +select n from counter limit 1 for update.*\n +select n from counter for update/,
+  );
+});
+
+if (includesNightly)
+  test("only serializable fixes a check-then-insert, and the unique index is unverified", async () => {
+    const register = `begin; select exists (select from users where name = 'cy') as taken;
+    insert into users select 'cy' where not /*taken*/false; commit;`;
+    const fixes = await suggest(`-- setup\ncreate table users (name text);
+-- transaction ana\n${register}\n-- transaction ben\n${register}
+-- rule: one user\nselect count(*) <= 1 from users;`);
+    expect(fixes).toMatch(
+      /read +still fails\n +serializable +holds, but.*\n +FOR UPDATE +still fails/,
+    );
+    expect(fixes).toMatch(/^Unverified: .* unique index on users/m);
+  });
+
+test("a candidate is not decided if it makes one call fail in every interleaving", async () => {
+  const guard = "select 1 / (current_setting('transaction_isolation') <> 'serializable')::int;";
+  expect(await suggest(countedUpdate.replace("commit;", `${guard} commit;`))).toMatch(
+    /serializable +not decided: ana fails in every interleaving/,
+  );
+});
+
+test("no fix is tried if the race passes, or if a serial order fails too", async () => {
+  expect(await runCommand(lostUpdate.replace("n = 2", "n > 0"), { suggest: true })).toMatchObject({
+    status: 0,
+    out: expect.stringContaining("No fix was tried, because no interleaving failed."),
+  });
+  expect(await suggest(lostUpdate.replace("n = 2", "n = 3"))).toContain("serial order fails too");
+});
+
+test.for([{ expect: "race.json" }, { format: "json" }, { replay: "rc-a1" }] as const)(
+  "--suggest is refused with %j",
+  async (options) => {
+    expect(await runCommand(lostUpdate, { suggest: true, ...options })).toEqual({
+      status: 2,
+      out: "",
+      error: expect.stringContaining("cannot be combined with"),
+    });
+  },
+);
+
+if (includesNightly)
+  test("the fixes of an application are verified through the proxy", async () => {
+    const flags = { ...createShopFlags("buy"), first: true };
+    const fixes = await suggest(undefined, flags);
+    expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
+    expect(fixes).toMatch(
+      /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
+    );
+    expect(fixes).toMatch(
+      /^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m,
+    );
+  });
+
+/** Increments a counter with a named prepared statement, which outlives a race on a connection to the proxy. */
+async function increment(pool: pg.Pool): Promise<true> {
+  const db = await pool.connect();
+  try {
+    await db.query("begin");
+    const read = { name: "read", text: "select n from counter where id = $1", values: [1] };
+    const { rows } = await db.query(read);
+    await db.query("update counter set n = $1", [rows[0].n + 1]);
+    return true;
+  } finally {
+    await db.query("commit").finally(() => db.release());
+  }
+}
+
+const counterRace: RaceOptions = {
+  schema: "create table counter (id int, n int); insert into counter values (1, 0)",
+  calls: { ana: increment, ben: increment },
+  rule: async (db, results) =>
+    (await db.query("table counter")).rows[0].n === Object.values(results).filter(Boolean).length,
+};
+
+const getMessage = (options: RaceOptions) => expectNoRace(options).then(String, String);
+
+if (includesNightly)
+  test("expectNoRace still fails with suggest, and its message has the verdicts and the line of the read", async () => {
+    const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
+    expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
+    expect(fixes).toMatch(
+      /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
+    );
+  });
+
+test("the proxy adds FOR UPDATE to a statement that is already prepared, and leaves no fix behind for the next race", async () => {
+  const database = await raceDatabase();
+  const pool = new pg.Pool({ connectionString: database.url });
+  onTestFinished(() => pool.end());
+  const calls = { ana: () => increment(pool), ben: () => increment(pool) };
+  const message = await getMessage({ ...counterRace, database, calls, suggest: true });
+  expect(getFixes(message)).toMatch(/repeatable read +holds, but \d+ need a retry/);
+  expect(getFixes(message)).toMatch(/FOR UPDATE +holds in all/);
+  expect(message).toContain((await getMessage({ ...counterRace, database, calls })).trimEnd());
+});

@@ -1,0 +1,73 @@
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { countErrors } from "../../result/errors.ts";
+import { formatErrorCount } from "../../result/text/format.ts";
+import { getRaceNotes } from "../../result/text/notes.ts";
+import {
+  formatUndecided,
+  hasViolationDespiteEarlyStop,
+  overlapLabel,
+} from "../../result/text/undecided-text.ts";
+import { untestedLabel } from "../../result/text/untested-rules.ts";
+
+export type FixVerdict = {
+  readonly kind: "holds" | "still fails" | "not decided" | "not applicable";
+  /** The verdict as it is printed. It starts with `kind`. */
+  readonly text: string;
+  /** The notes that qualify a fix that holds. */
+  readonly notes: readonly string[];
+};
+
+export function createNegativeVerdict(
+  kind: Exclude<FixVerdict["kind"], "holds">,
+  reason?: string,
+): FixVerdict {
+  return { kind, text: reason === undefined ? kind : `${kind}: ${reason}`, notes: [] };
+}
+
+/**
+ * Judges the race of a candidate fix. It holds only if every pass is complete, which is more than an ordinary race
+ * needs in order to pass.
+ */
+export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
+  const passes = race.levels.flatMap(getPasses);
+  if (passes.some((pass) => hasViolationDespiteEarlyStop(race, pass)))
+    return createNegativeVerdict("still fails", explainMissingRetry(passes));
+  const [firstPass] = passes;
+  if (firstPass === undefined) throw new Error("no level was raced");
+  const labelPass = (pass: RaceLevel, text: string) =>
+    pass === firstPass ? text : `${text} (${overlapLabel})`;
+  const incompletePass = passes.find(({ orders, undecided }) => orders === null || undecided);
+  if (incompletePass !== undefined)
+    return createNegativeVerdict(
+      "not decided",
+      labelPass(incompletePass, formatUndecided(incompletePass)),
+    );
+  const notes = getRaceNotes(race);
+  const vacuousReason =
+    explainFailingCall(race, firstPass) ?? notes.find((note) => note.startsWith(untestedLabel));
+  if (vacuousReason !== undefined) return createNegativeVerdict("not decided", vacuousReason);
+  const errorPass = passes.find((pass) => countErrors(pass).length > 0);
+  if (errorPass === undefined)
+    return { kind: "holds", text: `holds in all ${firstPass.orders} interleavings`, notes };
+  const errors = labelPass(
+    errorPass,
+    `${countErrors(errorPass).map(formatErrorCount).join(" and ")}, out of ${errorPass.orders} interleavings`,
+  );
+  return isStrict
+    ? createNegativeVerdict("still fails", `the rule holds, but in strict mode ${errors}`)
+    : { kind: "holds", text: `holds, but ${errors}`, notes };
+}
+
+/** Returns a reason if a call has a serialization failure in every violation found, as when a rule needs all to commit. */
+function explainMissingRetry(passes: readonly RaceLevel[]): string | undefined {
+  const violations = passes.flatMap(({ outcomes }) => outcomes.filter(isBroken));
+  return violations.every(({ ends }) => ends.includes("40001"))
+    ? "the rule broke after a serialization failure; add a retry, and race again"
+    : undefined;
+}
+
+function explainFailingCall({ transactions }: Race, { outcomes }: RaceLevel): string | undefined {
+  const name = transactions.find((_, index) => outcomes.every(({ ends }) => ends[index] !== "ok"));
+  return name === undefined ? undefined : `${name} fails in every interleaving`;
+}

@@ -1,0 +1,273 @@
+import type pg from "pg";
+import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
+import { expectNoRace } from "./expect-no-race.ts";
+import type { RaceOptions } from "./front-ends/functions/types.ts";
+
+/** The schema and functions of a sample application, which is written without any knowledge of the race tester. */
+
+const schema = `
+  create table products (id int primary key, stock int not null);
+  create table orders (id serial primary key, buyer text not null, at timestamptz default now());
+  insert into products values (1, 1)`;
+
+async function buyTicket(pool: pg.Pool, buyer: string, lockClause = ""): Promise<string> {
+  const client = await pool.connect();
+  try {
+    await client.query("begin");
+    const { rows } = await client.query(
+      `select stock from products where id = $1 ${lockClause}`,
+      [1],
+    );
+    if (rows[0].stock < 1) {
+      await client.query("rollback");
+      return "sold out";
+    }
+    // Simulates a call to a payment provider.
+    await new Promise((resolve) => setTimeout(resolve, 1));
+    await client.query("update products set stock = stock - 1 where id = $1", [1]);
+    await client.query("insert into orders (buyer) values ($1)", [buyer]);
+    await client.query("commit");
+    return "bought";
+  } catch (error) {
+    await client.query("rollback");
+    throw error;
+  } finally {
+    client.release();
+  }
+}
+
+const createBuyerCalls = (lockClause?: string): RaceOptions["calls"] => ({
+  ana: (pool) => buyTicket(pool, "ana", lockClause),
+  ben: (pool) => buyTicket(pool, "ben", lockClause),
+});
+
+const soldOnceRule: RaceOptions["rule"] = async (db) => {
+  const { rows } = await db.query("select count(*)::int as sold from orders");
+  expect(rows[0].sold, "orders for one ticket").toBeLessThanOrEqual(1);
+};
+
+async function getFailureMessage(race: RaceOptions): Promise<string> {
+  const thrown = await expectNoRace(race).then(
+    () => undefined,
+    (error: unknown) => error,
+  );
+  return thrown instanceof Error ? thrown.message : "nothing was thrown";
+}
+
+test("two buyers without a row lock both buy the last ticket, and the error message shows the failing interleaving", async () => {
+  const message = await getFailureMessage({
+    schema,
+    calls: createBuyerCalls(),
+    rule: soldOnceRule,
+  });
+  expect(
+    message.replace(/\.ts:\d+/g, ".ts:LINE").replace(/-[\da-f-]{17}"/, '-CHECKSUMS"'),
+  ).toMatchInlineSnapshot(`
+    "22 of 24 interleavings of ana and ben fail at read committed
+      22: rule failed: orders for one ticket: expected 2 to be less than or equal to 1
+
+    Conflicting statements on products (id = 1)
+      ana, step 1  select stock from products where id = 1
+                   → stock 1; run after ben, it gives stock 0  (solver/race/expect-no-race.test.ts:LINE)
+      ben, step 3  update products set stock = stock - 1 where id = 1
+                   commits in step 5  (solver/race/expect-no-race.test.ts:LINE)
+      ana, step 6  update products set stock = stock - 1 where id = 1
+                   commits in step 8  (solver/race/expect-no-race.test.ts:LINE)
+    Result: products.stock = -1. Every serial order gives 0.
+    The race fails when ben runs between ana's steps 1 and 8.
+
+    The simplest interleaving that fails at read committed (rule failed: orders for one ticket: expected 2 to be less than or equal to 1):
+
+       ana                                                  ben
+       ───                                                  ───
+    1  begin; select stock from products where id = $1
+         $1 = "1"
+       → stock 1
+    2                                                       begin; select stock from products where id = $1
+                                                              $1 = "1"
+                                                            → stock 1
+    3                                                       update products set stock = stock - 1 where id = $1
+                                                              $1 = "1"
+                                                            → UPDATE 1
+    4                                                       insert into orders (buyer) values ($1)
+                                                              $1 = "ben"
+                                                            → INSERT 0 1
+    5                                                       commit
+    6  update products set stock = stock - 1 where id = $1
+         $1 = "1"
+       → UPDATE 1
+    7  insert into orders (buyer) values ($1)
+         $1 = "ana"
+       → INSERT 0 1
+    8  commit
+
+    Final state:
+      orders: id 1, buyer ben, at (varies); id 2, buyer ana, at (varies)
+      products: id 1, stock -1
+
+    To run only this interleaving, add the option replay: "rc-a1b4a3-CHECKSUMS"
+    "
+  `);
+});
+
+test("two buyers with a row lock buy the last ticket only once in every interleaving", async () => {
+  const result = await expectNoRace({
+    schema,
+    calls: createBuyerCalls("for update"),
+    rule: soldOnceRule,
+  });
+  expect(result.orders).toBe("8");
+});
+
+if (includesNightly)
+  test("a rule can check what the calls returned", async () => {
+    const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
+    expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
+      "22 of 24 interleavings of ana and ben fail at read committed",
+    );
+  });
+
+if (includesNightly)
+  test("without a rule, every interleaving must be serializable", async () => {
+    expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
+      "rule failed: the outcome matches a serial order",
+    );
+    expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
+      orders: "8",
+    });
+  });
+
+if (includesNightly)
+  test("calls that branch on a result and send parallel queries are explored", async () => {
+    const buyIfInStock = async (pool: pg.Pool) => {
+      const { rows } = await pool.query("select stock from products");
+      const [{ stock }] = rows;
+      if (stock === 0) return "nothing";
+      await Promise.all([
+        pool.query("update products set stock = 0"),
+        pool.query("insert into orders (buyer) values ($1)", ["somebody"]),
+      ]);
+      return "bought";
+    };
+    const rule: RaceOptions["rule"] = async (db, results) => {
+      const { rows } = await db.query("select count(*)::int as n from orders");
+      return rows[0].n === Object.values(results).filter((each) => each === "bought").length;
+    };
+    const result = await expectNoRace({
+      schema,
+      calls: { ana: buyIfInStock, ben: buyIfInStock },
+      rule,
+    });
+    // Either call can read first. The other call then reads either immediately, which allows all six interleavings of
+    // their writes, or at one of two later points.
+    expect(result.orders).toBe(String(2 * (6 + 1 + 1)));
+  });
+
+test("a call that queries the pool inside its own transaction is reported as blocked by itself", async () => {
+  const message = await getFailureMessage({
+    schema,
+    calls: {
+      ana: async (pool) => {
+        const client = await pool.connect();
+        await client.query("begin");
+        await client.query("update products set stock = 0");
+        await pool.query("update products set stock = 1");
+        await client.query("commit");
+        client.release();
+      },
+      ben: (pool) => pool.query("select 1"),
+    },
+    rule: () => true,
+  });
+  expect(message).toContain(
+    "ana is blocked forever on a lock held by another connection of ana: update products set stock = 1",
+  );
+});
+
+test("a pool that is too small is reported as exhausted", async () => {
+  const queryWhileHoldingClient = async (pool: pg.Pool) => {
+    const client = await pool.connect();
+    await client.query("select stock from products");
+    await pool.query("select 1");
+    client.release();
+  };
+  const race: RaceOptions = {
+    schema,
+    calls: { ana: queryWhileHoldingClient, ben: queryWhileHoldingClient },
+    rule: () => true,
+  };
+  expect(await getFailureMessage({ ...race, max: 2 })).toContain(
+    "ana is waiting for a connection: the pool (size 2) is exhausted",
+  );
+  // With three connections, the second call that requests an extra connection gets it once the first call has
+  // finished.
+  expect(await expectNoRace({ ...race, max: 3 })).toMatchObject({ orders: "4" });
+});
+
+test("a nondeterministic call leaves the race undecided", async () => {
+  let callCount = 0;
+  const message = await getFailureMessage({
+    schema,
+    calls: {
+      ana: (pool) => {
+        callCount += 1;
+        return pool.query(`select ${callCount} as n`);
+      },
+      ben: (pool) => pool.query("select 1"),
+    },
+  });
+  expect(message).toContain("not decided: ana is not deterministic: it sent another statement");
+});
+
+test("the statements of an application's own retries are interleaved too", async () => {
+  const add = async (pool: pg.Pool, amount: number): Promise<void> => {
+    const client = await pool.connect();
+    try {
+      await client.query("begin isolation level repeatable read");
+      const { rows } = await client.query("select stock from products");
+      await client.query("update products set stock = $1", [rows[0].stock + amount]);
+      await client.query("commit");
+    } catch (error) {
+      await client.query("rollback");
+      if (error instanceof Error && "code" in error && error.code === "40001")
+        return add(pool, amount);
+      throw error;
+    } finally {
+      client.release();
+    }
+  };
+  const result = await expectNoRace({
+    schema,
+    calls: { ana: (pool) => add(pool, 10), ben: (pool) => add(pool, 20) },
+    rule: async (db) => (await db.query("select stock from products")).rows[0].stock === 31,
+  });
+  expect(result.orders).toBe("14");
+});
+
+test("the schema can be a migration function, even one whose trigger forbids TRUNCATE", async () => {
+  const result = await expectNoRace({
+    schema: async (pool) => {
+      const client = await pool.connect();
+      await client.query("create table sums (id bigint primary key, sum bigint not null)");
+      await client.query("insert into sums values ($1, $2)", [1n, 0n]);
+      await client.query(`
+        create function refuse() returns trigger language plpgsql
+          as $$ begin raise exception 'never empty this'; end $$;
+        create trigger kept before truncate on sums execute function refuse();
+        alter table sums enable always trigger kept`);
+      client.release();
+    },
+    calls: {
+      ana: (pool) => pool.query("update sums set sum = sum + $1 where id = 1", [2n ** 60n]),
+      ben: (pool) => pool.query("update sums set sum = sum + $1 where id = 1", [1n]),
+    },
+    rule: async (db) => {
+      expect((await db.query("select sum::text from sums")).rows).toEqual([
+        { sum: String(2n ** 60n + 1n) },
+      ]);
+      await expect(db.query("truncate sums")).rejects.toThrow("never empty this");
+    },
+  });
+  expect(result.orders).toBe("2");
+});

@@ -1,0 +1,73 @@
+import { CallFailure } from "../../common/problem.ts";
+import type { ColumnValues } from "../files/transaction-call.ts";
+import type { ProxiedWork, WorkContext } from "../proxy/proxied-call.ts";
+import { describeResponse, formatStatus, sendRequest } from "./http.ts";
+import type { RequestSettings } from "./parse-call.ts";
+import type { RelayedRequest } from "./relay.ts";
+import type { ServerCopy } from "./server-copy.ts";
+
+/**
+ * One participant in an application race: either an HTTP request to a dedicated copy of the application, or a shell
+ * command.
+ */
+export type ApplicationCall = ProxiedWork & {
+  /** Returns whether the call's server is not running and has to be started. */
+  readonly needsBoot: () => boolean;
+  readonly boot: () => Promise<void>;
+  readonly stop: () => Promise<void>;
+  /**
+   * Describes the call's most recent outcome, including the response and the process output, for use in an error
+   * message.
+   */
+  readonly describeLastOutcome: () => string;
+  /** Returns the requests that a command has just sent before its last one. */
+  readonly getEarlierRequests?: () => readonly RelayedRequest[];
+  readonly close?: () => void;
+};
+
+export function createRequestCall(call: RequestSettings, server: ServerCopy): ApplicationCall {
+  let outcome = "";
+  return {
+    name: call.name,
+    waitsForDisconnect: false,
+    start: async (context) => {
+      const address = server.getAddress();
+      if (address === undefined) throw new Error(`the server of ${call.name} is not running`);
+      const response = await sendRequest(address, call);
+      const { status } = response;
+      outcome = describeResponse(response);
+      if (status === undefined) server.markLost();
+      if (status === undefined || status >= 500)
+        throw createCallFailure(formatStatus(status), context);
+      return toCallResult(status);
+    },
+    isComputing: server.isComputing,
+    needsBoot: server.needsBoot,
+    boot: server.boot,
+    stop: server.stop,
+    describeLastOutcome: () => `${outcome}.${server.formatOutput()}`,
+  };
+}
+
+/** Returns the HTTP status or the exit code that a successful call returned. */
+export function getCallStatus(callResult: unknown): number {
+  return Number((callResult as ColumnValues)["status"]?.text);
+}
+
+/**
+ * Wraps a status as a column named `status`, so that a rule can refer to it in the same way as to a column that a
+ * transaction has read.
+ */
+export function toCallResult(status: number): ColumnValues {
+  return { status: { text: String(status), type: "integer" } };
+}
+
+/**
+ * Creates a call's failure. Its cause is the call's last database error, if any, so that a serialization failure is
+ * still reported as needing a retry.
+ */
+export function createCallFailure(message: string, { lastError }: WorkContext): CallFailure {
+  const failure = new CallFailure(message);
+  // The cause is a getter, because a command's last statement may still be waiting to be scheduled.
+  return Object.defineProperty(failure, "cause", { get: lastError });
+}

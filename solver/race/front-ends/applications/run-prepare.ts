@@ -1,0 +1,83 @@
+import { RaceProblem } from "../../common/problem.ts";
+import { listenDirectly } from "../proxy/listen.ts";
+import { openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import { waitUntilSilent } from "../proxy/silence.ts";
+import { createChildEnv, valuesVariable, withApplicationUrl } from "./environment.ts";
+import { describeResponse, formatStatus } from "./http.ts";
+import { formatOutput, type ProcessManager, type RunningCommand } from "./processes.ts";
+import { openRelay, type Relay, type RelayedRequest } from "./relay.ts";
+import { bootMsMax, createServerCopy, type ServerCopy } from "./server-copy.ts";
+import type { RaceValues } from "./values.ts";
+import { type ValuesFile, withValuesFile } from "./values-file.ts";
+
+export type PrepareOptions = {
+  readonly prepare: string;
+  readonly serve: string;
+  readonly processes: ProcessManager;
+  /** The values of the setup. */
+  readonly values: RaceValues;
+};
+
+/** The values of the setup and the prepare command, and a note if one of the command's requests was rejected. */
+export type Prepared = { readonly values: RaceValues; readonly notes: readonly string[] };
+
+/**
+ * Runs the prepare command against a copy of the application that is stopped afterwards. The calls' copies start later,
+ * so none of them has cached rows from before the command.
+ */
+export async function runPrepare(proxy: ProxyState, options: PrepareOptions): Promise<Prepared> {
+  const { prepare, serve, processes, values } = options;
+  const { host, database } = proxy.address;
+  const [serverPort, commandPort] = [
+    await openPort(proxy, "prepare"),
+    await listenDirectly(host, () => undefined),
+  ];
+  const server = createServerCopy(serve, {
+    processes,
+    env: createChildEnv(serverPort, database, values),
+  });
+  const relay = await openRelay(server);
+  try {
+    await server.boot();
+    const env = withApplicationUrl(createChildEnv(commandPort, database, values), relay.url);
+    const prepared = await withValuesFile(proxy.address, async (file) => {
+      const child = processes.start(prepare, { ...env, [valuesVariable]: file.path });
+      return readOutcome(child, file, server, relay);
+    });
+    // The server may still write after its last response.
+    await waitUntilSilent(proxy, server.isComputing, bootMsMax);
+    return { ...prepared, values: new Map([...values, ...prepared.values]) };
+  } finally {
+    relay.close();
+    await server.stop();
+    for (const port of [serverPort, commandPort]) port.close();
+  }
+}
+
+/** Waits for the command, and reads its values. An error names the first rejected request, which is the likely cause. */
+async function readOutcome(
+  child: RunningCommand,
+  file: ValuesFile,
+  server: ServerCopy,
+  relay: Relay,
+): Promise<Prepared> {
+  const exitStatus = await child.exited;
+  const rejected = relay.takeRequests().find(({ response }) => (response.status ?? 500) >= 400);
+  try {
+    if (exitStatus !== 0) throw new RaceProblem(`The prepare command failed with ${exitStatus}.`);
+    return { values: file.read(), notes: rejected === undefined ? [] : [formatNote(rejected)] };
+  } catch (error) {
+    if (!(error instanceof RaceProblem)) throw error;
+    const cause =
+      rejected === undefined
+        ? ""
+        : ` ${rejected.label} got ${describeResponse(rejected.response)}.`;
+    throw new RaceProblem(
+      `${error.message}${cause}${formatOutput(child)}${server.formatOutput("\nThe server's")}`,
+    );
+  }
+}
+
+function formatNote({ label, response }: RelayedRequest): string {
+  return `In the prepare command, ${label} got ${formatStatus(response.status)}, and the command continued. Check that this is intended.`;
+}

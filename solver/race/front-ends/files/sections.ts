@@ -1,0 +1,246 @@
+import {
+  getTransactionControl,
+  isStatement,
+  readScript,
+  type ScriptComment,
+} from "../../sql/statements.ts";
+import type { FileProblem, ScriptStatement } from "./race-file.ts";
+
+export type SectionKind = "race" | "setup" | "transaction" | "rule";
+
+/** A marker comment and the statements that follow it. */
+export type Section = {
+  readonly kind: SectionKind;
+  /** The marker's keyword, spelled as in the file. `argument` is the text after it. */
+  readonly keyword: string;
+  readonly argument: string;
+  readonly line: number;
+  readonly statements: ScriptStatement[];
+};
+
+export type SplitResult = {
+  readonly sections: readonly Section[];
+  readonly problems: readonly FileProblem[];
+  /** Warnings about comments that could be either a section marker or an ordinary comment. */
+  readonly warnings: readonly FileProblem[];
+};
+
+/** The syntax of each section marker, as shown in error messages. */
+export const markerSyntax: Readonly<Record<SectionKind, string>> = {
+  race: "-- race: TITLE",
+  setup: "-- setup",
+  transaction: "-- transaction NAME, or -- transaction NAME, retries 1",
+  rule: "-- rule: DESCRIPTION",
+};
+
+/** Matches the text after the keyword of a transaction's marker: the name, and the retries. */
+export const transactionMarkerPattern =
+  /^([\p{L}_][\p{L}\p{N}_$-]*)(?:(?: ?, ?| )retr(?:y|ies) (\d+))?$/iu;
+
+/** A comment that starts like a section marker. `isExact` is true if it also has the marker's full syntax. */
+type MarkerCandidate = Omit<Section, "statements"> & { readonly isExact: boolean };
+
+/** The context that is used to decide whether a comment is a section marker. */
+type CandidateContext = {
+  readonly sections: readonly Section[];
+  /** The statements between this comment and the next comment that has the syntax of a marker. */
+  readonly followingStatements: readonly ScriptStatement[];
+  /** Whether the comment is between a `begin` and the end of that transaction block. */
+  readonly isInTransactionBlock: boolean;
+  /** The spelling of the keyword in the file's transaction markers, if they agree on one. */
+  readonly spelling: string | undefined;
+  /** Whether the file has fewer than two well-formed transaction markers. */
+  readonly hasTooFewMarkers: boolean;
+};
+
+/** How a comment is interpreted. An ambiguous marker or comment gets a warning, and a mistyped marker gets an error. */
+type Classification = "marker" | "comment" | "ambiguous marker" | "ambiguous comment" | "mistyped";
+
+/** Splits a race file into sections at its marker comments, such as `-- setup` and `-- transaction NAME`. */
+export function splitSections(source: string): SplitResult {
+  const script = readScript(
+    source,
+    (comment) => parseCandidate({ comment, line: 0 })?.isExact === true,
+  );
+  const items = script.items.flatMap((item): readonly (ScriptStatement | MarkerCandidate)[] =>
+    isStatement(item) ? [item] : [parseCandidate(item) ?? []].flat(),
+  );
+  const sections: Section[] = [];
+  const problems = [...script.problems];
+  const warnings: FileProblem[] = [];
+  const keywords = items.flatMap((item) =>
+    "kind" in item && item.kind === "transaction" && item.isExact ? [item.keyword] : [],
+  );
+  const spelling = ["transaction", "TRANSACTION"].find(
+    (variant) => keywords.filter((keyword) => keyword === variant).length >= 2,
+  );
+  const fileContext = { sections, spelling, hasTooFewMarkers: keywords.length < 2 };
+  const handleCandidate = (candidate: MarkerCandidate, index: number) => {
+    const classification = classifyCandidate(candidate, {
+      ...fileContext,
+      ...getLocalContext(items, index),
+    });
+    if (classification.endsWith("marker")) sections.push({ ...candidate, statements: [] });
+    const message = getDiagnostic(candidate, classification);
+    if (message === undefined) return;
+    (classification === "mistyped" ? problems : warnings).push({ line: candidate.line, message });
+  };
+  for (const [index, item] of items.entries()) {
+    const { line } = item;
+    if ("kind" in item) {
+      handleCandidate(item, index);
+      continue;
+    }
+    const currentSection = sections.at(-1);
+    if (currentSection === undefined || currentSection.kind === "race") {
+      const message = `expected ${markerSyntax.setup} or ${markerSyntax.transaction} before the first statement`;
+      return { sections, warnings, problems: problems.length > 0 ? problems : [{ line, message }] };
+    }
+    currentSection.statements.push(item);
+  }
+  return { sections, problems, warnings };
+}
+
+function parseCandidate({ comment, line }: ScriptComment): MarkerCandidate | undefined {
+  const normalized = comment.replace(/\s+/g, " ").trim();
+  const [, keyword = "", colon, argument = ""] =
+    /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(normalized) ?? [];
+  const word = keyword.toLowerCase();
+  const toCandidate = (kind: SectionKind, isExact: boolean) => ({
+    kind,
+    keyword,
+    argument,
+    line,
+    isExact,
+  });
+  if (word === "setup") return toCandidate(word, argument === "");
+  if (word === "race" || word === "rule")
+    return toCandidate(word, colon === ":" && argument !== "");
+  if (word === "rules") return toCandidate("rule", false);
+  if (word === "transaction") return toCandidate(word, transactionMarkerPattern.test(argument));
+  return isMisspelled(word) && transactionMarkerPattern.test(argument)
+    ? toCandidate("transaction", false)
+    : undefined;
+}
+
+/** Returns whether a word looks like a misspelling of "transaction". */
+function isMisspelled(word: string): boolean {
+  const unmatchedLetters = [..."transaction"];
+  if (Math.abs(word.length - unmatchedLetters.length) > 2 || !word.startsWith("t")) return false;
+  for (const letter of word) {
+    const index = unmatchedLetters.indexOf(letter);
+    if (index >= 0) unmatchedLetters.splice(index, 1);
+  }
+  return unmatchedLetters.length <= 1 && !/^(translations?|transactional)$/.test(word);
+}
+
+function getLocalContext(
+  items: readonly (ScriptStatement | MarkerCandidate)[],
+  index: number,
+): Pick<CandidateContext, "followingStatements" | "isInTransactionBlock"> {
+  const end = items.findIndex(
+    (item, itemIndex) => itemIndex > index && "kind" in item && item.isExact,
+  );
+  const followingStatements = items
+    .slice(index + 1, end < 0 ? undefined : end)
+    .filter((item) => "text" in item);
+  const controls = items.map((item) => ("text" in item ? getTransactionControl(item) : undefined));
+  const previousControl = controls.slice(0, index).findLast((control) => control !== undefined);
+  const nextControl = controls.slice(index).find((control) => control !== undefined);
+  return {
+    followingStatements,
+    isInTransactionBlock:
+      previousControl === "begin" && nextControl !== undefined && nextControl !== "begin",
+  };
+}
+
+function classifyCandidate(candidate: MarkerCandidate, context: CandidateContext): Classification {
+  const { kind } = candidate;
+  const { isInTransactionBlock, hasTooFewMarkers } = context;
+  if (isInTransactionBlock && !(kind === "transaction" && hasTooFewMarkers)) return "comment";
+  if (kind === "transaction") return classifyTransaction(candidate, context);
+  return kind === "rule" ? classifyRule(candidate, context) : classifyHeader(candidate, context);
+}
+
+/** Classifies a comment that starts with "race" or "setup". */
+function classifyHeader(
+  { kind, keyword, isExact }: MarkerCandidate,
+  context: CandidateContext,
+): Classification {
+  const { sections, followingStatements } = context;
+  const isAtFileStart = sections.every((section) => section.kind === "race");
+  const first = sections.find((section) => section.kind === kind);
+  if (kind === "race") {
+    const isTitle =
+      isExact && first === undefined && (isAtFileStart || followingStatements.length === 0);
+    return isTitle ? "marker" : "comment";
+  }
+  if (!isExact) return isAtFileStart && followingStatements.length > 0 ? "mistyped" : "comment";
+  return first === undefined || first.keyword === keyword ? "marker" : "comment";
+}
+
+function classifyTransaction(
+  { keyword, isExact }: MarkerCandidate,
+  context: CandidateContext,
+): Classification {
+  const { followingStatements, spelling = keyword, hasTooFewMarkers } = context;
+  const precedesNonDdlStatement = followingStatements
+    .slice(0, 1)
+    .some((next) => !isDdlStatement(next));
+  if (isExact && keyword === spelling) return "marker";
+  if (isExact && mayStartTransaction(context)) return "ambiguous marker";
+  if (isExact) return precedesNonDdlStatement ? "ambiguous comment" : "comment";
+  if (hasTooFewMarkers && precedesNonDdlStatement) return "mistyped";
+  if (!mayStartTransaction(context)) return "comment";
+  return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
+}
+
+function mayStartTransaction({ sections, followingStatements: [next] }: CandidateContext): boolean {
+  if (next === undefined) return false;
+  return (
+    getTransactionControl(next) === "begin" || sections.some(({ kind }) => kind === "transaction")
+  );
+}
+
+function classifyRule(
+  { keyword, isExact }: MarkerCandidate,
+  { sections, followingStatements }: CandidateContext,
+): Classification {
+  const [next] = followingStatements;
+  const isQuery =
+    next !== undefined && /^(select|with|values|table|)$/.test(next.leadingWords[0] ?? "");
+  const isInSetup = sections.at(-1)?.kind === "setup";
+  if (isExact) {
+    const precedesNonRule =
+      next !== undefined && !isQuery && (isInSetup || followingStatements.length > 1);
+    if (!precedesNonRule) return "marker";
+    return isInSetup ? "comment" : "ambiguous comment";
+  }
+  if (!isQuery || followingStatements.length > 1 || isInSetup) return "comment";
+  return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
+}
+
+function isDdlStatement({ leadingWords: [first = ""] }: ScriptStatement): boolean {
+  return ["create", "alter", "drop", "comment", "grant", "copy"].includes(first);
+}
+
+/** Returns whether a word is capitalized like the start of a sentence. */
+function isCapitalized(keyword: string): boolean {
+  return /^\p{Lu}\p{Ll}/u.test(keyword);
+}
+
+function getDiagnostic(
+  { kind }: MarkerCandidate,
+  classification: Classification,
+): string | undefined {
+  switch (classification) {
+    case "mistyped":
+      return `expected ${markerSyntax[kind]}; if this is an ordinary comment, write it as /* … */`;
+    case "ambiguous comment":
+      return `this line is read as an ordinary comment; to start a ${kind}, write ${markerSyntax[kind]}`;
+    case "ambiguous marker":
+      return `this line starts a ${kind}; if it is an ordinary comment, write it as /* … */`;
+    default:
+      return undefined;
+  }
+}

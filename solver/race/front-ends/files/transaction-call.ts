@@ -1,0 +1,147 @@
+import type pg from "pg";
+import { RaceProblem } from "../../common/problem.ts";
+import { isServerError, type ObserverClient, textTypeParsers } from "../../database/session.ts";
+import { AbandonedError, type CallConnection, type RaceCall } from "../../scheduler/participant.ts";
+import {
+  fillPlaceholders,
+  findName,
+  type PlaceholderResolver,
+  type TypedValue,
+} from "../../sql/placeholders.ts";
+import { getTransactionControl } from "../../sql/statements.ts";
+import { addCastHints } from "./cast-hints.ts";
+import type { FileStatement, FileTransaction } from "./race-file.ts";
+
+/** The values that a transaction has read: the first row of each result, by column. */
+export type ColumnValues = Readonly<Record<string, TypedValue>>;
+
+/** Maps each type's oid to its name, as it is written in a cast. */
+export type TypeNames = ReadonlyMap<number, string>;
+
+/** Receives each statement that one run of a transaction sends, with its line in the race file. */
+type LineRecorder = (sql: string, line: number) => void;
+
+/** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
+const retryableCodes = ["40001", "40P01"];
+
+/** Reads the names of all types that a SQL literal can be cast to. */
+export async function readTypeNames(client: ObserverClient): Promise<TypeNames> {
+  // Without the modifier -1, `bpchar` would be named `character`, which means `character(1)`.
+  const { rows } = await client.query<{ oid: number; name: string }>(
+    "select oid, format_type(oid, -1) as name from pg_type where typtype <> 'p'",
+  );
+  return new Map(rows.map(({ oid, name }) => [oid, name]));
+}
+
+/**
+ * Creates a race participant that sends a transaction's statements with their placeholders filled in. At the first
+ * error it rolls back and stops, as psql does with ON_ERROR_STOP, unless the error is retryable and the transaction
+ * has retries left.
+ */
+export function createTransactionCall(
+  transaction: FileTransaction,
+  types: TypeNames,
+  startRun?: () => LineRecorder,
+): RaceCall {
+  const { name, retries } = transaction;
+  return {
+    name,
+    run: async (connect) => {
+      const connection = await connect();
+      const recordLine = startRun?.();
+      for (let attempt = 0; ; attempt += 1) {
+        try {
+          return await attemptTransaction(transaction, connection, types, recordLine);
+        } catch (error) {
+          if (!isServerError(error) || attempt >= retries || !retryableCodes.includes(error.code)) {
+            throw error;
+          }
+        }
+      }
+    },
+  };
+}
+
+/**
+ * Returns the value of a column that was read earlier. Throws if there is no such column, with a message that begins
+ * with `errorSubject`.
+ */
+export function getColumnValue(
+  values: ColumnValues,
+  column: string,
+  errorSubject: string,
+  line: number,
+): TypedValue {
+  const name = findName(Object.keys(values), column);
+  const value = name === undefined ? undefined : values[name];
+  if (value !== undefined) return value;
+  const columnList = Object.keys(values).join(", ") || "none";
+  throw new RaceProblem(
+    `${errorSubject} read a column ${column} (columns read: ${columnList})`,
+    line,
+  );
+}
+
+async function attemptTransaction(
+  { name, statements }: FileTransaction,
+  connection: CallConnection,
+  types: TypeNames,
+  recordLine: LineRecorder | undefined,
+): Promise<ColumnValues> {
+  let values: ColumnValues = {};
+  try {
+    for (const { text, line } of statements) {
+      const resolve = createResolver(values, line);
+      const sql = fillPlaceholders(text, resolve);
+      recordLine?.(sql, line);
+      const result = await connection
+        .query({ text: sql, types: textTypeParsers })
+        .catch((error: unknown) => rethrowQueryError(error, { text, line }, resolve));
+      values = { ...values, ...getFirstRow(result, types) };
+    }
+    if (!connection.isInTransaction()) return values;
+    throw new RaceProblem(
+      `${name} leaves this transaction open; end it with commit or rollback`,
+      statements.findLast((statement) => getTransactionControl(statement) === "begin")?.line,
+    );
+  } catch (error) {
+    const isAborted = error instanceof AbandonedError || error instanceof RaceProblem;
+    if (connection.isInTransaction() && !isAborted) await connection.query({ text: "rollback" });
+    throw error;
+  }
+}
+
+/**
+ * Rethrows a query error. An error in SQLSTATE class 42, such as a syntax error, is converted to a `RaceProblem` with
+ * the line number, because it is a mistake in the race file.
+ */
+function rethrowQueryError(
+  error: unknown,
+  { text, line }: FileStatement,
+  resolve: PlaceholderResolver,
+): never {
+  if (isServerError(error) && error.code.startsWith("42"))
+    throw new RaceProblem(addCastHints(error, text, resolve), line);
+  throw error;
+}
+
+function createResolver(values: ColumnValues, line: number): PlaceholderResolver {
+  return ({ column, isSampleAdjacent }) =>
+    isSampleAdjacent || Object.hasOwn(values, column)
+      ? getColumnValue(values, column, "no earlier statement", line)
+      : undefined;
+}
+
+/** Returns the first row of a result by column name. If the result has no rows, every column is null. */
+function getFirstRow(result: unknown, types: TypeNames): ColumnValues {
+  const last: unknown = Array.isArray(result) ? result.at(-1) : result;
+  if (typeof last !== "object" || last === null || !("fields" in last) || !("rows" in last))
+    return {};
+  const { fields, rows } = last as pg.QueryResult<Record<string, string | null>>;
+  return Object.fromEntries(
+    fields.map(({ name, dataTypeID }) => [
+      name,
+      { text: rows[0]?.[name] ?? null, type: types.get(dataTypeID) },
+    ]),
+  );
+}

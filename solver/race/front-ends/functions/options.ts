@@ -1,0 +1,35 @@
+import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
+import { ignorableOrders } from "../../common/ignored-orders.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import type { RaceOptions } from "./types.ts";
+
+/** Throws if an option of `expectNoRace` is misspelled or has an invalid value. */
+export function checkRaceOptions(options: RaceOptions): void {
+  const problem = checkOptions("expectNoRace", options, raceOptions);
+  if (problem !== undefined) throw new RaceProblem(problem.message);
+}
+
+const raceOptions: OptionTable<RaceOptions> = {
+  database: true,
+  schema: true,
+  calls: true,
+  rule: true,
+  isolation: true,
+  before: true,
+  expectedErrors: true,
+  strict: true,
+  max: true,
+  runs: true,
+  steps: true,
+  preemptions: (value = 0) =>
+    (Number.isSafeInteger(value) && Number(value) >= 0) ||
+    `a whole number of 0 or more, not ${value}`,
+  ignoreOrder: (value = []) =>
+    (Array.isArray(value) && value.every((order) => ignorableOrders.includes(order))) ||
+    'a list of "rows", "ids" or both',
+  first: true,
+  fullTrace: true,
+  logs: true,
+  replay: true,
+  suggest: true,
+};

@@ -1,0 +1,155 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import { withTemporaryDatabase } from "../../database/temporary-database.ts";
+import { withTracedPrototypes } from "../../drivers/call-sites.ts";
+import { isBoundedPass } from "../../result/bounded.ts";
+import { hasPartialOverlap, isPassingRace } from "../../result/errors.ts";
+import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
+import { openReplaySessions } from "../../scheduler/open-sessions.ts";
+import { raceLevel } from "../../search/race-level.ts";
+import { createActivityTracker } from "./activity.ts";
+import { loadApplicationDriver, type PgDriver } from "./application-driver.ts";
+import {
+  type CallsRaceResult,
+  defaultPoolSize,
+  type RaceBackend,
+  type RaceCallsOptions,
+  type RaceLabels,
+  type RaceRequest,
+  runRacePass,
+} from "./race-pass.ts";
+import { raceProxiedCalls } from "./race-proxied-calls.ts";
+import {
+  type CallObservations,
+  type CallOptions,
+  createApplicationCall,
+  createLateRequestError,
+  createListenError,
+} from "./run-call.ts";
+import { loadSchema } from "./schema.ts";
+import { getUnexploredNotes } from "./unexplored-notes.ts";
+import { createWaitDetector } from "./wait-detector.ts";
+
+/** Runs the calls in every interleaving of their statements, on the server whose socket is in `directory`. */
+export async function raceCalls(
+  directory: string,
+  options: RaceCallsOptions,
+  labels?: RaceLabels,
+): Promise<CallsRaceResult> {
+  const { preemptions: preemptionsMax, ignoreOrder: ignoredOrders = [] } = options;
+  const request = { ...options, mode: { preemptionsMax, ignoredOrders, ...options.mode } };
+  const participantCount = Object.keys(request.calls).length;
+  if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
+  const driver = loadApplicationDriver();
+  const { database } = request;
+  if (database !== undefined)
+    return withTracedPrototypes([driver.Pool.prototype, driver.Client.prototype], () =>
+      raceProxiedCalls(database, { ...request, labels }, driver),
+    );
+  return withTemporaryDatabase(directory, async (address) => {
+    await loadSchema(address, request.schema, driver);
+    const dbState = await openDatabaseState(address, {
+      participantCount,
+      logs: request.logs,
+      stepsMax: request.steps,
+      mode: request.mode,
+    });
+    try {
+      return await raceInDatabase(dbState, { ...request, labels }, driver, true);
+    } finally {
+      await dbState.close();
+    }
+  });
+}
+
+/** Runs the race. If it passes and any call sends parallel queries, runs it again with those queries in reverse order. */
+async function raceInDatabase(
+  dbState: RaceDatabaseState,
+  request: RaceRequest,
+  driver: PgDriver,
+  detectsBlockedCalls: boolean,
+): Promise<CallsRaceResult> {
+  const activity = createActivityTracker();
+  const waitDetector = createWaitDetector(activity, detectsBlockedCalls);
+  const observations: CallObservations = {
+    sentParallelQueries: new Set(),
+    waitedForIo: new Set(),
+    leakedTransaction: new Set(),
+    usedListen: new Set(),
+    sentLateRequests: new Set(),
+  };
+  const options = {
+    driver,
+    max: request.max ?? defaultPoolSize,
+    activity,
+    waitDetector,
+    observations,
+  };
+  const runPass = (isReversed: boolean) =>
+    runRacePass(dbState, request, createPoolBackend(dbState, request, { ...options, isReversed }));
+  const runBothPasses = async () => {
+    const { replay } = dbState.mode;
+    if (replay !== undefined) {
+      await openReplaySessions(dbState, replay.schedule, options.max);
+      return runPass(replay.schedule.isReversed);
+    }
+    const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
+      isPassingRace(race, request.strict);
+    const forwardResult = await runPass(false);
+    if (observations.sentParallelQueries.size === 0 || !isPassing(forwardResult))
+      return forwardResult;
+    const reversedResult = await runPass(true);
+    const runs = forwardResult.runs + reversedResult.runs;
+    if (isPassing(reversedResult)) {
+      const isPartial = reversedResult.race.levels.some(
+        (level) => hasPartialOverlap(level) || getPasses(level).some(isBoundedPass),
+      );
+      return { ...(isPartial ? reversedResult : forwardResult), runs };
+    }
+    return {
+      ...reversedResult,
+      runs,
+      isReversed: true,
+      notes: [reversedNote, ...reversedResult.notes],
+    };
+  };
+  const [settled] = await Promise.allSettled([runBothPasses()]);
+  activity.stop();
+  waitDetector.clear();
+  assertExplorable(observations);
+  if (waitDetector.hasFalsePositive()) return raceInDatabase(dbState, request, driver, false);
+  if (settled.status === "rejected") throw settled.reason;
+  return {
+    ...settled.value,
+    unexploredNotes: getUnexploredNotes(observations, waitDetector.blockedCallNames),
+  };
+}
+
+/** Throws if a call has done something that leaves the race undecided. */
+function assertExplorable({ usedListen, sentLateRequests }: CallObservations): void {
+  const [listeningCall] = usedListen;
+  if (listeningCall !== undefined) throw createListenError(listeningCall);
+  const [lateCall] = sentLateRequests;
+  if (lateCall !== undefined) throw createLateRequestError(lateCall);
+}
+
+const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
+
+function createPoolBackend(
+  dbState: RaceDatabaseState,
+  request: RaceRequest,
+  options: CallOptions,
+): RaceBackend {
+  const { waitDetector, driver, max } = options;
+  const calls = Object.entries(request.calls).map(([name, work]) =>
+    createApplicationCall(name, work, options),
+  );
+  const before = () => {
+    assertExplorable(options.observations);
+    if (waitDetector.hasFalsePositive()) throw new Error("a call that seemed blocked went on");
+    waitDetector.clear();
+    return request.before?.();
+  };
+  const explore: RaceBackend["explore"] = (levelOptions) => raceLevel(dbState, calls, levelOptions);
+  return { calls, before, explore, driver, connectionsMax: max };
+}

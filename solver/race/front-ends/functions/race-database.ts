@@ -1,0 +1,74 @@
+import { watchMs as defaultWatchMs } from "../../common/limits.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import {
+  createPersistentDatabase,
+  withPersistentDatabase,
+} from "../../database/temporary-database.ts";
+import { endInterleaving, pauseLinks, resumeLinks } from "../proxy/between-interleavings.ts";
+import type { ProxyLink } from "../proxy/link.ts";
+import { type ProxyPort, toConnectionUrl } from "../proxy/listen.ts";
+import { createProxyState, openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import type { RaceDatabase } from "./types.ts";
+
+/** The proxy behind a `RaceDatabase`. */
+export type DatabaseProxy = {
+  readonly proxy: ProxyState;
+  readonly urlFor: RaceDatabase["urlFor"];
+  /** How long to watch the idle clients for background queries, in milliseconds. Tests use a shorter time. */
+  readonly watchMs: number;
+};
+
+const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
+
+/** The lowest oid that PostgreSQL gives to a user-defined type. Lower oids belong to the types that initdb creates. */
+const firstUserOid = 16384;
+
+/** Creates a database that lasts as long as the server, with a proxy in front of it. */
+export async function openRaceDatabase(
+  directory: string,
+  watchMs: number = defaultWatchMs.library,
+): Promise<RaceDatabase> {
+  const address = await createPersistentDatabase(directory);
+  const proxy = createProxyState(address);
+  const ports = new Map<string, Promise<ProxyPort>>();
+  const urlFor = async (call: string) => {
+    const port = ports.get(call) ?? openPort(proxy, call);
+    ports.set(call, port);
+    return toConnectionUrl(await port, address.database);
+  };
+  const database = { url: toConnectionUrl(await openPort(proxy), address.database), urlFor };
+  proxies.set(database, { proxy, urlFor, watchMs });
+  return database;
+}
+
+/** Runs `work`, and empties the database before and after it. The application's connections stay open. */
+export function withRaceDatabase<Result>(
+  database: RaceDatabase,
+  work: (databaseProxy: DatabaseProxy) => Promise<Result>,
+): Promise<Result> {
+  const databaseProxy = proxies.get(database);
+  if (databaseProxy === undefined)
+    throw new RaceProblem("The option database must be a value that raceDatabase() returned.");
+  const { proxy } = databaseProxy;
+  return withPersistentDatabase(proxy.address, async () => {
+    try {
+      return await work(databaseProxy);
+    } finally {
+      await endInterleaving(proxy, 0);
+      await pauseLinks(proxy);
+      await Promise.all([...proxy.links].filter(mustDisconnect).map((link) => link.drop()));
+    }
+  }).finally(() => resumeLinks(proxy));
+}
+
+/**
+ * Returns whether a connection must be closed. An open transaction would block the cleanup, and a prepared statement
+ * cannot outlive the types that it uses.
+ */
+function mustDisconnect({ channel: { transaction, prepared } }: ProxyLink): boolean {
+  const usesUserDefinedTypes = [...prepared.statements].some(
+    ([name, { parameters, types }]) =>
+      name !== "" && [...parameters, ...types].some((oid) => oid >= firstUserOid),
+  );
+  return transaction.isUsed || usesUserDefinedTypes;
+}

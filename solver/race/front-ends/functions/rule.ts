@@ -1,0 +1,140 @@
+import { stripVTControlCharacters } from "node:util";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import type pg from "pg";
+import { observeRelations } from "../../database/observe-relations.ts";
+import { isServerError, type ObserverClient } from "../../database/session.ts";
+import { formatShare } from "../../result/text/inconclusive-rules.ts";
+import { getUntestedNotes } from "../../result/text/untested-rules.ts";
+import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
+import type { CallConnection } from "../../scheduler/participant.ts";
+import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
+import type { ExploredLevel } from "../../search/race-level.ts";
+import { getStatementKind } from "../../sql/sql-text.ts";
+import type { PgDriver } from "./application-driver.ts";
+import { createRacePool } from "./pool.ts";
+import type { RaceOptions } from "./types.ts";
+
+export type RuleCheckOptions = {
+  readonly callNames: readonly string[];
+  readonly rule: NonNullable<RaceOptions["rule"]>;
+  /** The failure message for a rule that returns false. */
+  readonly failureMessage: string;
+  readonly driver: PgDriver;
+};
+
+export type RuleCheck = {
+  /** Runs the rule after an interleaving, and resolves to its failure message, if any. */
+  readonly check: (executed: ExecutedInterleaving) => Promise<string | undefined>;
+  /** Associates the last check with the outcome of its interleaving. */
+  readonly onOutcome: (end: RaceEnd) => void;
+  /** Adds the notes about the rule to those of a level that passes. */
+  readonly getLevelNotes: (level: ExploredLevel) => readonly string[];
+};
+
+const untestedAdvice = "Check that the calls do their work, and do not return early.";
+
+const dataNote =
+  "POSSIBLY UNTESTED: the rule returned data instead of true or false, such as a row or a count. Only false or an exception breaks it, so return a comparison, or use an assertion.";
+
+/** Creates the check for a test's rule. */
+export function createRuleCheck(
+  { observer, schema }: RaceDatabaseState,
+  { callNames, rule, failureMessage, driver }: RuleCheckOptions,
+): RuleCheck {
+  const reads = trackReads(observer);
+  const valuesByOutcome = new WeakMap<RaceEnd, unknown>();
+  let lastValue: unknown;
+  let hasReturnedTrue = false;
+  let hasReturnedData = false;
+  let connectionCount = 0;
+  const openConnection = async (): Promise<CallConnection> => ({
+    query: reads.query,
+    isInTransaction: () => false,
+    number: connectionCount++,
+    onNotice: () => undefined,
+    release: () => undefined,
+  });
+  const check: RuleCheck["check"] = async ({ ended: callOutcomes }) => {
+    const results = callNames.map((name, index) => {
+      const outcome = callOutcomes[index];
+      return [name, outcome?.ok === true ? outcome.value : undefined] as const;
+    });
+    const db = createRacePool(driver, openConnection, 1);
+    try {
+      lastValue = await reads.observe(() => rule(db, Object.fromEntries(results)));
+      hasReturnedTrue ||= lastValue === true;
+      hasReturnedData ||= isData(lastValue);
+      return lastValue === false ? failureMessage : undefined;
+    } catch (error) {
+      // A database error means that the rule's own SQL is wrong, so rethrow it instead of reporting a violation.
+      if (isServerError(error)) throw error;
+      return stripVTControlCharacters(getErrorMessage(error));
+    }
+  };
+  // A rule that only asserts returns undefined every time.
+  const isInconclusive = (end: RaceEnd) =>
+    valuesByOutcome.get(end) === null ||
+    ((hasReturnedTrue || hasReturnedData) && valuesByOutcome.get(end) === undefined);
+  const getLevelNotes: RuleCheck["getLevelNotes"] = (level) => {
+    const share = formatShare(level, isInconclusive);
+    const inconclusiveNote = `The rule returned null or undefined in ${share}, which does not break it. If it should, add ?? false to the result, or use coalesce in the query.`;
+    const ruleReads = [{ name: undefined, relations: reads.getRelations() }];
+    return [
+      ...(hasReturnedData ? [dataNote] : []),
+      ...getUntestedNotes(ruleReads, level, schema.tables, untestedAdvice),
+      ...(level.notes ?? []),
+      ...(share === undefined ? [] : [inconclusiveNote]),
+    ];
+  };
+  return { check, onOutcome: (end) => void valuesByOutcome.set(end, lastValue), getLevelNotes };
+}
+
+/** Returns whether a rule's value is a number, a string, rows or a query result, as opposed to an assertion object. */
+function isData(value: unknown): boolean {
+  if (typeof value !== "object" || value === null)
+    return ["number", "bigint", "string"].includes(typeof value);
+  return (
+    Array.isArray(value) ||
+    Object.hasOwn(value, "rows") ||
+    Object.getPrototypeOf(value) === Object.prototype
+  );
+}
+
+/**
+ * Sends a rule's queries one at a time, and collects the relations that each text reads on its first run. That takes a
+ * transaction, so nothing is collected for a rule that sends more than queries, such as a BEGIN of its own.
+ */
+function trackReads(observer: ObserverClient) {
+  const relations = new Set<number>();
+  const observedTexts = new Set<string>();
+  let isObservable = true;
+  let isRuleRunning = false;
+  const send = (config: pg.QueryConfig) => {
+    const run = () => observer.query(config);
+    if (!isRuleRunning || !isObservable || observedTexts.has(config.text)) return run();
+    isObservable = getStatementKind(config.text) === "query";
+    if (!isObservable) return run();
+    observedTexts.add(config.text);
+    return observeRelations(observer, run, (oids) => {
+      for (const oid of oids) relations.add(oid);
+    });
+  };
+  let queueTail: Promise<unknown> = Promise.resolve();
+  const query: CallConnection["query"] = (config) => {
+    const result = queueTail.then(() => send(config));
+    queueTail = result.catch(() => undefined);
+    return result;
+  };
+  const observe = async (runRule: () => unknown) => {
+    isRuleRunning = true;
+    try {
+      return await runRule();
+    } finally {
+      // A failed assertion can leave a query running, whose transaction must not include the scheduler's commands.
+      isRuleRunning = false;
+      await queueTail;
+    }
+  };
+  return { query, observe, getRelations: () => (isObservable ? relations : new Set<number>()) };
+}

@@ -1,0 +1,255 @@
+import { setImmediate } from "node:timers/promises";
+import type pg from "pg";
+import { RaceProblem } from "../../common/problem.ts";
+import type { CallConnection, RaceCall, SchedulerControls } from "../../scheduler/participant.ts";
+import { isListen } from "../../sql/statements.ts";
+import type { ActivityTracker } from "./activity.ts";
+import type { PgDriver } from "./application-driver.ts";
+import type { WatchedConnection } from "./client.ts";
+import { currentCall } from "./current-call.ts";
+import { createRacePool } from "./pool.ts";
+import type { RunningCall, WaitDetector } from "./wait-detector.ts";
+
+/**
+ * The names of the calls (the race's concurrent functions) that did something which the race cannot fully explore,
+ * grouped by behavior.
+ */
+export type CallObservations = {
+  readonly sentParallelQueries: Set<string>;
+  /** The calls that waited for a timer, a file or the network without ever calling `step()`. */
+  readonly waitedForIo: Set<string>;
+  /** The calls that threw with a transaction still open. */
+  readonly leakedTransaction: Set<string>;
+  /** The calls that wait for notifications. */
+  readonly usedListen: Set<string>;
+  /** The calls that made a request after they had ended, as from a timer. */
+  readonly sentLateRequests: Set<string>;
+};
+
+export type CallOptions = {
+  readonly driver: PgDriver;
+  readonly max: number;
+  /** Whether statements that a call sends in parallel are passed to the scheduler in reverse order. */
+  readonly isReversed: boolean;
+  readonly activity: ActivityTracker;
+  readonly waitDetector: WaitDetector;
+  readonly observations: CallObservations;
+};
+
+/** Wraps one of the application's functions as a race participant, which runs the function with a pool. */
+export function createApplicationCall(
+  name: string,
+  work: (pool: pg.Pool) => unknown,
+  options: CallOptions,
+): RaceCall {
+  const { driver, max, activity, observations } = options;
+  return {
+    name,
+    run: async (connect, controls) => {
+      const call = startCall(name, connect, controls, options);
+      const running = currentCall.run(call.runningCall, async () =>
+        work(createRacePool(driver, call.open, max)),
+      );
+      const [result] = await Promise.allSettled([Promise.race([running, call.abortPromise])]);
+      const { hasOpenTransaction, hasStepped } = await call.finish();
+      if (activity.hasWaited(call.runningCall) && !hasStepped) observations.waitedForIo.add(name);
+      if (result.status === "rejected") {
+        // A call that the scheduler abandons cannot roll back.
+        if (hasOpenTransaction && !controls.isOver()) observations.leakedTransaction.add(name);
+        throw result.reason;
+      }
+      if (!hasOpenTransaction) return result.value;
+      throw new RaceProblem(
+        `"${name}" returned with a transaction still open. Commit or roll back on every path, on the client that sent BEGIN.`,
+      );
+    },
+  };
+}
+
+/** Creates the error for a call that waits for LISTEN notifications. */
+export function createListenError(name: string): RaceProblem {
+  return new RaceProblem(
+    `The race is not decided: "${name}" waits for notifications, and LISTEN is not explored. Race the code that handles a notification as a call of its own.`,
+  );
+}
+
+/** Creates the error for a call that made a request after it had ended. */
+export function createLateRequestError(name: string): RaceProblem {
+  return new RaceProblem(
+    `The race is not decided: "${name}" sent a query or awaited step() after it had ended, as from a timer or through a client that was kept from an earlier interleaving. Await that work inside the call, race it as a call of its own, or turn it off for the test. Create clients inside the call.`,
+  );
+}
+
+function startCall(
+  name: string,
+  connect: () => Promise<CallConnection>,
+  controls: SchedulerControls,
+  options: CallOptions,
+) {
+  let hasStepped = false;
+  const runningCall: RunningCall = {
+    name,
+    pendingRequestCount: 0,
+    isEnded: false,
+    setRunning: controls.setRunning,
+    step: (label) => {
+      hasStepped = true;
+      return requests.send(Symbol(label), () => controls.step(label));
+    },
+  };
+  const lateRequests = watchLateRequests(name, controls, options.observations);
+  const requests = createRequestQueue(runningCall, options, lateRequests.onRequest);
+  /** The most recently checked-out connection of each open session, by session number. */
+  const sessions = new Map<number, CallConnection>();
+  let abortCall: (problem: RaceProblem) => void = () => undefined;
+  const abortPromise = new Promise<never>((_, reject) => {
+    abortCall = reject;
+  });
+  const open = async (): Promise<WatchedConnection> => {
+    const connection = await requests.run(connect);
+    const { number } = connection;
+    sessions.set(number, connection);
+    let client: pg.Client | undefined;
+    return {
+      ...connection,
+      watchListeners: (watchedClient) => {
+        client = watchedClient;
+      },
+      query: async (query) => {
+        const result = await requests.send(number, () => connection.query(query));
+        // Check on the next event loop turn, since the call may add its listener after the response.
+        if (isListen(query.text))
+          requests.runSoon(() => {
+            if (!client?.listenerCount("notification")) return;
+            options.observations.usedListen.add(name);
+            abortCall(createListenError(name));
+          });
+        return result;
+      },
+      release: (isClosed) => {
+        if (!isClosed) return connection.release();
+        sessions.delete(number);
+        requests.defer(() => simulateDisconnect(connection));
+      },
+    };
+  };
+  const finish = async () => {
+    await requests.drain();
+    runningCall.isEnded = true;
+    lateRequests.onEnd();
+    options.waitDetector.onProgress(runningCall);
+    return {
+      hasStepped,
+      hasOpenTransaction: [...sessions.values()].some((session) => session.isInTransaction()),
+    };
+  };
+  options.waitDetector.add(runningCall);
+  options.waitDetector.onProgress(runningCall);
+  return { runningCall, open, abortPromise, finish };
+}
+
+/** Stops the race if a call makes a request after it has ended, because the scheduler cannot interleave that request. */
+function watchLateRequests(
+  name: string,
+  controls: SchedulerControls,
+  { sentLateRequests }: CallObservations,
+) {
+  let hasEndedByItself = false;
+  return {
+    onEnd: () => {
+      hasEndedByItself = !controls.isOver();
+    },
+    onRequest: () => {
+      if (!hasEndedByItself) return;
+      sentLateRequests.add(name);
+      if (!controls.isOver()) controls.fail(createLateRequestError(name));
+    },
+  };
+}
+
+/**
+ * Simulates a disconnect by rolling back and releasing advisory locks, as the server would. This can unblock other
+ * calls, so it is scheduled as a step.
+ */
+async function simulateDisconnect(connection: CallConnection): Promise<void> {
+  const rollback = connection.isInTransaction() ? "rollback; " : "";
+  const text = `${rollback}select pg_advisory_unlock_all() /* the connection closes */`;
+  await connection.query({ text }).finally(() => connection.release(true));
+}
+
+/** Creates a queue that passes a call's requests to the scheduler and counts those that are pending. */
+function createRequestQueue(
+  runningCall: RunningCall,
+  { waitDetector, observations, isReversed }: CallOptions,
+  onRequest: () => void,
+) {
+  const pendingRequests = new Set<Promise<unknown>>();
+  /**
+   * One entry for each pending statement, naming the channel that it was sent on. A channel is a session number, or
+   * the unique symbol of a `step()` call.
+   */
+  const busyChannels: (number | symbol)[] = [];
+  const deferredRequests: (() => Promise<void>)[] = [];
+  const batch = new Map<number | symbol, (() => void)[]>();
+  const adjustCount = (change: number) => {
+    runningCall.pendingRequestCount += change;
+    if (!runningCall.isEnded) waitDetector.onProgress(runningCall);
+  };
+  const track = (promise: Promise<unknown>) => {
+    const forget = () => pendingRequests.delete(promise);
+    pendingRequests.add(promise);
+    promise.then(forget, forget);
+  };
+  /** Runs a request outside the call's context, so that the scheduler's own I/O is not attributed to it. */
+  const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
+    currentCall.run(undefined, () => {
+      onRequest();
+      adjustCount(1);
+      const deferredResults = deferredRequests
+        .splice(0)
+        .map((deferredRequest) => deferredRequest());
+      const result =
+        deferredResults.length === 0 ? request() : Promise.all(deferredResults).then(request);
+      const trackedResult = result.finally(() => adjustCount(-1));
+      track(trackedResult);
+      return trackedResult;
+    });
+  const flush = () => {
+    const groups = [...batch.values()].reverse();
+    batch.clear();
+    for (const release of groups.flat()) release();
+  };
+  const waitForReversedBatch = (channel: number | symbol) =>
+    new Promise<void>((release) => {
+      if (batch.size === 0) void setImmediate().then(flush);
+      batch.set(channel, [...(batch.get(channel) ?? []), release]);
+    });
+  return {
+    run,
+    /** Sends a statement. Statements on the same channel keep their order. */
+    send: <Result>(channel: number | symbol, request: () => Promise<Result>): Promise<Result> => {
+      if (busyChannels.some((other) => other !== channel))
+        observations.sentParallelQueries.add(runningCall.name);
+      busyChannels.push(channel);
+      return run(() => {
+        const result = isReversed ? waitForReversedBatch(channel).then(request) : request();
+        return result.finally(() => busyChannels.splice(busyChannels.indexOf(channel), 1));
+      });
+    },
+    /**
+     * Defers a request until just before the call's next request, or until the call ends. Until then, the call may do
+     * other work.
+     */
+    defer: (request: () => Promise<void>) => void deferredRequests.push(request),
+    runSoon: (check: () => void) =>
+      track(currentCall.run(undefined, () => setImmediate().then(check))),
+    /** Waits for the requests that the call did not await. */
+    drain: async () => {
+      while (pendingRequests.size > 0 || deferredRequests.length > 0) {
+        if (deferredRequests.length > 0) void run(async () => undefined);
+        await Promise.allSettled(pendingRequests);
+        await setImmediate();
+      }
+    },
+  };
+}

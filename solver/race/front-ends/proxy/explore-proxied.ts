@@ -1,0 +1,157 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { UndecidedError } from "../../common/problem.ts";
+import { isFinished } from "../../common/undecided.ts";
+import { toStatementShape } from "../../scheduler/varying.ts";
+import type { LevelOptions, RuleChecker } from "../../search/options.ts";
+import { type ExploredLevel, raceLevel } from "../../search/race-level.ts";
+import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
+import { allowPollers, watchIdle } from "./pollers.ts";
+import type { CallPacing } from "./proxied-call.ts";
+import { getProxyNotes } from "./proxy-notes.ts";
+import { UnattributedStatementError } from "./proxy-state.ts";
+import { type ProxyRaceState, StartOverError } from "./race-state.ts";
+import { warmUp } from "./warm-up.ts";
+
+export type ProxiedLevelResult = ExploredLevel & { readonly isBroken: boolean };
+
+const emptyResult: ProxiedLevelResult = {
+  graph: { steps: [], end: undefined },
+  undecided: undefined,
+  runs: 0,
+  isBroken: false,
+};
+
+/**
+ * Explores one isolation level through the proxy. Throws `StartOverError` if it had to adapt to unexpected behavior of
+ * the application.
+ */
+export async function exploreProxied(
+  raceState: ProxyRaceState,
+  options: LevelOptions,
+): Promise<ProxiedLevelResult> {
+  const { proxy, dbState, calls, pacing, constantTables } = raceState;
+  const checkRules: RuleChecker = (executed) => {
+    constantTables.record(executed);
+    return options.checkRules(executed);
+  };
+  const onUnexpectedRun = () => {
+    if (canHideConstantQueries(raceState) && constantTables.explainsLastRun())
+      hideConstantQueriesAndRestart(raceState);
+  };
+  proxy.level = options.level;
+  let levelResult = emptyResult;
+  try {
+    allowPollers(proxy, raceState.idleStatements, dbState.schema);
+    raceState.warmUpRuns ??= await warmUp(raceState, options);
+    if (dbState.mode.replay?.schedule.skipsConstantQueries && canHideConstantQueries(raceState))
+      hideConstantQueriesAndRestart(raceState);
+    pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
+    const sharesMemory = proxy.isShared;
+    levelResult = await raceLevel(dbState, calls, {
+      ...options,
+      checkRules,
+      sharesMemory,
+      onMisprediction: onUnexpectedRun,
+    });
+    throwPendingError(proxy);
+    const passes = [levelResult, levelResult.overlap];
+    if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onUnexpectedRun();
+    if (isFinished(levelResult.undecided)) await assertIdleAndUnchanged(raceState);
+    if (proxy.isShared && !sharesMemory) throw new StartOverError();
+  } catch (error) {
+    if (!(error instanceof UndecidedError)) throw error;
+    if (error instanceof UnattributedStatementError) await adaptToUnattributed(raceState, error);
+    if (isFinished(levelResult.undecided))
+      levelResult = { ...levelResult, undecided: error.reason };
+  }
+  const undecided = levelResult.undecided ?? levelResult.overlap?.undecided;
+  return {
+    ...levelResult,
+    notes: [...(levelResult.notes ?? []), ...getProxyNotes(raceState, undecided?.code)],
+  };
+}
+
+/**
+ * Throws if a table that was assumed to be constant has been written. If an unattributed statement (one that no
+ * running call accounts for) was tolerated only because of that assumption, throws that statement's error. Otherwise
+ * throws `StartOverError`.
+ */
+export function assertConstantTablesUnchanged({
+  proxy,
+  constantTables,
+  skipsConstantQueries,
+  toleratedStatement,
+}: ProxyRaceState): void {
+  if (!skipsConstantQueries || !constantTables.isOutdated()) return;
+  proxy.classify = constantTables.createClassifier();
+  const isStillTolerated =
+    toleratedStatement === undefined ||
+    proxy.classify(toleratedStatement.text).join() === "catalog";
+  throw isStillTolerated ? new StartOverError() : toleratedStatement;
+}
+
+function chooseSilenceWaitMode({
+  unattributedStatement,
+  pacing,
+}: ProxyRaceState): CallPacing["silenceWaitMode"] {
+  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
+  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
+}
+
+function canHideConstantQueries({ options, skipsConstantQueries }: ProxyRaceState): boolean {
+  return options.hasSeparateMemory && !skipsConstantQueries;
+}
+
+function hideConstantQueriesAndRestart(raceState: ProxyRaceState): never {
+  raceState.proxy.classify = raceState.constantTables.createClassifier();
+  Object.assign(raceState, {
+    skipsConstantQueries: true,
+    unattributedStatement: undefined,
+    warmUpRuns: undefined,
+  });
+  throw new StartOverError();
+}
+
+/**
+ * Restarts the race if an unattributed statement only reads constant tables, or may come from a call that the proxy
+ * did not wait for.
+ */
+async function adaptToUnattributed(
+  raceState: ProxyRaceState,
+  unattributed: UnattributedStatementError,
+): Promise<void> {
+  const { proxy, options, constantTables, pacing } = raceState;
+  const isHarmless =
+    canHideConstantQueries(raceState) &&
+    constantTables.createClassifier()(unattributed.text).join() === "catalog";
+  if (!isHarmless && pacing.silenceWaitMode === "always") return;
+  // Let the work that sent the statement finish.
+  await endInterleaving(proxy);
+  await watchIdle(proxy, options.watchMs);
+  proxy.pendingError = undefined;
+  raceState.toleratedStatement = isHarmless ? unattributed : undefined;
+  if (isHarmless) hideConstantQueriesAndRestart(raceState);
+  raceState.unattributedStatement = unattributed;
+  throw new StartOverError();
+}
+
+/** Throws if the last interleaving changed the schema or a constant table, or if the application does not become idle. */
+async function assertIdleAndUnchanged(raceState: ProxyRaceState): Promise<void> {
+  const { proxy, dbState, options, pacing, unattributedStatement } = raceState;
+  await sleep(2 * options.watchMs);
+  await endInterleaving(proxy);
+  throwPendingError(proxy);
+  await resetDatabase(proxy, dbState);
+  assertConstantTablesUnchanged(raceState);
+  // The race was restarted with waits for the proxy's traffic to stop. If the unattributed statement still could not
+  // be attributed to a call, no call sent it.
+  const hasParallelOrLateWork = pacing.parallelCallNames.size + pacing.lateCallNames.size > 0;
+  if (
+    unattributedStatement !== undefined &&
+    !(
+      hasParallelOrLateWork &&
+      pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text))
+    )
+  )
+    throw unattributedStatement;
+}

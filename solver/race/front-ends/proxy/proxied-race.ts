@@ -1,0 +1,119 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { RaceProblem } from "../../common/problem.ts";
+import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
+import type { LevelOptions } from "../../search/options.ts";
+import {
+  endInterleaving,
+  resetDatabase,
+  resetSessions,
+  resumeLinks,
+  runOutsideCalls,
+  throwPendingError,
+} from "./between-interleavings.ts";
+import { watchConstantTables } from "./constant-tables.ts";
+import {
+  assertConstantTablesUnchanged,
+  exploreProxied,
+  type ProxiedLevelResult,
+} from "./explore-proxied.ts";
+import { watchIdle } from "./pollers.ts";
+import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
+import type { ProxyState } from "./proxy-state.ts";
+import { type ProxiedOptions, type ProxyRaceState, StartOverError } from "./race-state.ts";
+import { createClassifier } from "./visibility.ts";
+
+/** A race whose calls send their statements through the proxy. */
+export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {
+  /** The proxy's equivalent of `raceLevel`. */
+  readonly explore: (options: LevelOptions) => Promise<ProxiedLevelResult>;
+};
+
+/**
+ * Takes the current contents of the proxy's database as the initial state of every interleaving, and invokes `race`.
+ * Invokes it again if the application does something that the warm-up runs did not show, such as sending parallel
+ * queries.
+ */
+export async function raceThroughProxy<Result>(
+  proxy: ProxyState,
+  options: ProxiedOptions,
+  race: (proxied: ProxiedRace) => Promise<Result>,
+): Promise<Result> {
+  const { proxiedCalls, watchMs, logs, stepsMax, mode } = options;
+  const hasBackgroundTraffic = (await watchIdle(proxy, watchMs)).length > 0;
+  await resetSessions(proxy);
+  const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
+  const dbState = await openDatabaseState(proxy.address, {
+    participantCount: proxiedCalls.length,
+    logs,
+    stepsMax,
+    mode,
+    applicationPids,
+  });
+  try {
+    await resumeLinks(proxy);
+    if (dbState.schema.tables.length === 0) {
+      throw new RaceProblem(
+        "The race's database has no tables after the setup, so there is nothing to race. Check that the migrations ran on it.",
+      );
+    }
+    Object.assign(proxy, {
+      classify: createClassifier(dbState.schema),
+      isShared: false,
+      pendingError: undefined,
+    });
+    // The first statements may have belonged to the application's startup, so watch again.
+    const idleStatements = hasBackgroundTraffic ? await watchIdle(proxy, 2 * watchMs) : [];
+    const raceState = await createRaceState(proxy, dbState, options, idleStatements);
+    const { calls, before } = raceState;
+    for (;;) {
+      try {
+        return await race({
+          dbState,
+          calls,
+          before,
+          explore: (level) => exploreProxied(raceState, level),
+        });
+      } catch (error) {
+        if (!(error instanceof StartOverError)) throw error;
+      }
+    }
+  } finally {
+    Object.assign(proxy, {
+      classify: createClassifier(),
+      onStatementOutsideCalls: () => undefined,
+    });
+    await endInterleaving(proxy, watchMs);
+    for (const collected of [proxy.pollingShapes, proxy.clientLevels]) collected.clear();
+    await dbState.close();
+  }
+}
+
+async function createRaceState(
+  proxy: ProxyState,
+  dbState: RaceDatabaseState,
+  options: ProxiedOptions,
+  idleStatements: readonly string[],
+): Promise<ProxyRaceState> {
+  const pacing = createCallPacing(dbState.mode.replay === undefined);
+  const reset = () => resetDatabase(proxy, dbState);
+  const before = async () => {
+    if (options.restartsApplication === true && proxy.callers.length > 0)
+      await sleep(2 * options.watchMs);
+    const unfinished = await endInterleaving(proxy);
+    throwPendingError(proxy);
+    assertConstantTablesUnchanged(raceState);
+    await runOutsideCalls(proxy, () => options.before({ dbState, unfinished, reset }));
+    proxy.onStatementOutsideCalls = undefined;
+    await resetSessions(proxy);
+  };
+  const raceState: ProxyRaceState = {
+    ...{ proxy, dbState, options, pacing, idleStatements, before },
+    calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
+    constantTables: await watchConstantTables(dbState),
+    skipsConstantQueries: false,
+    toleratedStatement: undefined,
+    unattributedStatement: undefined,
+    warmUpRuns: undefined,
+  };
+  return raceState;
+}

@@ -1,0 +1,71 @@
+import type { UndecidedCode } from "../../common/undecided.ts";
+import type { ProxyRaceState } from "./race-state.ts";
+
+export const constantQueriesNote =
+  "Queries of tables that no call writes took no step, because the application sends some of them at varying times.";
+
+/** Returns the caveats that are reported with the result of a race through the proxy. */
+export function getProxyNotes(
+  raceState: ProxyRaceState,
+  undecided: UndecidedCode | undefined,
+): readonly string[] {
+  const { proxy, pacing, options } = raceState;
+  const levels = [...proxy.clientLevels].filter((level) => level !== proxy.level).sort();
+  const createNoteIf = (condition: boolean, note: string) => (condition ? [note] : []);
+  const createNoteForCalls = (names: Iterable<string>, behavior: string) => {
+    const sorted = [...names].sort();
+    return createNoteIf(sorted.length > 0, `${sorted.join(" and ")} ${behavior}`);
+  };
+  const pollingNote =
+    "The application polls the database. This query takes no step, even when a call sends it:";
+  return [
+    ...createNoteIf(
+      levels.length > 0,
+      `The application sets its own isolation level (${levels.join(", ")}), which overrides ${proxy.level}.`,
+    ),
+    ...createNoteForCalls(
+      pacing.parallelCallNames,
+      "sent parallel queries. They run in one fixed order; other orders within a call are not explored.",
+    ),
+    ...createNoteForCalls(
+      pacing.lateCallNames,
+      "sent statements after responding. They were raced if they followed at once; later work may have been missed.",
+    ),
+    ...createNoteForCalls(
+      findChangedCalls(raceState),
+      `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
+    ),
+    ...[...proxy.pollingShapes].sort().map((shape) => `${pollingNote} ${shape}`),
+    ...createNoteIf(raceState.skipsConstantQueries, constantQueriesNote),
+    ...createNoteIf(
+      undecided === "not_deterministic",
+      `The calls may depend on a clock, a random number or state outside the database, such as a cache of sessions in memory. ${options.resetHint}`,
+    ),
+    ...createNoteIf(
+      undecided === "not_deterministic" || undecided === "unattributed_statement",
+      "Run background jobs inline or turn them off, and turn off timed or random housekeeping.",
+    ),
+    ...createNoteIf(
+      proxy.isShared && undecided === "run_limit",
+      "The calls share a client, so no interleaving was skipped. Give each call its own client, with urlFor.",
+    ),
+  ];
+}
+
+/**
+ * Returns the calls that behaved differently in the first (cold) and the last (warm) warm-up run. Ignores tables that
+ * no call writes, since caching those cannot hide a race.
+ */
+function findChangedCalls({
+  calls,
+  constantTables,
+  warmUpRuns,
+}: ProxyRaceState): readonly string[] {
+  const differs = (participantIndex: number) =>
+    new Set(
+      warmUpRuns?.map((executed) =>
+        constantTables.getNonConstantShapes(executed, participantIndex),
+      ),
+    ).size > 1;
+  return calls.flatMap(({ name }, participantIndex) => (differs(participantIndex) ? name : []));
+}

@@ -1,0 +1,79 @@
+import { serialize } from "pg-protocol";
+import { probeSql } from "../../database/locks.ts";
+import { isStatement, readScript } from "../../sql/statements.ts";
+import { createBodyReader, getMessageType } from "./messages.ts";
+
+/**
+ * Encodes the scheduler's own SQL for one connection. It uses a named statement and portal, because a simple Query
+ * would destroy the client's unnamed ones.
+ */
+export type SchedulerRequests = {
+  readonly encode: (text: string) => Buffer;
+  /** To be called with each message from the server. */
+  readonly onServerMessage: (message: Buffer) => void;
+};
+
+const objectName = "yichus";
+
+/**
+ * The query that reads a session's locks (the probe) follows nearly every statement, so it stays prepared under this
+ * name.
+ */
+const probeName = "yichus_probe";
+
+const closePortal = serialize.close({ type: "P", name: objectName });
+const closeStatement = (name: string) => serialize.close({ type: "S", name });
+
+const preparedProbeRequest = encodeRequest(encodeExecute(probeName));
+
+const requestCache = new Map([
+  [probeSql, encodeRequest([...encodePrepare(probeName, probeSql), ...encodeExecute(probeName)])],
+]);
+const requestsMax = 100;
+
+export function createSchedulerRequests(): SchedulerRequests {
+  let isProbePrepared = false;
+  return {
+    encode: (text) => {
+      if (text === probeSql && isProbePrepared) return preparedProbeRequest;
+      isProbePrepared ||= text === probeSql;
+      const request =
+        requestCache.get(text) ??
+        encodeRequest(splitStatements(text).flatMap(encodePrepareAndExecute));
+      if (requestCache.size < requestsMax) requestCache.set(text, request);
+      return request;
+    },
+    onServerMessage: (message) => {
+      const type = getMessageType(message);
+      const tag = type === "C" ? createBodyReader(message).cstring() : "";
+      if (type === "E" || /^(?:DEALLOCATE|DISCARD)/.test(tag)) isProbePrepared = false;
+    },
+  };
+}
+
+function splitStatements(text: string): readonly string[] {
+  if (!text.includes(";")) return [text];
+  return readScript(text).items.flatMap((item) => (isStatement(item) ? item.text : []));
+}
+
+function encodePrepareAndExecute(text: string): readonly Buffer[] {
+  return [...encodePrepare(objectName, text), ...encodeExecute(objectName)];
+}
+
+function encodePrepare(name: string, text: string): readonly Buffer[] {
+  return [closeStatement(name), serialize.parse({ name, text })];
+}
+
+/** Encodes the execution of a prepared statement. Closes the portal first, since an error may have left it open. */
+function encodeExecute(statement: string): readonly Buffer[] {
+  return [
+    closePortal,
+    serialize.bind({ portal: objectName, statement }),
+    serialize.describe({ type: "P", name: objectName }),
+    serialize.execute({ portal: objectName }),
+  ];
+}
+
+function encodeRequest(messages: readonly Buffer[]): Buffer {
+  return Buffer.concat([...messages, closePortal, serialize.sync()]);
+}

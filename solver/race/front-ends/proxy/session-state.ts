@@ -1,0 +1,158 @@
+import { findHazards } from "../../sql/hazards.ts";
+import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { noTransaction, type ProxyChannel, type TransactionState } from "./channel.ts";
+
+/** Sets the race's default isolation level, unless the client, its role or its database has chosen one. */
+export async function applyLevel(channel: ProxyChannel): Promise<void> {
+  const { upstream, router } = channel;
+  const level = router.level();
+  if (channel.level === "client-defined" || channel.level === level || upstream.state() !== "none")
+    return;
+  const clientLevel = channel.level === undefined ? await readClientLevel(channel) : undefined;
+  channel.level = clientLevel === undefined ? level : "client-defined";
+  if (clientLevel === undefined)
+    await upstream.run(`set default_transaction_isolation = '${level}'`);
+  else recordLevel(channel, clientLevel);
+}
+
+async function readClientLevel({ upstream }: ProxyChannel): Promise<string | undefined> {
+  const [response] = await upstream.run(`select setting from pg_catalog.pg_settings
+    where name = 'default_transaction_isolation' and source <> 'default'`);
+  // An error response has the key `refused`, which holds its SQLSTATE.
+  return "refused" in response ? undefined : (response.rows[0]?.[0] ?? undefined);
+}
+
+/** Records an isolation level that a client asked for. PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+function recordLevel({ router }: ProxyChannel, level: string): void {
+  router.clientLevels.add(normalizeLevel(level));
+}
+
+function normalizeLevel(level: string): string {
+  return level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed");
+}
+
+/** Returns every isolation level that a text names. */
+export function findLevelNames(text: string): readonly string[] {
+  return [...text.matchAll(new RegExp(levelNamePattern, "gi"))].map(([, level = ""]) =>
+    normalizeLevel(level),
+  );
+}
+
+/** Records the settings that a statement or a startup parameter may have changed. */
+export function recordSettings(channel: ProxyChannel, text: string): void {
+  if (!/timeout|isolation|reset|discard/i.test(text)) return;
+  const normalizedSql = normalizeSql(text);
+  const level = levelNamePattern.exec(text)?.[1];
+  if (level !== undefined) recordLevel(channel, level);
+  // A timeout of 0 disables the timeout.
+  for (const hazard of findHazards(
+    text.replace(/\w+_timeout\W+(?:to\W+)?0(?![.\d])/gi, ""),
+    new Map(),
+  )) {
+    if (hazard.endsWith("timeout")) channel.session.timeouts.add(hazard);
+  }
+  if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(normalizedSql)) {
+    channel.level = undefined;
+  } else if (setLevelPattern.test(text)) channel.level = "client-defined";
+}
+
+const levelNamePattern =
+  /isolation\W+(?:level\W+|to\W+)?(read\W+\w*committed|repeatable\W+read|serializable)/i;
+
+const setLevelPattern =
+  /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;
+
+/**
+ * How a statement was run: `invisible` if no other call can notice it, `unscheduled` if it is visible but ran
+ * immediately, and `scheduled` if it ran as a scheduled step.
+ */
+export type ExecutionMode = "invisible" | "unscheduled" | "scheduled";
+
+/** Updates what is known about the transaction after a statement. */
+export function recordTransactionState(
+  channel: ProxyChannel,
+  text: string,
+  mode: ExecutionMode,
+): void {
+  const { transaction, upstream } = channel;
+  channel.isUsed ||= mode !== "invisible";
+  channel.hasTakenSteps ||= mode === "scheduled";
+  if (upstream.state() === "none") channel.transaction = noTransaction;
+  else if (mode === "invisible" && upstream.state() === "open") {
+    channel.transaction = applyInvisibleStatement(transaction, text);
+  } else {
+    channel.transaction = {
+      ...noTransaction,
+      isImplicit: transaction.isImplicit,
+      isUsed: true,
+      hasTakenSteps: transaction.hasTakenSteps || mode === "scheduled",
+      hasSnapshot: transaction.hasSnapshot || getStatementKind(text) === "query",
+    };
+  }
+}
+
+/** Collects the statements that open a transaction, which the scheduler repeats in its first step. */
+function applyInvisibleStatement(transaction: TransactionState, text: string): TransactionState {
+  const normalizedSql = normalizeSql(text);
+  const opensTransaction = /(?:^|;)\s*(?:begin|start)\b/.test(normalizedSql);
+  const { isUsed, openingSql = "" } = transaction;
+  const nextTransaction = opensTransaction
+    ? { ...transaction, isImplicit: false, begin: text }
+    : transaction;
+  if (isUsed) return { ...nextTransaction, begin: undefined };
+  // A rollback does not undo these statements, and some would fail a second time.
+  if (
+    !opensTransaction &&
+    /^(?:[\s(]*(?:select|with|values|table)|close|deallocate)\b[^;]*;?$/.test(normalizedSql)
+  )
+    return nextTransaction;
+  return { ...nextTransaction, openingSql: `${openingSql}\n;${text}` };
+}
+
+/** Returns whether the next query would take a snapshot that lasts for the whole transaction. */
+export async function wouldTakeTransactionSnapshot({
+  upstream,
+  transaction,
+}: ProxyChannel): Promise<boolean> {
+  if (upstream.state() !== "open" || transaction.hasSnapshot) return false;
+  const [response] = await upstream.run("show transaction_isolation");
+  return "refused" in response || !response.rows[0]?.[0]?.startsWith("read ");
+}
+
+/** Returns whether the session may hold an advisory lock that it took in this interleaving. */
+export async function holdsAdvisoryLock({
+  upstream,
+  hasTakenSteps,
+}: ProxyChannel): Promise<boolean> {
+  if (!hasTakenSteps || upstream.isClosed()) return false;
+  if (upstream.state() !== "none") return true;
+  const [response] = await upstream.run(
+    "select from pg_catalog.pg_locks where locktype = 'advisory' and pid = pg_catalog.pg_backend_pid()",
+  );
+  return "refused" in response || response.rows.length > 0;
+}
+
+/**
+ * Releases what the previous interleaving left in a session, which must have no transaction in use, and flushes the
+ * session's write statistics. Prepared statements and settings are kept, because the client relies on them.
+ */
+export async function resetSession(channel: ProxyChannel): Promise<void> {
+  const { upstream, transaction, isUsed, hasTakenSteps, level, router } = channel;
+  const isStale = level !== "client-defined" && level !== undefined && level !== router.level();
+  const { openingSql } = transaction;
+  // A transaction that has taken no step may still have locked constant tables.
+  if (!isUsed && !isStale && openingSql === undefined) return;
+  const texts = [
+    ...(openingSql === undefined ? [] : ["rollback"]),
+    ...(isStale ? [`set default_transaction_isolation = '${router.level()}'`] : []),
+    `discard sequences; select pg_stat_force_next_flush()${hasTakenSteps ? ", pg_advisory_unlock_all()" : ""}`,
+    ...(openingSql === undefined ? [] : [openingSql]),
+  ];
+  Object.assign(
+    channel,
+    { isUsed: false, hasTakenSteps: false },
+    isStale && { level: router.level() },
+  );
+  // They are queued together, so that no statement of the client comes between them.
+  await Promise.all(texts.map(upstream.run));
+}

@@ -1,0 +1,52 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { RaceProblem } from "../../common/problem.ts";
+import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-interleaving.ts";
+import { compareSteps } from "../../scheduler/varying.ts";
+import type { LevelOptions } from "../../search/options.ts";
+import { throwPendingError } from "./between-interleavings.ts";
+import type { ProxyRaceState } from "./race-state.ts";
+
+/**
+ * Runs the calls serially, once with each call going first, and then repeats the first run. This fills the
+ * application's caches and pools. It also reveals parallel queries, statements sent after a response, and values that
+ * differ between runs.
+ */
+export async function warmUp(
+  raceState: ProxyRaceState,
+  { level, varying }: LevelOptions,
+): Promise<readonly [ExecutedInterleaving, ExecutedInterleaving]> {
+  const { proxy, dbState, calls, before, options, pacing } = raceState;
+  const run = async (firstParticipant: number) => {
+    const choose = (_: number, enabled: readonly number[]) =>
+      enabled.includes(firstParticipant) ? firstParticipant : (enabled[0] ?? -1);
+    const executed = await runInterleaving(dbState, calls, {
+      level,
+      choose,
+      observedSteps: [],
+      connectionsMax: Number.POSITIVE_INFINITY,
+      before,
+      varying,
+    });
+    raceState.constantTables.record(executed);
+    return executed;
+  };
+  pacing.silenceWaitMode = "always";
+  for (const collected of [pacing.parallelCallNames, pacing.lateCallNames]) collected.clear();
+  dbState.mode.replay?.print?.("yichus: warming up with serial orders\n");
+  const cold = await run(0);
+  // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
+  await sleep(2 * options.watchMs);
+  throwPendingError(proxy);
+  const silentCallIndex = cold.enabled.indexOf(false);
+  if (silentCallIndex >= 0 && !raceState.skipsConstantQueries)
+    throw new RaceProblem(options.formatSilentCallError(silentCallIndex, cold));
+  for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
+    await run(firstParticipant);
+  const warm = await run(0);
+  if (cold.steps.length !== warm.steps.length) return [cold, warm];
+  for (const [index, step] of cold.steps.entries()) {
+    if (compareSteps(step, warm.steps[index] ?? step, varying, dbState.schema.tables) !== undefined)
+      break;
+  }
+  return [cold, warm];
+}

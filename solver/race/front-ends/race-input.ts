@@ -1,0 +1,114 @@
+import { createHash } from "node:crypto";
+import { dirname } from "node:path";
+import type { Result } from "@receipts/formats/result.ts";
+import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import { decodeText } from "../common/decode.ts";
+import { toPortablePath } from "../common/portable-path.ts";
+import { RaceProblem } from "../common/problem.ts";
+import {
+  type ApplicationFlags,
+  type ApplicationSettings,
+  parseSettingsFile,
+  parseSettingsFlags,
+} from "./applications/settings.ts";
+import { parseRaceFile } from "./files/parse-file.ts";
+import type { RaceFile } from "./files/race-file.ts";
+
+/** The file access and error output that `readInput` needs. */
+export type InputContext = {
+  /** Reads a file. On failure, the error is a reason that is printed after "cannot be read: ". */
+  readonly read: (path: string) => Result<Uint8Array, string>;
+  readonly error: (text: string) => void;
+};
+
+export type InputFlags = ApplicationFlags & {
+  readonly restart: boolean;
+  readonly noSandbox: boolean;
+};
+
+/**
+ * The input of a race: either the transactions of a SQL file, or an application's settings and the directory in which
+ * its commands run.
+ */
+export type RaceInput = Pick<Race, "source"> &
+  (
+    | { readonly file: RaceFile }
+    | { readonly settings: ApplicationSettings; readonly directory: string }
+  );
+
+/** Reads a SQL file, a settings file or the flags of an application. Throws a `RaceProblem` with the location. */
+export function readInput(
+  path: string | undefined,
+  flags: InputFlags,
+  context: InputContext,
+): RaceInput {
+  const applicationFlag = (["setup", "prepare", "serve", "call", "header", "rule"] as const).find(
+    (name) => {
+      const value = flags[name];
+      return typeof value === "string" || (value !== undefined && value.length > 0);
+    },
+  );
+  if (path === undefined) {
+    if (applicationFlag === undefined) throw new RaceProblem(missingInputMessage);
+    const settings = parseSettingsFlags(flags);
+    const source = {
+      path: settings.calls.map(({ name }) => name).join(", "),
+      sha256: hashSha256(JSON.stringify(settings)),
+    };
+    return { source, settings, directory: "." };
+  }
+  if (applicationFlag !== undefined) {
+    throw new RaceProblem(
+      `--${applicationFlag} cannot be combined with the file ${path}. Put it into the file, or quote its value if the file name is a part of it.`,
+    );
+  }
+  const { text, sha256 } = readText(path, context);
+  const source = { path: toPortablePath(path), sha256 };
+  if (/\.json$/i.test(path))
+    return { source, settings: parseSettingsFile(path, text), directory: dirname(path) };
+  if (flags.restart || flags.noSandbox) {
+    throw new RaceProblem(
+      `${flags.restart ? "--restart" : "--no-sandbox"} applies to an application, and ${path} is a SQL file.`,
+    );
+  }
+  return { source, file: readSql(path, text, context) };
+}
+
+const missingInputMessage =
+  "yichus race: missing argument <file>: give a SQL file, a settings file or two --call options. Run `yichus race --help` for usage.";
+
+/** Reads the stored race result whose path is given with `--expect`. */
+export function readExpectedRace(path: string, context: InputContext): Race {
+  const { text } = readText(path, context);
+  try {
+    return decodeRace(text);
+  } catch {
+    throw new RaceProblem(`${path}: not a yichus race result.`);
+  }
+}
+
+function readSql(path: string, text: string, { error }: InputContext): RaceFile {
+  const parsed = parseRaceFile(text);
+  if (!parsed.ok) {
+    throw new RaceProblem(
+      parsed.error.map(({ line, message }) => `${path}:${line}: ${message}.`).join("\n"),
+    );
+  }
+  for (const { line, message } of parsed.value.warnings)
+    error(`${path}:${line}: warning: ${message}.\n`);
+  return parsed.value.file;
+}
+
+function readText(
+  path: string,
+  { read }: InputContext,
+): { readonly text: string; readonly sha256: string } {
+  const file = read(path);
+  const decoded = file.ok ? decodeText(file.value) : file;
+  if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.error}.`);
+  return { text: decoded.value, sha256: hashSha256(file.ok ? file.value : "") };
+}
+
+function hashSha256(data: string | Uint8Array): string {
+  return createHash("sha256").update(data).digest("hex");
+}

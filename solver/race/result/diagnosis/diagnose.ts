@@ -1,0 +1,162 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getStatementKind } from "../../sql/sql-text.ts";
+import { hasError } from "../errors.ts";
+import { analyzeFailure, type FailureAnalysis, findFirstFailure } from "./analysis.ts";
+import { findAnomaly, listOppositeReads } from "./anomalies.ts";
+import type { Dependency } from "./dependencies.ts";
+import { getErrorCode, isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";
+import { toSegments } from "./executions.ts";
+import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
+import { findLockWaits } from "./lock-waits.ts";
+import { findStateDifference } from "./state-difference.ts";
+import type { Diagnosis } from "./types.ts";
+import { isSameFailure } from "./window.ts";
+import { mayShareRow } from "./writes.ts";
+
+/** The most statements in a diagnosis. */
+const statementsMax = 4;
+
+const noFinding: Finding = { tables: [], parts: [] };
+
+/** Explains the failure that a race's report shows. Returns undefined if no interleaving fails. */
+export function diagnoseRace(race: Race, isStrict = false): Diagnosis | undefined {
+  const failure = findFirstFailure(race, isStrict);
+  return failure && diagnose(analyzeFailure(race, failure));
+}
+
+export function diagnose(analysis: FailureAnalysis): Diagnosis {
+  const { race, exchanges, outcome, serial } = analysis;
+  const getName = (call: number) => race.transactions[call] ?? "";
+  const order = toSegments(analysis.steps).map(({ call }) => call);
+  const sameFailure =
+    new Set(order).size === order.length
+      ? { order }
+      : serial.executions.find(({ end }) => isSameFailure(outcome, end));
+  const failingSerial = sameFailure ?? serial.executions.find(({ end }) => isBroken(end));
+  // A failure that needs no concurrency has no conflict to explain.
+  const finding = sameFailure ? noFinding : findConflict(analysis);
+  const window = sameFailure ? undefined : analysis.window;
+  const trace = (exchange: TracedExchange) => toTracedStatement(race, exchanges, exchange);
+  const statements = finding.parts
+    .filter(([exchange], index, all) => all.findIndex(([other]) => other === exchange) === index)
+    .slice(0, statementsMax)
+    .map(([exchange, role]) => ({ ...trace(exchange), role }));
+  return {
+    anomaly: finding.anomaly,
+    tables: [...new Set(finding.tables)].map((table) => race.tables[table]?.name ?? ""),
+    key: finding.key ?? [],
+    statements: statements.sort((one, other) => one.step - other.step),
+    staleReads: (finding.staleReads ?? []).map(trace),
+    // A transaction that an error rolls back changes the final state for that reason alone.
+    difference:
+      sameFailure || hasError(outcome) ? undefined : findStateDifference(analysis, finding),
+    window: window && {
+      call: getName(window.call),
+      others: window.others.map(getName),
+      afterStep: window.first + 1,
+      beforeStep: window.isEndKnown ? window.last + 1 : undefined,
+    },
+    failingSerialOrder: failingSerial?.order.map(getName),
+  };
+}
+
+function findConflict(analysis: FailureAnalysis): Finding {
+  const lockWaits = findLockWaits(analysis);
+  if (lockWaits !== undefined) return lockWaits;
+  const { dependencies, window } = analysis;
+  const staleReads = dependencies.filter(({ kind }) => kind === "stale read");
+  // A stale read may be harmless. The one that opens the window is known to cause the failure.
+  const opener = staleReads.find(({ read }) => window?.isStartKnown && read.step === window.first);
+  const tables = new Set(staleReads.map(({ write }) => write.table));
+  const isUnambiguous = !window?.isStartKnown && tables.size === 1;
+  const suspects = opener ? [opener] : staleReads.toReversed().filter(() => isUnambiguous);
+  const [anomaly] = suspects.flatMap((stale) => findAnomaly(analysis, stale) ?? []);
+  if (anomaly !== undefined) return anomaly;
+  const dependency = opener ?? selectDependency(analysis);
+  if (dependency !== undefined) return describeDependency(analysis, dependency);
+  return (
+    findWriteConflict(analysis) ?? { tables: [], parts: listWindowEdges(analysis).map(toPlainPart) }
+  );
+}
+
+/** Selects the dependency that is closest to the cause, if no stale read opens the window. */
+function selectDependency({ dependencies, window }: FailureAnalysis): Dependency | undefined {
+  const isAtEdge = ({ step }: TracedExchange) => step === window?.first || step === window?.last;
+  return (
+    dependencies.find(({ writes }) => writes.some(({ exchange }) => isAtEdge(exchange))) ??
+    dependencies.find(({ read }) => isAtEdge(read)) ??
+    dependencies.find(({ kind }) => kind === "stale read") ??
+    dependencies[0]
+  );
+}
+
+/** Lists a dependency with the statements that contradict the order that it implies, without naming an anomaly. */
+function describeDependency(analysis: FailureAnalysis, dependency: Dependency): Finding {
+  const { read, write, other, kind } = dependency;
+  const between = analysis.dependencies.filter(
+    (entry) => entry.read.call === read.call && entry.other === other,
+  );
+  const opposite = kind === "stale read" ? listOppositeReads(analysis, dependency)[0] : undefined;
+  const contrary = between.find((entry) => entry.kind !== kind && entry.read !== read);
+  const ownWrite = analysis.writes.find(
+    (own) =>
+      own.exchange.call === read.call && own.exchange.step > read.step && mayShareRow(own, write),
+  );
+  const partners = ownWrite === undefined ? [opposite ?? contrary ?? []].flat() : [];
+  const error = analysis.exchanges.findLast(
+    (exchange) => getErrorCode(exchange) === analysis.outcome.ends[exchange.call],
+  );
+  const isAlone = ownWrite === undefined && partners.length === 0;
+  const edges = listWindowEdges(analysis).filter(
+    ({ statement }) => !isTransactionControl(statement.text),
+  );
+  const staleReads = [dependency, opposite ?? contrary].flatMap((entry) =>
+    entry?.kind === "stale read" && isQuery(entry.read) ? entry.read : [],
+  );
+  return {
+    tables: [dependency, ...partners].map((entry) => entry.write.table),
+    key: partners.length === 0 ? getKey(analysis, read, write.table) : [],
+    parts: [
+      ...[dependency, ...partners].flatMap((entry) => [
+        toReadPart(analysis, entry),
+        toWritePart(entry.write),
+      ]),
+      ...(ownWrite === undefined ? [] : [toWritePart(ownWrite)]),
+      ...(error === undefined ? [] : [toPlainPart(error)]),
+      ...edges.filter((edge) => edge.step < read.step || isAlone).map(toPlainPart),
+    ],
+    staleReads,
+  };
+}
+
+/** Lists the writes of different calls to the same rows, for a failure in which every response is as in a serial order. */
+function findWriteConflict({ writes, window }: FailureAnalysis): Finding | undefined {
+  const pairs = writes.flatMap((one) =>
+    writes
+      .filter(({ exchange }) => exchange.call > one.exchange.call)
+      .filter((other) => mayShareRow(one, other))
+      .map((other) => [one, other]),
+  );
+  const atEdges = pairs.filter((pair) =>
+    pair.some(({ exchange: { step } }) => step === window?.first || step === window?.last),
+  );
+  const shown = (window === undefined ? pairs : atEdges).flat().slice(0, statementsMax);
+  if (shown.length === 0) return undefined;
+  return { tables: shown.map(({ table }) => table), parts: shown.map(toWritePart) };
+}
+
+/** Lists the statements at the known ends of the window. */
+function listWindowEdges({ exchanges, window }: FailureAnalysis): readonly TracedExchange[] {
+  return exchanges.filter(
+    ({ step }) => step === window?.first || (step === window?.last && window.isEndKnown),
+  );
+}
+
+function isTransactionControl(text: string): boolean {
+  return ["end", "release", "session-only"].includes(getStatementKind(text));
+}
+
+function toPlainPart(exchange: TracedExchange): FindingPart {
+  return [exchange, { kind: "statement" }];
+}

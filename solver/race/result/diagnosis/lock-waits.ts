@@ -1,0 +1,66 @@
+import { mayIntersect } from "../../sql/conditions.ts";
+import type { FailureAnalysis } from "./analysis.ts";
+import { getErrorCode, type TracedExchange } from "./exchanges.ts";
+import type { Finding, FindingPart } from "./finding.ts";
+
+const deadlockCode = "40P01";
+
+/** Returns the waits of the deadlock that ends a call, or of the calls that are blocked forever. */
+export function findLockWaits({ exchanges, outcome }: FailureAnalysis): Finding | undefined {
+  const victim = exchanges.findLast(
+    (exchange) =>
+      getErrorCode(exchange) === deadlockCode && outcome.ends[exchange.call] === deadlockCode,
+  );
+  const waits = exchanges.filter(({ step, responseStep, response }) =>
+    victim === undefined
+      ? response === undefined
+      : step <= victim.responseStep && responseStep >= victim.responseStep,
+  );
+  if (waits.length === 0) return undefined;
+  const holders = waits.flatMap((wait) => findLockHolder(exchanges, wait) ?? []);
+  return {
+    ...(victim && { anomaly: "deadlock" }),
+    tables: waits.flatMap(({ access }) => access.references.map(({ table }) => table)),
+    parts: [
+      ...waits.map((wait): FindingPart => [wait, { kind: wait === victim ? "statement" : "wait" }]),
+      ...holders.map((holder): FindingPart => [holder, { kind: "lock" }]),
+    ],
+  };
+}
+
+/** Returns the statement that holds the lock that `wait` needs, if only one statement of an open transaction can. */
+function findLockHolder(
+  exchanges: readonly TracedExchange[],
+  wait: TracedExchange,
+): TracedExchange | undefined {
+  const candidates = exchanges.filter(
+    (holder) =>
+      holder.call !== wait.call &&
+      holder.responseStep < wait.step &&
+      holder.endStep > wait.step &&
+      mayLockSameObject(holder, wait),
+  );
+  const [first] = candidates;
+  // Of several statements on the same rows, the first takes the lock.
+  const getTarget = ({ access }: TracedExchange) =>
+    JSON.stringify(access.references.map(({ table, conditions }) => [table, conditions]));
+  return candidates.every((next) => first && getTarget(next) === getTarget(first))
+    ? first
+    : undefined;
+}
+
+function mayLockSameObject(holder: TracedExchange, wait: TracedExchange): boolean {
+  const { references, words } = holder.access;
+  if (references.length === 0) {
+    const toText = ({ statement }: TracedExchange) => [statement.text, statement.parameters].join();
+    return toText(holder) === toText(wait) && [...words].some((word) => word.includes("lock"));
+  }
+  const locksReadRows = words.has("for") && (words.has("update") || words.has("share"));
+  return references.some(
+    ({ table, action, conditions }) =>
+      (action !== "read" || locksReadRows) &&
+      wait.access.references.some(
+        (use) => use.table === table && mayIntersect(use.conditions, conditions),
+      ),
+  );
+}

@@ -1,0 +1,87 @@
+import { mayIntersect } from "../../sql/conditions.ts";
+import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import type { FailureAnalysis } from "./analysis.ts";
+import { indexExchanges } from "./dependencies.ts";
+import { getErrorCode, type TracedExchange } from "./exchanges.ts";
+import { differsInSerialOrder } from "./serial-response.ts";
+import { mayAffect, mayShareRow, type Write } from "./writes.ts";
+
+/**
+ * Returns the indexes of the steps that a folded trace keeps: those that may access a row that another call accesses
+ * too, with a write on at least one side, and those that begin or end a transaction, wait, fail or have unknown effects.
+ */
+export function findSharedSteps(analysis: FailureAnalysis): ReadonlySet<number> {
+  const { exchanges, writes, dependencies } = analysis;
+  const shared = new Set([
+    ...exchanges.filter((exchange) => isStructural(analysis, exchange)),
+    ...dependencies.flatMap(({ read, writes: causes }) => [
+      read,
+      ...causes.map(({ exchange }) => exchange),
+    ]),
+  ]);
+  const isConstant = createConstancyCheck(analysis);
+  const writers = new Set(writes.map(({ exchange }) => exchange));
+  // A write that changed nothing, or that was rolled back, has still searched for rows.
+  const readsRowOf = (exchange: TracedExchange, write: Write) =>
+    !isConstant(exchange) &&
+    exchange.access.references.some(
+      (use) =>
+        (use.action === "read" || (use.action !== "insert" && !writers.has(exchange))) &&
+        mayAffect(write, use),
+    );
+  for (const write of writes) {
+    const isForeign = ({ call }: TracedExchange) => call !== write.exchange.call;
+    const partners = [
+      ...writes
+        .filter((other) => isForeign(other.exchange) && mayShareRow(write, other))
+        .map(({ exchange }) => exchange),
+      ...exchanges.filter((exchange) => isForeign(exchange) && readsRowOf(exchange, write)),
+    ];
+    for (const exchange of partners) shared.add(exchange).add(write.exchange);
+  }
+  for (const wait of exchanges.filter(({ step, responseStep }) => responseStep > step))
+    for (const holder of exchanges) if (mayBlock(holder, wait)) shared.add(holder);
+  return new Set([...shared].map(({ step }) => step));
+}
+
+function isStructural({ steps }: FailureAnalysis, exchange: TracedExchange): boolean {
+  const { call, step, responseStep, statement, access } = exchange;
+  const unblocks = steps[step]?.responses.some(({ participantIndex }) => participantIndex !== call);
+  if (unblocks || responseStep > step || getErrorCode(exchange) !== undefined) return true;
+  if (statement.begin !== undefined) return true;
+  if (access.references.length > 0) return false;
+  if (["session-only", "release"].includes(getStatementKind(statement.text))) return false;
+  // The result of an application race lists only the tables that change, so a query may name none of them.
+  const sql = normalizeSql(statement.text);
+  return !/^\(*select\b.*\bfrom\b/s.test(sql) || /\b(?:update|share)\b|advisory/.test(sql);
+}
+
+/** Returns a function that checks whether every serial order sends a statement and gets the same response. */
+function createConstancyCheck({
+  serial,
+  exchanges,
+}: FailureAnalysis): (exchange: TracedExchange) => boolean {
+  const orders = serial.executions.map(indexExchanges);
+  const constant = exchanges.filter((exchange) =>
+    orders.every(
+      (order) =>
+        exchange.response &&
+        order.get(exchange.identity)?.response &&
+        !differsInSerialOrder(exchange, exchanges, order),
+    ),
+  );
+  const constantSet = new Set(serial.isComplete ? constant : []);
+  return (exchange) => constantSet.has(exchange);
+}
+
+function mayBlock(holder: TracedExchange, wait: TracedExchange): boolean {
+  const { call, step, endStep, access } = holder;
+  if (call === wait.call || step > wait.step || endStep < wait.step) return false;
+  return access.references.some(
+    ({ table, action, conditions }) =>
+      (action !== "read" || access.words.has("for")) &&
+      wait.access.references.some(
+        (use) => use.table === table && mayIntersect(use.conditions, conditions),
+      ),
+  );
+}

@@ -1,0 +1,94 @@
+import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import type { Row } from "../../sql/conditions.ts";
+import { readStatementAccess } from "../../sql/statement-access.ts";
+import { formatValue } from "../text/abridge.ts";
+import type { FailureAnalysis } from "./analysis.ts";
+import type { Execution } from "./executions.ts";
+import type { Finding } from "./finding.ts";
+import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
+import type { StateDifference } from "./types.ts";
+
+/** A property of a table's final rows. */
+type Measure = {
+  readonly table: number;
+  readonly read: (rows: readonly Row[]) => string;
+  readonly describe: (value: string) => string;
+};
+
+/** The most changed rows of one table that are compared one by one. */
+const changesMax = 20;
+
+/**
+ * Returns the first property of the final state that no serial order has. The conflict's tables are tried first, and
+ * then those of the broken rules.
+ */
+export function findStateDifference(
+  { race, outcome, steps, serial }: FailureAnalysis,
+  { tables, lostColumns = [] }: Finding,
+): StateDifference | undefined {
+  if (!serial.isComplete) return undefined;
+  const initial = getCommittedTables(race, race.initial);
+  const getFinalRows = (execution: Pick<Execution, "steps">, table: number) =>
+    (execution.steps.at(-1)?.committed ?? initial)[table]?.rows ?? [];
+  const ruleTables = outcome.broken.flatMap((rule) => {
+    const statement = { text: race.rules[rule]?.sql ?? "" };
+    return readStatementAccess(statement, race.tables).references.map(({ table }) => table);
+  });
+  const measures = [...new Set([...tables, ...ruleTables, ...race.tables.keys()])].flatMap(
+    (table) => {
+      const start = initial[table];
+      const isFirst = table === tables[0];
+      return start === undefined
+        ? []
+        : listMeasures(start, getFinalRows({ steps }, table), isFirst ? lostColumns : []).map(
+            (measure) => ({ ...measure, table }),
+          );
+    },
+  );
+  for (const { table, read, describe } of measures) {
+    const value = read(getFinalRows({ steps }, table));
+    const serialValues = serial.executions.map((execution) => read(getFinalRows(execution, table)));
+    if (!serialValues.includes(value))
+      return { description: describe(value), serialValues: [...new Set(serialValues)] };
+  }
+  return undefined;
+}
+
+function listMeasures(
+  { name, columns, rows: initialRows }: CommittedTable,
+  finalRows: readonly Row[],
+  lostColumns: readonly number[],
+): readonly Omit<Measure, "table">[] {
+  const cache = new Map<readonly Row[], readonly RowChange[]>();
+  const getChanges = (rows: readonly Row[]) => {
+    const changes = cache.get(rows) ?? listRowChanges(initialRows, rows);
+    cache.set(rows, changes);
+    return changes;
+  };
+  const cells = getChanges(finalRows)
+    .slice(0, changesMax)
+    .flatMap((change) => {
+      const { before, after } = change;
+      // A lost update may restore the initial value.
+      const changed = new Set([...lostColumns, ...getChangedColumns(change)]);
+      return before && after ? [...changed].map((column) => ({ before, after, column })) : [];
+    })
+    .filter(({ after, column }) => after[column] === null || typeof after[column] === "string");
+  const values = cells.map(({ before, column }) => ({
+    read: (rows: readonly Row[]) => {
+      const change = getChanges(rows).find((next) => isEqual(next.before, before));
+      const row = change === undefined ? before : change.after;
+      return row === undefined ? "no such row" : formatValue(row[column] ?? null);
+    },
+    describe: (value: string) => `${name}.${columns[column]} = ${value}`,
+  }));
+  const countRows = (count: string) => `${name} has ${formatCount(Number(count), "row")}`;
+  const counts = cells.map(({ after, column }) => ({
+    read: (rows: readonly Row[]) =>
+      String(rows.filter((row) => row[column] === after[column]).length),
+    describe: (count: string) =>
+      `${countRows(count)} with ${columns[column]} = ${formatValue(after[column] ?? null)}`,
+  }));
+  return [{ read: (rows) => String(rows.length), describe: countRows }, ...values, ...counts];
+}

@@ -1,0 +1,131 @@
+import { createHash } from "node:crypto";
+import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
+import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
+import type { CallSettings } from "../../front-ends/applications/parse-call.ts";
+import { isBoundedPass } from "../bounded.ts";
+import { diagnoseRace } from "../diagnosis/diagnose.ts";
+import { hasPartialOverlap, isPassingRace } from "../errors.ts";
+import { renderDiagnosis } from "../text/diagnosis-text.ts";
+import { getRaceNotes } from "../text/notes.ts";
+import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../text/text.ts";
+import player from "./player.generated.json" with { type: "json" };
+import { buildRaceReport } from "./report-data.ts";
+import { formatCall } from "./requests.ts";
+
+/** The line width of the text report, in characters. */
+const textWidth = 110;
+
+/** The page's headline for each CSS class of the verdict badge. */
+const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
+
+export type PageOptions = ReportOptions & {
+  /** The requests and commands of an application race. */
+  readonly calls?: readonly CallSettings[];
+};
+
+/** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */
+export function renderRacePage(result: Race, isStrict = false, options: PageOptions = {}): string {
+  // Round-trip through the canonical encoding, so that the page does not depend on the order of the result's keys.
+  const race: Race = JSON.parse(encodeRace(result));
+  const report = buildRaceReport(race, isStrict);
+  const [script, style] = [player.script.join("\n"), player.style.join("\n")];
+  const title = escapeHtmlContent(
+    race.title || `the race between ${race.transactions.join(" and ")}`,
+  );
+  const badgeClass = getOverallBadgeClass(report);
+  const headline =
+    (isPassingRace(race, isStrict) ? getQualifiedHeadline(race) : undefined) ??
+    headlines[badgeClass];
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${toCspHash(script)}; style-src ${toCspHash(style)}; base-uri 'none'; form-action 'none'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="yichus race">
+<title>${headline}: ${title}</title>
+<style>${style}</style>
+</head>
+<body>
+<main class="page">
+<p class="crumbs">yichus race · ${escapeHtmlContent(race.source.path)}</p>
+<h1><span class="mark ${badgeClass}">${headline}:</span> ${title}</h1>
+${renderSummary(report, getRaceNotes(race), options)}
+${renderDiagnosisSection(race, isStrict, options)}<section id="player" class="race" hidden></section>
+<h2 id="text">Text report</h2>
+<noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
+<pre role="region" aria-labelledby="text" tabindex="0">
+${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
+</main>
+<script id="report" type="application/json">${toEmbeddedJson(report)}</script>
+<script>${script}</script>
+</body>
+</html>
+`;
+}
+
+/** Returns the headline of a race that passes without having checked every interleaving. */
+function getQualifiedHeadline({ levels }: Race): string | undefined {
+  if (levels.flatMap(getPasses).some(isBoundedPass)) return "Bounded check, no violation found";
+  return levels.some(hasPartialOverlap) ? `Passed, but ${partialOverlapLabel}` : undefined;
+}
+
+function getOverallBadgeClass({ passes }: RaceReport): keyof typeof headlines {
+  if (passes.some(({ badgeClass }) => badgeClass === "bad")) return "bad";
+  return passes.length > 0 && passes.every(({ badgeClass }) => badgeClass === "good")
+    ? "good"
+    : "unknown";
+}
+
+function renderSummary(
+  { race, passes }: RaceReport,
+  notes: readonly string[],
+  { calls = [] }: PageOptions,
+): string {
+  const verdicts = passes.map(({ label, badgeClass, verdictText }) =>
+    renderEntry(label, [
+      `<span class="mark ${badgeClass}">${escapeHtmlContent(verdictText)}</span>`,
+    ]),
+  );
+  const rules = race.rules.map(({ name, sql }) => {
+    const code = sql === null ? "" : `<code>${escapeHtmlContent(sql)}</code>`;
+    return name === sql ? code : `${escapeHtmlContent(name)} ${code}`;
+  });
+  const requests = calls.map(
+    (call) => `<code>${escapeHtmlContent(`${call.name}: ${formatCall(call)}`)}</code>`,
+  );
+  const entries = [
+    ...verdicts,
+    renderEntry("Requests", requests),
+    renderEntry("Rules", rules),
+    renderEntry("Notes", notes.map(escapeHtmlContent)),
+  ];
+  return `<dl class="summary">\n${entries.join("")}</dl>`;
+}
+
+function renderDiagnosisSection(race: Race, isStrict: boolean, { sources }: PageOptions): string {
+  const diagnosis = diagnoseRace(race, isStrict);
+  const text = diagnosis === undefined ? "" : renderDiagnosis(diagnosis, textWidth, sources);
+  if (text === "") return "";
+  return `<h2 id="diagnosis">Diagnosis</h2>
+<pre role="region" aria-labelledby="diagnosis" tabindex="0">
+${escapeHtmlContent(text)}</pre>
+`;
+}
+
+/** Renders one entry of a description list. The descriptions must already be escaped HTML. */
+function renderEntry(term: string, descriptions: readonly string[]): string {
+  if (descriptions.length === 0) return "";
+  return `<div><dt>${escapeHtmlContent(term)}</dt>${descriptions.map((description) => `<dd>${description}</dd>`).join("")}</div>\n`;
+}
+
+function toCspHash(text: string): string {
+  return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+}
+
+/** Serializes the report with `<` escaped, so that the JSON cannot close its script element or open an HTML comment. */
+function toEmbeddedJson(report: RaceReport): string {
+  return JSON.stringify(report).replaceAll("<", "\\u003c");
+}

@@ -1,0 +1,163 @@
+import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
+import { padToWidth } from "@receipts/formats/text/align-text.ts";
+import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { isExplicitStep } from "../../common/step-text.ts";
+import { formatStatement, truncateValue } from "./abridge.ts";
+import type { TraceEntry } from "./collapse-steps.ts";
+import { formatResponse } from "./format.ts";
+
+/** The minimum width, in characters, at which SQL is still readable in a lane (the column of one transaction). */
+const laneWidthMin = 32;
+const columnGap = 2;
+
+/**
+ * Renders the steps of an interleaving from top to bottom, with one lane per transaction if `width` allows, and
+ * otherwise as a list.
+ */
+export function renderLanes(
+  entries: readonly TraceEntry[],
+  names: readonly string[],
+  width: number,
+): string {
+  const numberColumnWidth =
+    String(Math.max(0, ...entries.map(({ number }) => number))).length + columnGap;
+  const laneWidth = Math.floor((width - numberColumnWidth) / names.length) - columnGap;
+  if (laneWidth < laneWidthMin) return renderList(entries, names, width);
+  const headerRow = renderRow("", numberColumnWidth, names, laneWidth);
+  const underline = renderRow(
+    "",
+    numberColumnWidth,
+    names.map((name) => "─".repeat(measureDisplayWidth(name))),
+    laneWidth,
+  );
+  const lines = entries.flatMap((entry) => {
+    const cells = names.map((_, participantIndex) =>
+      wrapLines(renderCell(entry, participantIndex), laneWidth),
+    );
+    const height = Math.max(...cells.map(({ length }) => length));
+    return Array.from({ length: height }, (_, line) =>
+      renderRow(
+        line === 0 && "step" in entry ? String(entry.number) : "",
+        numberColumnWidth,
+        cells.map((cell) => cell[line] ?? ""),
+        laneWidth,
+      ),
+    );
+  });
+  return `${[headerRow, underline, ...lines].join("\n")}\n`;
+}
+
+function renderRow(
+  number: string,
+  numberColumnWidth: number,
+  cells: readonly string[],
+  laneWidth: number,
+): string {
+  const padded = cells
+    .map((cell) => padToWidth(cell, laneWidth + columnGap, measureDisplayWidth))
+    .join("");
+  return `${number.padEnd(numberColumnWidth)}${padded}`.trimEnd();
+}
+
+function renderList(
+  entries: readonly TraceEntry[],
+  names: readonly string[],
+  width: number,
+): string {
+  const labelWidth = Math.max(...names.map(measureDisplayWidth)) + columnGap;
+  const lines = entries.flatMap((entry) =>
+    [
+      ...new Set([...("step" in entry ? [entry.step.participantIndex] : []), ...names.keys()]),
+    ].flatMap((participantIndex) => {
+      const textLines = wrapLines(
+        renderCell(entry, participantIndex),
+        Math.max(width - labelWidth, laneWidthMin),
+      );
+      return textLines.map(
+        (line, lineIndex) =>
+          `${padToWidth(lineIndex === 0 ? (names[participantIndex] ?? "") : "", labelWidth, measureDisplayWidth)}${line}`,
+      );
+    }),
+  );
+  return `${lines.join("\n")}\n`;
+}
+
+/** Returns the lines that a step adds to one transaction's lane: the statement and the responses. */
+function renderStepLines(
+  { participantIndex, statement, responses, isWaiting }: ResolvedStep,
+  laneIndex: number,
+): readonly string[] {
+  const responseLines = responses
+    // Omit a response that only repeats the statement, such as COMMIT.
+    .filter(
+      (entry) =>
+        entry.participantIndex === laneIndex && !repeatsStatement(statement.text, entry.response),
+    )
+    .map(
+      ({ response }) =>
+        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formatResponse(response)}`,
+    );
+  if (participantIndex !== laneIndex) return responseLines;
+  const { begin, text, parameters = [] } = statement;
+  if (isExplicitStep(text)) return [text.replace("-- ", "")];
+  const values = parameters
+    .map((value, index) => `$${index + 1} = ${formatParameter(value)}`)
+    .join(", ");
+  const statementText = formatStatement(`${begin === undefined ? "" : `${begin}; `}${text}`);
+  return [
+    statementText,
+    ...(values === "" ? [] : [`  ${values}`]),
+    ...responseLines,
+    ...(isWaiting ? ["→ waits"] : []),
+  ];
+}
+
+function formatParameter(value: RaceValue): string {
+  return typeof value === "object" && value !== null
+    ? "(varies)"
+    : truncateValue(JSON.stringify(value));
+}
+
+/** Returns the lines that a trace entry, either one step or a group of collapsed steps, adds to one transaction's lane. */
+function renderCell(entry: TraceEntry, laneIndex: number): readonly string[] {
+  if ("step" in entry) return renderStepLines(entry.step, laneIndex);
+  const count = entry.collapsedSteps.filter(
+    ({ participantIndex }) => participantIndex === laneIndex,
+  ).length;
+  return count === 0 ? [] : [`… ${formatCount(count, "other statement")}`];
+}
+
+function repeatsStatement(text: string, response: RaceResponse): boolean {
+  return "done" in response && response.done.toLowerCase() === text.toLowerCase();
+}
+
+/** Wraps lines at spaces, and indents the continuations. */
+function wrapLines(lines: readonly string[], width: number): readonly string[] {
+  return lines.flatMap((line) => {
+    const parts: string[] = [];
+    let rest = line;
+    for (let end = findLineEnd(rest, width); end < rest.length; end = findLineEnd(rest, width)) {
+      const lastSpaceIndex = rest.lastIndexOf(" ", end);
+      const index = lastSpaceIndex > 2 ? lastSpaceIndex : end;
+      parts.push(rest.slice(0, index));
+      rest = `  ${rest.slice(index).trimStart()}`;
+    }
+    return [...parts, rest];
+  });
+}
+
+const graphemes = new Intl.Segmenter("en");
+
+/** Returns the length of the longest prefix that fits in `width` terminal columns and splits no character. */
+function findLineEnd(text: string, width: number): number {
+  if (measureDisplayWidth(text) <= width) return text.length;
+  let usedWidth = 0;
+  for (const { segment, index } of graphemes.segment(text)) {
+    usedWidth += measureDisplayWidth(segment);
+    // The indentation and one character always stay, so that wrapping makes progress.
+    if (usedWidth > width && index > 2) return index;
+  }
+  return text.length;
+}

@@ -1,0 +1,34 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { isSqlState } from "../../database/sql-state.ts";
+import { serialRule } from "../../drivers/serial.ts";
+import { isListen } from "../../sql/statements.ts";
+
+/** Returns the notes that are printed with a race result to help the reader interpret its counts. */
+export function getRaceNotes({ transactions, rules, levels, statements }: Race): readonly string[] {
+  const outcomes = levels.flatMap((level) => level.outcomes);
+  const isDecided = levels.every(({ orders: interleavingCount }) => interleavingCount !== null);
+  const notes = transactions
+    .filter(
+      (_, participantIndex) =>
+        isDecided &&
+        outcomes.every(({ ends: finalStatuses }) =>
+          isSqlState(finalStatuses[participantIndex] ?? ""),
+        ),
+    )
+    .map((name) => `${name} fails in every interleaving.`);
+  if (statements.some(({ text }) => isListen(text))) {
+    notes.push("LISTEN is not explored: a race delivers no notifications.");
+  }
+  const levelNotes = levels.flatMap((level) => level.notes ?? []);
+  const isApplication = outcomes.some(({ statuses }) => statuses !== undefined);
+  // This note does not apply to an application, whose query results are not compared with serial orders.
+  if (
+    !isApplication &&
+    outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.name === serialRule))
+  ) {
+    notes.push(
+      "Without a rule, every query result must match a serial order too. If only the final state matters, write a rule.",
+    );
+  }
+  return [...new Set([...levelNotes, ...notes])];
+}

@@ -1,0 +1,56 @@
+import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
+import { subtractRows } from "../../common/row-diff.ts";
+import { columnsMax } from "./abridge.ts";
+import { formatRow } from "./format.ts";
+
+/**
+ * If there are more than `tablesMax` tables, only the changed tables are shown. If a table has more than `rowsMax`
+ * rows or too many columns, only its changed rows are shown.
+ */
+const tablesMax = 8;
+const rowsMax = 12;
+
+/** Renders the tables at the end of an interleaving. */
+export function renderFinalState(
+  initial: readonly CommittedTable[],
+  final: readonly CommittedTable[],
+): string {
+  const lines = final.flatMap(({ name, columns, rows }, index) => {
+    const initialRows = initial[index]?.rows ?? [];
+    const added = subtractRows(rows, initialRows);
+    const isChanged = added.length > 0 || rows.length !== initialRows.length;
+    if (final.length > tablesMax && !isChanged) return [];
+    const isLarge = rows.length > rowsMax || columns.length > columnsMax;
+    const visibleRows = isLarge ? added.slice(0, rowsMax) : rows;
+    const hiddenCount = rows.length - visibleRows.length;
+    const hiddenRowsNote =
+      hiddenCount === 0 ? [] : [`${hiddenCount} ${visibleRows.length > 0 ? "more " : ""}rows`];
+    const cells = [
+      ...visibleRows.map((row) => formatRow(columns, row, findChangedColumns(row, initialRows))),
+      ...hiddenRowsNote,
+    ];
+    return [`  ${name}: ${cells.join("; ") || "empty"}\n`];
+  });
+  const unchangedCount = final.length - lines.length;
+  const unchangedTablesNote =
+    unchangedCount === 0
+      ? ""
+      : `  (${unchangedCount} unchanged table${unchangedCount > 1 ? "s" : ""})\n`;
+  return `${lines.join("")}${unchangedTablesNote}`;
+}
+
+/**
+ * Returns the indexes of the columns to show for a row: the first column, which is usually the key, and the columns
+ * that differ from the initial row with the same key.
+ */
+function findChangedColumns(
+  row: readonly RaceValue[],
+  initialRows: CommittedTable["rows"],
+): readonly number[] {
+  const initialRow =
+    typeof row[0] === "string" ? initialRows.find(([key]) => key === row[0]) : undefined;
+  return [...row.keys()].filter(
+    (index) => index === 0 || JSON.stringify(row[index]) !== JSON.stringify(initialRow?.[index]),
+  );
+}

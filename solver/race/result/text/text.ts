@@ -1,0 +1,208 @@
+import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
+import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { formatAssumptions } from "../../common/ignored-orders.ts";
+import { isSqlState } from "../../database/sql-state.ts";
+import { errorRule, serialRule } from "../../drivers/serial.ts";
+import { countBoundedInterleavings, isBoundedPass } from "../bounded.ts";
+import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
+import { diagnose } from "../diagnosis/diagnose.ts";
+import type { StatementSources } from "../diagnosis/sources.ts";
+import type { RaceFailure } from "../diagnosis/types.ts";
+import { countErrors, hasError, hasPartialOverlap } from "../errors.ts";
+import { collapseSteps, listSteps } from "./collapse-steps.ts";
+import { renderDiagnosis } from "./diagnosis-text.ts";
+import { formatErrorCount, formatSqlState } from "./format.ts";
+import { renderLanes } from "./lanes.ts";
+import { getRaceNotes } from "./notes.ts";
+import { renderFinalState } from "./state.ts";
+import { formatUndecided, hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
+
+/** The display name of the default rule, serializability. */
+export const serialLabel = "the outcome matches a serial order";
+
+export const partialOverlapLabel = "overlapping writes were not fully checked";
+
+export type ReportOptions = {
+  readonly sources?: StatementSources | undefined;
+  /** Whether to print every step of the failing interleaving. */
+  readonly isFullTrace?: boolean | undefined;
+  /** How the user asks for that. */
+  readonly fullTraceName?: string;
+};
+
+/** Renders a result: the counts of each level, and the diagnosis and the simplest interleaving of a failure. */
+export function renderRaceText(
+  race: Race,
+  width: number,
+  isStrict = false,
+  options: ReportOptions = {},
+): string {
+  const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
+  const levelsText = race.levels
+    .flatMap((level) => getPasses(level).map((pass) => renderLevel(race, pass, isStrict)))
+    .join("");
+  const failure = findFirstFailure(race, isStrict);
+  const trace = failure === undefined ? "" : `\n${renderFailure(race, failure, width, options)}`;
+  return `${title}\n\n${levelsText}${trace}${renderNotes(getRaceNotes(race))}`;
+}
+
+/** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
+export function renderFailureText(
+  race: Race,
+  width: number,
+  isStrict = false,
+  options: ReportOptions = {},
+): string {
+  const isFailingOutcome = (outcome: RaceOutcome) =>
+    isBroken(outcome) || (isStrict && hasError(outcome));
+  const passes = race.levels.flatMap(getPasses);
+  const level = passes.find(({ outcomes }) => outcomes.some(isFailingOutcome)) ?? passes.at(-1);
+  if (level === undefined) throw new Error("no level was raced");
+  const { orders: interleavingCount, outcomes } = level;
+  const failingOutcomes = outcomes.filter(isFailingOutcome);
+  const count = failingOutcomes.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
+  const participantNames = race.transactions.join(" and ");
+  const overlapSuffix = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
+  const verdict = hasViolationDespiteEarlyStop(race, level)
+    ? `fails at ${level.level}`
+    : "is not decided";
+  const heading =
+    interleavingCount === null
+      ? `The race between ${participantNames} ${verdict}${overlapSuffix}: ${formatUndecided(level)}`
+      : `${count} of ${interleavingCount} interleavings of ${participantNames} fail at ${level.level}${overlapSuffix}`;
+  const outcomeLines = failingOutcomes.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
+  const [firstFailure] = failingOutcomes;
+  const trace =
+    firstFailure === undefined
+      ? ""
+      : `\n${renderFailure(race, { pass: level, outcome: firstFailure }, width, options)}`;
+  return `${heading}\n${outcomeLines.join("")}${trace}`;
+}
+
+/** Formats the verdict for a pass that was explored completely or up to its bound, and in which no interleaving breaks a rule. */
+export function formatPassingVerdict(race: Race, pass: RaceLevel, isStrict = false): string {
+  const prefix = isStrict && failsStrictly(pass) ? "FAILED (--strict): " : "";
+  const suffix = hasPartialOverlap(pass) ? `; ${partialOverlapLabel}` : "";
+  const counts = isBoundedPass(pass)
+    ? formatBoundedCounts(race, pass)
+    : formatPassingCounts(race, pass);
+  return `${prefix}${counts}${formatAssumptions(pass.notes)}${suffix}`;
+}
+
+/** Returns whether strict mode fails a pass in which no interleaving breaks a rule. */
+export function failsStrictly(pass: RaceLevel): boolean {
+  return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
+}
+
+function formatPassingCounts({ rules }: Race, level: RaceLevel): string {
+  const errors = countErrors(level).map(formatErrorCount);
+  const scopeClause = `in all ${level.orders} interleavings`;
+  if (errors.length === 0) return `good ${scopeClause}`;
+  return [
+    `${rules.length > 1 ? "the rules hold" : "the rule holds"} ${scopeClause}`,
+    ...errors,
+  ].join("; ");
+}
+
+function formatBoundedCounts(race: Race, pass: RaceLevel): string {
+  const codes = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
+  const bound = formatCount(pass.preemptions ?? 0, "preemption");
+  return `BOUNDED: no violation in the ${countBoundedInterleavings(race, pass)} interleavings with at most ${bound}; the others were not checked${codes.join("")}`;
+}
+
+export function renderNotes(notes: readonly string[]): string {
+  return notes.length === 0 ? "" : `\n${notes.map((note) => `Note: ${note}\n`).join("")}`;
+}
+
+function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
+  const { level, orders: interleavingCount, broken, outcomes } = pass;
+  const heading = race.levels.includes(pass)
+    ? level.padEnd("repeatable read".length + 2)
+    : `  ${overlapLabel}: `;
+  const outcomeLines = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
+  if (isBoundedPass(pass))
+    return `${heading}${formatPassingVerdict(race, pass, isStrict)}\n${outcomeLines}`;
+  if (interleavingCount === null) {
+    const verdict = hasViolationDespiteEarlyStop(race, pass)
+      ? "BROKEN, not counted"
+      : "NOT DECIDED";
+    return `${heading}${verdict}: ${formatUndecided(pass)}\n${outcomeLines}`;
+  }
+  const verdict =
+    broken === "0"
+      ? formatPassingVerdict(race, pass, isStrict)
+      : `BROKEN in ${broken} of ${interleavingCount} interleavings`;
+  return `${heading}${verdict}\n${outcomeLines}`;
+}
+
+/** Renders an outcome, such as `22: rule failed: one ticket is sold once`. */
+function formatOutcome(race: Race, outcome: RaceOutcome): string {
+  return `${outcome.orders ?? "found"}: ${formatOutcomeSummary(race, outcome)}`;
+}
+
+/** Renders an outcome without its count. */
+export function formatOutcomeSummary(
+  { transactions, rules }: Race,
+  { broken, ends, statuses }: RaceOutcome,
+): string {
+  const namedRules = broken.filter((rule) => rules[rule]?.name !== errorRule);
+  const rulesBroken = namedRules.map((rule) => `rule failed: ${getRuleName(rules[rule])}`);
+  const participantFailures = ends.flatMap((end, participantIndex) => {
+    if (end === "ok") return [];
+    const name = transactions[participantIndex];
+    if (end === "waits") return [`${name} is blocked forever`];
+    if (isSqlState(end)) return [`${name} ${formatSqlState(end)}`];
+    if (statuses === undefined) return [`${name} threw: ${end}`];
+    return [`${name} failed${broken.length === 0 ? ", as in a serial order" : ""}`];
+  });
+  const unexpectedErrorNote =
+    namedRules.length < broken.length ? ["no serial order has this error"] : [];
+  const summary = [...rulesBroken, ...participantFailures, ...unexpectedErrorNote].join("; ");
+  const statusList = statuses
+    ?.map((status, participantIndex) => `${transactions[participantIndex]}: ${status}`)
+    .join(", ");
+  if (statusList !== undefined) return `${summary || "every rule holds"} (${statusList})`;
+  return summary === "" ? "all commit, every rule holds" : summary;
+}
+
+/** Renders the diagnosis of a failure, its simplest interleaving with the responses, and the tables at its end. */
+function renderFailure(
+  race: Race,
+  failure: RaceFailure,
+  width: number,
+  { sources, fullTraceName = "--full-trace", isFullTrace = false }: ReportOptions,
+): string {
+  const analysis = analyzeFailure(race, failure);
+  const { steps, pass, outcome } = analysis;
+  const diagnosis = diagnose(analysis);
+  const entries = isFullTrace ? listSteps(steps) : collapseSteps(analysis, diagnosis);
+  const foldingHint = entries.every((entry) => "step" in entry)
+    ? ""
+    : `Statements that conflict with no other call are folded. Pass ${fullTraceName} to print them.\n`;
+  const initial = getCommittedTables(race, race.initial);
+  return [
+    renderDiagnosis(diagnosis, width, sources),
+    `The simplest interleaving that ${describeFailure(race, outcome, pass.level)}:\n`,
+    renderLanes(entries, race.transactions, width),
+    foldingHint,
+    `Final state:\n${renderFinalState(initial, steps.at(-1)?.committed ?? [])}`,
+  ]
+    .filter((section) => section !== "")
+    .join("\n");
+}
+
+function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome, level: string): string {
+  const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
+  const failures = namedRules.map((rule) => `rule failed: ${getRuleName(rule)}`);
+  if (failures.length > 0) return `fails at ${level} (${failures.join("; ")})`;
+  return `${ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error"} at ${level}`;
+}
+
+/**
+ * Returns a rule's name. The default rule is shown under a clearer label, because its stored name is
+ * compared by `--expect` and cannot change.
+ */
+function getRuleName(rule: Race["rules"][number] | undefined): string {
+  return rule?.name === serialRule ? serialLabel : (rule?.name ?? "");
+}

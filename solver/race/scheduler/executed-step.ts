@@ -1,0 +1,67 @@
+import type { AccessSet } from "../database/footprint.ts";
+import type { TableSnapshot } from "../database/read-tables.ts";
+import type { QueryResponse } from "../database/session.ts";
+import type { Hazards } from "../sql/hazards.ts";
+
+/** A statement as the code sent it. */
+export type SentStatement = {
+  /** The BEGIN that was sent just before, if any. */
+  readonly begin: string | undefined;
+  readonly text: string;
+  readonly parameters: readonly unknown[];
+};
+
+/** One step, as it happened. */
+export type ExecutedStep = {
+  readonly participantIndex: number;
+  readonly statement: SentStatement;
+  /**
+   * The responses that arrived in this step, each with the index of its participant. The participant that took the
+   * step comes first. A statement that waits for a lock has no response, and one that unblocks other statements leads
+   * to several.
+   */
+  readonly responses: readonly (readonly [number, QueryResponse])[];
+  /** For each participant: whether it can take the next step. */
+  readonly enabled: readonly boolean[];
+  /** What the step touched and committed, or `undefined` for a step that an earlier run has already observed. */
+  readonly observation: StepObservation | undefined;
+  /** The constants to which the statement restricts each column, if its rows were analyzed. */
+  readonly columnSignatures?: ReadonlyMap<string, string> | undefined;
+};
+
+/** The observed effects of a step, apart from its responses. */
+export type StepObservation = {
+  /** The footprints (the relations read, written and locked) of the participants that ran in the step. */
+  readonly accessSets: readonly AccessSet[];
+  /** The hazards (effects that locks do not show) of the code that may have run. */
+  readonly hazards: Hazards;
+  /** Whether a session was resumed after a wait. */
+  readonly resumesSession: boolean;
+  /** Whether the participant that took the step holds a lock on a relation afterwards. */
+  readonly holdsLocks: boolean;
+  /** Whether a query in autocommit mode ran, and may have written. */
+  readonly mayHaveAutocommitted: boolean;
+  /** Whether a table is locked against readers after the step, so that its rows cannot be read. */
+  readonly hasUnreadableTable: boolean;
+  /**
+   * Whether the step's SQL contains several statements, or a write and its commit, that cannot be scheduled
+   * separately.
+   */
+  readonly isCompound: boolean;
+  /** The committed tables before and after the step. They are read only if a transaction may have ended in it. */
+  readonly committed: { readonly before: TableSnapshot; readonly after: TableSnapshot } | undefined;
+};
+
+/** A statement with its response. */
+export type Exchange = { readonly statement: SentStatement; readonly response: QueryResponse };
+
+/** Statements that a call has repeated `pollRepeatsMax` times with the same responses. */
+export type Loop = {
+  readonly participantIndex: number;
+  /** The shapes of the call's earlier statements. The same statements elsewhere in the call are another loop. */
+  readonly context: readonly string[];
+  /** One attempt: an iteration after which the call tries again. */
+  readonly attempt: readonly Exchange[];
+  /** Whether the call has left the loop without the help of another call. Such a loop is not polling. */
+  readonly isFinite: boolean;
+};

@@ -1,0 +1,196 @@
+// A call that polls has infinitely many interleavings. Nothing in its statements distinguishes it from a call that
+// reads a row twice or gives up after five attempts, so a loop counts as polling only after a run has shown that it
+// does not end by itself. From then on, the call yields after a few attempts. Further attempts change nothing, so an
+// interleaving that has them is equivalent to one that does not.
+
+import { pollAttemptsMax, pollRepeatsMax } from "../common/limits.ts";
+import { diffRows } from "../common/row-diff.ts";
+import type { QueryResponse } from "../database/session.ts";
+import { toRaceResponse } from "../result/committed.ts";
+import type { Exchange, ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
+import {
+  formatParameter,
+  maskStatementText,
+  toPositionKey,
+  toStatementShape,
+  type VaryingValues,
+} from "./varying.ts";
+
+/** An exchange with keys for comparison, in which the varying values are masked. */
+type Entry = Exchange & {
+  readonly shape: string;
+  readonly statementKey: string;
+  readonly key: string;
+  readonly hasWritten: boolean;
+  /** How many steps the other calls had taken when the response arrived. */
+  readonly otherStepCount: number;
+};
+
+/** The statements of one call in one interleaving. */
+export type CallHistory = {
+  readonly participantIndex: number;
+  readonly varying: VaryingValues;
+  /** The loops of this call, including those that this interleaving has revealed. */
+  readonly loops: Loop[];
+  /** The statements that have no response yet. */
+  readonly unanswered: SentStatement[];
+  /** The exchanges, without the attempts of polling loops. */
+  readonly entries: Entry[];
+  readonly attemptCounts: Map<Loop, number>;
+  /** The `otherStepCount` at the start of each loop's latest attempt. */
+  readonly attemptStarts: Map<Loop, number>;
+  otherStepCount: number;
+  /** The polling loop whose attempt the last exchange has completed. */
+  current: Loop | undefined;
+};
+
+export function createCallHistory(
+  participantIndex: number,
+  loops: readonly Loop[],
+  varying: VaryingValues,
+): CallHistory {
+  return {
+    participantIndex,
+    varying,
+    loops: loops.filter((loop) => loop.participantIndex === participantIndex),
+    unanswered: [],
+    entries: [],
+    attemptCounts: new Map(),
+    attemptStarts: new Map(),
+    otherStepCount: 0,
+    current: undefined,
+  };
+}
+
+/** Adds a call's part of a step to its history. Returns the responses of the polling attempts that it completes. */
+export function recordStep(history: CallHistory, step: ExecutedStep): readonly QueryResponse[] {
+  const { participantIndex, unanswered, entries, attemptCounts, varying } = history;
+  if (step.participantIndex === participantIndex) unanswered.push(step.statement);
+  else history.otherStepCount += 1;
+  return step.responses.flatMap(([responderIndex, response]) => {
+    const statement = responderIndex === participantIndex ? unanswered.shift() : undefined;
+    if (statement === undefined) return [];
+    entries.push({
+      ...toEntry({ statement, response }, varying),
+      hasWritten: hasWritten(step, response),
+      otherStepCount: history.otherStepCount,
+    });
+    const loop = history.loops.find((known) => !known.isFinite && endsWithAttempt(history, known));
+    history.current = loop;
+    if (loop === undefined) return [];
+    attemptCounts.set(loop, (attemptCounts.get(loop) ?? 0) + 1);
+    history.attemptStarts.set(loop, entries[loop.context.length]?.otherStepCount ?? 0);
+    return entries.splice(loop.context.length).map((entry) => entry.response);
+  });
+}
+
+/** Returns the loop in which a call yields, if it has used its attempts and its next statement begins another. */
+export function getYieldingLoop(
+  { current, attemptCounts, unanswered, varying }: CallHistory,
+  next: SentStatement,
+): Loop | undefined {
+  const first = current?.attempt[0];
+  if (current === undefined || first === undefined || unanswered.length > 0) return undefined;
+  const repeats = toStatementKey(next, varying) === toStatementKey(first.statement, varying);
+  return repeats && (attemptCounts.get(current) ?? 0) >= pollAttemptsMax ? current : undefined;
+}
+
+/** Looks for a new loop at the end of a history. If there is one, the history treats it as polling from now on. */
+export function discoverLoop(history: CallHistory): Loop | undefined {
+  const { participantIndex, entries } = history;
+  for (let length = 1; length * pollRepeatsMax <= entries.length; length += 1) {
+    const start = entries.length - length * pollRepeatsMax;
+    const isRepeated = (index: number) => entries[index]?.key === entries[index + length]?.key;
+    if (!entries.slice(start, -length).every((_, offset) => isRepeated(start + offset))) continue;
+    // A loop is examined once, when it reaches the limit.
+    if (isRepeated(start - 1) || entries.slice(-length).some((entry) => entry.hasWritten))
+      return undefined;
+    const firstAttempt = { ...history, entries: entries.slice(0, start + length) };
+    if (history.loops.some((known) => endsWithAttempt(firstAttempt, known))) return undefined;
+    const attempt = entries.splice(start).slice(-length);
+    const context = entries.map(({ shape }) => shape);
+    const loop = { participantIndex, context, attempt, isFinite: false };
+    history.loops.push(loop);
+    history.attemptCounts.set(loop, pollRepeatsMax);
+    history.attemptStarts.set(loop, attempt[0]?.otherStepCount ?? 0);
+    history.current = loop;
+    return loop;
+  }
+  return undefined;
+}
+
+/** Returns whether a call has left a loop because a statement got another response after another call had moved. */
+export function wasEndedByOtherCall(history: CallHistory, loop: Loop): boolean {
+  const { entries, varying, attemptStarts } = history;
+  for (const [index, exchange] of loop.attempt.entries()) {
+    const [expected, actual] = [toEntry(exchange, varying), entries[loop.context.length + index]];
+    if (actual?.key === expected.key) continue;
+    return (
+      actual?.statementKey === expected.statementKey &&
+      actual.otherStepCount !== attemptStarts.get(loop)
+    );
+  }
+  return false;
+}
+
+/** Returns the responses that made a polling call try again. */
+export function findPolledResponses(
+  steps: readonly ExecutedStep[],
+  loops: readonly Loop[],
+  varying: VaryingValues,
+): ReadonlySet<QueryResponse> {
+  const pollers = new Set(loops.map(({ participantIndex }) => participantIndex));
+  return new Set(
+    [...pollers].flatMap((participantIndex) => {
+      const history = createCallHistory(participantIndex, loops, varying);
+      return steps.flatMap((step) => recordStep(history, step));
+    }),
+  );
+}
+
+/** Returns the statements of one attempt, for a message. */
+export function formatLoop({ attempt }: Loop, varying: VaryingValues): string {
+  return attempt
+    .map(({ statement }) => maskStatementText(statement.text, varying).replace(/[\s;]+$/, ""))
+    .join("; ");
+}
+
+function endsWithAttempt({ entries, varying }: CallHistory, { context, attempt }: Loop): boolean {
+  return (
+    entries.length === context.length + attempt.length &&
+    context.every((shape, index) => entries[index]?.shape === shape) &&
+    attempt.every(
+      (exchange, index) => entries[context.length + index]?.key === toEntry(exchange, varying).key,
+    )
+  );
+}
+
+function toEntry(
+  exchange: Exchange,
+  varying: VaryingValues,
+): Omit<Entry, "hasWritten" | "otherStepCount"> {
+  const { statement, response } = exchange;
+  const statementKey = toStatementKey(statement, varying);
+  const masked = toRaceResponse(statement.text, response, { tables: [], varying });
+  const key = `${statementKey}${JSON.stringify(masked)}`;
+  return { ...exchange, shape: toStatementShape(statement.text), statementKey, key };
+}
+
+function toStatementKey({ text, parameters }: SentStatement, varying: VaryingValues): string {
+  const values = parameters.map((value, index) =>
+    varying.positions.has(toPositionKey(text, "parameter", index)) ? 0 : formatParameter(value),
+  );
+  return JSON.stringify([maskStatementText(text, varying), values]);
+}
+
+/** Returns whether a response reports written rows, or its step has changed the committed ones. */
+function hasWritten({ observation }: ExecutedStep, response: QueryResponse): boolean {
+  if ("done" in response && /^(?:INSERT|UPDATE|DELETE|MERGE)\b.* [1-9]\d*$/.test(response.done))
+    return true;
+  const { before = [], after = [] } = observation?.committed ?? {};
+  return before.some((rows, index) => {
+    if (rows === after[index]) return false;
+    const { removed, added } = diffRows(rows, after[index]);
+    return removed.length + added.length > 0;
+  });
+}

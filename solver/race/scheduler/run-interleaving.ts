@@ -1,0 +1,207 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { createNotifier } from "../common/notifier.ts";
+import { RaceProblem } from "../common/problem.ts";
+import { resumeProcess } from "../database/pause-process.ts";
+import type { RaceSession } from "../database/session.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import { NeedsTemplateError } from "./execute.ts";
+import type { ExecutedStep } from "./executed-step.ts";
+import { explainStuck } from "./explain-stuck.ts";
+import { createFairScheduler, toSentStatement } from "./fairness.ts";
+import {
+  type CallOutcome,
+  createAbandonedError,
+  getNextRequest,
+  type Participant,
+  type RaceCall,
+} from "./participant.ts";
+import { createPoolSlots } from "./pool-slots.ts";
+import { failInterleaving, type InterleavingState, waitUntilQuiet } from "./run-step.ts";
+import { startParticipant } from "./start-participant.ts";
+import { createStepWatcher } from "./step-watcher.ts";
+import type { VaryingValues } from "./varying.ts";
+
+/** One interleaving, from the setup to its end. */
+export type ExecutedInterleaving = {
+  /** For each participant: whether it can take the first step. */
+  readonly enabled: readonly boolean[];
+  readonly steps: readonly ExecutedStep[];
+  /** How each participant ended; `undefined` if it is blocked forever. */
+  readonly ended: readonly (CallOutcome | undefined)[];
+  /** A message for each participant that is blocked forever. */
+  readonly stuckMessages: readonly string[];
+  /** Whether a participant had to wait for a connection of the pool. */
+  readonly wasPoolFull: boolean;
+};
+
+export type InterleavingOptions = {
+  readonly level: RaceLevel["level"];
+  /** Chooses the participant that takes the next step. It is called again from step 0 if the interleaving starts over. */
+  readonly choose: (stepIndex: number, enabled: readonly number[]) => number;
+  /** The leading steps that an earlier run has already observed. */
+  readonly observedSteps: readonly ExecutedStep[];
+  /** How many connections all participants may have at a time. */
+  readonly connectionsMax: number;
+  /**
+   * Whether to record each step's footprint: the relations that it touches. Without footprints, every step depends on
+   * every other.
+   */
+  readonly recordsFootprints?: boolean;
+  /** Whether an autocommit write and its commit are separate steps. */
+  readonly splitsAutocommit?: boolean;
+  /** Called before the interleaving starts. */
+  readonly before?: (() => unknown) | undefined;
+  /** The values to ignore when deciding whether a call repeats itself. */
+  readonly varying?: VaryingValues;
+  /** Called with an interleaving that has revealed a loop, before the interleaving starts over. */
+  readonly onNewLoop?: (executed: ExecutedInterleaving) => Promise<void>;
+};
+
+/** Resets the database, and runs the statements of all participants in one interleaving. */
+export async function runInterleaving(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: InterleavingOptions,
+): Promise<ExecutedInterleaving> {
+  for (;;) {
+    const loopCount = dbState.loops.length;
+    const executed = await attemptInterleaving(dbState, calls, options).catch(async (error) => {
+      if (!(error instanceof NeedsTemplateError)) throw error;
+      await dbState.saveTemplate();
+      return attemptInterleaving(dbState, calls, options);
+    });
+    if (dbState.loops.length === loopCount) return executed;
+    await options.onNewLoop?.(executed);
+  }
+}
+
+async function attemptInterleaving(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: InterleavingOptions,
+): Promise<ExecutedInterleaving> {
+  const { level, connectionsMax, splitsAutocommit = false, before } = options;
+  await before?.();
+  await dbState.reset(level);
+  dbState.idRanges.reset();
+  const notifier = createNotifier();
+  const slots = createPoolSlots(connectionsMax);
+  const participants: Participant[] = [];
+  const interleaving: InterleavingState = {
+    dbState,
+    notifier,
+    participants,
+    currentStep: { responses: [], actors: new Map() },
+    waitCount: 0,
+    sendOptions: { wrapsAutocommit: false, probesLocks: false, splitsAutocommit, isOver: false },
+    sessionInfos: new Map(),
+    running: new Map(),
+    failure: undefined,
+  };
+  const fail = (error: unknown) => failInterleaving(interleaving, error);
+  const startedParticipants = calls.map((call, index) =>
+    startParticipant(dbState, notifier, { index, call, slots, fail }),
+  );
+  participants.push(...startedParticipants.map(({ participant }) => participant));
+  try {
+    await waitUntilQuiet(interleaving);
+    const enabled = participants.map((participant) => getNextRequest(participant) !== undefined);
+    const steps = await runSteps(interleaving, enabled, options);
+    await dbState.idRanges.finish();
+    rethrowRaceProblems(participants);
+    const ended = participants.map((participant) =>
+      participant.requests.length > 0 ? undefined : participant.ended,
+    );
+    const stuckMessages = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
+    return { enabled, steps, ended, stuckMessages, wasPoolFull: slots.wasFull };
+  } finally {
+    for (const { abandon } of startedParticipants) abandon();
+    for (const wake of slots.queue.splice(0)) wake();
+    await abortInterleaving(interleaving);
+  }
+}
+
+/** Takes steps until no participant can, and adds the loops that they reveal to those of the race. */
+async function runSteps(
+  interleaving: InterleavingState,
+  initiallyEnabled: readonly boolean[],
+  { choose, observedSteps, recordsFootprints = false, varying }: InterleavingOptions,
+): Promise<readonly ExecutedStep[]> {
+  const { participants, dbState } = interleaving;
+  const watcher = createStepWatcher(interleaving, recordsFootprints);
+  const scheduler = createFairScheduler(
+    participants,
+    dbState,
+    varying ?? { columns: new Set(), positions: new Set() },
+  );
+  // The rows of a locked table are known only if the steps before the lock were observed.
+  const stepsToSkip = observedSteps.some(({ observation }) => observation?.hasUnreadableTable)
+    ? []
+    : observedSteps;
+  const steps: ExecutedStep[] = [];
+  for (let enabled = initiallyEnabled; enabled.includes(true); ) {
+    const participantIndex = choose(
+      steps.length,
+      [...enabled.keys()].filter((index) => enabled[index]),
+    );
+    const participant = participants[participantIndex];
+    const request = participant === undefined ? undefined : getNextRequest(participant);
+    if (participant === undefined || request === undefined)
+      throw new Error(`${participantIndex} can't go after ${steps.length} turns`);
+    const statement = toSentStatement(request);
+    const knownStep = stepsToSkip[steps.length];
+    const observation = await (knownStep === undefined
+      ? watcher.runObserved(participant, request)
+      : watcher.runUnobserved(participant, request, knownStep));
+    const step = scheduler.completeStep(
+      {
+        participantIndex,
+        statement,
+        responses: interleaving.currentStep.responses.toSorted(
+          ([one], [other]) =>
+            getSortRank(one, participantIndex) - getSortRank(other, participantIndex),
+        ),
+        observation,
+      },
+      knownStep,
+    );
+    steps.push(step);
+    enabled = step.enabled;
+  }
+  dbState.loops.push(...scheduler.getNewLoops());
+  return steps;
+}
+
+/** Rethrows a participant's `RaceProblem`, which is an error in the race and not an outcome. */
+function rethrowRaceProblems(participants: readonly Participant[]): void {
+  for (const { ended } of participants) {
+    if (ended?.ok === false && ended.error instanceof RaceProblem) throw ended.error;
+  }
+}
+
+/** Ranks the participant that took the step first, and the others by index. */
+function getSortRank(index: number, participantIndex: number): number {
+  return index === participantIndex ? -1 : index;
+}
+
+/** Cancels waiting statements and rolls back open transactions, so that the next interleaving can begin. */
+async function abortInterleaving(interleaving: InterleavingState): Promise<void> {
+  const { dbState, participants, running } = interleaving;
+  interleaving.sendOptions = { ...interleaving.sendOptions, isOver: true };
+  for (const request of participants.flatMap(({ requests }) => [...requests])) {
+    if (!running.has(request)) {
+      request.settle({ ok: false, error: createAbandonedError() });
+      continue;
+    }
+    resumeProcess(request.session.process);
+    await dbState.observer.query("select pg_cancel_backend($1)", [request.session.process]);
+  }
+  const rollBack = (session: RaceSession) =>
+    session.state() === "none" ? undefined : session.send({ text: "rollback" });
+  const pendingBySession = new Map([...running].map(([{ session }, { done }]) => [session, done]));
+  const rollbacks = dbState.sessions.flat().map(async (session) => {
+    await pendingBySession.get(session);
+    await rollBack(session);
+  });
+  await Promise.all([...rollbacks, ...pendingBySession.values()]);
+}

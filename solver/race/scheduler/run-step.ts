@@ -1,0 +1,264 @@
+import { idleMsMax, statementMsMax } from "../common/limits.ts";
+import type { Notifier } from "../common/notifier.ts";
+import { RaceProblem } from "../common/problem.ts";
+import { readLocks, type ServerLock } from "../database/locks.ts";
+import { pauseProcess, resumeProcess } from "../database/pause-process.ts";
+import type { QueryResponse, RaceSession, SessionState } from "../database/session.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import {
+  assertNoTimeout,
+  classifyStatement,
+  type ExecutionResult,
+  executeStatement,
+  type RunningStatement,
+  type SendOptions,
+  type SessionInfo,
+} from "./execute.ts";
+import type { Participant, StatementRequest } from "./participant.ts";
+
+/** The state of a running interleaving. */
+export type InterleavingState = {
+  readonly dbState: RaceDatabaseState;
+  readonly notifier: Notifier;
+  readonly participants: readonly Participant[];
+  /** What has happened in the step so far. */
+  currentStep: StepActivity;
+  /** A counter that numbers the lock waits, to find the oldest. */
+  waitCount: number;
+  sendOptions: SendOptions;
+  readonly sessionInfos: Map<RaceSession, SessionInfo>;
+  /** The statements that were sent and have no response yet. */
+  readonly running: Map<
+    StatementRequest,
+    { readonly running: RunningStatement; readonly done: Promise<void> }
+  >;
+  /** An error from an asynchronous task, which the scheduler rethrows. */
+  failure: { readonly error: unknown } | undefined;
+};
+
+/** The text and the response for the commit of an autocommit statement, when that commit is a separate step. */
+export const implicitCommitText = "commit -- autocommit";
+export const implicitCommitResponse: QueryResponse = {
+  done: "COMMIT",
+  columns: undefined,
+  rows: [],
+};
+
+/** A session that ran during a step. */
+export type StepActor = {
+  readonly participantIndex: number;
+  readonly running: RunningStatement;
+  /** The server's response, or `undefined` while the statement waits for a lock. */
+  response: QueryResponse | undefined;
+  /** The state of its transaction at the response. The call may begin another one before the step is over. */
+  state: SessionState;
+};
+
+type StepActivity = {
+  /** The responses with their participants, in the order of arrival. */
+  readonly responses: (readonly [number, QueryResponse])[];
+  /** The sessions that ran: the one that took the step, and those that it unblocked. */
+  readonly actors: Map<RaceSession, StepActor>;
+};
+
+/**
+ * Sends a statement, and waits until every participant has reached its next statement, a lock wait or its end. Resumes
+ * unblocked sessions one at a time, starting with the one that has waited longest. If `cannotUnblockOthers` is set, it
+ * does not look for any. Returns the locks after the step if it had to read them.
+ */
+export async function runStep(
+  interleaving: InterleavingState,
+  participant: Participant,
+  request: StatementRequest,
+  cannotUnblockOthers = false,
+): Promise<readonly ServerLock[] | undefined> {
+  const running = classifyStatement(
+    interleaving.dbState,
+    request,
+    getSessionInfo(interleaving, request.session),
+  );
+  const actor: StepActor = {
+    participantIndex: participant.index,
+    running,
+    response: undefined,
+    state: "open",
+  };
+  interleaving.currentStep = { responses: [], actors: new Map([[request.session, actor]]) };
+  await interleaving.dbState.idRanges.switchTo(participant.index);
+  send(interleaving, participant, request, running);
+  for (;;) {
+    await waitUntilQuiet(interleaving);
+    const waiting = interleaving.participants.flatMap(({ index, requests }) =>
+      requests.flatMap((pendingRequest) =>
+        pendingRequest.state === "waits" ? [{ index, request: pendingRequest }] : [],
+      ),
+    );
+    if (waiting.length === 0) return undefined;
+    for (const { request: pendingRequest } of waiting) pauseProcess(pendingRequest.session.process);
+    if (cannotUnblockOthers) return undefined;
+    // The server grants a released lock before it answers, so one read shows which sessions are unblocked.
+    const locks = await readSessionLocks(interleaving);
+    const [next] = waiting
+      .filter(({ request: pendingRequest }) => !isStillWaiting(pendingRequest, locks))
+      .sort((one, other) => one.request.waitSequenceNumber - other.request.waitSequenceNumber);
+    if (next === undefined) return locks;
+    const resumed = getRunningStatement(interleaving, next.request);
+    interleaving.currentStep.actors.set(next.request.session, {
+      participantIndex: next.index,
+      running: resumed,
+      response: undefined,
+      state: "open",
+    });
+    await interleaving.dbState.idRanges.switchTo(next.index);
+    next.request.state = "sent";
+    resumeProcess(next.request.session.process);
+  }
+}
+
+/** Returns what is known about a session in this interleaving. */
+export function getSessionInfo(
+  { sessionInfos }: InterleavingState,
+  session: RaceSession,
+): SessionInfo {
+  const initialInfo = { hasSnapshot: false, isOpaque: false, mayTimeOut: false, probe: undefined };
+  const sessionInfo = sessionInfos.get(session) ?? initialInfo;
+  sessionInfos.set(session, sessionInfo);
+  return sessionInfo;
+}
+
+function getRunningStatement(
+  { running }: InterleavingState,
+  request: StatementRequest,
+): RunningStatement {
+  const entry = running.get(request);
+  if (entry === undefined) throw new Error(`${request.query.text} is not running`);
+  return entry.running;
+}
+
+/** Reads the locks of all sessions that have sent a statement. */
+export function readSessionLocks({
+  dbState,
+  participants,
+}: InterleavingState): Promise<readonly ServerLock[]> {
+  const processes = participants.flatMap(({ sessions }) =>
+    [...sessions].map(({ process }) => process),
+  );
+  return readLocks(dbState.observer, processes);
+}
+
+/** Records an error from an asynchronous task, and wakes the scheduler so that it throws the error. */
+export function failInterleaving(interleaving: InterleavingState, error: unknown): void {
+  interleaving.failure ??= { error };
+  interleaving.notifier.notify();
+}
+
+/** Returns whether a request still waits for the lock that it reported, and not for another. */
+function isStillWaiting(
+  { session, awaitedLock }: StatementRequest,
+  locks: readonly ServerLock[],
+): boolean {
+  return locks.some(
+    ({ process, isGranted, name }) =>
+      process === session.process && !isGranted && name === awaitedLock,
+  );
+}
+
+function send(
+  interleaving: InterleavingState,
+  participant: Participant,
+  request: StatementRequest,
+  running: RunningStatement,
+): void {
+  const { session } = request;
+  const fail = (error: unknown) => failInterleaving(interleaving, error);
+  request.state = "sent";
+  session.onWait = (lock) => {
+    if (request.state !== "sent" || !interleaving.running.has(request)) return;
+    request.state = "waits";
+    request.awaitedLock = lock;
+    interleaving.waitCount += 1;
+    request.waitSequenceNumber = interleaving.waitCount;
+    if (running.hasLockTimeout) running.hazards.add("timed wait");
+    interleaving.notifier.notify();
+  };
+  const getSendOptions = () => interleaving.sendOptions;
+  const done = executeStatement(interleaving.dbState, request, {
+    sessionInfo: getSessionInfo(interleaving, session),
+    running,
+    getSendOptions,
+  })
+    .then((executed) => deliverResponse(interleaving, participant, request, executed))
+    .catch(fail);
+  interleaving.running.set(request, { running, done });
+}
+
+/**
+ * Passes a statement's response to its call. For an autocommit write that is not committed yet, queues the commit as
+ * the next step instead.
+ */
+function deliverResponse(
+  interleaving: InterleavingState,
+  participant: Participant,
+  request: StatementRequest,
+  executed: ExecutionResult,
+): void {
+  const { driverResult, isUncommitted } = executed;
+  const response =
+    request.isImplicit && driverResult.ok ? implicitCommitResponse : executed.response;
+  interleaving.running.delete(request);
+  assertNoTimeout(participant.name, request.query.text, response);
+  interleaving.currentStep.responses.push([participant.index, response]);
+  const actor = interleaving.currentStep.actors.get(request.session);
+  if (actor !== undefined) Object.assign(actor, { response, state: request.session.state() });
+  const requestIndex = participant.requests.indexOf(request);
+  if (isUncommitted) {
+    participant.requests[requestIndex] = {
+      ...request,
+      query: { text: implicitCommitText },
+      send: () => request.session.send({ text: implicitCommitText }),
+      isImplicit: true,
+      settle: (committed) => request.settle(committed.ok ? driverResult : committed),
+      state: "queued",
+    };
+  } else {
+    participant.requests.splice(requestIndex, 1);
+    participant.isRunning = true;
+    request.settle(driverResult);
+    if (participant.requests.length > 0) void markIdleSoon(interleaving, participant);
+  }
+  interleaving.notifier.notify();
+}
+
+/** Marks a participant as idle after three event loop iterations, since it may be awaiting its other statements. */
+async function markIdleSoon(
+  { notifier }: InterleavingState,
+  participant: Participant,
+): Promise<void> {
+  for (let round = 0; round < 3; round += 1) await new Promise((resolve) => setImmediate(resolve));
+  participant.isRunning = false;
+  notifier.notify();
+}
+
+/** Waits until no call and no statement is running. */
+export async function waitUntilQuiet(interleaving: InterleavingState): Promise<void> {
+  const { participants, notifier } = interleaving;
+  for (;;) {
+    if (interleaving.failure !== undefined) throw interleaving.failure.error;
+    const runningParticipant = participants.find(({ isRunning, isBusy }) => isRunning || isBusy);
+    const sent = participants
+      .flatMap(({ requests }) => requests)
+      .find(({ state }) => state === "sent");
+    if (runningParticipant === undefined && sent === undefined) return;
+    const limit = sent === undefined ? idleMsMax : statementMsMax;
+    if ((await notifier.wait(limit)) || interleaving.dbState.mode.replay !== undefined) continue;
+    const seconds = limit / 1000;
+    if (sent !== undefined) {
+      throw new RaceProblem(
+        `The server did not respond within ${seconds} s to: ${sent.query.text}`,
+      );
+    }
+    throw new RaceProblem(
+      `${runningParticipant?.name} neither sent a statement nor finished within ${seconds} s. Check whether it is waiting for something other than the database.`,
+    );
+  }
+}

@@ -1,0 +1,162 @@
+// A schedule is the short text that identifies one interleaving, such as `rc-a1b4a3-5d1-7f3a21-91bc04`. Its parts are
+// the isolation level with the flags of the pass, the steps, a checksum of the calls' names, and a checksum of each
+// call's statements.
+
+import { createHash } from "node:crypto";
+import type { Result } from "@receipts/formats/result.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { replaceLiterals } from "../sql/sql-text.ts";
+
+/** How the pass that found an interleaving divided the calls into steps. */
+export type PassFlags = {
+  /** Whether an autocommit write and its commit are separate steps. */
+  readonly splitsAutocommit: boolean;
+  /** Whether the parallel queries of a call run in reverse order. */
+  readonly isReversed: boolean;
+  /** Whether the proxy lets queries of tables that no call writes run without a step. */
+  readonly skipsConstantQueries: boolean;
+  /** Whether each call draws ids from a range of its own. */
+  readonly hasIdRanges: boolean;
+};
+
+export type Schedule = PassFlags & {
+  readonly level: RaceLevel["level"];
+  /** The index of the call that takes each step. */
+  readonly steps: readonly number[];
+  readonly namesChecksum: string;
+  readonly statementChecksums: readonly string[];
+};
+
+/** A step, with the parts of its statement that a checksum covers. */
+export type ScheduleStep = {
+  readonly participantIndex: number;
+  readonly statement: { readonly begin?: string | undefined; readonly text: string };
+};
+
+const levelCodes: Readonly<Record<RaceLevel["level"], string>> = {
+  "read committed": "rc",
+  "repeatable read": "rr",
+  serializable: "ser",
+};
+
+const flagLetters: readonly (readonly [keyof PassFlags, string])[] = [
+  ["splitsAutocommit", "o"],
+  ["isReversed", "r"],
+  ["skipsConstantQueries", "c"],
+  ["hasIdRanges", "i"],
+];
+
+const scheduleStepsMax = 100_000;
+
+const alphabet = "abcdefghijklmnopqrstuvwxyz";
+
+const schedulePattern =
+  /^(rc|rr|ser)(?:\.(?=[orci])(o?r?c?i?))?-((?:[a-z]{1,2}[1-9]\d{0,5})+)-([0-9a-f]{3})((?:-[0-9a-f]{6}){2,})$/;
+
+/** Returns the schedule of an interleaving. */
+export function createSchedule(
+  pass: PassFlags & Pick<Schedule, "level">,
+  names: readonly string[],
+  steps: readonly ScheduleStep[],
+): Schedule {
+  const statementChecksums = names.map((_, index) =>
+    computeChecksum(
+      steps
+        .filter(({ participantIndex }) => participantIndex === index)
+        .map(({ statement }) => [
+          toStableText(statement.begin ?? ""),
+          toStableText(statement.text),
+        ]),
+      6,
+    ),
+  );
+  return {
+    ...pass,
+    steps: steps.map(({ participantIndex }) => participantIndex),
+    namesChecksum: computeNamesChecksum(names),
+    statementChecksums,
+  };
+}
+
+export function computeNamesChecksum(names: readonly string[]): string {
+  return computeChecksum(names, 3);
+}
+
+function computeChecksum(value: readonly unknown[], length: number): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, length);
+}
+
+/**
+ * Removes what may differ between two processes that run the same code: comments, strings, long numbers and savepoint
+ * names, which hold times, session keys and source lines. A result has `(varies)` in place of some of them.
+ */
+export function toStableText(text: string): string {
+  return replaceLiterals(text, () => "")
+    .replaceAll("(varies)", "")
+    .replace(/\s+/g, "");
+}
+
+export function formatSchedule(schedule: Schedule): string {
+  const { level, steps, namesChecksum, statementChecksums } = schedule;
+  const flags = flagLetters.map(([flag, letter]) => (schedule[flag] ? letter : "")).join("");
+  const starts = [...steps.keys()].filter((index) => steps[index] !== steps[index - 1]);
+  const turns = starts.map(
+    (start, index) =>
+      `${toLetters(steps[start] ?? 0)}${(starts[index + 1] ?? steps.length) - start}`,
+  );
+  const pass = flags === "" ? levelCodes[level] : `${levelCodes[level]}.${flags}`;
+  return [pass, turns.join(""), namesChecksum, ...statementChecksums].join("-");
+}
+
+/** Parses a schedule. The error is a sentence for the user. */
+export function parseSchedule(text: string): Result<Schedule, string> {
+  const [, code, flags = "", turnsText = "", namesChecksum = "", checksums = ""] =
+    schedulePattern.exec(text.trim()) ?? [];
+  const level = (Object.keys(levelCodes) as RaceLevel["level"][]).find(
+    (candidate) => levelCodes[candidate] === code,
+  );
+  const turns = [...turnsText.matchAll(/([a-z]+)(\d+)/g)].map(([, letters = "", count]) => ({
+    participantIndex: fromLetters(letters),
+    length: Number(count),
+  }));
+  if (
+    level === undefined ||
+    turns.reduce((sum, { length }) => sum + length, 0) > scheduleStepsMax
+  ) {
+    return {
+      ok: false,
+      error:
+        "not a schedule. Copy all of the one that a failing race prints, such as rc-a1b4a3-5d1-7f3a21-91bc04.",
+    };
+  }
+  const hasFlag = (flag: keyof PassFlags) =>
+    flagLetters.some(([name, letter]) => name === flag && flags.includes(letter));
+  return {
+    ok: true,
+    value: {
+      level,
+      splitsAutocommit: hasFlag("splitsAutocommit"),
+      isReversed: hasFlag("isReversed"),
+      skipsConstantQueries: hasFlag("skipsConstantQueries"),
+      hasIdRanges: hasFlag("hasIdRanges"),
+      steps: turns.flatMap(({ participantIndex, length }) =>
+        Array.from({ length }, () => participantIndex),
+      ),
+      namesChecksum,
+      statementChecksums: checksums.split("-").slice(1),
+    },
+  };
+}
+
+/** Names a call as a spreadsheet names a column: `a` to `z`, then `aa`. */
+export function toLetters(index: number): string {
+  const prefix = index < alphabet.length ? "" : toLetters(Math.floor(index / alphabet.length) - 1);
+  return `${prefix}${alphabet[index % alphabet.length]}`;
+}
+
+function fromLetters(letters: string): number {
+  return (
+    [...letters].reduce((sum, letter) => sum * alphabet.length + alphabet.indexOf(letter) + 1, 0) -
+    1
+  );
+}

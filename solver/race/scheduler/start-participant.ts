@@ -1,0 +1,192 @@
+import type pg from "pg";
+import type { Notifier } from "../common/notifier.ts";
+import { toStepStatement } from "../common/step-text.ts";
+import type { RaceSession } from "../database/session.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import {
+  type CallConnection,
+  createAbandonedError,
+  isBegin,
+  type Participant,
+  type RaceCall,
+  type ScheduledStatement,
+  type SchedulerControls,
+} from "./participant.ts";
+import { acquireSlot, type PoolSlots, releaseSlot } from "./pool-slots.ts";
+
+export type StartedParticipant = {
+  readonly participant: Participant;
+  /** Rejects the call's further requests. */
+  readonly abandon: () => void;
+};
+
+type ParticipantOptions = Pick<SchedulerControls, "fail"> & {
+  readonly index: number;
+  readonly call: RaceCall;
+  readonly slots: PoolSlots;
+};
+
+type PendingBegin = Pick<ScheduledStatement, "begin" | "openingSql">;
+
+/** Starts a participant's call. Its statements are queued until the scheduler sends them. */
+export function startParticipant(
+  dbState: Pick<RaceDatabaseState, "sessions" | "openSession" | "mode">,
+  notifier: Notifier,
+  { index, call, slots, fail }: ParticipantOptions,
+): StartedParticipant {
+  const participant = createParticipant(index, call.name);
+  const usedSessionNumbers = new Set<number>();
+  const pendingBegins = new Map<RaceSession, PendingBegin>();
+  let isOver = false;
+  const refuse = createRefuser();
+  const submit = (statement: ScheduledStatement) => {
+    if (isOver) statement.settle({ ok: false, error: createAbandonedError() });
+    else
+      enqueueStatement(
+        participant,
+        notifier,
+        dbState.mode.interceptor?.rewrite(statement) ?? statement,
+      );
+  };
+  const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
+    if (isOver) return refuse();
+    const isSessionIdle = participant.requests.every((request) => request.session !== session);
+    if (isSessionIdle && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
+    const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
+    pendingBegins.delete(session);
+    return submitAndWait({ ...toSendable(session, query), ...pendingBegin }, submit);
+  };
+  const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
+    Object.assign(participant, state);
+    notifier.notify();
+  };
+  const takeSession = async () => {
+    if (isOver) return refuse();
+    let sessionNumber = 0;
+    while (usedSessionNumbers.has(sessionNumber)) sessionNumber += 1;
+    usedSessionNumbers.add(sessionNumber);
+    return {
+      number: sessionNumber,
+      session: dbState.sessions[index]?.[sessionNumber] ?? (await dbState.openSession(index)),
+    };
+  };
+  const connect = async (): Promise<CallConnection> => {
+    if (isOver) return refuse();
+    await acquireSlot(slots, (isRunning) => update({ isRunning }));
+    const { number, session } = await takeSession();
+    return {
+      query: (query) => requestQuery(session, query),
+      isInTransaction: () => session.state() !== "none",
+      number,
+      onNotice: (listener) => {
+        session.onNotice = listener;
+      },
+      release: (isClosed = false) => {
+        if (!isClosed) usedSessionNumbers.delete(number);
+        releaseSlot(slots);
+      },
+    };
+  };
+  const step = async (name: string) => {
+    const { number, session } = await takeSession();
+    await requestQuery(session, { text: toStepStatement(name) });
+    usedSessionNumbers.delete(number);
+  };
+  const end = (ended: Participant["ended"]) => update({ ended, isRunning: false, isBusy: false });
+  const setWaiting = (isRunning: boolean) => {
+    // Like a full pool, a wait for another call makes steps depend on each other in ways that no lock shows.
+    slots.wasFull = true;
+    update({ isRunning });
+  };
+  const setBusy = (isBusy: boolean) => update({ isBusy });
+  const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver: () => isOver };
+  const run = async () => call.run(connect, controls);
+  void run().then(
+    (returned) => end({ ok: true, value: returned }),
+    (thrown: unknown) => end({ ok: false, error: thrown }),
+  );
+  return {
+    participant,
+    abandon: () => {
+      isOver = true;
+    },
+  };
+}
+
+/** How many requests of an abandoned call are rejected, so that it can clean up. */
+const refusalCount = 100;
+
+/**
+ * Returns a function that rejects the requests of an abandoned call. Later requests never settle, which stops a loop
+ * that retries after every error.
+ */
+function createRefuser(): () => Promise<never> {
+  let count = 0;
+  return () => {
+    count += 1;
+    return count > refusalCount
+      ? new Promise(() => undefined)
+      : Promise.reject(createAbandonedError());
+  };
+}
+
+function createParticipant(index: number, name: string): Participant {
+  const progress = { isRunning: true, isBusy: false, ended: undefined };
+  return { index, name, requests: [], sessions: new Set(), ...progress };
+}
+
+function enqueueStatement(
+  participant: Participant,
+  notifier: Notifier,
+  statement: ScheduledStatement,
+): void {
+  participant.requests.push({
+    ...statement,
+    isImplicit: false,
+    state: "queued",
+    awaitedLock: "",
+    waitSequenceNumber: 0,
+  });
+  participant.sessions.add(statement.session);
+  participant.isRunning = false;
+  notifier.notify();
+}
+
+function toSendable(
+  session: RaceSession,
+  query: pg.QueryConfig,
+): Omit<ScheduledStatement, keyof PendingBegin | "settle"> {
+  const sendAs = (text: string) => session.send({ ...query, text });
+  return { session, query, send: () => session.send(query), sendAs };
+}
+
+/** Submits a statement, and resolves with the driver's result. */
+function submitAndWait(
+  statement: Omit<ScheduledStatement, "settle">,
+  submit: SchedulerControls["submit"],
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const settle: ScheduledStatement["settle"] = (driverResult) =>
+      driverResult.ok ? resolve(driverResult.value) : reject(driverResult.error);
+    submit({ ...statement, settle });
+  });
+}
+
+/**
+ * Sends BEGIN immediately, so that the call gets the server's response, and records it for the session's next
+ * statement.
+ */
+async function sendBegin(
+  session: RaceSession,
+  query: pg.QueryConfig,
+  pendingBegins: Map<RaceSession, PendingBegin>,
+): Promise<unknown> {
+  const earlierOpening =
+    pendingBegins.get(session)?.openingSql ?? (session.state() === "none" ? "" : undefined);
+  const openingSql = earlierOpening === undefined ? undefined : `${earlierOpening}\n;${query.text}`;
+  pendingBegins.set(session, { begin: query.text, openingSql });
+  const [, driverResult] = await session.send(query);
+  if (driverResult.ok) return driverResult.value;
+  pendingBegins.delete(session);
+  throw driverResult.error;
+}

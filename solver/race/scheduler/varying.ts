@@ -1,0 +1,209 @@
+import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import { diffRows, type Rows } from "../common/row-diff.ts";
+import { findVaryingPaths, maskPaths } from "../common/value-paths.ts";
+import type { SchemaTable } from "../database/schema.ts";
+import type { QueryResponse, SuccessResponse } from "../database/session.ts";
+import { replaceLiterals } from "../sql/sql-text.ts";
+import type { ExecutedStep } from "./executed-step.ts";
+
+/**
+ * The values that differ between runs, such as timestamps. `columns` holds keys for table columns, and `positions`
+ * holds keys for positions in a statement. Where only a part of a JSON document or an array varies, the key is
+ * followed by a NUL character and that part's path.
+ */
+export type VaryingValues = {
+  readonly columns: Set<string>;
+  readonly positions: Set<string>;
+};
+
+export const toColumnKey = (table: number, columnNumber: number): string =>
+  `${table} ${columnNumber}`;
+export const toPositionKey = (
+  text: string,
+  kind: "column" | "parameter" | "literal",
+  index: number,
+): string => `${kind} ${index} ${toStatementShape(text)}`;
+
+/** Returns a statement's text with each literal replaced by `?`. */
+export function toStatementShape(text: string): string {
+  return replaceLiterals(text, () => "?");
+}
+
+/** Returns a value with the varying parts replaced. `keys` is one of the sets of `VaryingValues`. */
+export function maskValue(value: string | null, keys: ReadonlySet<string>, key: string): RaceValue {
+  if (value === null) return null;
+  if (keys.has(key)) return { varies: true };
+  if (!keys.has(`${key}\0`)) return value;
+  return maskPaths(value, (path) => keys.has(`${key}\0${path}`));
+}
+
+/** Returns a statement's text with the varying values replaced. */
+export function maskStatementText(text: string, { positions }: VaryingValues): string {
+  if (positions.size === 0) return text;
+  return replaceLiterals(text, (value, index) =>
+    positions.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
+  );
+}
+
+/** Returns whether `observed` has a varying value that `masked` does not cover. */
+export function hasUnmaskedValues(observed: VaryingValues, masked: VaryingValues): boolean {
+  return (["columns", "positions"] as const).some((kind) =>
+    [...observed[kind]].some(
+      (key) => !masked[kind].has(key) && !masked[kind].has(key.split("\0")[0] ?? ""),
+    ),
+  );
+}
+
+/** Returns whether only a part of some value varies. */
+export function hasPartiallyVaryingValues({ columns, positions }: VaryingValues): boolean {
+  return [...columns, ...positions].some((key) => key.endsWith("\0"));
+}
+
+/** Records the parts in which two values differ. */
+function recordDifference(
+  keys: Set<string>,
+  key: string,
+  one: string | null | undefined,
+  other: string | null | undefined,
+): void {
+  const paths =
+    typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
+  if (!paths) keys.add(key);
+  else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
+}
+
+function getLiterals(text: string): readonly string[] {
+  const values: string[] = [];
+  replaceLiterals(text, (value) => String(values.push(value)));
+  return values;
+}
+
+/** Returns a parameter's text for the result. The parameter may contain bigints. */
+export function formatParameter(value: unknown): string | null {
+  if (value === null || value === undefined) return null;
+  return typeof value === "string" ? value : JSON.stringify(value, bigintReplacer);
+}
+
+function bigintReplacer(_: string, value: unknown): unknown {
+  return typeof value === "bigint" ? String(value) : value;
+}
+
+/**
+ * Compares a step with its earlier run, and records which values vary. Returns a reason when more than values differ:
+ * the code is then not deterministic.
+ */
+export function compareSteps(
+  before: ExecutedStep,
+  current: ExecutedStep,
+  varying: VaryingValues,
+  tables: readonly SchemaTable[],
+): string | undefined {
+  const { text } = before.statement;
+  if (!compareStatementTexts(text, current.statement.text, varying)) {
+    return `it sent another statement the next time: ${text}, then ${current.statement.text}`;
+  }
+  for (const [index, value] of before.statement.parameters.entries()) {
+    if (formatParameter(value) !== formatParameter(current.statement.parameters[index])) {
+      varying.positions.add(toPositionKey(text, "parameter", index));
+    }
+  }
+  const responseMatches = before.responses.map(([participantIndex, response], index): boolean => {
+    const [responderIndex, other] = current.responses[index] ?? [];
+    return (
+      participantIndex === responderIndex &&
+      other !== undefined &&
+      compareResponses(text, [response, other], varying)
+    );
+  });
+  if (before.responses.length !== current.responses.length || responseMatches.includes(false)) {
+    return `it got a different answer the next time: ${text}`;
+  }
+  const [one, other] = [before.observation?.committed, current.observation?.committed];
+  if (one === undefined || other === undefined) return undefined;
+  const isSame = tables.every((table, index) => {
+    if ([one, other].every((snapshot) => snapshot.before[index] === snapshot.after[index]))
+      return true;
+    const changes = [one, other].map((snapshot) =>
+      diffRows(snapshot.before[index], snapshot.after[index]),
+    );
+    return (["removed", "added"] as const).every((kind) =>
+      compareRows(
+        table,
+        changes.map((change) => change[kind]),
+        varying,
+      ),
+    );
+  });
+  if (isSame) return undefined;
+  return `it left other rows the next time: ${text}`;
+}
+
+/** Returns whether two statements are equal apart from their literals, and records the literals that differ as varying. */
+function compareStatementTexts(one: string, other: string, { positions }: VaryingValues): boolean {
+  if (one === other) return true;
+  if (toStatementShape(one) !== toStatementShape(other)) return false;
+  const others = getLiterals(other);
+  for (const [index, value] of getLiterals(one).entries()) {
+    if (value !== others[index]) positions.add(toPositionKey(one, "literal", index));
+  }
+  return true;
+}
+
+/** Returns whether two responses are equal apart from their values, and records the values that differ as varying. */
+function compareResponses(
+  text: string,
+  [one, other]: readonly [QueryResponse, QueryResponse],
+  varying: VaryingValues,
+): boolean {
+  // An error response has the key `refused`, which holds its SQLSTATE. In a successful one, `done` is the command tag.
+  if ("refused" in one || "refused" in other) {
+    return "refused" in one && "refused" in other && one.refused === other.refused;
+  }
+  if (one.done !== other.done || one.rows.length !== other.rows.length) return false;
+  for (const [row, values] of one.rows.entries()) {
+    for (const [index, value] of values.entries()) {
+      const otherValue = other.rows[row]?.[index];
+      if (value !== otherValue)
+        recordDifference(...locateColumn(text, one, index, varying), value, otherValue);
+    }
+  }
+  return true;
+}
+
+/** Returns the set and the key under which a response's column is recorded as varying. */
+export function locateColumn(
+  text: string,
+  { columns }: SuccessResponse,
+  index: number,
+  varying: VaryingValues,
+): readonly [Set<string>, string] {
+  const column = columns?.[index];
+  return column === undefined || column.table === 0
+    ? [varying.positions, toPositionKey(text, "column", index)]
+    : [varying.columns, toColumnKey(column.table, column.number)];
+}
+
+/** Records the columns that vary. Returns false when the numbers of rows differ. */
+function compareRows(
+  { oid, numbers }: SchemaTable,
+  [before, current]: readonly Rows[],
+  varying: VaryingValues,
+): boolean {
+  // Equivalent interleavings may store the same rows in another order.
+  const { removed: one, added: other } = diffRows(before, current);
+  if (one.length !== other.length) return false;
+  for (const [index, row] of one.entries()) {
+    for (const [column, value] of row.entries()) {
+      const otherValue = other[index]?.[column];
+      if (value !== otherValue) {
+        recordDifference(
+          varying.columns,
+          toColumnKey(oid, numbers[column] ?? 0),
+          value,
+          otherValue,
+        );
+      }
+    }
+  }
+  return true;
+}

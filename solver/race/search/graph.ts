@@ -1,0 +1,76 @@
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import type { UndecidedReason } from "../common/undecided.ts";
+import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import type { RowFindings } from "./refine-steps.ts";
+
+/**
+ * A state with the steps that are possible from it. Interleavings that differ only by swaps of independent steps may
+ * share a node.
+ */
+export type StepGraph = {
+  readonly steps: readonly { readonly step: ExecutedStep; readonly next: StepGraph }[];
+  readonly end: RaceEnd | undefined;
+};
+
+/** The interleavings found at one isolation level. */
+export type ExplorationResult = {
+  readonly graph: StepGraph;
+  /** Why the graph is incomplete; `undefined` when it is complete. */
+  readonly undecided: UndecidedReason | undefined;
+  /** How many interleavings were run. */
+  readonly runs: number;
+  /**
+   * Set only for an incomplete graph, which contains every interleaving with at most this many preemptions (switches
+   * away from a participant that could have continued).
+   */
+  readonly preemptions?: number | undefined;
+};
+
+/** Compares a step with an earlier run of it. */
+export type StepComparer = {
+  /**
+   * Records the values that differ between the two runs as varying. If the runs differ in more than values, returns
+   * the reason why the race cannot be decided.
+   */
+  readonly learn: (before: ExecutedStep, current: ExecutedStep) => UndecidedReason | undefined;
+  /**
+   * Returns how the two runs differ, ignoring values that are known to vary: in `nothing`, only in `values`, or in
+   * `more` than values.
+   */
+  readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
+  /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */
+  readonly hasPartiallyVaryingValues: () => boolean;
+};
+
+/** An executed interleaving with its outcome. */
+export type CheckedInterleaving = {
+  /** For each participant, whether it can take the first step. */
+  readonly enabled: readonly boolean[];
+  readonly steps: readonly ExecutedStep[];
+  readonly end: RaceEnd;
+  /** Whether a rule has read transaction ids. */
+  readonly doesRuleReadIds: boolean;
+  /** Set if the steps have row footprints. */
+  readonly rowFindings?: RowFindings | undefined;
+};
+
+/**
+ * Runs one interleaving. `choose` picks the participant for each step, and is called again from step 0 if the run
+ * restarts. `knownSteps` are the leading steps whose effects an earlier run has observed, so they are not observed
+ * again.
+ */
+export type InterleavingRunner = (
+  choose: (stepIndex: number, enabled: readonly number[]) => number,
+  knownSteps: readonly ExecutedStep[],
+) => Promise<CheckedInterleaving>;
+
+/** Returns whether any interleaving in a graph violates a rule. */
+export function hasViolation(graph: StepGraph): boolean {
+  const nodes = new Set([graph]);
+  for (const { steps, end } of nodes) {
+    if (end !== undefined && isBroken(end)) return true;
+    for (const { next } of steps) nodes.add(next);
+  }
+  return false;
+}

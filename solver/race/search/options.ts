@@ -1,0 +1,70 @@
+import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { CallOutcome } from "../scheduler/participant.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { VaryingValues } from "../scheduler/varying.ts";
+import type { ExplorationResult } from "./graph.ts";
+import type { RowKnowledge } from "./row-dependence.ts";
+
+/** Returns the indexes of the rules that an interleaving breaks. */
+export type RuleChecker = (executed: ExecutedInterleaving) => Promise<readonly number[]>;
+
+export type LevelOptions = {
+  readonly level: RaceLevel["level"];
+  readonly checkRules: RuleChecker;
+  /** Collects the values that vary between runs. */
+  readonly varying: VaryingValues;
+  /**
+   * Whether to run every interleaving, without the partial-order reduction that skips equivalent ones. Tests use this
+   * as the oracle for the reduction.
+   */
+  readonly isExhaustive?: boolean;
+  /** Whether the calls are known to depend on each other outside the database, so that no interleaving may be skipped. */
+  readonly sharesMemory?: boolean;
+  /** Whether the calls are only lists of statements, which cannot depend on each other outside the database. */
+  readonly isSqlOnly?: boolean;
+  /** Whether to judge conflicts by tables only. Tests compare the numbers of runs. */
+  readonly ignoresRows?: boolean;
+  /** Called when row footprints have led to a wrong prediction, just before conflicts are judged by tables instead. */
+  readonly onRowMisprediction?: (message: string) => void;
+  readonly runsMax: number;
+  /** Whether to stop at the first interleaving that fails. */
+  readonly stopsAtFirst?: boolean | undefined;
+  /** How many connections all calls may have at a time. */
+  readonly connectionsMax?: number;
+  /** Called with the reasons when calls are blocked forever. */
+  readonly onStuck?: (reasons: readonly string[]) => void;
+  /**
+   * Called when an interleaving behaves differently than the reduction predicted, just before the reduction is turned
+   * off.
+   */
+  readonly onMisprediction?: () => void;
+  /** Returns the HTTP status or the exit code of a call, for the result. */
+  readonly formatStatus?: (outcome: CallOutcome) => string;
+  /** Called before every interleaving. */
+  readonly before?: (() => unknown) | undefined;
+  /** Called after the rules were checked, with the object that represents the outcome in the graph. */
+  readonly onOutcome?: (end: RaceEnd) => void;
+  /** Called after every interleaving. */
+  readonly onRun?: (runs: number) => void;
+  /** Called once with the partial result when an interleaving breaks a rule while the exploration is still running. */
+  readonly onViolation?: ((partial: ExplorationResult) => void) | undefined;
+};
+
+/** State that is shared by the passes over one isolation level. A pass is one exploration of the interleavings. */
+export type LevelProgress = {
+  runs: number;
+  hasAutocommit: boolean;
+  hasSplitAutocommit: boolean;
+  isReduced: boolean;
+  readonly rows: RowKnowledge;
+  /** Whether a run of the current pass has broken a rule. */
+  hasBrokenRun: boolean;
+  hasReportedViolation: boolean;
+  /** Whether a rule was broken in an interleaving that revealed a polling loop. The graph has no such interleaving. */
+  isBrokenByPolling: boolean;
+  /** What the statements that may change the catalog have defined. */
+  readonly definitions: Set<"temporary function" | "other">;
+  readonly notes: Set<string>;
+};
+
+export type PassOptions = LevelOptions & { readonly splitsAutocommit: boolean };

@@ -1,0 +1,116 @@
+import { getOrderNotes, type IgnoredOrder } from "../common/ignored-orders.ts";
+import { isFinished, isRunLimitMessage, longPollingReason } from "../common/undecided.ts";
+import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import { getPollingNotes } from "../scheduler/fairness.ts";
+import type { RaceCall } from "../scheduler/participant.ts";
+import { toColumnKey, type VaryingValues } from "../scheduler/varying.ts";
+import { type ExplorationResult, hasViolation } from "./graph.ts";
+import type { LevelOptions, LevelProgress } from "./options.ts";
+import { explorePass } from "./pass.ts";
+import { replayLevel } from "./replay-level.ts";
+import { createRowKnowledge } from "./row-dependence.ts";
+
+/** The interleavings of one isolation level. */
+export type ExploredLevel = ExplorationResult & {
+  /** The second pass, in which an autocommit write and its commit are separate steps. */
+  readonly overlap?: ExplorationResult | undefined;
+  /** Notes that qualify the verdict. */
+  readonly notes?: readonly string[] | undefined;
+};
+
+/**
+ * Explores and checks every interleaving of the calls at one isolation level. The returned `runs` is the number of
+ * interleavings that were run in all passes together.
+ */
+export async function raceLevel(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: LevelOptions,
+): Promise<ExploredLevel & { readonly isBroken: boolean }> {
+  const { replay, ignoredOrders = [] } = dbState.mode;
+  const progress: LevelProgress = {
+    runs: 0,
+    hasAutocommit: false,
+    hasSplitAutocommit: false,
+    isReduced: options.isExhaustive !== true && options.sharesMemory !== true,
+    rows: {
+      ...createRowKnowledge(ignoredOrders.includes("rows")),
+      isUsable: options.ignoresRows !== true,
+    },
+    hasBrokenRun: false,
+    hasReportedViolation: false,
+    isBrokenByPolling: false,
+    definitions: new Set(),
+    notes: new Set(),
+  };
+  maskLogTableSerialColumns(dbState, options.varying);
+  if (replay !== undefined) {
+    const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
+    return { ...replayed, isBroken: hasViolation(replayed.graph) };
+  }
+  const firstPass = await explorePass(
+    dbState,
+    calls,
+    { ...options, splitsAutocommit: false },
+    progress,
+  );
+  const needsSecondPass =
+    progress.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
+  const secondPass = needsSecondPass
+    ? await explorePass(dbState, calls, { ...options, splitsAutocommit: true }, progress)
+    : undefined;
+  // If the tables that each step accessed were not recorded, only the second pass reveals whether the autocommit
+  // statements write anything.
+  const overlapPass =
+    progress.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
+  const { runs, notes } = progress;
+  const names = calls.map(({ name }) => name);
+  for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
+  const isBroken = hasViolation((overlapPass ?? firstPass).graph);
+  if (!isBroken && isRunLimitMessage(overlapPass?.undecided?.message))
+    notes.add(partialOverlapNote);
+  const suggested = isBroken ? [] : getHelpfulOrders([firstPass, overlapPass], progress);
+  for (const note of getOrderNotes(ignoredOrders, suggested)) notes.add(note);
+  const hasHiddenViolation = progress.isBrokenByPolling && !isBroken;
+  const undecided =
+    hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
+  const pass = { ...firstPass, undecided };
+  return { ...pass, runs, overlap: overlapPass, notes: [...notes].sort(), isBroken };
+}
+
+/** Returns the orders that cause conflicts in a race that has reached its run limit. */
+function getHelpfulOrders(
+  passes: readonly (ExplorationResult | undefined)[],
+  { rows }: LevelProgress,
+): readonly IgnoredOrder[] {
+  const isAtLimit = passes.some((pass) => pass?.undecided?.code === "run_limit");
+  return isAtLimit && rows.isUsable ? [...rows.obstacles] : [];
+}
+
+const partialOverlapNote =
+  "Overlapping writes were not fully checked, because their pass reached the run limit. Raise it with --runs or the option runs.";
+
+/** Returns whether a level passes. Its second pass may have stopped at the run limit, as in `isPassingRace`. */
+export function isPassingExploration({ overlap, ...firstPass }: ExploredLevel): boolean {
+  if (isUndecidedOrBroken(firstPass)) return false;
+  if (overlap === undefined) return true;
+  const { graph, undecided } = overlap;
+  return !hasViolation(graph) && (isFinished(undecided) || isRunLimitMessage(undecided?.message));
+}
+
+function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
+  return pass !== undefined && (!isFinished(pass.undecided) || hasViolation(pass.graph));
+}
+
+/**
+ * Excludes the serial columns of log tables from comparisons. Their values depend on the order of the rows, and a log
+ * table is one whose row order the user has declared irrelevant.
+ */
+function maskLogTableSerialColumns({ schema }: RaceDatabaseState, varying: VaryingValues): void {
+  for (const { oid, numbers: columnNumbers } of schema.tables) {
+    const keys = schema.logs.has(oid)
+      ? columnNumbers.map((columnNumber) => toColumnKey(oid, columnNumber))
+      : [];
+    for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
+  }
+}

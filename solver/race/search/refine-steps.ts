@@ -1,0 +1,207 @@
+import type { AccessSet } from "../database/footprint.ts";
+import type { StatementAnalysis } from "../database/rows/analyze-plan.ts";
+import {
+  addRowAccess,
+  getColumnSignatures,
+  noRowAccess,
+  type RowAccess,
+  type RowFootprint,
+} from "../database/rows/row-access.ts";
+import type { RaceSchema } from "../database/schema.ts";
+import type { QueryResponse } from "../database/session.ts";
+import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { ExecutedStep, StepObservation } from "../scheduler/executed-step.ts";
+import { getStatementKind } from "../sql/sql-text.ts";
+
+/** What an interleaving shows about the limits of row footprints. */
+export type RowFindings = {
+  /** The tables whose physical row order may have affected a statement or a rule. */
+  readonly orderedTables: Set<number>;
+  /** The tables that a serializable transaction touched. Its predicate locks refer to pages and positions. */
+  readonly serializableTables: Set<number>;
+};
+
+/** The rows that a participant has accessed since it last held no lock. */
+type Holdings = {
+  readonly footprint: Map<number, RowAccess>;
+  /** The tables in which it may have written or locked other rows too. */
+  readonly unknownTables: Set<number>;
+};
+
+type Refinement = {
+  readonly schema: RaceSchema;
+  readonly findings: RowFindings;
+  readonly holdings: Map<number, Holdings>;
+  /** The participants that have waited in a statement that is not understood. */
+  readonly unknownWaiters: Set<number>;
+};
+
+/**
+ * Adds row footprints to the newly observed steps of an interleaving. `knownSteps` supply the observations of the
+ * leading steps, and `analyses` has an entry for each step.
+ */
+export function refineSteps(
+  steps: readonly ExecutedStep[],
+  knownSteps: readonly ExecutedStep[],
+  analyses: readonly (StatementAnalysis | undefined)[],
+  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
+): { readonly steps: readonly ExecutedStep[]; readonly findings: RowFindings } {
+  const findings: RowFindings = {
+    orderedTables: new Set(),
+    serializableTables: new Set(),
+  };
+  const refinement: Refinement = {
+    schema,
+    findings,
+    holdings: new Map(),
+    unknownWaiters: new Set(),
+  };
+  const refinedSteps = steps.map((step, index): ExecutedStep => {
+    const observation = step.observation ?? knownSteps[index]?.observation;
+    if (observation === undefined) throw new Error(`step ${index} was not observed`);
+    const planned = analyses[index];
+    const analysis = explainsLocks(planned, observation, schema) ? planned : undefined;
+    recordFindings(refinement, { ...step, observation }, analysis);
+    const rows = analysis && getStatementRows(step, observation, analysis, { schema, idRanges });
+    const accessSets = observation.accessSets.map((access, position) =>
+      refineAccess(refinement, access, position === 0 ? rows : undefined),
+    );
+    if (!observation.holdsLocks) refinement.holdings.delete(step.participantIndex);
+    return {
+      ...step,
+      columnSignatures: planned && getColumnSignatures(planned.footprint),
+      observation: step.observation && { ...observation, accessSets },
+    };
+  });
+  return { steps: refinedSteps, findings };
+}
+
+/**
+ * Returns the tables whose row order may have affected a statement with this many result rows. The count is `undefined`
+ * if it waits or fails, which it may do at another row in another order.
+ */
+export function getOrderedTables(
+  { order }: StatementAnalysis,
+  rowCount: number | undefined,
+): readonly number[] {
+  const { tables, affects, limit } = order;
+  if (rowCount === undefined || affects === "anything") return tables;
+  return affects === "nothing" || (rowCount <= 1 && rowCount < limit) ? [] : tables;
+}
+
+/** Returns whether an analysis accounts for every table that the server saw the statement touch. */
+function explainsLocks(
+  analysis: StatementAnalysis | undefined,
+  { accessSets: [access] }: StepObservation,
+  { relations }: RaceSchema,
+): boolean {
+  if (analysis === undefined || access === undefined) return false;
+  // The tables of a statement that waits include those of earlier statements.
+  if (access.kind !== "statement" || access.affectsLockQueue || access.rows !== undefined)
+    return true;
+  return [...access.reads, ...access.appends].every(
+    (oid) => analysis.footprint.has(oid) || /[Sv]/.test(relations.get(oid)?.kind ?? ""),
+  );
+}
+
+function recordFindings(
+  refinement: Refinement,
+  step: ExecutedStep & { readonly observation: StepObservation },
+  analysis: StatementAnalysis | undefined,
+): void {
+  const { findings, unknownWaiters } = refinement;
+  const { accessSets, resumesSession } = step.observation;
+  const response = resumesSession ? undefined : getOwnResponse(step);
+  if (analysis === undefined && response === undefined) unknownWaiters.add(step.participantIndex);
+  const ordered = [
+    ...(analysis === undefined ? [] : getOrderedTables(analysis, countRows(response))),
+    ...accessSets.flatMap((access) =>
+      getUnexplainedTables(refinement, step, access, analysis !== undefined),
+    ),
+  ];
+  for (const oid of ordered) findings.orderedTables.add(oid);
+  const serializable = accessSets.filter(
+    ({ kind, mayBeSerializable }) => kind === "statement" && mayBeSerializable,
+  );
+  for (const oid of serializable.flatMap(({ reads }) => [...reads]))
+    findings.serializableTables.add(oid);
+}
+
+/** Returns the tables that a session may have read in a step in a way that is not understood. */
+function getUnexplainedTables(
+  { schema, unknownWaiters }: Refinement,
+  step: ExecutedStep,
+  access: AccessSet,
+  isStatementKnown: boolean,
+): readonly number[] {
+  const isOwn = access.participantIndex === step.participantIndex;
+  const mayBeResumed = step.observation?.resumesSession === true;
+  const isUnknown =
+    (isOwn && !isStatementKnown) || (mayBeResumed && unknownWaiters.has(access.participantIndex));
+  if (!access.dependsOnAll)
+    return isUnknown && access.kind === "statement" ? [...access.reads] : [];
+  // A commit that fails or waits may be running deferred checks.
+  const mayBeCommit = mayBeResumed || getStatementKind(step.statement.text) === "end";
+  return isUnknown || (mayBeCommit && schema.deferredKeys.size > 0)
+    ? [...schema.relations.keys()]
+    : [];
+}
+
+/** Returns the row footprint of a query that succeeded without a wait. */
+function getStatementRows(
+  step: ExecutedStep,
+  { accessSets: [access], resumesSession }: StepObservation,
+  { footprint }: StatementAnalysis,
+  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
+): RowFootprint | undefined {
+  const response = getOwnResponse(step);
+  if (access?.kind !== "statement" || access.mayBeSerializable || access.affectsLockQueue)
+    return undefined;
+  if (response === undefined || "refused" in response || resumesSession) return undefined;
+  if (getStatementKind(step.statement.text) !== "query") return undefined;
+  const rows = new Map(footprint);
+  // A statement that wrote no row has only read, unless it also locks rows in a subquery.
+  if (/^(?:UPDATE|DELETE) 0$/.test(response.done) && !/\bfor\b/i.test(step.statement.text))
+    for (const [oid, { reads }] of footprint) rows.set(oid, { ...noRowAccess, reads });
+  for (const oid of [...access.reads, ...access.appends])
+    if (schema.relations.get(oid)?.kind === "S")
+      addRowAccess(rows, oid, { drawsId: !idRanges.sequences.has(oid) });
+  return rows;
+}
+
+/** Adds the rows to a statement's access set, or the rows of all its statements to that of a transaction's end. */
+function refineAccess(
+  { holdings, schema }: Refinement,
+  access: AccessSet,
+  statementRows: RowFootprint | undefined,
+): AccessSet {
+  const held: Holdings = holdings.get(access.participantIndex) ?? {
+    footprint: new Map(),
+    unknownTables: new Set(),
+  };
+  holdings.set(access.participantIndex, held);
+  if (access.kind === "end") {
+    const rows = [...held.footprint].filter(([oid]) => !held.unknownTables.has(oid));
+    return { ...access, rows: new Map(rows) };
+  }
+  const rows = statementRows ?? access.rows;
+  for (const [oid, rowAccess] of rows ?? []) addRowAccess(held.footprint, oid, rowAccess);
+  const written = access.dependsOnAll
+    ? [...schema.relations.keys()]
+    : [...access.writes, ...access.keyShareLocks, ...access.appends];
+  for (const oid of written) if (!rows?.has(oid)) held.unknownTables.add(oid);
+  return { ...access, rows };
+}
+
+function getOwnResponse({
+  participantIndex,
+  responses: [first],
+}: ExecutedStep): QueryResponse | undefined {
+  return first?.[0] === participantIndex ? first[1] : undefined;
+}
+
+/** Returns the number of rows that a statement returned or wrote, from its command tag. */
+function countRows(response: QueryResponse | undefined): number | undefined {
+  const count = response && "done" in response ? / (\d+)$/.exec(response.done)?.[1] : undefined;
+  return count === undefined ? undefined : Number(count);
+}
