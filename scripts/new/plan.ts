@@ -1,7 +1,8 @@
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
-import { languages } from "@receipts/formats/site/languages.ts";
+import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
 import { inRoot } from "../paths.ts";
 import type { FigureProps } from "./post-run.ts";
 
@@ -40,17 +41,13 @@ export async function createPostPlan(
           "<Figure />",
           () => `<Figure run="${run.id}" product="${figure.product}" at="${figure.at}" />`,
         );
-  const pages = templateLanguages.map(
-    async (language) =>
-      [
-        `content/posts/${language}/${name}.mdx`,
-        fillFigure(await fillTemplate(`post/page.${language}.mdx`, values)),
-      ] as const,
+  const pages = await planPages("posts", name, async (language) =>
+    fillFigure(await fillTemplate(`post/page.${language}.mdx`, values)),
   );
   const runs = manifest.runs.map((each) =>
     each.id === run.id ? { ...each, pages: [...each.pages, `blog/${name}`] } : each,
   );
-  return { files: new Map(await Promise.all(pages)), manifest: { ...manifest, runs } };
+  return { files: new Map(pages), manifest: { ...manifest, runs } };
 }
 
 /** Plans the files of a new demo: working sources, a batch, a page in each language, and a manifest entry. */
@@ -68,12 +65,8 @@ export async function createDemoPlan(
         (await readTemplate(`demo/${file}`)).replaceAll("Example/", `${toPackageName(name)}/`),
       ] as const,
   );
-  const pages = templateLanguages.map(
-    async (language) =>
-      [
-        `content/notes/${language}/${name}.mdx`,
-        await fillTemplate(`demo/page.${language}.mdx`, values),
-      ] as const,
+  const pages = await planPages("notes", name, (language) =>
+    fillTemplate(`demo/page.${language}.mdx`, values),
   );
   const titles = templateLanguages.map(
     async (language) =>
@@ -81,9 +74,27 @@ export async function createDemoPlan(
   );
   const title = Object.fromEntries(await Promise.all(titles));
   return {
-    files: new Map(await Promise.all([...inputs, ...pages])),
+    files: new Map([...(await Promise.all(inputs)), ...pages]),
     manifest: { ...manifest, runs: [...manifest.runs, createDemoRun(name, directory, title)] },
   };
+}
+
+/** Returns the path and text of a page in each language. A translation ends with the digest of its original. */
+async function planPages(
+  collection: "posts" | "notes",
+  name: string,
+  fillPage: (language: string) => Promise<string>,
+): Promise<readonly (readonly [string, string])[]> {
+  const original = await fillPage(defaultLanguage);
+  const digest = createHash("sha256").update(original).digest("hex");
+  const pages = templateLanguages.map(async (language) => {
+    const text =
+      language === defaultLanguage
+        ? original
+        : `${await fillPage(language)}\n{/* original sha256: ${digest} */}\n`;
+    return [`content/${collection}/${language}/${name}.mdx`, text] as const;
+  });
+  return Promise.all(pages);
 }
 
 /**

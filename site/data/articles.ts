@@ -1,7 +1,9 @@
 import { type CollectionEntry, getCollection } from "astro:content";
-import { type Language, languages } from "@receipts/formats/site/languages.ts";
+import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
+import { isTranslationCurrent } from "../docs/translation-status.ts";
 import { locales } from "../i18n/messages/locale.ts";
 import { interpolateFigures } from "./figures-in-text.ts";
+import { readRepositoryFile } from "./repository.ts";
 import { getEntryLanguage, getSlug, selectTranslations } from "./translated-entries.ts";
 
 /** An entry of `content/`, whose id is `<language>/<slug>`. */
@@ -21,6 +23,13 @@ export function formatTitleWithSubject(post: Post): string {
   const { subject, title } = post.data;
   if (subject === undefined) return title;
   return `${subject}${locales[getEntryLanguage(post)].subjectSeparator}${title}`;
+}
+
+/** Returns whether an article is a translation whose original has changed since. */
+export function isOutdatedTranslation(article: Post | Note): boolean {
+  if (getEntryLanguage(article) === defaultLanguage) return false;
+  const original = `content/${article.collection}/${defaultLanguage}/${getSlug(article)}.mdx`;
+  return !isTranslationCurrent(article.body ?? "", readRepositoryFile(original) ?? "");
 }
 
 /** Returns the posts before and after this one, in reading order. */

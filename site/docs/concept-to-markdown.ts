@@ -1,3 +1,5 @@
+import { digestLinePattern } from "./translation-status.ts";
+
 /**
  * The functions that supply Markdown replacements for the MDX components on a concept page, which is a design note in
  * the documentation.
@@ -27,6 +29,7 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
   };
   // The pieces at odd indices are code blocks, which are left unchanged.
   const pieces = mdx
+    .replace(digestLinePattern, "")
     .split(/(^```[\s\S]*?^```)/m)
     .map((piece, index) =>
       index % 2 === 1

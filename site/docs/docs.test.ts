@@ -166,6 +166,7 @@ test.for([
     true,
   ],
   ["is outdated for another text", `<!-- original sha256: ${digestOfAbc} -->`, "abd", false],
+  ["in MDX is current too", `{/* original sha256: ${digestOfAbc} */}`, "abc", true],
   ["is outdated if it records no digest", "", "abc", false],
 ] as const)("a translation %s", ([, lastLine, original, isCurrent]) => {
   expect(isTranslationCurrent(`# T\n\n${lastLine}\n`, original)).toBe(isCurrent);

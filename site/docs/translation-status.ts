@@ -1,8 +1,12 @@
 import { createHash } from "node:crypto";
 
-/** Returns the SHA-256 of the English text that a translation records in its last line. */
+/** Matches the last line of a translation: a comment in Markdown or in MDX, with the SHA-256 of the English text. */
+export const digestLinePattern =
+  /^(?:<!--|\{\/\*) original sha256: ([0-9a-f]{64}) (?:-->|\*\/\})$/m;
+
+/** Returns the SHA-256 of the English text that a translation records. */
 export function findOriginalDigest(translation: string): string | undefined {
-  return /^<!-- original sha256: ([0-9a-f]{64}) -->$/m.exec(translation)?.[1];
+  return digestLinePattern.exec(translation)?.[1];
 }
 
 /** Returns whether a translation was made from this text. One that records no digest is not current. */

@@ -135,6 +135,33 @@ test.each(translations.filter((file) => !file.endsWith("README.md") && isCurrent
   },
 );
 
+describe.each(globSync("content/{posts,notes}/*/*.mdx", { exclude: ["**/en/*"] }).sort())(
+  "the translated article %s",
+  (file) => {
+    const [, collection, language, name = ""] = file.split("/");
+    const translation = readFileSync(file, "utf8");
+    const original = readFileSync(`content/${collection}/en/${name}`, "utf8");
+    const isUpToDate = isTranslationCurrent(translation, original);
+
+    test("records its original's digest, and has a notice only if that changed", () => {
+      expect(findOriginalDigest(translation)).toBeDefined();
+      const page = ["blog", "demos", "notes"]
+        .map((section) => `${language}/${section}/${name.replace(".mdx", "")}/index.html`)
+        .find((path) => files.has(path));
+      expect(readBuiltText(page ?? file).includes('class="untranslated outdated"')).toBe(
+        !isUpToDate,
+      );
+    });
+
+    test("has the headings, components and values of its original, unless it is outdated", () => {
+      // The order is ignored, because the values in a sentence can change places.
+      const listParts = (text: string) =>
+        text.match(/^#+ |<(?!Formerly)[A-Z]\w*|\b(?:run|at|file)="[^"]*"/gm)?.sort();
+      if (isUpToDate) expect(listParts(translation)).toEqual(listParts(original));
+    });
+  },
+);
+
 describe("the documentation in a browser", () => {
   const site = setUpSite({ rendersFrames: false });
   const openFreshTab = createSharedTab(site);
