@@ -23,6 +23,15 @@ export function decodeText(bytes: Uint8Array, encoding?: string): Result<Decoded
   return failure(reason);
 }
 
+/** Decodes UTF-8 or UTF-16, and guesses no other encoding. UTF-16 starts with a byte order mark or with ASCII text. */
+export function decodeUnicode(bytes: Uint8Array): Result<string, string> {
+  const encoding = detectUtf16(bytes.subarray(0, 4)) ?? "utf-8";
+  const text = tryDecode(bytes, encoding);
+  return text === undefined
+    ? failure(`it is not valid ${encoding.toUpperCase()}; save it as UTF-8`)
+    : success(text);
+}
+
 function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, string> {
   try {
     const { encoding: name } = new TextDecoder(encoding);

@@ -60,7 +60,6 @@ export function createConnections(
   const clear = async (session: ManagedSession) => {
     session.forgetPrepared();
     const [response] = await session.send({ text: getResetSql(level) });
-    // An error response has the key `refused`, which holds its SQLSTATE.
     if ("refused" in response) dirtySessions.add(session);
   };
   return {

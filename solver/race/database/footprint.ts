@@ -1,7 +1,7 @@
 import type { Hazard, Hazards } from "../sql/hazards.ts";
 import type { StatementKind } from "../sql/sql-text.ts";
 import type { ServerLock, SessionProbe } from "./locks.ts";
-import { noRowAccess, type RowFootprint } from "./rows/row-access.ts";
+import { noRowAccess, type RowFootprint } from "./row-access.ts";
 import type { RaceSchema } from "./schema.ts";
 
 /**

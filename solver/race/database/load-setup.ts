@@ -1,7 +1,6 @@
 import pg from "pg";
 import { RaceProblem } from "../common/problem.ts";
-import type { ScriptStatement } from "../front-ends/files/race-file.ts";
-import { getTransactionControl } from "../sql/statements.ts";
+import { getTransactionControl, type ScriptStatement } from "../sql/statements.ts";
 import { connect, type DatabaseAddress, getLineNumber, isServerError } from "./session.ts";
 
 /**

@@ -81,7 +81,6 @@ export const probeSql = `select ${columns}, current_setting('transaction_isolati
  */
 export async function probeSession(session: RaceSession): Promise<SessionProbe> {
   const [response] = await session.send({ text: probeSql, types: textTypeParsers });
-  // An error response has the key `refused`, which holds its SQLSTATE.
   if ("refused" in response) throw createSessionError(response);
   const names = response.columns?.map(({ name }) => name) ?? [];
   const rows = response.rows.map(

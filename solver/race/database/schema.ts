@@ -1,7 +1,7 @@
 import type pg from "pg";
-import { readSchemaCode, type SchemaCode } from "../sql/schema-code.ts";
 import { type IdDomain, readIdDomains } from "./id-domains.ts";
 import { readLogTables } from "./log-tables.ts";
+import { readSchemaCode, type SchemaCode } from "./schema-code.ts";
 import type { ObserverClient } from "./session.ts";
 
 /** A table or a materialized view of the setup. */

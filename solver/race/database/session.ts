@@ -260,3 +260,13 @@ function getWireConnection(client: pg.Client): EventEmitter {
   if (typeof wire === "object" && wire !== null && "on" in wire) return wire as EventEmitter;
   throw new Error("pg has no connection to listen to");
 }
+
+/** Returns a parameter's text for the result. The parameter may contain bigints. */
+export function formatParameter(value: unknown): string | null {
+  if (value === null || value === undefined) return null;
+  return typeof value === "string" ? value : JSON.stringify(value, bigintReplacer);
+}
+
+function bigintReplacer(_: string, value: unknown): unknown {
+  return typeof value === "bigint" ? String(value) : value;
+}

@@ -1,9 +1,11 @@
 import { inspect } from "node:util";
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { listPermutations } from "../common/permutations.ts";
 import { CallFailure } from "../common/problem.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import { getResponseFacts, getRowFacts } from "../result/facts.ts";
+import { errorRule, serialRule } from "../result/rule-names.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
@@ -11,15 +13,6 @@ import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-int
 import { compareSteps, type VaryingValues } from "../scheduler/varying.ts";
 import type { RuleChecker } from "../search/options.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
-
-/**
- * The stored name of the default rule, serializability. A serial order runs the calls one after another, without
- * overlap.
- */
-export const serialRule = "it ends as if one had gone after the other";
-
-/** The name of an extra rule that is added to a result when a call fails only under concurrency. */
-export const errorRule = "no error occurs that no serial order produces";
 
 /** A finished interleaving, with its final tables. */
 type FinishedRun = {
@@ -222,14 +215,4 @@ function getOutcomeFacts(
     ? [{ text: JSON.stringify(participantIndexes.map((index) => ended[index])), ids: [] }]
     : participantIndexes.flatMap((index) => getResponseFacts(steps, index, polled, context));
   return [...getRowFacts(tables, context), ...callFacts];
-}
-
-function listPermutations(participantIndexes: readonly number[]): readonly (readonly number[])[] {
-  if (participantIndexes.length < 2) return [participantIndexes];
-  return participantIndexes.flatMap((first) =>
-    listPermutations(participantIndexes.filter((index) => index !== first)).map((rest) => [
-      first,
-      ...rest,
-    ]),
-  );
 }

@@ -2,7 +2,7 @@ import { RaceProblem } from "../common/problem.ts";
 import { observeRelations } from "../database/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../database/session.ts";
 import { addCastHints } from "../front-ends/files/cast-hints.ts";
-import type { FileStatement, RaceFile } from "../front-ends/files/race-file.ts";
+import type { RaceFile } from "../front-ends/files/race-file.ts";
 import { type ColumnValues, getColumnValue } from "../front-ends/files/transaction-call.ts";
 import type { ObserverQuery } from "../scheduler/database-state.ts";
 import type { RuleChecker } from "../search/options.ts";
@@ -13,6 +13,7 @@ import {
   type TypedValue,
 } from "../sql/placeholders.ts";
 import { normalizeSql } from "../sql/sql-text.ts";
+import type { FileStatement } from "../sql/statements.ts";
 
 export type FileRuleChecker = {
   readonly checkRules: RuleChecker;

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { dirname } from "node:path";
 import type { Result } from "@receipts/formats/result.ts";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
-import { decodeText } from "../common/decode.ts";
+import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
 import {
@@ -104,7 +104,7 @@ function readText(
   { read }: InputContext,
 ): { readonly text: string; readonly sha256: string } {
   const file = read(path);
-  const decoded = file.ok ? decodeText(file.value) : file;
+  const decoded = file.ok ? decodeUnicode(file.value) : file;
   if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.error}.`);
   return { text: decoded.value, sha256: hashSha256(file.ok ? file.value : "") };
 }

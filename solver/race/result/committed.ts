@@ -1,16 +1,15 @@
-import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { diffRows, subtractRows } from "../common/row-diff.ts";
+import { toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
-import type { QueryResponse } from "../database/session.ts";
+import { formatParameter } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep, SentStatement } from "../scheduler/executed-step.ts";
 import {
-  formatParameter,
-  locateColumn,
   maskStatementText,
   maskValue,
-  toColumnKey,
   toPositionKey,
+  toRaceResponse,
   type VaryingValues,
 } from "../scheduler/varying.ts";
 import type { StepGraph } from "../search/graph.ts";
@@ -66,7 +65,7 @@ export function buildRaceTree(
           statement: toRaceStatement(statement, masking),
           responses: responses.map(
             ([responderIndex, response]) =>
-              [responderIndex, toRaceResponse(text, response, masking)] as const,
+              [responderIndex, toRaceResponse(text, response, masking.varying)] as const,
           ),
           committed,
         },
@@ -127,28 +126,5 @@ function toRaceStatement(
     ...(begin === undefined ? {} : { begin }),
     text: maskStatementText(text, varying),
     ...(values.length === 0 ? {} : { parameters: values }),
-  };
-}
-
-/** Returns a response with varying values masked and no error message, which depends on the server's version. */
-export function toRaceResponse(
-  text: string,
-  response: QueryResponse,
-  { varying }: MaskingContext,
-): RaceResponse {
-  // In the result format, `refused` is the SQLSTATE of an error and `done` is the command tag of a success.
-  if ("refused" in response) {
-    const { refused, constraint } = response;
-    return constraint === undefined ? { refused } : { refused, constraint };
-  }
-  const { done, columns, rows } = response;
-  if (columns === undefined) return { done };
-  const columnKeys = columns.map((_, index) => locateColumn(text, response, index, varying));
-  return {
-    done,
-    columns: columns.map(({ name }) => name),
-    rows: rows.map((row) =>
-      columnKeys.map((columnKey, index) => maskValue(row[index] ?? null, ...columnKey)),
-    ),
   };
 }

@@ -1,11 +1,12 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
+import { toColumnKey } from "../database/object-ids.ts";
 import type { QueryResponse } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { locateColumn, maskValue, toColumnKey } from "../scheduler/varying.ts";
+import { locateColumn, maskValue, toRaceResponse } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
-import { type MaskingContext, toRaceResponse } from "./committed.ts";
+import type { MaskingContext } from "./committed.ts";
 
 export type FactContext = MaskingContext & { readonly nameId: IdNamer };
 
@@ -53,7 +54,12 @@ function toResponseFact(
   context: FactContext,
 ): Fact {
   if ("refused" in response)
-    return toFact([position, toRaceResponse(text, response, context)], [], [], context.nameId);
+    return toFact(
+      [position, toRaceResponse(text, response, context.varying)],
+      [],
+      [],
+      context.nameId,
+    );
   const { done, columns, rows } = response;
   const keys = columns?.map((_, index) => locateColumn(text, response, index, context.varying));
   const head = [position, done, columns?.map(({ name }) => name)];

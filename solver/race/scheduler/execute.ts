@@ -170,7 +170,6 @@ export function createLockTimeoutError(name: string, text: string): UndecidedErr
 
 /** Throws when a timer has ended a statement, since that depends on the machine's speed. */
 export function assertNoTimeout(name: string, text: string, response: QueryResponse): void {
-  // An error response has the key `refused`, which holds its SQLSTATE.
   const message = "refused" in response ? response.message : "";
   const limit = /^(?:canceling statement|terminating connection) due to (.*) timeout$/.exec(
     message,

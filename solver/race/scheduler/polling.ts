@@ -5,13 +5,12 @@
 
 import { pollAttemptsMax, pollRepeatsMax } from "../common/limits.ts";
 import { diffRows } from "../common/row-diff.ts";
-import type { QueryResponse } from "../database/session.ts";
-import { toRaceResponse } from "../result/committed.ts";
+import { formatParameter, type QueryResponse } from "../database/session.ts";
 import type { Exchange, ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
 import {
-  formatParameter,
   maskStatementText,
   toPositionKey,
+  toRaceResponse,
   toStatementShape,
   type VaryingValues,
 } from "./varying.ts";
@@ -171,7 +170,7 @@ function toEntry(
 ): Omit<Entry, "hasWritten" | "otherStepCount"> {
   const { statement, response } = exchange;
   const statementKey = toStatementKey(statement, varying);
-  const masked = toRaceResponse(statement.text, response, { tables: [], varying });
+  const masked = toRaceResponse(statement.text, response, varying);
   const key = `${statementKey}${JSON.stringify(masked)}`;
   return { ...exchange, shape: toStatementShape(statement.text), statementKey, key };
 }

@@ -170,7 +170,6 @@ function holdsRelationLocks({ sessions }: Participant, locks: readonly ServerLoc
 
 function getOutcome(response: QueryResponse | undefined): "succeeded" | "failed" | "waits" {
   if (response === undefined) return "waits";
-  // An error response has the key `refused`, which holds its SQLSTATE.
   return "refused" in response ? "failed" : "succeeded";
 }
 

@@ -1,8 +1,9 @@
-import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import { diffRows, type Rows } from "../common/row-diff.ts";
 import { findVaryingPaths, maskPaths } from "../common/value-paths.ts";
+import { toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
-import type { QueryResponse, SuccessResponse } from "../database/session.ts";
+import { formatParameter, type QueryResponse, type SuccessResponse } from "../database/session.ts";
 import { replaceLiterals } from "../sql/sql-text.ts";
 import type { ExecutedStep } from "./executed-step.ts";
 
@@ -16,8 +17,6 @@ export type VaryingValues = {
   readonly positions: Set<string>;
 };
 
-export const toColumnKey = (table: number, columnNumber: number): string =>
-  `${table} ${columnNumber}`;
 export const toPositionKey = (
   text: string,
   kind: "column" | "parameter" | "literal",
@@ -43,6 +42,28 @@ export function maskStatementText(text: string, { positions }: VaryingValues): s
   return replaceLiterals(text, (value, index) =>
     positions.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
   );
+}
+
+/** Returns a response with varying values masked and no error message, which depends on the server's version. */
+export function toRaceResponse(
+  text: string,
+  response: QueryResponse,
+  varying: VaryingValues,
+): RaceResponse {
+  if ("refused" in response) {
+    const { refused, constraint } = response;
+    return constraint === undefined ? { refused } : { refused, constraint };
+  }
+  const { done, columns, rows } = response;
+  if (columns === undefined) return { done };
+  const columnKeys = columns.map((_, index) => locateColumn(text, response, index, varying));
+  return {
+    done,
+    columns: columns.map(({ name }) => name),
+    rows: rows.map((row) =>
+      columnKeys.map((columnKey, index) => maskValue(row[index] ?? null, ...columnKey)),
+    ),
+  };
 }
 
 /** Returns whether `observed` has a varying value that `masked` does not cover. */
@@ -76,16 +97,6 @@ function getLiterals(text: string): readonly string[] {
   const values: string[] = [];
   replaceLiterals(text, (value) => String(values.push(value)));
   return values;
-}
-
-/** Returns a parameter's text for the result. The parameter may contain bigints. */
-export function formatParameter(value: unknown): string | null {
-  if (value === null || value === undefined) return null;
-  return typeof value === "string" ? value : JSON.stringify(value, bigintReplacer);
-}
-
-function bigintReplacer(_: string, value: unknown): unknown {
-  return typeof value === "bigint" ? String(value) : value;
 }
 
 /**
@@ -155,7 +166,6 @@ function compareResponses(
   [one, other]: readonly [QueryResponse, QueryResponse],
   varying: VaryingValues,
 ): boolean {
-  // An error response has the key `refused`, which holds its SQLSTATE. In a successful one, `done` is the command tag.
   if ("refused" in one || "refused" in other) {
     return "refused" in one && "refused" in other && one.refused === other.refused;
   }

@@ -1,9 +1,10 @@
 import { getOrderNotes, type IgnoredOrder } from "../common/ignored-orders.ts";
 import { isFinished, isRunLimitMessage, longPollingReason } from "../common/undecided.ts";
+import { toColumnKey } from "../database/object-ids.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { getPollingNotes } from "../scheduler/fairness.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
-import { toColumnKey, type VaryingValues } from "../scheduler/varying.ts";
+import type { VaryingValues } from "../scheduler/varying.ts";
 import { type ExplorationResult, hasViolation } from "./graph.ts";
 import type { LevelOptions, LevelProgress } from "./options.ts";
 import { explorePass } from "./pass.ts";

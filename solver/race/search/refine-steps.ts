@@ -1,12 +1,12 @@
 import type { AccessSet } from "../database/footprint.ts";
-import type { StatementAnalysis } from "../database/rows/analyze-plan.ts";
 import {
   addRowAccess,
   getColumnSignatures,
   noRowAccess,
   type RowAccess,
   type RowFootprint,
-} from "../database/rows/row-access.ts";
+} from "../database/row-access.ts";
+import type { StatementAnalysis } from "../database/rows/analyze-plan.ts";
 import type { RaceSchema } from "../database/schema.ts";
 import type { QueryResponse } from "../database/session.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";

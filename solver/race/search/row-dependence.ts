@@ -1,6 +1,6 @@
 import type { IgnoredOrder } from "../common/ignored-orders.ts";
 import type { AccessSet } from "../database/footprint.ts";
-import type { KeySet, RowAccess, RowSet } from "../database/rows/row-access.ts";
+import type { KeySet, RowAccess, RowSet } from "../database/row-access.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import type { RowFindings } from "./refine-steps.ts";
 

@@ -1,5 +1,17 @@
-import type { FileProblem, ScriptStatement } from "../front-ends/files/race-file.ts";
 import { readToken, type SqlToken } from "./tokens.ts";
+
+/** A statement with the line that it begins on. */
+export type FileStatement = { readonly text: string; readonly line: number };
+
+export type ScriptStatement = FileStatement & {
+  /** The statement's first few words outside parentheses, in lowercase. */
+  readonly leadingWords: readonly string[];
+  /** The rows that follow `COPY … FROM stdin`. */
+  readonly copyData?: string;
+};
+
+/** An error or a warning about a script, with its line number. */
+export type FileProblem = { readonly line: number; readonly message: string };
 
 /** A line comment that is alone on its line and is not inside a statement. */
 export type ScriptComment = { readonly comment: string; readonly line: number };

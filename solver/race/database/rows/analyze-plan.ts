@@ -1,15 +1,15 @@
-import { toColumnKey } from "../../scheduler/varying.ts";
 import { getAssignedColumns, getNames } from "../../sql/statement-text.ts";
-import type { CatalogTable, RowCatalog } from "./catalog.ts";
-import { getCalledNames, readConstant, readFilter } from "./expressions.ts";
-import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
+import { toColumnKey } from "../object-ids.ts";
 import {
   addRowAccess,
   type KeySet,
   type RowAccess,
   type RowFootprint,
   type RowSet,
-} from "./row-access.ts";
+} from "../row-access.ts";
+import type { CatalogTable, RowCatalog } from "./catalog.ts";
+import { getCalledNames, readConstant, readFilter } from "./expressions.ts";
+import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
 import { getOrderUse, type OrderUse, type TableScan } from "./row-order.ts";
 
 /** What a statement does to rows in any state of the database. */

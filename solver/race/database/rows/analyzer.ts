@@ -1,8 +1,7 @@
 import { isExplicitStep } from "../../common/step-text.ts";
-import { formatParameter } from "../../scheduler/varying.ts";
 import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
 import { getNames } from "../../sql/statement-text.ts";
-import type { ObserverClient } from "../session.ts";
+import { formatParameter, type ObserverClient } from "../session.ts";
 import { analyzePlan, type StatementAnalysis } from "./analyze-plan.ts";
 import { hiddenEffectPattern, type RowCatalog, readRowCatalog } from "./catalog.ts";
 import { explainQueries, type PlannedQuery } from "./plan.ts";

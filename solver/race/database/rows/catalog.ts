@@ -1,4 +1,5 @@
 import { hasKnownEffects } from "../../sql/hazards.ts";
+import { firstUserOid } from "../object-ids.ts";
 import { snapshotSchema } from "../schema.ts";
 import type { ObserverClient } from "../session.ts";
 
@@ -56,8 +57,6 @@ export type RowCatalog = {
  * A FOR KEY SHARE lock allows updates, and stays on a row that no longer meets the query's conditions.
  */
 export const hiddenEffectPattern = /\bctid\b|\barray\s*[(/-]|\bkey\b.*\bshare\b/is;
-
-const firstUserOid = 16384;
 
 const userRelations = `(select c.*, nspname from pg_class c join pg_namespace n on n.oid = relnamespace
   where c.oid >= ${firstUserOid} and nspname not like 'pg\\_%' and nspname <> '${snapshotSchema}')`;

@@ -1,6 +1,6 @@
-import { toColumnKey } from "../../scheduler/varying.ts";
+import { toColumnKey } from "../object-ids.ts";
+import type { RowSet } from "../row-access.ts";
 import type { CatalogColumn, CatalogTable, KeyType } from "./catalog.ts";
-import type { RowSet } from "./row-access.ts";
 
 // These functions read expressions as EXPLAIN prints them: constants are folded, keywords are in upper case, and each
 // operation is in parentheses. Any other form restricts nothing.

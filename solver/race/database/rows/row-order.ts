@@ -1,9 +1,9 @@
-import { toColumnKey } from "../../scheduler/varying.ts";
 import { normalizeSql } from "../../sql/sql-text.ts";
+import { toColumnKey } from "../object-ids.ts";
+import type { RowSet } from "../row-access.ts";
 import type { CatalogTable, RowCatalog } from "./catalog.ts";
 import { getCalledNames, isHarmless, maskQuoted, readColumn } from "./expressions.ts";
 import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
-import type { RowSet } from "./row-access.ts";
 
 /** One scan of a table in a plan. */
 export type TableScan = {

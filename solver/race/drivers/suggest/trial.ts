@@ -1,10 +1,10 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { sendCommand } from "../../database/session.ts";
-import { findLevelNames } from "../../front-ends/proxy/session-state.ts";
 import type { ScheduledStatement } from "../../scheduler/participant.ts";
 import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
 import { toStableText } from "../../scheduler/schedule.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
+import { findLevelNames } from "../../sql/settings.ts";
 import { getStatementKind } from "../../sql/sql-text.ts";
 
 /** Applies a candidate fix to one race, and records whether the fix took effect. */

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { decodeText } from "../../common/decode.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { DatabaseAddress } from "../../database/session.ts";
 import { valuesVariable } from "./environment.ts";
@@ -29,7 +29,7 @@ export async function withValuesFile<Value>(
 
 function readText(path: string): string {
   try {
-    const text = decodeText(readFileSync(path));
+    const text = decodeUnicode(readFileSync(path));
     if (!text.ok) throw new Error(text.error);
     return text.value;
   } catch (error) {

@@ -1,5 +1,5 @@
+import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { expect, test } from "vitest";
-import { decodeText } from "../../common/decode.ts";
 import { fillPlaceholders, type TypedValue } from "../../sql/placeholders.ts";
 import { isStatement, readScript } from "../../sql/statements.ts";
 import { parseRaceFile } from "./parse-file.ts";
@@ -75,7 +75,7 @@ const fileVariants: readonly (readonly [string, Uint8Array])[] = [
 test.for(fileVariants)(
   "a race file with %s parses to the same race as the plain file",
   ([, bytes]) => {
-    const decoded = decodeText(bytes);
+    const decoded = decodeUnicode(bytes);
     expect(parseAndSummarize(decoded.ok ? decoded.value : decoded.error)).toEqual(expected);
   },
 );

@@ -1,12 +1,4 @@
-/** A statement with the line that it begins on. */
-export type FileStatement = { readonly text: string; readonly line: number };
-
-export type ScriptStatement = FileStatement & {
-  /** The statement's first few words outside parentheses, in lowercase. */
-  readonly leadingWords: readonly string[];
-  /** The rows that follow `COPY … FROM stdin`. */
-  readonly copyData?: string;
-};
+import type { FileStatement, ScriptStatement } from "../../sql/statements.ts";
 
 export type FileTransaction = {
   readonly line: number;
@@ -23,6 +15,3 @@ export type RaceFile = {
   readonly transactions: readonly FileTransaction[];
   readonly rules: readonly (FileStatement & { readonly name: string })[];
 };
-
-/** An error or a warning about a race file, with its line number. */
-export type FileProblem = { readonly line: number; readonly message: string };

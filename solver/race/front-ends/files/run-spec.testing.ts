@@ -102,7 +102,6 @@ function toEvents(
     current.set(participantIndex, step);
     const events = responses.flatMap(([responderIndex, response]) => [
       `${current.get(responderIndex)}${responderIndex === participantIndex ? "" : " resumes"}`,
-      // An error response has the key `refused`, which holds its SQLSTATE.
       ...("refused" in response ? [response.message] : []),
     ]);
     return responses.some(([responderIndex]) => responderIndex === participantIndex)

@@ -1,10 +1,11 @@
 import {
+  type FileProblem,
   getTransactionControl,
   isStatement,
   readScript,
   type ScriptComment,
+  type ScriptStatement,
 } from "../../sql/statements.ts";
-import type { FileProblem, ScriptStatement } from "./race-file.ts";
 
 export type SectionKind = "race" | "setup" | "transaction" | "rule";
 

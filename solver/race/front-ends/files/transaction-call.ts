@@ -8,9 +8,9 @@ import {
   type PlaceholderResolver,
   type TypedValue,
 } from "../../sql/placeholders.ts";
-import { getTransactionControl } from "../../sql/statements.ts";
+import { type FileStatement, getTransactionControl } from "../../sql/statements.ts";
 import { addCastHints } from "./cast-hints.ts";
-import type { FileStatement, FileTransaction } from "./race-file.ts";
+import type { FileTransaction } from "./race-file.ts";
 
 /** The values that a transaction has read: the first row of each result, by column. */
 export type ColumnValues = Readonly<Record<string, TypedValue>>;

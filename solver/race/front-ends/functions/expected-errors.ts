@@ -4,7 +4,7 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { getSqlState, isSqlState } from "../../database/sql-state.ts";
-import { errorRule } from "../../drivers/serial.ts";
+import { errorRule } from "../../result/rule-names.ts";
 import type { RaceOptions } from "./types.ts";
 
 type ErrorMatcher = (error: unknown) => boolean;

@@ -1,5 +1,6 @@
 import { watchMs as defaultWatchMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import { firstUserOid } from "../../database/object-ids.ts";
 import {
   createPersistentDatabase,
   withPersistentDatabase,
@@ -19,9 +20,6 @@ export type DatabaseProxy = {
 };
 
 const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
-
-/** The lowest oid that PostgreSQL gives to a user-defined type. Lower oids belong to the types that initdb creates. */
-const firstUserOid = 16384;
 
 /** Creates a database that lasts as long as the server, with a proxy in front of it. */
 export async function openRaceDatabase(

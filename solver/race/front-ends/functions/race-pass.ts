@@ -4,12 +4,12 @@ import type { RaceSchema } from "../../database/schema.ts";
 import {
   createExceptionCheck,
   createSerialChecker,
-  errorRule,
   type SerialOptions,
   withDefaultRules,
 } from "../../drivers/serial.ts";
 import { buildRaceResult } from "../../result/build-result.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
+import { errorRule } from "../../result/rule-names.ts";
 import { getMaskedColumnsNote } from "../../result/text/masked-columns.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { RaceCall } from "../../scheduler/participant.ts";

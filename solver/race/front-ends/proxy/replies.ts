@@ -53,7 +53,6 @@ export function parseReply(
   const error = new WireError(bytes);
   const constraint = parseErrorFields(bytes).get("n");
   return [
-    // The key `refused` holds the SQLSTATE.
     { refused: error.code, constraint, message: error.message },
     { ok: false, error },
   ];

@@ -1,4 +1,5 @@
 import { findHazards } from "../../sql/hazards.ts";
+import { findLevelNames, normalizeLevel } from "../../sql/settings.ts";
 import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
 import { noTransaction, type ProxyChannel, type TransactionState } from "./channel.ts";
 
@@ -18,31 +19,19 @@ export async function applyLevel(channel: ProxyChannel): Promise<void> {
 async function readClientLevel({ upstream }: ProxyChannel): Promise<string | undefined> {
   const [response] = await upstream.run(`select setting from pg_catalog.pg_settings
     where name = 'default_transaction_isolation' and source <> 'default'`);
-  // An error response has the key `refused`, which holds its SQLSTATE.
   return "refused" in response ? undefined : (response.rows[0]?.[0] ?? undefined);
 }
 
-/** Records an isolation level that a client asked for. PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+/** Records an isolation level that a client asked for. */
 function recordLevel({ router }: ProxyChannel, level: string): void {
   router.clientLevels.add(normalizeLevel(level));
-}
-
-function normalizeLevel(level: string): string {
-  return level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed");
-}
-
-/** Returns every isolation level that a text names. */
-export function findLevelNames(text: string): readonly string[] {
-  return [...text.matchAll(new RegExp(levelNamePattern, "gi"))].map(([, level = ""]) =>
-    normalizeLevel(level),
-  );
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
 export function recordSettings(channel: ProxyChannel, text: string): void {
   if (!/timeout|isolation|reset|discard/i.test(text)) return;
   const normalizedSql = normalizeSql(text);
-  const level = levelNamePattern.exec(text)?.[1];
+  const [level] = findLevelNames(text);
   if (level !== undefined) recordLevel(channel, level);
   // A timeout of 0 disables the timeout.
   for (const hazard of findHazards(
@@ -55,9 +44,6 @@ export function recordSettings(channel: ProxyChannel, text: string): void {
     channel.level = undefined;
   } else if (setLevelPattern.test(text)) channel.level = "client-defined";
 }
-
-const levelNamePattern =
-  /isolation\W+(?:level\W+|to\W+)?(read\W+\w*committed|repeatable\W+read|serializable)/i;
 
 const setLevelPattern =
   /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;

@@ -1,5 +1,6 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
+import { listPermutations } from "../../common/permutations.ts";
 
 /** A complete interleaving that a result contains. */
 export type Execution = { readonly steps: readonly ResolvedStep[]; readonly end: RaceEnd };
@@ -96,11 +97,4 @@ function getCachedSteps(race: Race, node: number): readonly ResolvedStep[] {
   const steps = cache.get(node) ?? getOutgoingSteps(race, node);
   stepCaches.set(race, cache.set(node, steps));
   return steps;
-}
-
-function listPermutations(calls: readonly number[]): readonly (readonly number[])[] {
-  if (calls.length < 2) return [calls];
-  return calls.flatMap((first) =>
-    listPermutations(calls.filter((call) => call !== first)).map((rest) => [first, ...rest]),
-  );
 }

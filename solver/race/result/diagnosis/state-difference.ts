@@ -2,7 +2,7 @@ import { type CommittedTable, getCommittedTables } from "@receipts/formats/solve
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
-import { formatValue } from "../text/abridge.ts";
+import { formatValue } from "../abridge.ts";
 import type { FailureAnalysis } from "./analysis.ts";
 import type { Execution } from "./executions.ts";
 import type { Finding } from "./finding.ts";

@@ -3,7 +3,6 @@ import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
-import type { CallSettings } from "../../front-ends/applications/parse-call.ts";
 import { isBoundedPass } from "../bounded.ts";
 import { diagnoseRace } from "../diagnosis/diagnose.ts";
 import { hasPartialOverlap, isPassingRace } from "../errors.ts";
@@ -12,7 +11,7 @@ import { getRaceNotes } from "../text/notes.ts";
 import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../text/text.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
-import { formatCall } from "./requests.ts";
+import { type ApplicationCall, formatCall } from "./requests.ts";
 
 /** The line width of the text report, in characters. */
 const textWidth = 110;
@@ -22,7 +21,7 @@ const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as c
 
 export type PageOptions = ReportOptions & {
   /** The requests and commands of an application race. */
-  readonly calls?: readonly CallSettings[];
+  readonly calls?: readonly ApplicationCall[];
 };
 
 /** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */

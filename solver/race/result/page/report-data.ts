@@ -1,11 +1,11 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
-import { serialRule } from "../../drivers/serial.ts";
 import { isBoundedPass } from "../bounded.ts";
 import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import { hasError } from "../errors.ts";
+import { serialRule } from "../rule-names.ts";
 import { failsStrictly, formatPassingVerdict, serialLabel } from "../text/text.ts";
 import {
   formatUndecided,

@@ -1,12 +1,17 @@
 import { existsSync } from "node:fs";
 import { toPortablePath } from "../../common/portable-path.ts";
-import type { CallSettings } from "../../front-ends/applications/parse-call.ts";
+
+/** The parts of a command or a request that the report shows. */
+export type ApplicationCall = { readonly name: string } & (
+  | { readonly command: string }
+  | { readonly method: string; readonly path: string; readonly body: string }
+);
 
 /**
  * Formats an application's call for the report, as the user wrote it. Headers are left out, and references such as
  * `{{TOKEN}}` are not filled in, because they often hold credentials.
  */
-export function formatCall(call: CallSettings): string {
+export function formatCall(call: ApplicationCall): string {
   if ("command" in call) return `$ ${call.command.replace(pathPattern, shortenPath)}`;
   return `${call.method} ${call.path} ${call.body}`.trimEnd();
 }

@@ -1,7 +1,7 @@
 import { isExplicitStep } from "../../common/step-text.ts";
 import { readToken } from "../../sql/tokens.ts";
+import { formatValue } from "../abridge.ts";
 import type { TracedStatement } from "../diagnosis/types.ts";
-import { formatValue } from "./abridge.ts";
 
 /** The most characters of a string value. */
 const valueCharactersMax = 24;

@@ -4,7 +4,7 @@ import { padToWidth } from "@receipts/formats/text/align-text.ts";
 import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { isExplicitStep } from "../../common/step-text.ts";
-import { formatStatement, truncateValue } from "./abridge.ts";
+import { formatStatement, truncateValue } from "../abridge.ts";
 import type { TraceEntry } from "./collapse-steps.ts";
 import { formatResponse } from "./format.ts";
 

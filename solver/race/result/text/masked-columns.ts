@@ -1,5 +1,6 @@
+import { toColumnKey } from "../../database/object-ids.ts";
 import type { RaceSchema } from "../../database/schema.ts";
-import { toColumnKey, type VaryingValues } from "../../scheduler/varying.ts";
+import type { VaryingValues } from "../../scheduler/varying.ts";
 
 /**
  * Returns a note that lists the columns which the default rule ignores because their values vary between runs. Serial

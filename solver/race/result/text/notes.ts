@@ -1,7 +1,7 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { isSqlState } from "../../database/sql-state.ts";
-import { serialRule } from "../../drivers/serial.ts";
 import { isListen } from "../../sql/statements.ts";
+import { serialRule } from "../rule-names.ts";
 
 /** Returns the notes that are printed with a race result to help the reader interpret its counts. */
 export function getRaceNotes({ transactions, rules, levels, statements }: Race): readonly string[] {

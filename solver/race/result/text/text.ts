@@ -3,13 +3,13 @@ import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solve
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatAssumptions } from "../../common/ignored-orders.ts";
 import { isSqlState } from "../../database/sql-state.ts";
-import { errorRule, serialRule } from "../../drivers/serial.ts";
 import { countBoundedInterleavings, isBoundedPass } from "../bounded.ts";
 import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
 import type { RaceFailure } from "../diagnosis/types.ts";
 import { countErrors, hasError, hasPartialOverlap } from "../errors.ts";
+import { errorRule, serialRule } from "../rule-names.ts";
 import { collapseSteps, listSteps } from "./collapse-steps.ts";
 import { renderDiagnosis } from "./diagnosis-text.ts";
 import { formatErrorCount, formatSqlState } from "./format.ts";

@@ -2,7 +2,7 @@ import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { decodeUndecidedCode, isBoundedMessage } from "../../common/undecided.ts";
-import { omitSelectLists } from "./abridge.ts";
+import { omitSelectLists } from "../abridge.ts";
 
 /** The label of an isolation level's second pass, in which an autocommit write and its commit are separate steps. */
 export const overlapLabel = "with overlapping autocommit writes";

@@ -6,7 +6,8 @@ import {
   type Hazard,
   type Hazards,
   hasKnownEffects,
-} from "./hazards.ts";
+} from "../sql/hazards.ts";
+import { firstUserOid } from "./object-ids.ts";
 
 /**
  * The hazards (effects that locks do not show) of the code in a schema, grouped by how a statement can reach that
@@ -26,9 +27,6 @@ export type SchemaCode = {
   /** The hazards of all the code combined. */
   readonly combined: Hazards;
 };
-
-/** The first oid of an object that initdb did not create. */
-const firstUserOid = 16384;
 
 /** Reads the code that the setup created, and finds its hazards. */
 export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { formatStatement, formatValue } from "./abridge.ts";
-import { renderFinalState } from "./state.ts";
+import { renderFinalState } from "./text/state.ts";
 
 const columns = Array.from({ length: 30 }, (_, index) => `c${index}`);
 const list = columns.map((name) => `"t"."${name}"`).join(",\n  ");

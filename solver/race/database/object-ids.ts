@@ -1,0 +1,7 @@
+/** The first oid of an object that initdb did not create. */
+export const firstUserOid = 16384;
+
+/** Returns the key that identifies a column by its table's oid and its attribute number. */
+export function toColumnKey(table: number, columnNumber: number): string {
+  return `${table} ${columnNumber}`;
+}
