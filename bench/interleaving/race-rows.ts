@@ -2,7 +2,7 @@ import { findInstallation } from "@receipts/postgres/installations.ts";
 import { startServer } from "../../solver/race/database/start-server.ts";
 import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
 import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
-import { isPassingLevel } from "../../solver/race/result/outcomes.ts";
+import { isPassingLevel } from "../../solver/race/result/verdict.ts";
 import type { RaceMode } from "../../solver/race/scheduler/race-mode.ts";
 import {
   type BenchmarkDefinition,

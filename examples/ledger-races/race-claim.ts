@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { CommandContext } from "@receipts/command-line/context.ts";
-import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { useServer } from "../../solver/race/database/use-server.ts";
 import { raceCalls } from "../../solver/race/front-ends/functions/race-calls.ts";
-import { isPassingLevel } from "../../solver/race/result/outcomes.ts";
+import { encodeResult } from "../../solver/race/result/stored-result.ts";
 import { renderRaceText } from "../../solver/race/result/text/text.ts";
+import { isPassingLevel } from "../../solver/race/result/verdict.ts";
 import { claims } from "./claims.ts";
 
 const reportWidth = 100;
@@ -41,7 +41,7 @@ export async function raceClaim(
     error(`${errorMessage}\n`);
     return 2;
   }
-  write([{ path: result, text: encodeRace(race) }]);
+  write([{ path: result, text: encodeResult(race) }]);
   out(renderRaceText(race, reportWidth));
   return race.levels.every(isPassingLevel) ? 0 : 1;
 }

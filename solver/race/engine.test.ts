@@ -9,9 +9,9 @@ import { parseRaceFile } from "./front-ends/files/parse-file.ts";
 import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
 import { raceCalls } from "./front-ends/functions/race-calls.ts";
 import type { RaceOptions } from "./front-ends/functions/types.ts";
-import { isPassingRace } from "./result/errors.ts";
 import { compareRaces } from "./result/text/compare.ts";
 import { renderRaceText } from "./result/text/text.ts";
+import { isPassingRace } from "./result/verdict.ts";
 
 let server: RaceServer;
 beforeAll(async () => {

@@ -13,9 +13,8 @@ import { openRaceDatabase } from "./front-ends/functions/race-database.ts";
 import { replayCalls } from "./front-ends/functions/replay-calls.ts";
 import { suggestForCalls } from "./front-ends/functions/suggest-for-calls.ts";
 import type { RaceDatabase, RaceOptions, RaceSummary } from "./front-ends/functions/types.ts";
-import { countBoundedInterleavings, isBoundedPass } from "./result/bounded.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
-import { countErrors, isPassingRace } from "./result/errors.ts";
+import { countBoundedInterleavings } from "./result/outcomes.ts";
 import { formatSqlState } from "./result/text/format.ts";
 import { getRaceNotes } from "./result/text/notes.ts";
 import {
@@ -25,6 +24,7 @@ import {
   renderNotes,
 } from "./result/text/text.ts";
 import { formatUndecided, overlapLabel } from "./result/text/undecided-text.ts";
+import { countErrors, isBoundedPass, isPassingRace } from "./result/verdict.ts";
 
 const reportWidth = 110;
 

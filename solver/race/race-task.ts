@@ -1,4 +1,4 @@
-import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { IgnoredOrder } from "./common/ignored-orders.ts";
 import { RaceProblem } from "./common/problem.ts";
@@ -23,12 +23,12 @@ import {
 } from "./front-ends/race-input.ts";
 import { readReplayFlag } from "./front-ends/replay-flag.ts";
 import { assertSuggestFlags } from "./front-ends/suggest-flags.ts";
-import { isBoundedPass } from "./result/bounded.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
-import { hasStrictFailure, isPassingRace } from "./result/errors.ts";
 import type { PageOptions } from "./result/page/race-page.ts";
+import { encodeResult } from "./result/stored-result.ts";
 import { compareRaces } from "./result/text/compare.ts";
 import { renderRaceText } from "./result/text/text.ts";
+import { hasStrictFailure, isBoundedPass, isPassingRace } from "./result/verdict.ts";
 import type { RaceMode } from "./scheduler/race-mode.ts";
 import type { Schedule } from "./scheduler/schedule.ts";
 
@@ -246,7 +246,7 @@ async function reportResult(
   context: RaceCommandContext,
 ): Promise<number> {
   const { result, report, expect, strict = false, reportOptions } = options;
-  const json = encodeRace(race);
+  const json = encodeResult(race);
   const page =
     report === undefined
       ? ""

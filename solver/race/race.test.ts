@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -8,6 +8,7 @@ import { RaceProblem } from "./common/problem.ts";
 import { type RaceServer, startServer } from "./database/start-server.ts";
 import { parseRaceFile } from "./front-ends/files/parse-file.ts";
 import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
+import { encodeResult } from "./result/stored-result.ts";
 
 /** These tests run real transactions on one shared PostgreSQL server. */
 
@@ -94,8 +95,8 @@ test.for([
   const result = await raceDemo(name);
   expect(result.levels.map(summarizeLevel)).toEqual(expectedOutcomes[name]);
   if (!includesNightly) return;
-  expect(encodeRace(result)).toBe(
-    encodeRace(await raceSql(readDemo(name), { isExhaustive: true })),
+  expect(encodeResult(result)).toBe(
+    encodeResult(await raceSql(readDemo(name), { isExhaustive: true })),
   );
 });
 
@@ -211,7 +212,7 @@ test.for([
     const result = await raceSql(text, { levels });
     const exhaustive = await raceSql(text, { levels, isExhaustive: true });
     expect(exhaustive.levels.map(({ undecided }) => undecided)).toEqual(levels.map(() => null));
-    expect(encodeRace(result)).toBe(encodeRace(exhaustive));
+    expect(encodeResult(result)).toBe(encodeResult(exhaustive));
   },
 );
 
@@ -334,7 +335,7 @@ test.skipIf(otherInstallations.length === 0)(
       try {
         for (const name of ["last-ticket", "transfer", "voucher-key"]) {
           const olderResult = await raceSql(readDemo(name), {}, older);
-          expect(encodeRace(olderResult)).toBe(encodeRace(await raceDemo(name)));
+          expect(encodeResult(olderResult)).toBe(encodeResult(await raceDemo(name)));
         }
       } finally {
         await older.stop();

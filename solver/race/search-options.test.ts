@@ -1,4 +1,4 @@
-import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterEach, expect, test, vi } from "vitest";
@@ -6,15 +6,16 @@ import { createCommandRunner, createCounterFile } from "./drivers/replay/command
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./front-ends/functions/types.ts";
 import type { RaceCommandOptions } from "./race-task.ts";
-import { countBoundedInterleavings } from "./result/bounded.ts";
+import { countBoundedInterleavings } from "./result/outcomes.ts";
 import { renderRacePage } from "./result/page/race-page.ts";
+import { decodeResult } from "./result/stored-result.ts";
 import { compareRaces } from "./result/text/compare.ts";
 
 const runCommand = await createCommandRunner();
 afterEach(() => void vi.restoreAllMocks());
 
 const runForResult = async (file: string, options: Partial<RaceCommandOptions> = {}) =>
-  decodeRace((await runCommand(file, { ...options, format: "json" })).out);
+  decodeResult((await runCommand(file, { ...options, format: "json" })).out);
 
 const lostUpdate = createCounterFile(
   "begin; select n from counter; update counter set n = /*n*/0 + 1; commit;",

@@ -7,9 +7,9 @@ import { connect } from "./database/session.ts";
 import { type RaceServer, startServer } from "./database/start-server.ts";
 import { parseRaceFile } from "./front-ends/files/parse-file.ts";
 import { raceFile } from "./front-ends/files/race-transactions.ts";
-import { isPassingRace } from "./result/errors.ts";
 import { renderRacePage } from "./result/page/race-page.ts";
 import { renderRaceText } from "./result/text/text.ts";
+import { isPassingRace } from "./result/verdict.ts";
 
 let server: RaceServer;
 beforeAll(async () => {

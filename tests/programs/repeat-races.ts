@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { runAsScript } from "../../scripts/run-command.ts";
 import { startServer } from "../../solver/race/database/start-server.ts";
 import { parseRaceFile } from "../../solver/race/front-ends/files/parse-file.ts";
 import { raceFile } from "../../solver/race/front-ends/files/race-transactions.ts";
+import { encodeResult } from "../../solver/race/result/stored-result.ts";
 
 await runAsScript(
   command({
@@ -64,7 +64,7 @@ async function repeatRaces(
           levels,
           runsMax: 2000,
         });
-        results.add(encodeRace(race));
+        results.add(encodeResult(race));
       }
       const summary = `${name}: ${runs} runs, distinct results: ${results.size}`;
       if (results.size === 1) printLine(summary);

@@ -1,3 +1,5 @@
+import type { CodedNote, Note } from "./note.ts";
+
 /** The orders that a user may declare irrelevant: that of the rows in an unsorted result, and that of generated ids. */
 export const ignorableOrders = ["rows", "ids"] as const;
 
@@ -8,7 +10,6 @@ const subjects: Readonly<Record<IgnoredOrder, string>> = {
   ids: "generated ids",
 };
 
-/** A stored result records its assumptions only in these notes, so their wording must not change. */
 const assumptionNotes: Readonly<Record<IgnoredOrder, string>> = {
   rows: "Assumed: neither the calls nor the rules depend on the order of unsorted rows.",
   ids: "Assumed: neither the calls nor the rules depend on the order of generated ids. Each call drew its ids from a range of its own.",
@@ -18,22 +19,20 @@ const assumptionNotes: Readonly<Record<IgnoredOrder, string>> = {
 export function getOrderNotes(
   ignored: readonly IgnoredOrder[],
   suggested: readonly IgnoredOrder[],
-): readonly string[] {
-  return ignorableOrders.flatMap((order) => {
-    if (ignored.includes(order)) return assumptionNotes[order];
+): readonly Note[] {
+  return ignorableOrders.flatMap<Note>((order) => {
+    if (ignored.includes(order))
+      return { code: `ignored_${order}`, message: assumptionNotes[order] };
     if (!suggested.includes(order)) return [];
     return `Some steps conflict only because they decide the order of ${subjects[order]}. If nothing depends on that order, run fewer interleavings with --ignore-order ${order} or the option ignoreOrder: ["${order}"].`;
   });
 }
 
-/** Returns whether a level's notes record the assumption that an order does not matter. */
-export function isOrderIgnored(notes: readonly string[], order: IgnoredOrder): boolean {
-  return notes.includes(assumptionNotes[order]);
-}
-
 /** Returns the clause of a verdict that names the assumptions in a level's notes, or "" if there are none. */
-export function formatAssumptions(notes: readonly string[] = []): string {
-  const assumed = ignorableOrders.filter((order) => isOrderIgnored(notes, order));
+export function formatAssumptions(notes: readonly CodedNote[] = []): string {
+  const assumed = ignorableOrders.filter((order) =>
+    notes.some(({ code }) => code === `ignored_${order}`),
+  );
   if (assumed.length === 0) return "";
   return `, assuming that the order of ${assumed.map((order) => subjects[order]).join(" and ")} does not matter`;
 }

@@ -46,23 +46,9 @@ export function createNondeterminismReason(
   };
 }
 
-/**
- * Recovers the code from the `undecided` message of a stored result, because the format `yichus.race/1` does not store
- * the code. Only `not_deterministic` is recovered; see also `isRunLimitMessage`. The message may quote
- * arbitrary SQL, so only its beginning is matched.
- */
-export function decodeUndecidedCode(
-  storedText: string,
-  participants: readonly string[],
-): Extract<UndecidedCode, "not_deterministic"> | undefined {
-  const matches = (name: string) =>
-    storedText.startsWith(createNondeterminismReason(name, "").message);
-  return participants.some(matches) ? "not_deterministic" : undefined;
-}
-
-/** Returns whether an `undecided` message says that the run limit was reached. */
-export function isRunLimitMessage(message: string | null | undefined): boolean {
-  return /^(?:the bound of \d+ orders is reached|\d+ orders were run)$/.test(message ?? "");
+/** Returns whether a search stopped because it reached its maximum number of runs. */
+export function isRunLimit(code: UndecidedCode | undefined): boolean {
+  return code === "run_limit" || code === "exhaustive_run_limit";
 }
 
 export const replayedReason: UndecidedReason = {
@@ -73,10 +59,6 @@ export const replayedReason: UndecidedReason = {
 /** Returns the reason for a search that has completed a bounded check. */
 export function createBoundedReason(preemptions: number): UndecidedReason {
   return { code: "bounded", message: `bounded to ${formatCount(preemptions, "preemption")}` };
-}
-
-export function isBoundedMessage(message: string | null | undefined): boolean {
-  return /^bounded to \d\S* preemptions?$/.test(message ?? "");
 }
 
 /** Returns whether an exploration has covered all that it was asked to: every interleaving, or those within a bound. */

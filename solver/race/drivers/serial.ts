@@ -1,11 +1,11 @@
 import { inspect } from "node:util";
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { listPermutations } from "../common/permutations.ts";
 import { CallFailure } from "../common/problem.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import { getResponseFacts, getRowFacts } from "../result/facts.ts";
-import { errorRule, serialRule } from "../result/rule-names.ts";
+import { errorRule, type RaceResult, serialRule } from "../result/race-result.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
@@ -108,17 +108,16 @@ function isSuccessOrExpected(outcome: CallOutcome | undefined, options: SerialOp
 }
 
 /** Sets the rules of a race result that has no explicit rules. `errorRule` is listed only if an interleaving breaks it. */
-export function withDefaultRules(race: Race): Race {
+export function withDefaultRules(race: RaceResult): RaceResult {
   const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(1));
-  const names = isUsed ? [serialRule, errorRule] : [serialRule];
-  return { ...race, rules: names.map((name) => ({ name, sql: null })) };
+  return { ...race, rules: isUsed ? [serialRule, errorRule] : [serialRule] };
 }
 
 /** Adds `errorRule` after the explicit rules of a race, if an interleaving breaks it. */
-export function withErrorRule(race: Race): Race {
+export function withErrorRule(race: RaceResult): RaceResult {
   const index = race.rules.length;
   const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(index));
-  return isUsed ? { ...race, rules: [...race.rules, { name: errorRule, sql: null }] } : race;
+  return isUsed ? { ...race, rules: [...race.rules, errorRule] } : race;
 }
 
 /**

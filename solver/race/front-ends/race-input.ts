@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
 import type { Result } from "@receipts/formats/result.ts";
-import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
+import { decodeResult } from "../result/stored-result.ts";
 import {
   type ApplicationFlags,
   type ApplicationSettings,
@@ -81,7 +82,7 @@ const missingInputMessage =
 export function readExpectedRace(path: string, context: InputContext): Race {
   const { text } = readText(path, context);
   try {
-    return decodeRace(text);
+    return decodeResult(text);
   } catch {
     throw new RaceProblem(`${path}: not a yichus race result.`);
   }

@@ -1,18 +1,19 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult } from "../search/graph.ts";
 import type { ExploredLevel } from "../search/race-level.ts";
 import { buildRaceTree, toCommittedState } from "./committed.ts";
 import { buildRaceDocument } from "./document.ts";
+import type { RaceResult } from "./race-result.ts";
 
 /** Returns the result document for the explored levels. */
 export function buildRaceResult(
   { schema, initial }: Pick<RaceDatabaseState, "schema" | "initial">,
-  header: Pick<Race, "source" | "title" | "transactions" | "rules">,
+  header: Pick<RaceResult, "source" | "title" | "transactions" | "rules">,
   exploredLevels: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
   varying: VaryingValues,
-): Race {
+): RaceResult {
   const masking = { tables: schema.tables, varying };
   const tables = schema.tables.map(({ name, columns }) => ({ name, columns: [...columns] }));
   const initialState = toCommittedState(initial, masking);

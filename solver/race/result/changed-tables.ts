@@ -1,10 +1,10 @@
-import type { Race } from "@receipts/formats/solver/race.ts";
+import type { RaceResult } from "./race-result.ts";
 
 /**
  * Removes the tables that no interleaving changes. An application's migrations create many, and some hold the time of
  * the migration, which differs between runs.
  */
-export function withChangedTables(race: Race): Race {
+export function withChangedTables(race: RaceResult): RaceResult {
   const changedTableIndexes = race.tables.flatMap((_, table) =>
     new Set(race.committed.map((state) => state[table])).size > 1 ? [table] : [],
   );

@@ -1,9 +1,11 @@
 import type { Race, RaceStep } from "@receipts/formats/solver/race.ts";
+import { getNoteText } from "../common/note.ts";
 import { summarizeOutcomes } from "./outcomes.ts";
+import type { RaceResult } from "./race-result.ts";
 import type { CommittedState, LevelResult, PassResult, RaceNode } from "./tree.ts";
 
 /** The fields of a result that do not depend on the interleavings. */
-export type RaceHead = Pick<Race, "source" | "title" | "transactions" | "rules" | "tables">;
+export type RaceHead = Pick<RaceResult, "source" | "title" | "transactions" | "rules" | "tables">;
 
 /**
  * Builds the result document. Indexes are assigned during a walk of the finished trees, so the document does not
@@ -14,7 +16,7 @@ export function buildRaceDocument(
   { source, title, transactions, rules, tables }: RaceHead,
   initial: CommittedState,
   levelResults: readonly LevelResult[],
-): Race {
+): RaceResult {
   const statements = createInternTable<Race["statements"][number]>();
   const answers = createInternTable<Race["answers"][number]>();
   const contents = createInternTable<Race["contents"][number]>();
@@ -53,6 +55,7 @@ export function buildRaceDocument(
       orders: isDecided ? String(summary.orders) : null,
       broken: isDecided ? String(summary.broken) : null,
       undecided: undecided?.message ?? null,
+      undecidedCode: undecided?.code,
       ...(preemptions === undefined ? {} : { preemptions }),
       outcomes: summary.outcomes.map(({ orders, ...outcome }) => ({
         ...outcome,
@@ -65,7 +68,8 @@ export function buildRaceDocument(
     level,
     ...buildPass(pass),
     ...(overlap === undefined ? {} : { overlap: buildPass(overlap) }),
-    ...(notes.length === 0 ? {} : { notes: [...notes] }),
+    ...(notes.length === 0 ? {} : { notes: notes.map(getNoteText) }),
+    codedNotes: notes.filter((note) => typeof note !== "string"),
   }));
   return {
     schema: "yichus.race/1",

@@ -1,6 +1,5 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isBoundedMessage } from "../common/undecided.ts";
+import { countInterleavings, isBroken } from "@receipts/formats/solver/race-graph.ts";
 
 /** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
@@ -30,12 +29,27 @@ export function summarizeOutcomes(
   return { orders: total.total, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
 }
 
-/** Returns whether an isolation level was explored completely, or up to its bound on preemptions, and no interleaving fails. */
-export function isPassingLevel(level: RaceLevel): boolean {
-  return getPasses(level).every(
-    ({ undecided, outcomes }) =>
-      (undecided === null || isBoundedMessage(undecided)) && !outcomes.some(isBroken),
-  );
+/** Counts the interleavings of a pass that have at most `pass.preemptions` preemptions. */
+export function countBoundedInterleavings({ nodes }: Pick<Race, "nodes">, pass: RaceLevel): bigint {
+  const counts = new Map<string, bigint>();
+  const count = (nodeIndex: number, last: number, budget: number): bigint => {
+    const steps = nodes[nodeIndex];
+    if (budget < 0) return 0n;
+    if (!Array.isArray(steps)) return 1n;
+    const key = `${nodeIndex} ${last} ${budget}`;
+    // A step that preempts nothing is always explored, so its absence means that the participant could not continue.
+    const cost = steps.some(([participantIndex]) => participantIndex === last) ? 1 : 0;
+    const total =
+      counts.get(key) ??
+      steps.reduce(
+        (sum, [participantIndex, , , , next]) =>
+          sum + count(next, participantIndex, participantIndex === last ? budget : budget - cost),
+        0n,
+      );
+    counts.set(key, total);
+    return total;
+  };
+  return count(pass.start, -1, pass.preemptions ?? 0);
 }
 
 function compareOutcomes(one: Outcome, other: Outcome): number {

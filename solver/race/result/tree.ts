@@ -5,6 +5,7 @@ import type {
   RaceStatement,
   RaceValue,
 } from "@receipts/formats/solver/race.ts";
+import type { Note } from "../common/note.ts";
 import type { UndecidedReason } from "../common/undecided.ts";
 
 /** The rows of a table, sorted. */
@@ -44,5 +45,5 @@ export type LevelResult = PassResult & {
   readonly level: RaceLevel["level"];
   /** The result of the second pass, in which autocommit writes may overlap. */
   readonly overlap?: PassResult | undefined;
-  readonly notes?: readonly string[] | undefined;
+  readonly notes?: readonly Note[] | undefined;
 };

@@ -1,5 +1,6 @@
 import { getOrderNotes, type IgnoredOrder } from "../common/ignored-orders.ts";
-import { isFinished, isRunLimitMessage, longPollingReason } from "../common/undecided.ts";
+import { type Note, sortNotes } from "../common/note.ts";
+import { isFinished, isRunLimit, longPollingReason } from "../common/undecided.ts";
 import { toColumnKey } from "../database/object-ids.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { getPollingNotes } from "../scheduler/fairness.ts";
@@ -16,7 +17,7 @@ export type ExploredLevel = ExplorationResult & {
   /** The second pass, in which an autocommit write and its commit are separate steps. */
   readonly overlap?: ExplorationResult | undefined;
   /** Notes that qualify the verdict. */
-  readonly notes?: readonly string[] | undefined;
+  readonly notes?: readonly Note[] | undefined;
 };
 
 /**
@@ -68,15 +69,14 @@ export async function raceLevel(
   const names = calls.map(({ name }) => name);
   for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
   const isBroken = hasViolation((overlapPass ?? firstPass).graph);
-  if (!isBroken && isRunLimitMessage(overlapPass?.undecided?.message))
-    notes.add(partialOverlapNote);
+  if (!isBroken && isRunLimit(overlapPass?.undecided?.code)) notes.add(partialOverlapNote);
   const suggested = isBroken ? [] : getHelpfulOrders([firstPass, overlapPass], progress);
-  for (const note of getOrderNotes(ignoredOrders, suggested)) notes.add(note);
+  const allNotes = sortNotes([...notes, ...getOrderNotes(ignoredOrders, suggested)]);
   const hasHiddenViolation = progress.isBrokenByPolling && !isBroken;
   const undecided =
     hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
   const pass = { ...firstPass, undecided };
-  return { ...pass, runs, overlap: overlapPass, notes: [...notes].sort(), isBroken };
+  return { ...pass, runs, overlap: overlapPass, notes: allNotes, isBroken };
 }
 
 /** Returns the orders that cause conflicts in a race that has reached its run limit. */
@@ -96,7 +96,7 @@ export function isPassingExploration({ overlap, ...firstPass }: ExploredLevel): 
   if (isUndecidedOrBroken(firstPass)) return false;
   if (overlap === undefined) return true;
   const { graph, undecided } = overlap;
-  return !hasViolation(graph) && (isFinished(undecided) || isRunLimitMessage(undecided?.message));
+  return !hasViolation(graph) && (isFinished(undecided) || isRunLimit(undecided?.code));
 }
 
 function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {

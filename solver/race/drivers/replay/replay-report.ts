@@ -1,12 +1,11 @@
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem } from "../../common/problem.ts";
-import { replayedReason } from "../../common/undecided.ts";
-import { findFirstFailure } from "../../result/diagnosis/analysis.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { listSteps } from "../../result/text/collapse-steps.ts";
 import { renderLanes } from "../../result/text/lanes.ts";
 import { renderFinalState } from "../../result/text/state.ts";
 import { formatOutcomeSummary, renderNotes } from "../../result/text/text.ts";
+import { findFirstFailure } from "../../result/verdict.ts";
 
 export const oneInterleavingNote =
   "A replay checks one interleaving only. Run the race without the schedule to check all of them.";
@@ -14,10 +13,10 @@ export const oneInterleavingNote =
 export type ReplayReport = { readonly isPassing: boolean; readonly text: string };
 
 /** Renders the verdict of a replay, with all of its steps. Throws if the replay did not reach its end. */
-export function reportReplay(race: Race, width: number, isStrict = false): ReplayReport {
+export function reportReplay(race: RaceResult, width: number, isStrict = false): ReplayReport {
   const [level] = race.levels;
   const outcome = level?.outcomes[0];
-  if (outcome === undefined || level?.undecided !== replayedReason.message)
+  if (outcome === undefined || level?.undecidedCode !== "replayed")
     throw new RaceProblem(
       `The replay did not finish: ${level?.undecided}${renderNotes(level?.notes ?? [])}`.trimEnd(),
     );

@@ -1,14 +1,10 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { countErrors } from "../../result/errors.ts";
+import { findNote, type RaceResult } from "../../result/race-result.ts";
 import { formatErrorCount } from "../../result/text/format.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
-import {
-  formatUndecided,
-  hasViolationDespiteEarlyStop,
-  overlapLabel,
-} from "../../result/text/undecided-text.ts";
-import { untestedLabel } from "../../result/text/untested-rules.ts";
+import { formatUndecided, overlapLabel } from "../../result/text/undecided-text.ts";
+import { countErrors, judgePass } from "../../result/verdict.ts";
 
 export type FixVerdict = {
   readonly kind: "holds" | "still fails" | "not decided" | "not applicable";
@@ -29,9 +25,9 @@ export function createNegativeVerdict(
  * Judges the race of a candidate fix. It holds only if every pass is complete, which is more than an ordinary race
  * needs in order to pass.
  */
-export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
+export function judgeFix(race: RaceResult, isStrict: boolean): FixVerdict {
   const passes = race.levels.flatMap(getPasses);
-  if (passes.some((pass) => hasViolationDespiteEarlyStop(race, pass)))
+  if (passes.some((pass) => judgePass(pass) === "broken"))
     return createNegativeVerdict("still fails", explainMissingRetry(passes));
   const [firstPass] = passes;
   if (firstPass === undefined) throw new Error("no level was raced");
@@ -44,8 +40,7 @@ export function judgeFix(race: Race, isStrict: boolean): FixVerdict {
       labelPass(incompletePass, formatUndecided(incompletePass)),
     );
   const notes = getRaceNotes(race);
-  const vacuousReason =
-    explainFailingCall(race, firstPass) ?? notes.find((note) => note.startsWith(untestedLabel));
+  const vacuousReason = explainFailingCall(race, firstPass) ?? findNote(firstPass, "untested");
   if (vacuousReason !== undefined) return createNegativeVerdict("not decided", vacuousReason);
   const errorPass = passes.find((pass) => countErrors(pass).length > 0);
   if (errorPass === undefined)

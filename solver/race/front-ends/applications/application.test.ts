@@ -4,9 +4,9 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { isPassingRace } from "../../result/errors.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { renderRaceText } from "../../result/text/text.ts";
+import { isPassingRace } from "../../result/verdict.ts";
 import { type ApplicationOptions, raceApplication } from "./race-application.ts";
 import { type ApplicationFlags, parseSettingsFlags } from "./settings.ts";
 

@@ -3,8 +3,8 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { isPassingRace } from "../../result/errors.ts";
 import { renderRaceText } from "../../result/text/text.ts";
+import { isPassingRace } from "../../result/verdict.ts";
 import { raceApplication } from "./race-application.ts";
 import { type ApplicationFlags, parseSettingsFlags } from "./settings.ts";
 

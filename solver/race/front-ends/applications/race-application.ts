@@ -12,7 +12,6 @@ import {
 import { createFileRuleChecker, type FileRuleChecker } from "../../drivers/sql-rules.ts";
 import { buildRaceResult } from "../../result/build-result.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
-import { isPassingRace } from "../../result/errors.ts";
 import {
   getInconclusiveNotes,
   type InconclusiveRules,
@@ -20,6 +19,7 @@ import {
 import { getMaskedColumnsNote } from "../../result/text/masked-columns.ts";
 import { renderNotes } from "../../result/text/text.ts";
 import { getUntestedNotes, type RuleReads } from "../../result/text/untested-rules.ts";
+import { isPassingRace } from "../../result/verdict.ts";
 import type { VaryingValues } from "../../scheduler/varying.ts";
 import type { RuleChecker } from "../../search/options.ts";
 import type { RaceFileOptions } from "../files/race-transactions.ts";

@@ -144,7 +144,7 @@ function createChecker(
     for (const oid of relations) reads[ruleIndex]?.relations.add(oid);
   });
   const inconclusive: InconclusiveRules = new WeakMap();
-  const getLevelNotes = (level: ExploredLevel): readonly string[] =>
+  const getLevelNotes = (level: ExploredLevel) =>
     isPassingExploration(level)
       ? [
           ...getUntestedNotes(reads, level, schema.tables, untestedAdvice),

@@ -1,10 +1,9 @@
 import { inspect, types } from "node:util";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { getSqlState, isSqlState } from "../../database/sql-state.ts";
-import { errorRule } from "../../result/rule-names.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import type { RaceOptions } from "./types.ts";
 
 type ErrorMatcher = (error: unknown) => boolean;
@@ -19,11 +18,11 @@ export function createExpectedErrorMatcher(
 }
 
 /** Returns a note that suggests `expectedErrors`, if an exception that no serial order has fails the race. */
-export function getExpectedErrorsHint({ levels, rules }: Race): readonly string[] {
+export function getExpectedErrorsHint({ levels, rules }: RaceResult): readonly string[] {
   const messages = levels
     .flatMap(getPasses)
     .flatMap(({ outcomes }) => outcomes)
-    .filter(({ broken }) => broken.some((rule) => rules[rule]?.name === errorRule))
+    .filter(({ broken }) => broken.some((rule) => rules[rule]?.builtIn === "error"))
     .map(({ ends }) => ends.filter((end) => end !== "ok" && !isSqlState(end)))
     .find((thrown) => thrown.length > 0);
   if (messages === undefined) return [];

@@ -9,7 +9,7 @@ import {
 } from "../../drivers/serial.ts";
 import { buildRaceResult } from "../../result/build-result.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
-import { errorRule } from "../../result/rule-names.ts";
+import { errorRule, type ResultRule } from "../../result/race-result.ts";
 import { getMaskedColumnsNote } from "../../result/text/masked-columns.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { RaceCall } from "../../scheduler/participant.ts";
@@ -80,7 +80,7 @@ export async function runRacePass(
   const varying: VaryingValues = { columns: new Set(), positions: new Set() };
   const isExpectedError = createExpectedErrorMatcher(request.expectedErrors);
   const serialOptions = { level: isolation, varying, before, isExpectedError, ...limits };
-  const failureMessages: string[] = [];
+  const failedRules: ResultRule[] = [];
   const notes = new Set<string>();
   const ruleName = labels?.rule ?? "the rule";
   const checkRule =
@@ -88,14 +88,14 @@ export async function runRacePass(
   const checkRules =
     checkRule === undefined
       ? createSerialChecker(dbState, calls, serialOptions)
-      : createChecker(dbState, calls, { ...serialOptions, checkRule, failureMessages });
+      : createChecker(dbState, calls, { ...serialOptions, checkRule, failedRules });
   const participation = trackParticipation(callNames);
   const buildResult = (levelResult: ExploredLevel) => {
     const resultHeader = {
       source: labels?.source ?? { path: callNames.join(", "), sha256: "0".repeat(64) },
       title: labels?.title ?? "",
       transactions: callNames,
-      rules: failureMessages.map((name) => ({ name, sql: null })),
+      rules: [...failedRules],
     };
     const result = buildRaceResult(
       dbState,
@@ -117,7 +117,8 @@ export async function runRacePass(
       for (const reason of reasons) notes.add(reason);
     },
   });
-  if (labels !== undefined && failureMessages.length === 0) failureMessages.push(labels.rule);
+  if (labels !== undefined && failedRules.length === 0)
+    failedRules.push({ name: labels.rule, sql: null });
   const levelNotes = getLevelNotes(exploredLevel, checkRule, dbState.schema, varying);
   const race = buildResult({ ...exploredLevel, notes: levelNotes });
   return {
@@ -146,8 +147,8 @@ function getLevelNotes(
 
 type CheckerOptions = SerialOptions & {
   readonly checkRule: RuleCheck;
-  /** Collects the distinct failure messages, which serve as the rule names. */
-  readonly failureMessages: string[];
+  /** Collects one rule for each distinct failure message. */
+  readonly failedRules: ResultRule[];
 };
 
 /** Creates a rule checker that counts each distinct failure message as a separate rule. */
@@ -156,15 +157,14 @@ function createChecker(
   calls: readonly RaceCall[],
   options: CheckerOptions,
 ): RuleChecker {
-  const { checkRule, failureMessages } = options;
+  const { checkRule, failedRules } = options;
   const hasUnexpectedError = createExceptionCheck(dbState, calls, options);
   return async (executed) => {
     // Check the rule first, because running the serial orders for comparison resets the database.
-    const failureMessage =
-      (await checkRule.check(executed)) ??
-      ((await hasUnexpectedError(executed)) ? errorRule : undefined);
-    if (failureMessage === undefined) return [];
-    if (!failureMessages.includes(failureMessage)) failureMessages.push(failureMessage);
-    return [failureMessages.indexOf(failureMessage)];
+    const name = await checkRule.check(executed);
+    if (name === undefined && !(await hasUnexpectedError(executed))) return [];
+    const failed = name === undefined ? errorRule : { name, sql: null };
+    const index = failedRules.findIndex((rule) => rule.name === failed.name);
+    return [index < 0 ? failedRules.push(failed) - 1 : index];
   };
 }

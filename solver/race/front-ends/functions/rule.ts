@@ -2,10 +2,11 @@ import { stripVTControlCharacters } from "node:util";
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type pg from "pg";
+import type { Note } from "../../common/note.ts";
 import { observeRelations } from "../../database/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../../database/session.ts";
 import { formatShare } from "../../result/text/inconclusive-rules.ts";
-import { getUntestedNotes } from "../../result/text/untested-rules.ts";
+import { createUntestedNote, getUntestedNotes } from "../../result/text/untested-rules.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { CallConnection } from "../../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
@@ -29,13 +30,14 @@ export type RuleCheck = {
   /** Associates the last check with the outcome of its interleaving. */
   readonly onOutcome: (end: RaceEnd) => void;
   /** Adds the notes about the rule to those of a level that passes. */
-  readonly getLevelNotes: (level: ExploredLevel) => readonly string[];
+  readonly getLevelNotes: (level: ExploredLevel) => readonly Note[];
 };
 
 const untestedAdvice = "Check that the calls do their work, and do not return early.";
 
-const dataNote =
-  "POSSIBLY UNTESTED: the rule returned data instead of true or false, such as a row or a count. Only false or an exception breaks it, so return a comparison, or use an assertion.";
+const dataNote = createUntestedNote(
+  "the rule returned data instead of true or false, such as a row or a count. Only false or an exception breaks it, so return a comparison, or use an assertion.",
+);
 
 /** Creates the check for a test's rule. */
 export function createRuleCheck(

@@ -1,17 +1,21 @@
+import type { Note } from "../../common/note.ts";
 import type { UndecidedCode } from "../../common/undecided.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
-export const constantQueriesNote =
-  "Queries of tables that no call writes took no step, because the application sends some of them at varying times.";
+const constantQueriesNote: Note = {
+  code: "constant_queries",
+  message:
+    "Queries of tables that no call writes took no step, because the application sends some of them at varying times.",
+};
 
 /** Returns the caveats that are reported with the result of a race through the proxy. */
 export function getProxyNotes(
   raceState: ProxyRaceState,
   undecided: UndecidedCode | undefined,
-): readonly string[] {
+): readonly Note[] {
   const { proxy, pacing, options } = raceState;
   const levels = [...proxy.clientLevels].filter((level) => level !== proxy.level).sort();
-  const createNoteIf = (condition: boolean, note: string) => (condition ? [note] : []);
+  const createNoteIf = (condition: boolean, note: Note) => (condition ? [note] : []);
   const createNoteForCalls = (names: Iterable<string>, behavior: string) => {
     const sorted = [...names].sort();
     return createNoteIf(sorted.length > 0, `${sorted.join(" and ")} ${behavior}`);

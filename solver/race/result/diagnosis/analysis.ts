@@ -1,15 +1,9 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import {
-  getPasses,
-  isBroken,
-  type ResolvedStep,
-  walkInterleaving,
-} from "@receipts/formats/solver/race-graph.ts";
-import { hasError } from "../errors.ts";
+import { type ResolvedStep, walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
+import type { RaceFailure } from "../verdict.ts";
 import { type Dependency, listDependencies } from "./dependencies.ts";
 import { type TracedExchange, traceExchanges } from "./exchanges.ts";
 import { listSerialExecutions } from "./executions.ts";
-import type { RaceFailure } from "./types.ts";
 import { findWindow, type StepWindow } from "./window.ts";
 import { listWrites, type Write } from "./writes.ts";
 
@@ -24,17 +18,6 @@ export type FailureAnalysis = RaceFailure & {
   readonly window: StepWindow | undefined;
   readonly serial: ReturnType<typeof listSerialExecutions>;
 };
-
-/** Returns the failure that a report explains: the first broken outcome, or else, in strict mode, the first error. */
-export function findFirstFailure(race: Race, isStrict = false): RaceFailure | undefined {
-  const failures = race.levels
-    .flatMap(getPasses)
-    .flatMap((pass) => pass.outcomes.map((outcome) => ({ pass, outcome })));
-  return (
-    failures.find(({ outcome }) => isBroken(outcome)) ??
-    failures.find(({ outcome }) => isStrict && hasError(outcome))
-  );
-}
 
 export function analyzeFailure(race: Race, failure: RaceFailure): FailureAnalysis {
   const { pass, outcome } = failure;

@@ -1,8 +1,8 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getStatementKind } from "../../sql/sql-text.ts";
-import { hasError } from "../errors.ts";
-import { analyzeFailure, type FailureAnalysis, findFirstFailure } from "./analysis.ts";
+import { findFirstFailure, hasError } from "../verdict.ts";
+import { analyzeFailure, type FailureAnalysis } from "./analysis.ts";
 import { findAnomaly, listOppositeReads } from "./anomalies.ts";
 import type { Dependency } from "./dependencies.ts";
 import { getErrorCode, isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";

@@ -1,14 +1,6 @@
-import type {
-  RaceLevel,
-  RaceOutcome,
-  RaceResponse,
-  RaceStatement,
-} from "@receipts/formats/solver/race.ts";
+import type { RaceResponse, RaceStatement } from "@receipts/formats/solver/race.ts";
 
 export type Anomaly = "lost update" | "write skew" | "check-then-insert" | "read skew" | "deadlock";
-
-/** A failing outcome, with the pass (one exploration at one isolation level) in which it was found. */
-export type RaceFailure = { readonly pass: RaceLevel; readonly outcome: RaceOutcome };
 
 /** A statement of the failing interleaving. */
 export type TracedStatement = {

@@ -1,8 +1,8 @@
 import type { Race, RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
-import { hasError } from "../errors.ts";
+import type { RaceFailure } from "../verdict.ts";
+import { hasError } from "../verdict.ts";
 import { type Execution, followSchedule, toSegments } from "./executions.ts";
-import type { RaceFailure } from "./types.ts";
 
 /** A preemption window, with indexes for the calls and the steps. */
 export type StepWindow = {

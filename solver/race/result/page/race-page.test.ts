@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseCall } from "../../front-ends/applications/parse-call.ts";
-import { isPassingRace } from "../errors.ts";
 import { renderRaceText } from "../text/text.ts";
+import { isPassingRace } from "../verdict.ts";
 import { renderRacePage } from "./race-page.ts";
 import { buildRaceReport } from "./report-data.ts";
 import { sampleResults } from "./sample-results.testing.ts";

@@ -1,14 +1,13 @@
 import { createHash } from "node:crypto";
-import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
-import { isBoundedPass } from "../bounded.ts";
 import { diagnoseRace } from "../diagnosis/diagnose.ts";
-import { hasPartialOverlap, isPassingRace } from "../errors.ts";
+import type { RaceResult } from "../race-result.ts";
 import { renderDiagnosis } from "../text/diagnosis-text.ts";
 import { getRaceNotes } from "../text/notes.ts";
 import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../text/text.ts";
+import { hasPartialOverlap, isBoundedPass, isPassingRace } from "../verdict.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
 import { type ApplicationCall, formatCall } from "./requests.ts";
@@ -25,9 +24,11 @@ export type PageOptions = ReportOptions & {
 };
 
 /** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */
-export function renderRacePage(result: Race, isStrict = false, options: PageOptions = {}): string {
-  // Round-trip through the canonical encoding, so that the page does not depend on the order of the result's keys.
-  const race: Race = JSON.parse(encodeRace(result));
+export function renderRacePage(
+  race: RaceResult,
+  isStrict = false,
+  options: PageOptions = {},
+): string {
   const report = buildRaceReport(race, isStrict);
   const [script, style] = [player.script.join("\n"), player.style.join("\n")];
   const title = escapeHtmlContent(
@@ -66,7 +67,7 @@ ${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
 }
 
 /** Returns the headline of a race that passes without having checked every interleaving. */
-function getQualifiedHeadline({ levels }: Race): string | undefined {
+function getQualifiedHeadline({ levels }: RaceResult): string | undefined {
   if (levels.flatMap(getPasses).some(isBoundedPass)) return "Bounded check, no violation found";
   return levels.some(hasPartialOverlap) ? `Passed, but ${partialOverlapLabel}` : undefined;
 }
@@ -104,7 +105,11 @@ function renderSummary(
   return `<dl class="summary">\n${entries.join("")}</dl>`;
 }
 
-function renderDiagnosisSection(race: Race, isStrict: boolean, { sources }: PageOptions): string {
+function renderDiagnosisSection(
+  race: RaceResult,
+  isStrict: boolean,
+  { sources }: PageOptions,
+): string {
   const diagnosis = diagnoseRace(race, isStrict);
   const text = diagnosis === undefined ? "" : renderDiagnosis(diagnosis, textWidth, sources);
   if (text === "") return "";

@@ -1,17 +1,13 @@
-import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
-import { isBoundedPass } from "../bounded.ts";
 import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
-import { hasError } from "../errors.ts";
-import { serialRule } from "../rule-names.ts";
-import { failsStrictly, formatPassingVerdict, serialLabel } from "../text/text.ts";
-import {
-  formatUndecided,
-  hasViolationDespiteEarlyStop,
-  overlapLabel,
-} from "../text/undecided-text.ts";
+import type { RaceResult, ResultPass } from "../race-result.ts";
+import { encodeResult } from "../stored-result.ts";
+import { formatVerdict, getRuleName } from "../text/text.ts";
+import { overlapLabel } from "../text/undecided-text.ts";
+import { failsStrictly, hasError, judgePass } from "../verdict.ts";
 
 const strictRule = "no database error occurs (--strict)";
 
@@ -19,14 +15,15 @@ const strictRule = "no database error occurs (--strict)";
  * Builds the data for the HTML report: the verdict of each pass (one exploration at one isolation level), and the race
  * result in the form that the page's interactive player uses.
  */
-export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
+export function buildRaceReport(race: RaceResult, isStrict: boolean): RaceReport {
   const allPasses = race.levels.flatMap(getPasses);
   const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
   const passSummaries = allPasses.map((pass): ReportedPass => {
     const failingOutcome = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
     return {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
-      ...getVerdict(race, pass, isStrict),
+      badgeClass: getBadgeClass(pass, isStrict),
+      verdictText: formatVerdict(race, pass, isStrict),
       failingInterleaving: failingOutcome?.clearest,
       firstConflictStep:
         failingOutcome &&
@@ -38,20 +35,19 @@ export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
     passSummaries.findIndex(({ failingInterleaving }) => failingInterleaving !== undefined),
     passSummaries.findIndex(({ badgeClass }) => badgeClass !== "good"),
   ];
-  const rules = race.rules.map(({ name, sql }) => ({
-    name: name === serialRule ? serialLabel : name,
-    sql,
-  }));
-  const nodes = race.nodes.map((node) =>
+  const rules = race.rules.map((rule) => ({ name: getRuleName(rule), sql: rule.sql }));
+  // The page embeds the stored form, whose keys have a fixed order.
+  const stored: Race = JSON.parse(encodeResult(race));
+  const nodes = stored.nodes.map((node) =>
     !Array.isArray(node) && isStrictError(node)
       ? { ...node, broken: [...node.broken, rules.length] }
       : node,
   );
   return {
     race: {
-      ...race,
+      ...stored,
       rules: isStrict ? [...rules, { name: strictRule, sql: null }] : rules,
-      levels: allPasses.map(({ overlap: _, ...pass }) => pass),
+      levels: stored.levels.flatMap(getPasses).map(({ overlap: _, ...pass }) => pass),
       nodes,
     },
     passes: passSummaries,
@@ -59,30 +55,9 @@ export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
   };
 }
 
-function getVerdict(
-  race: Race,
-  pass: RaceLevel,
-  isStrict: boolean,
-): Pick<ReportedPass, "badgeClass" | "verdictText"> {
-  const { orders: interleavingCount, broken: brokenCount } = pass;
-  if (isBoundedPass(pass))
-    return {
-      badgeClass: isStrict ? "bad" : "unknown",
-      verdictText: formatPassingVerdict(race, pass, isStrict),
-    };
-  if (interleavingCount === null) {
-    return hasViolationDespiteEarlyStop(race, pass)
-      ? { badgeClass: "bad", verdictText: `BROKEN, not counted: ${formatUndecided(pass)}` }
-      : { badgeClass: "unknown", verdictText: `NOT DECIDED: ${formatUndecided(pass)}` };
-  }
-  if (brokenCount !== "0") {
-    return {
-      badgeClass: "bad",
-      verdictText: `BROKEN in ${brokenCount} of ${interleavingCount} interleavings`,
-    };
-  }
-  return {
-    badgeClass: isStrict && failsStrictly(pass) ? "bad" : "good",
-    verdictText: formatPassingVerdict(race, pass, isStrict),
-  };
+function getBadgeClass(pass: ResultPass, isStrict: boolean): ReportedPass["badgeClass"] {
+  const verdict = judgePass(pass);
+  if (verdict === "undecided") return "unknown";
+  if (verdict === "broken" || (isStrict && failsStrictly(pass))) return "bad";
+  return verdict === "bounded" ? "unknown" : "good";
 }

@@ -171,7 +171,7 @@ export const sampleResults = {
       ...completePass(safeShape),
       overlap: {
         root: buildTree(safeShape, [0, 0]),
-        undecided: { code: "run_limit", message: "more than 9 runs" },
+        undecided: { code: "step_limit", message: "more than 9 steps" },
       },
     },
   ]),

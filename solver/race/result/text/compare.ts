@@ -1,14 +1,14 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isBoundedMessage } from "../../common/undecided.ts";
-import { hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
+import type { RaceResult, ResultPass } from "../race-result.ts";
+import { isBoundedPass, judgePass } from "../verdict.ts";
+import { overlapLabel } from "./undecided-text.ts";
 
 /**
  * Compares a race result with an earlier one, and returns a message for each verdict or count that differs. An
  * isolation level that the earlier result lacks differs if it is broken or not decided.
  */
-export function compareRaces(earlier: Race, current: Race): readonly string[] {
-  const findEarlier = ({ level }: RaceLevel) =>
+export function compareRaces(earlier: RaceResult, current: RaceResult): readonly string[] {
+  const findEarlier = ({ level }: ResultPass) =>
     earlier.levels.find((candidate) => candidate.level === level);
   if (!current.levels.some(findEarlier))
     return ["the earlier result has none of these isolation levels"];
@@ -21,10 +21,7 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
         : findNewFailures(earlier, earlierLevel, current, level);
     }
     const failedPass = getPasses(level).find(
-      (pass) =>
-        hasViolationDespiteEarlyStop(current, pass) ||
-        level.orders === null ||
-        isBoundedMessage(pass.undecided),
+      (pass) => level.orders === null || judgePass(pass) === "broken" || isBoundedPass(pass),
     );
     if (failedPass === undefined) return [];
     return `${level.level}: expected none broken, found ${formatPass(current, failedPass)}. The earlier result lacks this level; to add it, save a new result with --result`;
@@ -33,10 +30,10 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
 
 /** Compares both passes of an isolation level, and returns a message for the first one that differs. */
 function compareLevels(
-  earlier: Race,
-  earlierLevel: RaceLevel,
-  current: Race,
-  level: RaceLevel,
+  earlier: RaceResult,
+  earlierLevel: ResultPass,
+  current: RaceResult,
+  level: ResultPass,
 ): readonly string[] {
   const [expectedFirst, actualFirst] = [
     formatPass(earlier, earlierLevel),
@@ -48,7 +45,7 @@ function compareLevels(
   // A result has no second pass if it has no autocommit writes, or if an older version wrote it. A missing pass is
   // taken to have no violation.
   const isNewlyBounded =
-    isBoundedMessage(overlapPass?.undecided) && earlierOverlapPass === undefined;
+    level.overlap?.undecidedCode === "bounded" && earlierOverlapPass === undefined;
   const isMissing = earlierOverlapPass === undefined || overlapPass === undefined;
   if (isMissing && !isNewlyBounded && !(earlierOverlapPass ?? overlapPass)?.outcomes.some(isBroken))
     return [];
@@ -62,10 +59,10 @@ function compareLevels(
 
 /** Names the rules that fail only now. Comparing counts misses them if the earlier race stopped early. */
 function findNewFailures(
-  earlier: Race,
-  earlierLevel: RaceLevel,
-  current: Race,
-  level: RaceLevel,
+  earlier: RaceResult,
+  earlierLevel: ResultPass,
+  current: RaceResult,
+  level: ResultPass,
 ): readonly string[] {
   const known = listFailedRules(earlier, earlierLevel);
   return [...listFailedRules(current, level)]
@@ -76,22 +73,25 @@ function findNewFailures(
     );
 }
 
-function listFailedRules({ rules }: Race, level: RaceLevel): ReadonlySet<string | undefined> {
+function listFailedRules(
+  { rules }: RaceResult,
+  level: ResultPass,
+): ReadonlySet<string | undefined> {
   const outcomes = getPasses(level).flatMap((pass) => pass.outcomes);
   return new Set(outcomes.flatMap(({ broken }) => broken.map((index) => rules[index]?.name)));
 }
 
 /** Returns whether a previously undecided pass now has counts, and the same verdict as before. */
-function isNowDecided(earlierLevel: RaceLevel, current: RaceLevel): boolean {
+function isNowDecided(earlierLevel: ResultPass, current: ResultPass): boolean {
   const hasSameVerdict = earlierLevel.outcomes.some(isBroken) === current.outcomes.some(isBroken);
   return earlierLevel.orders === null && current.orders !== null && hasSameVerdict;
 }
 
 /** Renders a pass's counts with the names of transactions and rules, or its verdict if it has no counts. */
-function formatPass(race: Race, pass: RaceLevel): string {
+function formatPass(race: RaceResult, pass: ResultPass): string {
   const { orders: interleavingCount, broken: brokenCount, outcomes, undecided } = pass;
   if (interleavingCount === null) {
-    const verdict = hasViolationDespiteEarlyStop(race, pass) ? "a violation" : "no verdict";
+    const verdict = judgePass(pass) === "broken" ? "a violation" : "no verdict";
     return `${verdict} and no counts (${undecided})`;
   }
   const ends = outcomes.map(

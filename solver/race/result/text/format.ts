@@ -1,6 +1,6 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import { columnsMax, formatValue } from "../abridge.ts";
-import type { ErrorCount } from "../errors.ts";
+import type { ErrorCount } from "../verdict.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
 const sqlStateNames: Readonly<Record<string, string>> = {

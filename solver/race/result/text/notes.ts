@@ -1,10 +1,14 @@
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { isSqlState } from "../../database/sql-state.ts";
 import { isListen } from "../../sql/statements.ts";
-import { serialRule } from "../rule-names.ts";
+import type { RaceResult } from "../race-result.ts";
 
 /** Returns the notes that are printed with a race result to help the reader interpret its counts. */
-export function getRaceNotes({ transactions, rules, levels, statements }: Race): readonly string[] {
+export function getRaceNotes({
+  transactions,
+  rules,
+  levels,
+  statements,
+}: RaceResult): readonly string[] {
   const outcomes = levels.flatMap((level) => level.outcomes);
   const isDecided = levels.every(({ orders: interleavingCount }) => interleavingCount !== null);
   const notes = transactions
@@ -24,7 +28,7 @@ export function getRaceNotes({ transactions, rules, levels, statements }: Race):
   // This note does not apply to an application, whose query results are not compared with serial orders.
   if (
     !isApplication &&
-    outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.name === serialRule))
+    outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.builtIn === "serial"))
   ) {
     notes.push(
       "Without a rule, every query result must match a serial order too. If only the final state matters, write a rule.",

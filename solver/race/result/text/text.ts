@@ -1,25 +1,35 @@
-import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
+import type { RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatAssumptions } from "../../common/ignored-orders.ts";
+import { getNoteText, type Note } from "../../common/note.ts";
 import { isSqlState } from "../../database/sql-state.ts";
-import { countBoundedInterleavings, isBoundedPass } from "../bounded.ts";
-import { analyzeFailure, findFirstFailure } from "../diagnosis/analysis.ts";
+import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
-import type { RaceFailure } from "../diagnosis/types.ts";
-import { countErrors, hasError, hasPartialOverlap } from "../errors.ts";
-import { errorRule, serialRule } from "../rule-names.ts";
+import { countBoundedInterleavings } from "../outcomes.ts";
+import type { RaceResult, ResultPass, ResultRule } from "../race-result.ts";
+import type { RaceFailure } from "../verdict.ts";
+import {
+  countErrors,
+  failsStrictly,
+  findFirstFailure,
+  hasError,
+  hasPartialOverlap,
+  isBoundedPass,
+  judgePass,
+  sumInterleavings,
+} from "../verdict.ts";
 import { collapseSteps, listSteps } from "./collapse-steps.ts";
 import { renderDiagnosis } from "./diagnosis-text.ts";
 import { formatErrorCount, formatSqlState } from "./format.ts";
 import { renderLanes } from "./lanes.ts";
 import { getRaceNotes } from "./notes.ts";
 import { renderFinalState } from "./state.ts";
-import { formatUndecided, hasViolationDespiteEarlyStop, overlapLabel } from "./undecided-text.ts";
+import { formatUndecided, overlapLabel } from "./undecided-text.ts";
 
 /** The display name of the default rule, serializability. */
-export const serialLabel = "the outcome matches a serial order";
+const serialLabel = "the outcome matches a serial order";
 
 export const partialOverlapLabel = "overlapping writes were not fully checked";
 
@@ -33,7 +43,7 @@ export type ReportOptions = {
 
 /** Renders a result: the counts of each level, and the diagnosis and the simplest interleaving of a failure. */
 export function renderRaceText(
-  race: Race,
+  race: RaceResult,
   width: number,
   isStrict = false,
   options: ReportOptions = {},
@@ -49,7 +59,7 @@ export function renderRaceText(
 
 /** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
 export function renderFailureText(
-  race: Race,
+  race: RaceResult,
   width: number,
   isStrict = false,
   options: ReportOptions = {},
@@ -61,12 +71,10 @@ export function renderFailureText(
   if (level === undefined) throw new Error("no level was raced");
   const { orders: interleavingCount, outcomes } = level;
   const failingOutcomes = outcomes.filter(isFailingOutcome);
-  const count = failingOutcomes.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
+  const count = sumInterleavings(failingOutcomes);
   const participantNames = race.transactions.join(" and ");
   const overlapSuffix = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
-  const verdict = hasViolationDespiteEarlyStop(race, level)
-    ? `fails at ${level.level}`
-    : "is not decided";
+  const verdict = judgePass(level) === "broken" ? `fails at ${level.level}` : "is not decided";
   const heading =
     interleavingCount === null
       ? `The race between ${participantNames} ${verdict}${overlapSuffix}: ${formatUndecided(level)}`
@@ -80,22 +88,27 @@ export function renderFailureText(
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
+/** Formats the verdict of a pass, with its counts or the reason why it has none. */
+export function formatVerdict(race: RaceResult, pass: ResultPass, isStrict: boolean): string {
+  const verdict = judgePass(pass);
+  if (verdict === "undecided") return `NOT DECIDED: ${formatUndecided(pass)}`;
+  if (verdict !== "broken") return formatPassingVerdict(race, pass, isStrict);
+  return pass.orders === null
+    ? `BROKEN, not counted: ${formatUndecided(pass)}`
+    : `BROKEN in ${pass.broken} of ${pass.orders} interleavings`;
+}
+
 /** Formats the verdict for a pass that was explored completely or up to its bound, and in which no interleaving breaks a rule. */
-export function formatPassingVerdict(race: Race, pass: RaceLevel, isStrict = false): string {
+export function formatPassingVerdict(race: RaceResult, pass: ResultPass, isStrict = false): string {
   const prefix = isStrict && failsStrictly(pass) ? "FAILED (--strict): " : "";
   const suffix = hasPartialOverlap(pass) ? `; ${partialOverlapLabel}` : "";
   const counts = isBoundedPass(pass)
     ? formatBoundedCounts(race, pass)
     : formatPassingCounts(race, pass);
-  return `${prefix}${counts}${formatAssumptions(pass.notes)}${suffix}`;
+  return `${prefix}${counts}${formatAssumptions(pass.codedNotes)}${suffix}`;
 }
 
-/** Returns whether strict mode fails a pass in which no interleaving breaks a rule. */
-export function failsStrictly(pass: RaceLevel): boolean {
-  return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
-}
-
-function formatPassingCounts({ rules }: Race, level: RaceLevel): string {
+function formatPassingCounts({ rules }: RaceResult, level: ResultPass): string {
   const errors = countErrors(level).map(formatErrorCount);
   const scopeClause = `in all ${level.orders} interleavings`;
   if (errors.length === 0) return `good ${scopeClause}`;
@@ -105,48 +118,38 @@ function formatPassingCounts({ rules }: Race, level: RaceLevel): string {
   ].join("; ");
 }
 
-function formatBoundedCounts(race: Race, pass: RaceLevel): string {
+function formatBoundedCounts(race: RaceResult, pass: ResultPass): string {
   const codes = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
   const bound = formatCount(pass.preemptions ?? 0, "preemption");
   return `BOUNDED: no violation in the ${countBoundedInterleavings(race, pass)} interleavings with at most ${bound}; the others were not checked${codes.join("")}`;
 }
 
-export function renderNotes(notes: readonly string[]): string {
-  return notes.length === 0 ? "" : `\n${notes.map((note) => `Note: ${note}\n`).join("")}`;
+export function renderNotes(notes: readonly Note[]): string {
+  return notes.length === 0
+    ? ""
+    : `\n${notes.map((note) => `Note: ${getNoteText(note)}\n`).join("")}`;
 }
 
-function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
-  const { level, orders: interleavingCount, broken, outcomes } = pass;
+function renderLevel(race: RaceResult, pass: ResultPass, isStrict: boolean): string {
+  const { level, outcomes } = pass;
   const heading = race.levels.includes(pass)
     ? level.padEnd("repeatable read".length + 2)
     : `  ${overlapLabel}: `;
   const outcomeLines = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
-  if (isBoundedPass(pass))
-    return `${heading}${formatPassingVerdict(race, pass, isStrict)}\n${outcomeLines}`;
-  if (interleavingCount === null) {
-    const verdict = hasViolationDespiteEarlyStop(race, pass)
-      ? "BROKEN, not counted"
-      : "NOT DECIDED";
-    return `${heading}${verdict}: ${formatUndecided(pass)}\n${outcomeLines}`;
-  }
-  const verdict =
-    broken === "0"
-      ? formatPassingVerdict(race, pass, isStrict)
-      : `BROKEN in ${broken} of ${interleavingCount} interleavings`;
-  return `${heading}${verdict}\n${outcomeLines}`;
+  return `${heading}${formatVerdict(race, pass, isStrict)}\n${outcomeLines}`;
 }
 
 /** Renders an outcome, such as `22: rule failed: one ticket is sold once`. */
-function formatOutcome(race: Race, outcome: RaceOutcome): string {
+function formatOutcome(race: RaceResult, outcome: RaceOutcome): string {
   return `${outcome.orders ?? "found"}: ${formatOutcomeSummary(race, outcome)}`;
 }
 
 /** Renders an outcome without its count. */
 export function formatOutcomeSummary(
-  { transactions, rules }: Race,
+  { transactions, rules }: RaceResult,
   { broken, ends, statuses }: RaceOutcome,
 ): string {
-  const namedRules = broken.filter((rule) => rules[rule]?.name !== errorRule);
+  const namedRules = broken.filter((rule) => rules[rule]?.builtIn !== "error");
   const rulesBroken = namedRules.map((rule) => `rule failed: ${getRuleName(rules[rule])}`);
   const participantFailures = ends.flatMap((end, participantIndex) => {
     if (end === "ok") return [];
@@ -168,7 +171,7 @@ export function formatOutcomeSummary(
 
 /** Renders the diagnosis of a failure, its simplest interleaving with the responses, and the tables at its end. */
 function renderFailure(
-  race: Race,
+  race: RaceResult,
   failure: RaceFailure,
   width: number,
   { sources, fullTraceName = "--full-trace", isFullTrace = false }: ReportOptions,
@@ -192,8 +195,12 @@ function renderFailure(
     .join("\n");
 }
 
-function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome, level: string): string {
-  const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
+function describeFailure(
+  { rules }: RaceResult,
+  { broken, ends }: RaceOutcome,
+  level: string,
+): string {
+  const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.builtIn !== "error");
   const failures = namedRules.map((rule) => `rule failed: ${getRuleName(rule)}`);
   if (failures.length > 0) return `fails at ${level} (${failures.join("; ")})`;
   return `${ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error"} at ${level}`;
@@ -203,6 +210,6 @@ function describeFailure({ rules }: Race, { broken, ends }: RaceOutcome, level: 
  * Returns a rule's name. The default rule is shown under a clearer label, because its stored name is
  * compared by `--expect` and cannot change.
  */
-function getRuleName(rule: Race["rules"][number] | undefined): string {
-  return rule?.name === serialRule ? serialLabel : (rule?.name ?? "");
+export function getRuleName(rule: ResultRule | undefined): string {
+  return rule?.builtIn === "serial" ? serialLabel : (rule?.name ?? "");
 }

@@ -1,8 +1,7 @@
+import type { Note } from "../../common/note.ts";
 import { diffRows } from "../../common/row-diff.ts";
 import type { SchemaTable } from "../../database/schema.ts";
 import type { ExploredLevel } from "../../search/race-level.ts";
-
-export const untestedLabel = "POSSIBLY UNTESTED";
 
 /** A rule with the oids of the relations that it read in any interleaving. The rule of `expectNoRace` has no name. */
 export type RuleReads = { readonly name: string | undefined; readonly relations: Set<number> };
@@ -13,7 +12,7 @@ export function getUntestedNotes(
   level: ExploredLevel,
   tables: readonly SchemaTable[],
   advice = "Check that the calls are accepted: some APIs reject a request with status 200.",
-): readonly string[] {
+): readonly Note[] {
   return rules.flatMap(({ name, relations }) => {
     const readTables = tables.filter(({ oid }) => relations.has(oid));
     if (
@@ -22,8 +21,14 @@ export function getUntestedNotes(
     )
       return [];
     const names = readTables.map((table) => table.name).join(", ");
-    return `${untestedLabel}: no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`;
+    return createUntestedNote(
+      `no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`,
+    );
   });
+}
+
+export function createUntestedNote(reason: string): Note {
+  return { code: "untested", message: `POSSIBLY UNTESTED: ${reason}` };
 }
 
 /** Returns whether any step of either pass commits a change to a table's rows. */

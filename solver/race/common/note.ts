@@ -1,0 +1,22 @@
+/** The notes on which a verdict or a schedule depends. */
+export type NoteCode =
+  /** The race assumed that the order of unsorted rows, or of generated ids, does not matter. */
+  | "ignored_rows"
+  | "ignored_ids"
+  /** Queries of tables that no call writes took no step. */
+  | "constant_queries"
+  /** A rule may have passed without checking anything. */
+  | "untested";
+
+export type CodedNote = { readonly code: NoteCode; readonly message: string };
+
+/** A remark that qualifies a verdict. One that is only printed needs no code. */
+export type Note = string | CodedNote;
+
+export function getNoteText(note: Note): string {
+  return typeof note === "string" ? note : note.message;
+}
+
+export function sortNotes(notes: readonly Note[]): readonly Note[] {
+  return notes.toSorted((one, other) => (getNoteText(one) < getNoteText(other) ? -1 : 1));
+}

@@ -1,0 +1,88 @@
+import type { RaceEnd, RaceOutcome } from "@receipts/formats/solver/race.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { isRunLimit } from "../common/undecided.ts";
+import { isSqlState } from "../database/sql-state.ts";
+import type { RaceResult, ResultPass } from "./race-result.ts";
+
+/**
+ * The verdict of one pass. It is `bounded` if no interleaving within a bound on preemptions fails, and others were left
+ * out. A pass that stopped early can be `broken`.
+ */
+export type PassVerdict = "holds" | "bounded" | "broken" | "undecided";
+
+/** A failing outcome, with the pass in which it was found. */
+export type RaceFailure = { readonly pass: ResultPass; readonly outcome: RaceOutcome };
+
+/**
+ * A SQLSTATE (`code`), and the number of interleavings in which that error ends a transaction (`orders`, a decimal
+ * string).
+ */
+export type ErrorCount = { readonly code: string; readonly orders: string };
+
+/** Returns whether a race passes. If only a second pass reached the run limit, the first pass decides. */
+export function isPassingRace(race: RaceResult, isStrict = false): boolean {
+  const isPassing = (level: ResultPass) =>
+    isPassingLevel(hasPartialOverlap(level) ? { ...level, overlap: undefined } : level);
+  return race.levels.every(isPassing) && !(isStrict && hasStrictFailure(race));
+}
+
+/** Returns whether both passes of a level ran to their end or their bound, and no interleaving fails. */
+export function isPassingLevel(level: ResultPass): boolean {
+  return getPasses(level).every((pass) => judgePass(pass) === "holds" || isBoundedPass(pass));
+}
+
+/** Returns the verdict of a pass. A violation in nondeterministic code does not count. */
+export function judgePass({ undecided, undecidedCode, outcomes }: ResultPass): PassVerdict {
+  if (undecidedCode === "not_deterministic") return "undecided";
+  if (outcomes.some(isBroken)) return "broken";
+  if (undecided === null) return "holds";
+  return undecidedCode === "bounded" ? "bounded" : "undecided";
+}
+
+export function isBoundedPass(pass: ResultPass): boolean {
+  return judgePass(pass) === "bounded";
+}
+
+/** Returns whether a level's second pass reached the run limit without finding a violation. */
+export function hasPartialOverlap({ overlap }: ResultPass): boolean {
+  return isRunLimit(overlap?.undecidedCode) && !overlap?.outcomes.some(isBroken);
+}
+
+export function hasStrictFailure({ levels }: RaceResult): boolean {
+  return levels.flatMap(getPasses).some(failsStrictly);
+}
+
+/** Returns whether a pass has a database error, a partial second pass or a bound, which fail it only in strict mode. */
+export function failsStrictly(pass: ResultPass): boolean {
+  return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
+}
+
+/** Returns the failure that a report explains: the first broken outcome, or else, in strict mode, the first error. */
+export function findFirstFailure(race: RaceResult, isStrict = false): RaceFailure | undefined {
+  const failures = race.levels
+    .flatMap(getPasses)
+    .flatMap((pass) => pass.outcomes.map((outcome) => ({ pass, outcome })));
+  return (
+    failures.find(({ outcome }) => isBroken(outcome)) ??
+    failures.find(({ outcome }) => isStrict && hasError(outcome))
+  );
+}
+
+/** Returns whether a database error ends one of an interleaving's transactions. */
+export function hasError({ ends }: RaceEnd): boolean {
+  return ends.some(isSqlState);
+}
+
+/** Counts the interleavings by the database errors that end their transactions, sorted by code. */
+export function countErrors({ outcomes }: Pick<ResultPass, "outcomes">): readonly ErrorCount[] {
+  const codes = new Set(outcomes.flatMap(({ ends }) => ends.filter(isSqlState)));
+  return [...codes].sort().map((code) => ({
+    code,
+    orders: String(sumInterleavings(outcomes.filter(({ ends }) => ends.includes(code)))),
+  }));
+}
+
+/** Returns the number of interleavings that have one of the outcomes, or 0 if they were not counted. */
+export function sumInterleavings(outcomes: readonly RaceOutcome[]): bigint {
+  return outcomes.reduce((sum, { orders }) => sum + BigInt(orders ?? 0), 0n);
+}
