@@ -25,7 +25,10 @@ export function compareSearches(
 ): Promise<number> {
   return withProgram(server, program, async (search) => {
     // The reduced search goes first, because the exhaustive one takes thousands of runs to reveal a polling loop.
-    const reduced = await search({ onRowMisprediction: (message) => expect.fail(message) });
+    const reduced = await search({
+      onFailedAssumption: ({ assumption, message }) =>
+        expect(assumption, message).not.toBe("rowsIndependent"),
+    });
     const exhaustive = await search({ isExhaustive: true });
     // This note would mean that a misprediction was detected and the reduction was disabled.
     expect(String(reduced.race.levels[0]?.notes)).not.toContain("No interleaving was skipped");

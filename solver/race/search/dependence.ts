@@ -10,8 +10,8 @@ export type DependenceStrictness = {
   readonly areIdsRead: boolean;
   /** Whether the code under test reads `now()`, which reveals the order in which transactions began. */
   readonly areStartsRead: boolean;
-  /** Set if steps that access different rows of a table are independent. */
-  readonly rows?: RowKnowledge | undefined;
+  /** Decides whether steps that access different rows of a table are independent. */
+  readonly rows: RowKnowledge;
   /** If set, such steps still depend on each other until the exploration has taken this many runs. */
   readonly tableRuns?: number | undefined;
 };
@@ -70,7 +70,7 @@ function conflictsOnTables(
       (isEnd && other.takesSnapshot && other.reads.has(oid)),
   );
   if (shared.length === 0) return false;
-  if (!rows?.isUsable || shared.some((oid) => conflictsOnRows(one, other, oid, rows))) return true;
+  if (!rows.isUsable || shared.some((oid) => conflictsOnRows(one, other, oid, rows))) return true;
   rows.hasHelped = true;
   return tableRuns !== undefined;
 }

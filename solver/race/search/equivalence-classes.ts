@@ -1,5 +1,6 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { AssumptionError } from "../common/assumptions.ts";
 import { sampleMax } from "../common/limits.ts";
 import { UndecidedError } from "../common/problem.ts";
 import {
@@ -31,6 +32,8 @@ import {
 export type ReductionOptions = {
   readonly runsMax: number;
   readonly preemptionsMax?: number | undefined;
+  /** The number of loops that are known, during the whole exploration. */
+  readonly loopCount: number;
   readonly comparer: StepComparer;
   /** The names of the participants. */
   readonly names: readonly string[];
@@ -40,22 +43,6 @@ export type ReductionOptions = {
    */
   readonly onViolation: (graph: () => StepGraph) => void;
 };
-
-/** Thrown when an interleaving contradicts what the reduction predicted. Its message is written for the user. */
-export class MispredictionError extends Error {}
-
-/** Thrown instead when row footprints were in use, so that conflicts by tables may still predict correctly. */
-export class RowMispredictionError extends Error {}
-
-/** Restarts the exploration with a stricter dependence between steps. */
-class RestartError extends Error {
-  readonly strictness: DependenceStrictness;
-
-  constructor(strictness: DependenceStrictness) {
-    super("the exploration restarts");
-    this.strictness = strictness;
-  }
-}
 
 type Exploration = ReductionOptions & {
   readonly run: InterleavingRunner;
@@ -70,14 +57,14 @@ type Exploration = ReductionOptions & {
 /**
  * Covers every interleaving by partial-order reduction: it runs one from each equivalence class, whose members differ
  * only by swaps of independent steps. Before it reports that no rule is violated, it also runs a sample of the skipped
- * interleavings.
+ * interleavings. Throws `AssumptionError` if a run contradicts `strictness` or a prediction.
  */
 export async function exploreClasses(
   run: InterleavingRunner,
   options: ReductionOptions,
   strictness: DependenceStrictness,
 ): Promise<ExplorationResult> {
-  if (strictness.rows !== undefined) forgetReliance(strictness.rows);
+  forgetReliance(strictness.rows);
   const exploration: Exploration = {
     ...options,
     run,
@@ -89,8 +76,8 @@ export async function exploreClasses(
   };
   const runPrefix = async (interleaving: readonly number[], observesAllSteps = false) => {
     const { rows, tableRuns = Number.POSITIVE_INFINITY } = strictness;
-    if (exploration.runs >= tableRuns && rows?.hasHelped)
-      throw new RestartError({ ...strictness, tableRuns: undefined });
+    if (exploration.runs >= tableRuns && rows.hasHelped)
+      throw new AssumptionError("tablesSuffice", { subject: options.loopCount });
     if (exploration.runs >= options.runsMax) {
       throw new UndecidedError({
         code: "run_limit",
@@ -118,8 +105,7 @@ export async function exploreClasses(
     if (isComplete) preemptions = undefined;
     else undecided = createBoundedReason(preemptionsMax);
   } catch (error) {
-    if (error instanceof RestartError) return exploreClasses(run, options, error.strictness);
-    if (!(error instanceof UndecidedError)) throw blameRows(error, strictness);
+    if (!(error instanceof UndecidedError)) throw error;
     undecided = error.reason;
   }
   const { states, runs } = exploration;
@@ -139,11 +125,10 @@ async function runSample(
     await runAndRecord(exploration, interleaving, true);
 }
 
-function blameRows(error: unknown, { rows, tableRuns }: DependenceStrictness): unknown {
-  const usesRows = tableRuns === undefined && rows?.hasHelped === true;
-  return usesRows && error instanceof MispredictionError
-    ? new RowMispredictionError(error.message)
-    : error;
+/** Blames a wrong prediction on the row footprints if they were in use, since those of tables may still be right. */
+function createMisprediction({ strictness }: Exploration, evidence: string): AssumptionError {
+  const usesRows = strictness.tableRuns === undefined && strictness.rows.hasHelped;
+  return new AssumptionError(usesRows ? "rowsIndependent" : "tablesIndependent", { evidence });
 }
 
 /**
@@ -160,7 +145,7 @@ async function runAndRecord(
   const knownSteps = observesAllSteps ? [] : plannedEvents.map(({ step }) => step);
   exploration.runs += 1;
   const executed = await exploration.run(createChooser(interleaving), knownSteps);
-  restartIfStricter(strictness, executed);
+  assertStrictEnough(strictness, executed);
   const dependence = (one: readonly AccessSet[], other: readonly AccessSet[]) =>
     isDependent(one, other, strictness);
   const states = exploration.states ?? createStateSpace(executed.enabled, dependence);
@@ -180,9 +165,8 @@ async function runAndRecord(
       states.predict(state, step.participantIndex) ?? states.add(state, step, executed.steps);
     state = edge.state;
     if (edge.event.step === step) continue;
-    const isUnstable =
-      strictness.rows && learnUnstableColumns(strictness.rows, edge.event.step, step);
-    if (isUnstable && strictness.tableRuns === undefined) throw new RestartError(strictness);
+    const failure = learnUnstableColumns(strictness.rows, edge.event.step, step);
+    if (failure !== undefined && strictness.tableRuns === undefined) throw failure;
     await verifyPrediction(exploration, edge, executed.steps.slice(0, index + 1));
   }
   // The rule may have failed only because part of a value differs between runs. If that value occurs in no other
@@ -227,30 +211,21 @@ function getEventsOnPath(
 }
 
 /**
- * Throws `RestartError` if the code turns out to read transaction ids or transaction start times, or to depend on the
- * order of rows, which `strictness` did not assume.
+ * Throws if the code turns out to read transaction ids or transaction start times, or to depend on the order of rows,
+ * which the strictness did not allow for.
  */
-function restartIfStricter(
-  strictness: DependenceStrictness,
+function assertStrictEnough(
+  { areIdsRead, areStartsRead, rows, tableRuns }: DependenceStrictness,
   { steps, doesRuleReadIds, rowFindings }: CheckedInterleaving,
 ): void {
-  const areIdsRead =
-    strictness.areIdsRead ||
-    doesRuleReadIds ||
-    steps.some(({ observation }) => observation?.hazards.has("ids"));
-  const areStartsRead =
-    strictness.areStartsRead ||
-    steps.some(({ observation }) => observation?.hazards.has("start time"));
-  const { rows } = strictness;
+  const reads = (hazard: "ids" | "start time") =>
+    steps.some(({ observation }) => observation?.hazards.has(hazard));
+  const readsIds = areIdsRead || doesRuleReadIds || reads("ids");
   // The system column xmax shows the locks on a row.
-  const isContradicted = rows && learnFindings(rows, areIdsRead ? undefined : rowFindings);
-  if (
-    areIdsRead !== strictness.areIdsRead ||
-    areStartsRead !== strictness.areStartsRead ||
-    (strictness.tableRuns === undefined && isContradicted)
-  ) {
-    throw new RestartError({ ...strictness, areIdsRead, areStartsRead });
-  }
+  const rowFailure = learnFindings(rows, readsIds ? undefined : rowFindings);
+  if (readsIds && !areIdsRead) throw new AssumptionError("idsUnread");
+  if (reads("start time") && !areStartsRead) throw new AssumptionError("startsUnread");
+  if (rowFailure !== undefined && tableRuns === undefined) throw rowFailure;
 }
 
 /**
@@ -283,7 +258,8 @@ async function verifyPrediction(
   )
     return;
   const name = exploration.names[step.participantIndex];
-  throw new MispredictionError(
+  throw createMisprediction(
+    exploration,
     `${name} behaved differently in an equivalent interleaving, at: ${step.statement.text}`,
   );
 }
@@ -335,7 +311,7 @@ function recordOutcome(
     !isRepeated &&
     toVerdictKey(state.end) !== toVerdictKey(executed.end)
   ) {
-    throw new MispredictionError("two equivalent interleavings ended differently");
+    throw createMisprediction(exploration, "two equivalent interleavings ended differently");
   }
   if (state.end === undefined || !isBroken(state.end)) state.end = executed.end;
   exploration.hasViolation ||= isBroken(executed.end);

@@ -1,4 +1,5 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { AssumptionError, FailedAssumptions } from "../common/assumptions.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
@@ -24,8 +25,8 @@ export type LevelOptions = {
   readonly isSqlOnly?: boolean;
   /** Whether to judge conflicts by tables only. Tests compare the numbers of runs. */
   readonly ignoresRows?: boolean;
-  /** Called when row footprints have led to a wrong prediction, just before conflicts are judged by tables instead. */
-  readonly onRowMisprediction?: (message: string) => void;
+  /** Called when an assumption of a pass has failed, before the pass starts again. */
+  readonly onFailedAssumption?: (failure: AssumptionError) => void;
   readonly runsMax: number;
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
@@ -33,11 +34,6 @@ export type LevelOptions = {
   readonly connectionsMax?: number;
   /** Called with the reasons when calls are blocked forever. */
   readonly onStuck?: (reasons: readonly string[]) => void;
-  /**
-   * Called when an interleaving behaves differently than the reduction predicted, just before the reduction is turned
-   * off.
-   */
-  readonly onMisprediction?: () => void;
   /** Returns the HTTP status or the exit code of a call, for the result. */
   readonly formatStatus?: (outcome: CallOutcome) => string;
   /** Called before every interleaving. */
@@ -55,7 +51,8 @@ export type LevelProgress = {
   runs: number;
   hasAutocommit: boolean;
   hasSplitAutocommit: boolean;
-  isReduced: boolean;
+  /** The assumptions that the current pass does not make. */
+  readonly failed: FailedAssumptions;
   readonly rows: RowKnowledge;
   /** Whether a run of the current pass has broken a rule. */
   hasBrokenRun: boolean;

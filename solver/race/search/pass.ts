@@ -1,3 +1,4 @@
+import { AssumptionError, retryWithoutFailedAssumptions } from "../common/assumptions.ts";
 import { earlyReportRuns, tableRunsMax } from "../common/limits.ts";
 import { UndecidedError } from "../common/problem.ts";
 import { createNondeterminismReason } from "../common/undecided.ts";
@@ -9,11 +10,7 @@ import {
   hasUnmaskedValues,
   type VaryingValues,
 } from "../scheduler/varying.ts";
-import {
-  exploreClasses,
-  MispredictionError,
-  RowMispredictionError,
-} from "./equivalence-classes.ts";
+import { exploreClasses } from "./equivalence-classes.ts";
 import { exploreExhaustively } from "./exhaustive.ts";
 import {
   type ExplorationResult,
@@ -22,29 +19,31 @@ import {
   type StepGraph,
 } from "./graph.ts";
 import type { LevelProgress, PassOptions } from "./options.ts";
-import { createRunner, NewLoopError, NotReducibleError } from "./runner.ts";
+import { createRunner } from "./runner.ts";
 
-/** Explores the interleavings, and starts again whenever one of them reveals a loop. */
-export async function explorePass(
+/** Explores the interleavings, and starts again whenever a run contradicts an assumption. */
+export function explorePass(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
   options: PassOptions,
   progress: LevelProgress,
 ): Promise<ExplorationResult> {
-  for (;;) {
-    progress.hasBrokenRun = false;
-    try {
-      return await attemptPass(dbState, calls, options, progress);
-    } catch (error) {
-      if (!(error instanceof NewLoopError)) throw error;
-    }
-  }
+  const { failed, rows } = progress;
+  // A second pass has other steps, so it makes its assumptions again. Only a reduction that has failed stays off.
+  for (const entry of failed) if (entry !== "tablesIndependent") failed.delete(entry);
+  progress.hasBrokenRun = false;
+  const attempt = () => attemptPass(dbState, calls, options, progress);
+  return retryWithoutFailedAssumptions("pass", failed, attempt, (failure) => {
+    options.onFailedAssumption?.(failure);
+    if (failure.assumption === "loopsKnown") progress.hasBrokenRun = false;
+    if (failure.assumption === "rowsIndependent") rows.isUsable = false;
+    if (failure.assumption === "tablesIndependent" && failure.evidence !== undefined)
+      progress.notes.add(
+        `No interleaving was skipped, because the calls depend on each other outside the database: ${failure.evidence}`,
+      );
+  });
 }
 
-/**
- * Explores the interleavings with partial-order reduction. If the reduction turns out not to apply, starts again
- * with conflicts by tables instead of rows, or without it.
- */
 async function attemptPass(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
@@ -70,47 +69,25 @@ async function attemptPass(
       runs: progress.runs,
     });
   };
+  const { failed, rows } = progress;
+  const loopCount = dbState.loops.length;
+  const isReduced = !failed.has("tablesIndependent");
+  const triesTables = !options.isSqlOnly && !failed.has(`tablesSuffice ${loopCount}`);
   const names = calls.map(({ name }) => name);
-  const { isReduced, rows } = progress;
-  const tableRuns = options.isSqlOnly ? undefined : Math.min(tableRunsMax, runsMax);
-  const strictness = { areIdsRead: !isReduced, areStartsRead: !isReduced, rows, tableRuns };
-  try {
-    const result = await exploreClasses(
-      run,
-      {
-        runsMax,
-        preemptionsMax: dbState.mode.preemptionsMax,
-        comparer,
-        names,
-        onViolation: onBroken,
-      },
-      strictness,
-    );
-    if (rows.hasHelped && progress.hasBrokenRun && !hasViolation(result.graph))
-      throw new RowMispredictionError("an earlier run broke a rule");
-    return result;
-  } catch (error) {
-    weakenReduction(error, options, progress);
-    return attemptPass(dbState, calls, options, progress);
-  }
-}
-
-/** Turns off the part of the reduction that has caused an error. Rethrows any other error. */
-function weakenReduction(error: unknown, options: PassOptions, progress: LevelProgress): void {
-  if (error instanceof RowMispredictionError) {
-    options.onRowMisprediction?.(error.message);
-    progress.rows.isUsable = false;
-    return;
-  }
-  if (!(error instanceof MispredictionError || error instanceof NotReducibleError)) throw error;
-  if (!progress.isReduced) throw error;
-  if (error instanceof MispredictionError) {
-    options.onMisprediction?.();
-    progress.notes.add(
-      `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
-    );
-  }
-  progress.isReduced = false;
+  const { preemptionsMax } = dbState.mode;
+  const result = await exploreClasses(
+    run,
+    { runsMax, preemptionsMax, loopCount, comparer, names, onViolation: onBroken },
+    {
+      areIdsRead: !isReduced || failed.has("idsUnread"),
+      areStartsRead: !isReduced || failed.has("startsUnread"),
+      rows,
+      tableRuns: triesTables ? Math.min(tableRunsMax, runsMax) : undefined,
+    },
+  );
+  if (rows.hasHelped && progress.hasBrokenRun && !hasViolation(result.graph))
+    throw new AssumptionError("rowsIndependent", { evidence: "an earlier run broke a rule" });
+  return result;
 }
 
 function createComparer(

@@ -30,21 +30,7 @@ export async function raceLevel(
   options: LevelOptions,
 ): Promise<ExploredLevel & { readonly isBroken: boolean }> {
   const { replay, ignoredOrders = [] } = dbState.mode;
-  const progress: LevelProgress = {
-    runs: 0,
-    hasAutocommit: false,
-    hasSplitAutocommit: false,
-    isReduced: options.isExhaustive !== true && options.sharesMemory !== true,
-    rows: {
-      ...createRowKnowledge(ignoredOrders.includes("rows")),
-      isUsable: options.ignoresRows !== true,
-    },
-    hasBrokenRun: false,
-    hasReportedViolation: false,
-    isBrokenByPolling: false,
-    definitions: new Set(),
-    notes: new Set(),
-  };
+  const progress = createProgress(dbState, options);
   maskLogTableSerialColumns(dbState, options.varying);
   if (replay !== undefined) {
     const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
@@ -77,6 +63,26 @@ export async function raceLevel(
     hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
   const pass = { ...firstPass, undecided };
   return { ...pass, runs, overlap: overlapPass, notes: allNotes, isBroken };
+}
+
+function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): LevelProgress {
+  const { replay, ignoredOrders = [] } = mode;
+  const mustRunAll = options.isExhaustive || options.sharesMemory || replay !== undefined;
+  return {
+    runs: 0,
+    hasAutocommit: false,
+    hasSplitAutocommit: false,
+    failed: new Set(mustRunAll ? ["tablesIndependent"] : []),
+    rows: {
+      ...createRowKnowledge(ignoredOrders.includes("rows")),
+      isUsable: options.ignoresRows !== true,
+    },
+    hasBrokenRun: false,
+    hasReportedViolation: false,
+    isBrokenByPolling: false,
+    definitions: new Set(),
+    notes: new Set(),
+  };
 }
 
 /** Returns the orders that cause conflicts in a race that has reached its run limit. */

@@ -1,3 +1,4 @@
+import { retryWithoutFailedAssumptions } from "../common/assumptions.ts";
 import { UndecidedError } from "../common/problem.ts";
 import { replayedReason } from "../common/undecided.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
@@ -6,7 +7,7 @@ import type { ReplayRequest } from "../scheduler/race-mode.ts";
 import type { CheckedInterleaving, ExplorationResult, StepGraph } from "./graph.ts";
 import type { LevelOptions, LevelProgress } from "./options.ts";
 import { assertSameIds, assertSameSteps, chooseScheduledCall } from "./replay-fit.ts";
-import { createRunner, NewLoopError } from "./runner.ts";
+import { createRunner } from "./runner.ts";
 
 /**
  * Runs the interleaving of a schedule and checks the rules on it. The result is always undecided, so that nothing can
@@ -33,23 +34,22 @@ export async function replayLevel(
     return options.checkRules(executed);
   };
   const { splitsAutocommit } = schedule;
-  progress.isReduced = false;
-  for (;;) {
-    const passOptions = { ...options, before, checkRules, splitsAutocommit };
-    const run = createRunner(dbState, calls, passOptions, progress);
-    try {
-      const checked = await run(
-        (stepIndex, enabled) => chooseScheduledCall(schedule, names, stepIndex, enabled),
-        [],
-      );
-      // The rules are not checked if a call is blocked forever.
-      assertSameSteps(schedule, names, checked.steps);
-      return { graph: toGraph(checked), undecided: replayedReason, runs: progress.runs };
-    } catch (error) {
-      if (error instanceof UndecidedError)
-        return { graph: { steps: [], end: undefined }, undecided: error.reason, runs: 0 };
-      if (!(error instanceof NewLoopError)) throw error;
-    }
+  const passOptions = { ...options, before, checkRules, splitsAutocommit };
+  const attempt = () =>
+    createRunner(
+      dbState,
+      calls,
+      passOptions,
+      progress,
+    )((stepIndex, enabled) => chooseScheduledCall(schedule, names, stepIndex, enabled), []);
+  try {
+    const checked = await retryWithoutFailedAssumptions("pass", progress.failed, attempt);
+    // The rules are not checked if a call is blocked forever.
+    assertSameSteps(schedule, names, checked.steps);
+    return { graph: toGraph(checked), undecided: replayedReason, runs: progress.runs };
+  } catch (error) {
+    if (!(error instanceof UndecidedError)) throw error;
+    return { graph: { steps: [], end: undefined }, undecided: error.reason, runs: 0 };
   }
 }
 

@@ -1,3 +1,4 @@
+import { AssumptionError } from "../common/assumptions.ts";
 import type { IgnoredOrder } from "../common/ignored-orders.ts";
 import type { AccessSet } from "../database/footprint.ts";
 import type { KeySet, RowAccess, RowSet } from "../database/row-access.ts";
@@ -44,35 +45,40 @@ export function forgetReliance(knowledge: RowKnowledge): void {
 }
 
 /**
- * Records the findings of a run, or that it cannot be judged by rows. Returns whether that contradicts an independence
- * that was relied on.
+ * Records the findings of a run, or that it cannot be judged by rows. Returns an error if that contradicts an
+ * independence that was relied on.
  */
-export function learnFindings(knowledge: RowKnowledge, findings: RowFindings | undefined): boolean {
+export function learnFindings(
+  knowledge: RowKnowledge,
+  findings: RowFindings | undefined,
+): AssumptionError | undefined {
   if (findings === undefined) {
     const { hasHelped } = knowledge;
     Object.assign(knowledge, { isUsable: false, hasHelped: false });
-    return hasHelped;
+    return hasHelped ? new AssumptionError("rowsAnalyzable") : undefined;
   }
   const ordered = knowledge.ignoresRowOrder ? [] : findings.orderedTables;
   const oids = [...ordered, ...findings.serializableTables];
   for (const oid of oids) knowledge.orderedTables.add(oid);
-  return oids.some((oid) => knowledge.relied.tables.has(oid));
+  const subject = oids.find((oid) => knowledge.relied.tables.has(oid));
+  return subject === undefined ? undefined : new AssumptionError("rowOrderUnread", { subject });
 }
 
 /**
- * Records the columns whose constants differ between two runs of a step, as a random id does. Returns whether one of
- * them was relied on.
+ * Records the columns whose constants differ between two runs of a step, as a random id does. Returns an error if one
+ * of them was relied on.
  */
 export function learnUnstableColumns(
   { unstableColumns, relied }: RowKnowledge,
   { columnSignatures: one }: ExecutedStep,
   { columnSignatures: other }: ExecutedStep,
-): boolean {
+): AssumptionError | undefined {
   const columns = [...(one?.keys() ?? []), ...(other?.keys() ?? [])].filter(
     (column) => one?.get(column) !== other?.get(column),
   );
   for (const column of columns) unstableColumns.add(column);
-  return columns.some((column) => relied.columns.has(column));
+  const subject = columns.find((column) => relied.columns.has(column));
+  return subject === undefined ? undefined : new AssumptionError("constantsStable", { subject });
 }
 
 /** Returns whether the statement or transaction end `one` can affect the statement `other` through one relation. */

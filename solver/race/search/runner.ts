@@ -1,5 +1,6 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { AssumptionError } from "../common/assumptions.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
@@ -10,15 +11,6 @@ import { definesOnlyTemporaryFunctions } from "../sql/hazards.ts";
 import type { InterleavingRunner } from "./graph.ts";
 import { checkWithRows } from "./observe-rows.ts";
 import type { LevelProgress, PassOptions } from "./options.ts";
-
-/** Thrown when an interleaving reveals a loop, which changes the steps that are possible in the known states. */
-export class NewLoopError extends Error {}
-
-/**
- * Thrown to turn off the reduction when the steps' footprints (the tables that they access) cannot show how the steps
- * depend on each other.
- */
-export class NotReducibleError extends Error {}
 
 /** Returns a function that runs one interleaving and checks the rules on it. */
 export function createRunner(
@@ -37,16 +29,19 @@ export function createRunner(
   progress: LevelProgress,
 ): InterleavingRunner {
   const { connectionsMax = Number.POSITIVE_INFINITY } = options;
-  const recordsFootprints = progress.isReduced;
+  const recordsFootprints = !progress.failed.has("tablesIndependent");
   const loopCount = dbState.loops.length;
   const getBrokenRules = async (executed: ExecutedInterleaving) =>
     executed.stuckMessages.length > 0
       ? []
       : [...(await checkRules(withoutImplicitCommits(executed)))];
+  // A new loop changes the steps that are possible in the known states.
+  const createLoopError = () =>
+    new AssumptionError("loopsKnown", { subject: dbState.loops.length });
   const onNewLoop = async (executed: ExecutedInterleaving) => {
     const isPolling = dbState.loops.slice(loopCount).every((loop) => !loop.isFinite);
     if (isPolling && (await getBrokenRules(executed)).length > 0) progress.isBrokenByPolling = true;
-    throw new NewLoopError();
+    throw createLoopError();
   };
   return async (choose, knownSteps) => {
     const interleavingOptions = {
@@ -66,7 +61,7 @@ export function createRunner(
     // The reduction is unsafe in two cases. An exhausted pool serves calls in the order of their requests, and a newly
     // created SQL function may have effects that have not been analyzed.
     if (recordsFootprints && (executed.wasPoolFull || hasUnknownCode(dbState, executed, progress)))
-      throw new NotReducibleError();
+      throw new AssumptionError("tablesIndependent");
     const { enabled, steps } = executed;
     recordProgress(progress, steps, calls);
     if (executed.stuckMessages.length > 0) onStuck?.(executed.stuckMessages);
@@ -77,7 +72,7 @@ export function createRunner(
       : { steps, brokenRules: await check() };
     const { brokenRules, ...observed } = checked;
     // A serial order, which the default rule runs, may reveal a loop too.
-    if (dbState.loops.length > loopCount) throw new NewLoopError();
+    if (dbState.loops.length > loopCount) throw createLoopError();
     const statuses =
       formatStatus && executed.ended.map((outcome) => (outcome ? formatStatus(outcome) : "waits"));
     const end = {

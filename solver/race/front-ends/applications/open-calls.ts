@@ -1,6 +1,6 @@
+import { AssumptionError } from "../../common/assumptions.ts";
 import type { ProxyPort } from "../proxy/listen.ts";
 import { failProxy, openPort, type ProxyState } from "../proxy/proxy-state.ts";
-import { StartOverError } from "../proxy/race-state.ts";
 import { type ApplicationCall, createRequestCall } from "./calls.ts";
 import { createCommandCall } from "./command-call.ts";
 import { createChildEnv } from "./environment.ts";
@@ -33,9 +33,7 @@ export async function openCalls(
     };
   };
   // Beside requests, a command is usually a job that needs no server, and the server may not allow another copy.
-  const onFirstRequest = settings.some((call) => "method" in call)
-    ? () => failProxy(proxy, new StartOverError())
-    : undefined;
+  const hasRequests = settings.some((call) => "method" in call);
   const calls: ApplicationCall[] = [];
   for (const call of settings) {
     const openServer = async () =>
@@ -44,6 +42,9 @@ export async function openCalls(
       calls.push(createRequestCall(call, await openServer()));
       continue;
     }
+    const onFirstRequest = hasRequests
+      ? () => failProxy(proxy, new AssumptionError("serverUnused", { subject: call.name }))
+      : undefined;
     const commandServer = serve === undefined ? {} : { server: await openServer(), onFirstRequest };
     const commandCall = await createCommandCall(
       call,

@@ -1,4 +1,9 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import {
+  AssumptionError,
+  type FailedAssumptions,
+  retryWithoutFailedAssumptions,
+} from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { withTemporaryDatabase } from "../../database/temporary-database.ts";
 import { withTracedPrototypes } from "../../drivers/call-sites.ts";
@@ -53,8 +58,11 @@ export async function raceCalls(
       stepsMax: request.steps,
       mode: request.mode,
     });
+    const failed: FailedAssumptions = new Set();
     try {
-      return await raceInDatabase(dbState, { ...request, labels }, driver, true);
+      return await retryWithoutFailedAssumptions("pool", failed, () =>
+        raceInDatabase(dbState, { ...request, labels }, driver, !failed.has("idleCallsBlocked")),
+      );
     } finally {
       await dbState.close();
     }
@@ -116,7 +124,7 @@ async function raceInDatabase(
   activity.stop();
   waitDetector.clear();
   assertExplorable(observations);
-  if (waitDetector.hasFalsePositive()) return raceInDatabase(dbState, request, driver, false);
+  if (waitDetector.hasFalsePositive()) throw new AssumptionError("idleCallsBlocked");
   if (settled.status === "rejected") throw settled.reason;
   return {
     ...settled.value,
@@ -145,7 +153,7 @@ function createPoolBackend(
   );
   const before = () => {
     assertExplorable(options.observations);
-    if (waitDetector.hasFalsePositive()) throw new Error("a call that seemed blocked went on");
+    if (waitDetector.hasFalsePositive()) throw new AssumptionError("idleCallsBlocked");
     waitDetector.clear();
     return request.before?.();
   };

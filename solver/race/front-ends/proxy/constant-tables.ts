@@ -14,6 +14,7 @@ export type ConstantTables = {
   readonly createClassifier: () => VisibilityClassifier;
   /** Returns whether a table that the most recent classifier assumed to be constant has since been written or locked. */
   readonly isOutdated: () => boolean;
+  readonly count: () => number;
   readonly record: (executed: ExecutedInterleaving) => void;
   /**
    * Returns whether queries of constant tables explain why the last run was unexpected: it matches earlier runs if
@@ -51,6 +52,7 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
       return createClassifier(schema, getConstantTables());
     },
     isOutdated: () => getConstantTables().size < assumedCount,
+    count: () => getConstantTables().size,
     record: (executed) => {
       isLocked ||= executed.steps.some(({ observation }) => observation?.hasUnreadableTable);
       runs.push(

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { AssumptionError } from "../../common/assumptions.ts";
 import { UndecidedError } from "../../common/problem.ts";
 import { isFinished } from "../../common/undecided.ts";
 import { toStatementShape } from "../../scheduler/varying.ts";
@@ -8,8 +9,8 @@ import { endInterleaving, resetDatabase, throwPendingError } from "./between-int
 import { allowPollers, watchIdle } from "./pollers.ts";
 import type { CallPacing } from "./proxied-call.ts";
 import { getProxyNotes } from "./proxy-notes.ts";
-import { UnattributedStatementError } from "./proxy-state.ts";
-import { type ProxyRaceState, StartOverError } from "./race-state.ts";
+import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
+import type { ProxyRaceState } from "./race-state.ts";
 import { warmUp } from "./warm-up.ts";
 
 export type ProxiedLevelResult = ExploredLevel & { readonly isBroken: boolean };
@@ -22,8 +23,8 @@ const emptyResult: ProxiedLevelResult = {
 };
 
 /**
- * Explores one isolation level through the proxy. Throws `StartOverError` if it had to adapt to unexpected behavior of
- * the application.
+ * Explores one isolation level through the proxy. Throws `AssumptionError` if it had to adapt to unexpected behavior
+ * of the application.
  */
 export async function exploreProxied(
   raceState: ProxyRaceState,
@@ -51,14 +52,17 @@ export async function exploreProxied(
       ...options,
       checkRules,
       sharesMemory,
-      onMisprediction: onUnexpectedRun,
+      onFailedAssumption: ({ assumption, evidence }) => {
+        if (assumption === "tablesIndependent" && evidence !== undefined) onUnexpectedRun();
+      },
     });
     throwPendingError(proxy);
     const passes = [levelResult, levelResult.overlap];
     if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onUnexpectedRun();
     if (isFinished(levelResult.undecided)) await assertIdleAndUnchanged(raceState);
-    if (proxy.isShared && !sharesMemory) throw new StartOverError();
+    if (proxy.isShared && !sharesMemory) throw new AssumptionError("clientsSeparate");
   } catch (error) {
+    await forgetThrownFailure(proxy, error);
     if (!(error instanceof UndecidedError)) throw error;
     if (error instanceof UnattributedStatementError) await adaptToUnattributed(raceState, error);
     if (isFinished(levelResult.undecided))
@@ -74,20 +78,28 @@ export async function exploreProxied(
 /**
  * Throws if a table that was assumed to be constant has been written. If an unattributed statement (one that no
  * running call accounts for) was tolerated only because of that assumption, throws that statement's error. Otherwise
- * throws `StartOverError`.
+ * throws `AssumptionError`.
  */
 export function assertConstantTablesUnchanged({
   proxy,
   constantTables,
-  skipsConstantQueries,
+  failed,
   toleratedStatement,
 }: ProxyRaceState): void {
-  if (!skipsConstantQueries || !constantTables.isOutdated()) return;
+  if (!failed.has("queriesRecur") || !constantTables.isOutdated()) return;
   proxy.classify = constantTables.createClassifier();
   const isStillTolerated =
     toleratedStatement === undefined ||
     proxy.classify(toleratedStatement.text).join() === "catalog";
-  throw isStillTolerated ? new StartOverError() : toleratedStatement;
+  if (!isStillTolerated) throw toleratedStatement;
+  throw new AssumptionError("tablesConstant", { subject: constantTables.count() });
+}
+
+/** Keeps a failed assumption that has ended an interleaving from ending the next attempt too. */
+async function forgetThrownFailure(proxy: ProxyState, error: unknown): Promise<void> {
+  if (!(error instanceof AssumptionError) || error !== proxy.pendingError) return;
+  await endInterleaving(proxy);
+  proxy.pendingError = undefined;
 }
 
 function chooseSilenceWaitMode({
@@ -98,18 +110,14 @@ function chooseSilenceWaitMode({
   return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }
 
-function canHideConstantQueries({ options, skipsConstantQueries }: ProxyRaceState): boolean {
-  return options.hasSeparateMemory && !skipsConstantQueries;
+function canHideConstantQueries({ options, failed }: ProxyRaceState): boolean {
+  return options.hasSeparateMemory && !failed.has("queriesRecur");
 }
 
 function hideConstantQueriesAndRestart(raceState: ProxyRaceState): never {
   raceState.proxy.classify = raceState.constantTables.createClassifier();
-  Object.assign(raceState, {
-    skipsConstantQueries: true,
-    unattributedStatement: undefined,
-    warmUpRuns: undefined,
-  });
-  throw new StartOverError();
+  Object.assign(raceState, { unattributedStatement: undefined, warmUpRuns: undefined });
+  throw new AssumptionError("queriesRecur");
 }
 
 /**
@@ -132,7 +140,7 @@ async function adaptToUnattributed(
   raceState.toleratedStatement = isHarmless ? unattributed : undefined;
   if (isHarmless) hideConstantQueriesAndRestart(raceState);
   raceState.unattributedStatement = unattributed;
-  throw new StartOverError();
+  throw new AssumptionError("callsWait", { subject: raceState.failed.has("queriesRecur") });
 }
 
 /** Throws if the last interleaving changed the schema or a constant table, or if the application does not become idle. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { retryWithoutFailedAssumptions } from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { LevelOptions } from "../../search/options.ts";
@@ -19,7 +20,7 @@ import {
 import { watchIdle } from "./pollers.ts";
 import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
-import { type ProxiedOptions, type ProxyRaceState, StartOverError } from "./race-state.ts";
+import type { ProxiedOptions, ProxyRaceState } from "./race-state.ts";
 import { createClassifier } from "./visibility.ts";
 
 /** A race whose calls send their statements through the proxy. */
@@ -64,19 +65,10 @@ export async function raceThroughProxy<Result>(
     // The first statements may have belonged to the application's startup, so watch again.
     const idleStatements = hasBackgroundTraffic ? await watchIdle(proxy, 2 * watchMs) : [];
     const raceState = await createRaceState(proxy, dbState, options, idleStatements);
-    const { calls, before } = raceState;
-    for (;;) {
-      try {
-        return await race({
-          dbState,
-          calls,
-          before,
-          explore: (level) => exploreProxied(raceState, level),
-        });
-      } catch (error) {
-        if (!(error instanceof StartOverError)) throw error;
-      }
-    }
+    const { calls, before, failed } = raceState;
+    return await retryWithoutFailedAssumptions("race", failed, () =>
+      race({ dbState, calls, before, explore: (level) => exploreProxied(raceState, level) }),
+    );
   } finally {
     Object.assign(proxy, {
       classify: createClassifier(),
@@ -110,7 +102,7 @@ async function createRaceState(
     ...{ proxy, dbState, options, pacing, idleStatements, before },
     calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
     constantTables: await watchConstantTables(dbState),
-    skipsConstantQueries: false,
+    failed: new Set(),
     toleratedStatement: undefined,
     unattributedStatement: undefined,
     warmUpRuns: undefined,

@@ -40,7 +40,7 @@ export function getProxyNotes(
       `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
     ),
     ...[...proxy.pollingShapes].sort().map((shape) => `${pollingNote} ${shape}`),
-    ...createNoteIf(raceState.skipsConstantQueries, constantQueriesNote),
+    ...createNoteIf(raceState.failed.has("queriesRecur"), constantQueriesNote),
     ...createNoteIf(
       undecided === "not_deterministic",
       `The calls may depend on a clock, a random number or state outside the database, such as a cache of sessions in memory. ${options.resetHint}`,

@@ -1,3 +1,4 @@
+import type { FailedAssumptions } from "../../common/assumptions.ts";
 import type { DatabaseStateOptions, RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { RaceCall } from "../../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
@@ -49,8 +50,8 @@ export type ProxyRaceState = {
   readonly constantTables: ConstantTables;
   /** The statements that the application sent while no call was running. */
   readonly idleStatements: readonly string[];
-  /** Whether queries of constant tables (those that no interleaving writes) run without being scheduled. */
-  skipsConstantQueries: boolean;
+  /** Once `queriesRecur` has failed, queries of constant tables (those that no interleaving writes) take no step. */
+  readonly failed: FailedAssumptions;
   /** A statement that could not be attributed to a call, but was tolerated because it reads only constant tables. */
   toleratedStatement: UnattributedStatementError | undefined;
   /**
@@ -64,6 +65,3 @@ export type ProxyRaceState = {
    */
   warmUpRuns: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
 };
-
-/** Makes the race start over, because the calls do something that the warm-up did not show. */
-export class StartOverError extends Error {}

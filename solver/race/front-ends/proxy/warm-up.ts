@@ -38,7 +38,7 @@ export async function warmUp(
   await sleep(2 * options.watchMs);
   throwPendingError(proxy);
   const silentCallIndex = cold.enabled.indexOf(false);
-  if (silentCallIndex >= 0 && !raceState.skipsConstantQueries)
+  if (silentCallIndex >= 0 && !raceState.failed.has("queriesRecur"))
     throw new RaceProblem(options.formatSilentCallError(silentCallIndex, cold));
   for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
     await run(firstParticipant);
