@@ -12,6 +12,8 @@ export type SchemaTable = {
   readonly columns: readonly string[];
   /** The attribute numbers (`pg_attribute.attnum`) of these columns. */
   readonly numbers: readonly number[];
+  /** The attribute numbers of the primary key, if there is one. */
+  readonly primaryKey: readonly number[];
   /** The query that reads all its rows. */
   readonly read: string;
   /** The stored columns (those that are not generated), as a comma-separated SQL list. */
@@ -113,6 +115,8 @@ async function readTableDefinitions(observer: pg.Client): Promise<readonly Schem
         and not attisdropped order by attnum) as columns,
       array(select attnum::int from pg_attribute where attrelid = c.oid and attnum > 0
         and not attisdropped order by attnum) as numbers,
+      array(select unnest(conkey)::int from pg_constraint
+        where conrelid = c.oid and contype = 'p') as "primaryKey",
       array_to_string(array(select quote_ident(attname) from pg_attribute where attrelid = c.oid
         and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ', ') as stored
     from pg_class c join pg_namespace n on n.oid = relnamespace

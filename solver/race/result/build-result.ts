@@ -15,7 +15,11 @@ export function buildRaceResult(
   varying: VaryingValues,
 ): RaceResult {
   const masking = { tables: schema.tables, varying };
-  const tables = schema.tables.map(({ name, columns }) => ({ name, columns: [...columns] }));
+  const tables = schema.tables.map(({ name, columns, numbers, primaryKey }) => ({
+    name,
+    columns: [...columns],
+    primaryKey: primaryKey.map((number) => numbers.indexOf(number)),
+  }));
   const initialState = toCommittedState(initial, masking);
   const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
     return { root: buildRaceTree(graph, initialState, masking), undecided, preemptions };

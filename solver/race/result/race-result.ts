@@ -6,9 +6,10 @@ import type { UndecidedCode } from "../common/undecided.ts";
  * The result of a race: the document `yichus.race/1`, with facts that the format does not store. Code branches on
  * those facts, never on the document's texts. `stored-result.ts` converts between the two.
  */
-export type RaceResult = Omit<Race, "rules" | "levels"> & {
+export type RaceResult = Omit<Race, "rules" | "levels" | "tables"> & {
   readonly rules: ResultRule[];
   readonly levels: ResultPass[];
+  readonly tables: ResultTable[];
 };
 
 /** An isolation level, or one of the passes that `getPasses` returns for it. */
@@ -19,6 +20,9 @@ export type ResultPass = Omit<RaceLevel, "overlap"> & {
   readonly codedNotes?: readonly CodedNote[];
   readonly overlap?: Omit<ResultPass, "level" | "overlap" | "notes" | "codedNotes"> | undefined;
 };
+
+/** `primaryKey` has the indexes of the key's columns. */
+type ResultTable = Race["tables"][number] & { readonly primaryKey?: readonly number[] };
 
 /** `builtIn` is absent from the user's rules. */
 export type ResultRule = Race["rules"][number] & { readonly builtIn?: "serial" | "error" };

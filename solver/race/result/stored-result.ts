@@ -6,8 +6,8 @@ import {
 } from "../common/undecided.ts";
 import type { RaceResult, ResultPass } from "./race-result.ts";
 
-/** Encodes a result as `yichus.race/1`, which stores no codes. */
-export function encodeResult({ rules, levels, ...rest }: RaceResult): string {
+/** Encodes a result as `yichus.race/1`, which stores no codes and no keys. */
+export function encodeResult({ rules, levels, tables, ...rest }: RaceResult): string {
   const toStoredPass = <Pass extends Pick<ResultPass, "undecidedCode">>({
     undecidedCode: _,
     ...pass
@@ -15,6 +15,7 @@ export function encodeResult({ rules, levels, ...rest }: RaceResult): string {
   return encodeRace({
     ...rest,
     rules: rules.map(({ name, sql }) => ({ name, sql })),
+    tables: tables.map(({ name, columns }) => ({ name, columns })),
     levels: levels.map(({ codedNotes: _, overlap, ...level }) => ({
       ...toStoredPass(level),
       ...(overlap && { overlap: toStoredPass(overlap) }),

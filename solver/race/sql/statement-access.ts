@@ -19,6 +19,8 @@ export type TableReference = {
   readonly conditions: readonly Condition[];
   /** Whether the query has a WHERE clause, which may have more than `conditions`. */
   readonly isFiltered: boolean;
+  /** The columns on the left of a SET clause. */
+  readonly assignedColumns: readonly number[];
   /** The columns that an UPDATE sets to a value that does not depend on the stored row. */
   readonly overwrittenColumns: readonly number[];
 };
@@ -94,8 +96,20 @@ function readReference(
       ? { column: columns.indexOf(column), values }
       : [],
   );
-  const overwrittenColumns = action === "update" ? readOverwrittenColumns(query, columns) : [];
-  return { table, action, conditions, isFiltered: where.length > 0, overwrittenColumns };
+  const assignments = splitNodes(getClause(query, "set", ["where", "returning"]), ",");
+  const targets = flattenNodes(assignments.flatMap(([target]) => target ?? []));
+  const isPlainUpdate = action === "update" && !query.some((node) => isToken(node, "from"));
+  return {
+    table,
+    action,
+    conditions,
+    isFiltered: where.length > 0,
+    assignedColumns:
+      action === "read"
+        ? []
+        : targets.map(({ text }) => columns.indexOf(text)).filter((column) => column >= 0),
+    overwrittenColumns: isPlainUpdate ? readOverwrittenColumns(assignments, columns) : [],
+  };
 }
 
 /** Returns a table's index, or -1. A result leaves out the schema `public`, and does not record the search path. */
@@ -119,11 +133,9 @@ function getAction(query: readonly SqlNode[], start: number): TableReference["ac
 }
 
 function readOverwrittenColumns(
-  query: readonly SqlNode[],
+  assignments: readonly (readonly SqlNode[])[],
   columns: readonly string[],
 ): readonly number[] {
-  if (query.some((node) => isToken(node, "from"))) return [];
-  const assignments = splitNodes(getClause(query, "set", ["where", "returning"]), ",");
   return assignments.flatMap(([target, operator, ...expression]) => {
     const readsRow = flattenNodes(expression).some(
       (node) => isToken(node, "select") || (isIdentifier(node) && columns.includes(node.text)),

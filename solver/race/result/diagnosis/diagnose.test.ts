@@ -73,6 +73,27 @@ test.for<readonly [string, Anomaly | undefined, string, Case]>([
     { ana: `select n as seen from t where id = 1; ${read} ${overwrite}`, rule: bothCount },
   ],
   [
+    "a lost update of two rows whose key is not their first column",
+    "lost update",
+    "ana 1, ben 2, ana 3",
+    {
+      setup: "create table w (n int, id int primary key); insert into w values (0, 1), (1, 2);",
+      ana: "select n from w where id = 2; update w set n = /*n*/0 + 10 where id = 2;",
+      ben: "update w set n = n - 1;",
+      rule: "select n = 10 from w where id = 2",
+    },
+  ],
+  [
+    "a lost update of a primary key",
+    "lost update",
+    "ana 1, ben 3, ana 4",
+    {
+      setup: "create table w (n int primary key); insert into w values (0);",
+      ana: "select n from w; update w set n = /*n*/0 + 1;",
+      rule: "select n = 2 from w",
+    },
+  ],
+  [
     "a write to a row that the call has not read",
     undefined,
     "ana 1, ben 2, ana 3",

@@ -1,6 +1,6 @@
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getStatementKind } from "../../sql/sql-text.ts";
+import type { RaceResult } from "../race-result.ts";
 import { findFirstFailure, hasError } from "../verdict.ts";
 import { analyzeFailure, type FailureAnalysis } from "./analysis.ts";
 import { findAnomaly, listOppositeReads } from "./anomalies.ts";
@@ -20,7 +20,7 @@ const statementsMax = 4;
 const noFinding: Finding = { tables: [], parts: [] };
 
 /** Explains the failure that a race's report shows. Returns undefined if no interleaving fails. */
-export function diagnoseRace(race: Race, isStrict = false): Diagnosis | undefined {
+export function diagnoseRace(race: RaceResult, isStrict = false): Diagnosis | undefined {
   const failure = findFirstFailure(race, isStrict);
   return failure && diagnose(analyzeFailure(race, failure));
 }

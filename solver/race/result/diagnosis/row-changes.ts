@@ -8,24 +8,26 @@ export type RowChange = { readonly before: Row | undefined; readonly after: Row 
 const comparedRowsMax = 100;
 
 /**
- * Returns the changes between two states of a table. A result records no primary keys, so the new version of a row is
- * taken to be the added row that has the most values in common with it.
+ * Returns the changes between two states of a table. `key` has the columns that identify a row. Without them, or if
+ * their values are masked, the new version of a row is taken to be the added row that is most similar to it.
  */
 export function listRowChanges(
   before: readonly Row[],
   after: readonly Row[],
+  key: readonly number[] = [],
 ): readonly RowChange[] {
   if (before === after) return [];
   const { removed, added } = diffRows(before, after);
-  const unmatched = [...added];
-  const changes = removed.map((row): RowChange => {
-    const scores = unmatched.slice(0, comparedRowsMax).map((other) => getSimilarity(row, other));
-    const best = Math.max(0, ...scores);
-    const isOnlyPair = removed.length === 1 && added.length === 1;
-    const [match] = best > 0 || isOnlyPair ? unmatched.splice(scores.indexOf(best), 1) : [];
-    return { before: row, after: match };
-  });
-  return [...changes, ...unmatched.map((row) => ({ before: undefined, after: row }))];
+  const hasKey = (row: Row) => key.every((column) => typeof row[column] === "string");
+  const matches =
+    key.length > 0 && removed.every(hasKey)
+      ? matchByKey(removed, added, key)
+      : matchBySimilarity(removed, added);
+  const matched = new Set(matches);
+  return [
+    ...removed.map((row, index) => ({ before: row, after: added[matches[index] ?? -1] })),
+    ...added.flatMap((row, index) => (matched.has(index) ? [] : { before: undefined, after: row })),
+  ];
 }
 
 /** Returns the columns whose values an update changes. */
@@ -49,6 +51,26 @@ export function getVersions({ before, after }: RowChange): readonly Row[] {
 
 export function isEqual(one: unknown, other: unknown): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other);
+}
+
+/** Returns the index of each removed row's new version, or -1. */
+function matchByKey(removed: readonly Row[], added: readonly Row[], key: readonly number[]) {
+  const toText = (row: Row) => JSON.stringify(key.map((column) => row[column]));
+  const indexes = new Map(added.map((row, index) => [toText(row), index]));
+  return removed.map((row) => indexes.get(toText(row)) ?? -1);
+}
+
+function matchBySimilarity(removed: readonly Row[], added: readonly Row[]) {
+  if (removed.length === 1 && added.length === 1) return [0];
+  const unmatched = [...added.entries()];
+  return removed.map((row) => {
+    const scores = unmatched
+      .slice(0, comparedRowsMax)
+      .map(([, other]) => getSimilarity(row, other));
+    const best = Math.max(0, ...scores);
+    const [match] = best > 0 ? unmatched.splice(scores.indexOf(best), 1) : [];
+    return match?.[0] ?? -1;
+  });
 }
 
 /** Counts the equal values of two rows. The first column is usually the key, so it outweighs the others. */

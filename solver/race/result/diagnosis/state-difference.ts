@@ -24,7 +24,7 @@ const changesMax = 20;
  * then those of the broken rules.
  */
 export function findStateDifference(
-  { race, outcome, steps, serial }: FailureAnalysis,
+  { race, outcome, steps, serial, keys }: FailureAnalysis,
   { tables, lostColumns = [] }: Finding,
 ): StateDifference | undefined {
   if (!serial.isComplete) return undefined;
@@ -41,9 +41,12 @@ export function findStateDifference(
       const isFirst = table === tables[0];
       return start === undefined
         ? []
-        : listMeasures(start, getFinalRows({ steps }, table), isFirst ? lostColumns : []).map(
-            (measure) => ({ ...measure, table }),
-          );
+        : listMeasures(
+            start,
+            keys[table],
+            getFinalRows({ steps }, table),
+            isFirst ? lostColumns : [],
+          ).map((measure) => ({ ...measure, table }));
     },
   );
   for (const { table, read, describe } of measures) {
@@ -57,12 +60,13 @@ export function findStateDifference(
 
 function listMeasures(
   { name, columns, rows: initialRows }: CommittedTable,
+  key: readonly number[] | undefined,
   finalRows: readonly Row[],
   lostColumns: readonly number[],
 ): readonly Omit<Measure, "table">[] {
   const cache = new Map<readonly Row[], readonly RowChange[]>();
   const getChanges = (rows: readonly Row[]) => {
-    const changes = cache.get(rows) ?? listRowChanges(initialRows, rows);
+    const changes = cache.get(rows) ?? listRowChanges(initialRows, rows, key);
     cache.set(rows, changes);
     return changes;
   };

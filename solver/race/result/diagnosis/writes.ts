@@ -24,11 +24,12 @@ export function listWrites(
   race: Race,
   steps: readonly ResolvedStep[],
   exchanges: readonly TracedExchange[],
+  keys: readonly (readonly number[])[],
 ): readonly Write[] {
   const states = [getCommittedTables(race, race.initial), ...steps.map((step) => step.committed)];
   const getRows = (step: number, table: number) => states[step]?.[table]?.rows ?? [];
   const changesByStep = steps.map((_, step) =>
-    race.tables.map((_, table) => listRowChanges(getRows(step, table), getRows(step + 1, table))),
+    keys.map((key, table) => listRowChanges(getRows(step, table), getRows(step + 1, table), key)),
   );
   const getCommit = (commitStep: number, table: number) => {
     const changes = changesByStep[commitStep]?.[table] ?? [];
@@ -90,7 +91,7 @@ function selectChanges(
 ): readonly RowChange[] {
   if (action === "update" || action === "delete")
     return changes.filter((change) => getVersions(change).some((row) => mayMatch(conditions, row)));
-  // A delete and an insert of similar rows look like an update.
+  // Without a key, a delete and an insert of similar rows look like an update.
   const inserts = changes.filter(({ before }) => before === undefined);
   const candidates = action === "insert" && inserts.length > 0 ? inserts : changes;
   if (getWrittenRowCount(exchange) !== 1) return candidates;
