@@ -1,31 +1,152 @@
-import type { RaceLevel } from "@receipts/formats/solver/race.ts";
-import type { RaceDatabaseState } from "../scheduler/database-state.ts";
-import type { VaryingValues } from "../scheduler/varying.ts";
-import type { ExplorationResult } from "../search/graph.ts";
+import type { Race, RaceLevel, RaceStatement, RaceStep } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getNoteText } from "../common/note.ts";
+import { formatParameter } from "../database/session.ts";
+import type { TableSnapshot } from "../scheduler/database-state.ts";
+import type { SentStatement } from "../scheduler/executed-step.ts";
+import {
+  maskStatementText,
+  toPositionKey,
+  toRaceResponse,
+  type VaryingValues,
+} from "../scheduler/varying.ts";
+import type { ExplorationResult, StepGraph } from "../search/graph.ts";
 import type { ExploredLevel } from "../search/race-level.ts";
-import { buildRaceTree, toCommittedState } from "./committed.ts";
-import { buildRaceDocument } from "./document.ts";
+import {
+  applyStep,
+  type CommittedState,
+  type MaskingContext,
+  toCommittedState,
+} from "./committed.ts";
+import { listOutcomes } from "./outcomes.ts";
 import type { RaceResult } from "./race-result.ts";
+import { sumInterleavings } from "./verdict.ts";
 
-/** Returns the result document for the explored levels. */
+/**
+ * Builds the result for the explored levels. Indexes are assigned during a walk of the finished graphs, so the result
+ * does not depend on the order in which the interleavings were found. In its keys, `orders` counts interleavings,
+ * `broken` counts the failing ones, and `answers` are the server's responses.
+ */
 export function buildRaceResult(
-  { schema, initial }: Pick<RaceDatabaseState, "schema" | "initial">,
+  {
+    schema,
+    initial,
+  }: { readonly schema: Pick<MaskingContext, "tables">; readonly initial: TableSnapshot },
   header: Pick<RaceResult, "source" | "title" | "transactions" | "rules">,
   exploredLevels: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
   varying: VaryingValues,
 ): RaceResult {
-  const masking = { tables: schema.tables, varying };
+  const { lists, addGraph } = createGraphWriter(initial, { tables: schema.tables, varying });
+  const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
+    const start = addGraph(graph);
+    const outcomes = listOutcomes(lists, start);
+    const toCount = (count: bigint | string) => (undecided === undefined ? String(count) : null);
+    return {
+      orders: toCount(sumInterleavings(outcomes)),
+      broken: toCount(sumInterleavings(outcomes.filter(isBroken))),
+      undecided: undecided?.message ?? null,
+      undecidedCode: undecided?.code,
+      ...(preemptions === undefined ? {} : { preemptions }),
+      outcomes: outcomes.map((outcome) => ({ ...outcome, orders: toCount(outcome.orders) })),
+      start,
+    };
+  };
+  const levels = exploredLevels.map(({ level, overlap, notes = [], ...pass }) => ({
+    level,
+    ...buildPass(pass),
+    ...(overlap === undefined ? {} : { overlap: buildPass(overlap) }),
+    ...(notes.length === 0 ? {} : { notes: notes.map(getNoteText) }),
+    codedNotes: notes.filter((note) => typeof note !== "string"),
+  }));
   const tables = schema.tables.map(({ name, columns, numbers, primaryKey }) => ({
     name,
     columns: [...columns],
     primaryKey: primaryKey.map((number) => numbers.indexOf(number)),
   }));
-  const initialState = toCommittedState(initial, masking);
-  const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
-    return { root: buildRaceTree(graph, initialState, masking), undecided, preemptions };
-  };
-  const levelResults = exploredLevels.map(({ level, overlap, notes, ...pass }) => {
-    return { level, ...buildPass(pass), overlap: overlap && buildPass(overlap), notes };
+  const { source, title, transactions, rules } = header;
+  return { schema: "yichus.race/1", source, title, transactions, rules, levels, tables, ...lists };
+}
+
+/** Creates the lists that the passes of a result share. `addGraph` extends them, and returns the first node's index. */
+function createGraphWriter(initial: TableSnapshot, masking: MaskingContext) {
+  const { varying } = masking;
+  const statements = createInternTable<Race["statements"][number]>();
+  const answers = createInternTable<Race["answers"][number]>();
+  const contents = createInternTable<Race["contents"][number]>();
+  const committed = createInternTable<Race["committed"][number]>();
+  const nodes = createInternTable<Race["nodes"][number]>();
+  // Most steps leave most tables unchanged, so their rows are the same objects.
+  const addRows = memoize((rows: CommittedState[number]) =>
+    contents.intern(rows.map((row) => [...row])),
+  );
+  const addState = memoize((state: CommittedState) =>
+    committed.intern(state.map((rows) => addRows(rows))),
+  );
+  // Every path to a node leads to the same state.
+  const addNode = memoize((node: StepGraph, state: CommittedState): number => {
+    const steps = node.steps.map(({ step, next }): RaceStep => {
+      const { participantIndex, statement, responses } = step;
+      const nextState = applyStep(state, step, masking);
+      return [
+        participantIndex,
+        statements.intern(toRaceStatement(statement, varying)),
+        answers.intern(
+          responses.map(([index, response]) => [
+            index,
+            toRaceResponse(statement.text, response, varying),
+          ]),
+        ),
+        addState(nextState),
+        addNode(next, nextState),
+      ];
+    });
+    return nodes.intern(node.end ?? steps);
   });
-  return buildRaceDocument({ ...header, tables }, initialState, levelResults);
+  const initialState = toCommittedState(initial, masking);
+  return {
+    lists: {
+      contents: contents.items,
+      committed: committed.items,
+      initial: addState(initialState),
+      statements: statements.items,
+      answers: answers.items,
+      nodes: nodes.items,
+    },
+    addGraph: (graph: StepGraph) => addNode(graph, initialState),
+  };
+}
+
+/** Creates a list that stores equal items once. `intern` returns an item's index. */
+function createInternTable<Item>() {
+  const items: Item[] = [];
+  const addOnce = memoize((_: string, item: Item) => items.push(item) - 1);
+  return { items, intern: (item: Item) => addOnce(JSON.stringify(item), item) };
+}
+
+/** Memoizes a function by the identity of its first argument. */
+function memoize<Key, Rest extends unknown[]>(
+  compute: (key: Key, ...rest: Rest) => number,
+): (key: Key, ...rest: Rest) => number {
+  const cache = new Map<Key, number>();
+  return (key, ...rest) => {
+    const index = cache.get(key) ?? compute(key, ...rest);
+    cache.set(key, index);
+    return index;
+  };
+}
+
+function toRaceStatement(
+  { begin, text, parameters }: SentStatement,
+  varying: VaryingValues,
+): RaceStatement {
+  const values = parameters.map((value, index) =>
+    varying.positions.has(toPositionKey(text, "parameter", index))
+      ? { varies: true as const }
+      : formatParameter(value),
+  );
+  return {
+    ...(begin === undefined ? {} : { begin }),
+    text: maskStatementText(text, varying),
+    ...(values.length === 0 ? {} : { parameters: values }),
+  };
 }

@@ -1,27 +1,21 @@
-import type { RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import { diffRows, subtractRows } from "../common/row-diff.ts";
 import { toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
-import { formatParameter } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
-import type { ExecutedStep, SentStatement } from "../scheduler/executed-step.ts";
-import {
-  maskStatementText,
-  maskValue,
-  toPositionKey,
-  toRaceResponse,
-  type VaryingValues,
-} from "../scheduler/varying.ts";
-import type { StepGraph } from "../search/graph.ts";
-import type { CommittedState, RaceNode } from "./tree.ts";
+import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import { maskValue, type VaryingValues } from "../scheduler/varying.ts";
+
+type ResultSchemaTable = Pick<SchemaTable, "name" | "oid" | "columns" | "numbers" | "primaryKey">;
 
 /** The tables of a race, and the values to mask because they vary. */
 export type MaskingContext = {
-  readonly tables: readonly SchemaTable[];
+  readonly tables: readonly ResultSchemaTable[];
   readonly varying: VaryingValues;
 };
 
-const varyingPlaceholder: RaceValue = { varies: true };
+/** The sorted rows of every table, as another connection would read them, in the order of the race's tables. */
+export type CommittedState = readonly (readonly (readonly RaceValue[])[])[];
 
 /** Returns the tables with their rows sorted and varying values masked. */
 export function toCommittedState(
@@ -32,7 +26,7 @@ export function toCommittedState(
 }
 
 function maskRows(
-  { oid, numbers }: SchemaTable,
+  { oid, numbers }: ResultSchemaTable,
   rows: TableSnapshot[number],
   { columns }: VaryingValues,
 ) {
@@ -43,43 +37,10 @@ function maskRows(
 }
 
 /**
- * Adds the committed table contents to every step of a graph. Each step was observed in only one interleaving, so its
- * row changes are applied to the state of every other interleaving that contains it.
+ * Returns the state after a step. Each step was observed in only one interleaving, so its row changes are applied to
+ * the state of every other interleaving that contains it.
  */
-export function buildRaceTree(
-  graph: StepGraph,
-  initial: CommittedState,
-  masking: MaskingContext,
-): RaceNode {
-  const cache = new Map<StepGraph, RaceNode>();
-  const visit = (node: StepGraph, state: CommittedState): RaceNode => {
-    const cached = cache.get(node);
-    if (cached !== undefined) return cached;
-    const steps = node.steps.map(({ step, next }) => {
-      const committed = applyStep(state, step, masking);
-      const { participantIndex, statement, responses } = step;
-      const { text } = statement;
-      return {
-        step: {
-          participantIndex,
-          statement: toRaceStatement(statement, masking),
-          responses: responses.map(
-            ([responderIndex, response]) =>
-              [responderIndex, toRaceResponse(text, response, masking.varying)] as const,
-          ),
-          committed,
-        },
-        next: visit(next, committed),
-      };
-    });
-    const raceNode = { steps, end: node.end };
-    cache.set(node, raceNode);
-    return raceNode;
-  };
-  return visit(graph, initial);
-}
-
-function applyStep(
+export function applyStep(
   state: CommittedState,
   { observation }: ExecutedStep,
   masking: MaskingContext,
@@ -111,20 +72,4 @@ function toSortKey(value: RaceValue): { readonly number: number; readonly text: 
   const text = typeof value === "string" ? value : JSON.stringify(value);
   const isNumber = typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value);
   return { number: isNumber ? Number(value) : Number.POSITIVE_INFINITY, text };
-}
-
-function toRaceStatement(
-  { begin, text, parameters }: SentStatement,
-  { varying }: MaskingContext,
-): RaceStatement {
-  const values = parameters.map((value, index) =>
-    varying.positions.has(toPositionKey(text, "parameter", index))
-      ? varyingPlaceholder
-      : formatParameter(value),
-  );
-  return {
-    ...(begin === undefined ? {} : { begin }),
-    text: maskStatementText(text, varying),
-    ...(values.length === 0 ? {} : { parameters: values }),
-  };
 }

@@ -1,32 +1,58 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { countInterleavings, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 
 /** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
-type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
+type Outcome = RaceEnd & { readonly orders: string; readonly clearest: number[] };
 
-export type OutcomeSummary = {
-  /** The total number of interleavings. */
-  readonly orders: bigint;
-  /** The number of interleavings that violate a rule or block forever. */
-  readonly broken: bigint;
-  /** The failing outcomes come first. Within each group, those with the most interleavings come first. */
-  readonly outcomes: readonly Outcome[];
+/** The last steps of an interleaving, as a linked list, with the numbers of participant switches and lock waits in them. */
+type Path = {
+  readonly switches: number;
+  readonly waits: number;
+  readonly first?: { readonly participantIndex: number; readonly rest: Path };
 };
 
-/** Counts the interleavings from a node by outcome, and finds the simplest interleaving for each outcome. */
-export function summarizeOutcomes(
-  race: Pick<Race, "nodes" | "answers">,
+/** The number of paths from a node to each outcome, and the simplest of them. The key is the outcome's JSON. */
+type PathsByOutcome = ReadonlyMap<string, { readonly count: bigint; readonly simplest: Path }>;
+
+/**
+ * Groups the interleavings from a node by outcome. The failing outcomes come first, and then those with the most
+ * interleavings.
+ */
+export function listOutcomes(
+  { nodes, answers }: Pick<Race, "nodes" | "answers">,
   start: number,
-): OutcomeSummary {
-  const counts = countEnds(race, start);
-  const findSimplest = createSimplestLookup(race, start);
-  const outcomes = [...counts].map(([text, orders]): Outcome => {
+): readonly Outcome[] {
+  const cache = new Map<string, PathsByOutcome>();
+  const findPaths = (nodeIndex: number, lastParticipant?: number): PathsByOutcome => {
+    const node = nodes[nodeIndex];
+    if (!Array.isArray(node))
+      return new Map([[JSON.stringify(node), { count: 1n, simplest: { switches: 0, waits: 0 } }]]);
+    const key = `${nodeIndex} ${lastParticipant}`;
+    const cached = cache.get(key);
+    if (cached !== undefined) return cached;
+    const paths = new Map<string, { count: bigint; simplest: Path }>();
+    for (const [participantIndex, , answersIndex, , next] of node) {
+      const isSwitch = lastParticipant !== undefined && lastParticipant !== participantIndex;
+      const isWait = !answers[answersIndex]?.some(([responder]) => responder === participantIndex);
+      for (const [end, { count, simplest: rest }] of findPaths(next, participantIndex)) {
+        const path = {
+          switches: rest.switches + Number(isSwitch),
+          waits: rest.waits + Number(isWait),
+          first: { participantIndex, rest },
+        };
+        const known = paths.get(end) ?? { count: 0n, simplest: path };
+        const simplest = isSimpler(path, known.simplest) ? path : known.simplest;
+        paths.set(end, { count: known.count + count, simplest });
+      }
+    }
+    cache.set(key, paths);
+    return paths;
+  };
+  const outcomes = [...findPaths(start)].map(([text, { count, simplest }]): Outcome => {
     const end: RaceEnd = JSON.parse(text);
-    return { ...end, orders, clearest: findSimplest(text) };
+    return { ...end, orders: String(count), clearest: listParticipants(simplest) };
   });
-  const total = countInterleavings(race)[start];
-  if (total === undefined) throw new Error(`no node ${start}`);
-  return { orders: total.total, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
+  return outcomes.sort(compareOutcomes);
 }
 
 /** Counts the interleavings of a pass that have at most `pass.preemptions` preemptions. */
@@ -52,9 +78,21 @@ export function countBoundedInterleavings({ nodes }: Pick<Race, "nodes">, pass: 
   return count(pass.start, -1, pass.preemptions ?? 0);
 }
 
+/** Returns whether a path has fewer switches between participants, or as many and fewer lock waits. */
+function isSimpler(one: Path, other: Path): boolean {
+  return one.switches === other.switches ? one.waits < other.waits : one.switches < other.switches;
+}
+
+function listParticipants(path: Path): number[] {
+  const participants: number[] = [];
+  for (let step = path.first; step !== undefined; step = step.rest.first)
+    participants.push(step.participantIndex);
+  return participants;
+}
+
 function compareOutcomes(one: Outcome, other: Outcome): number {
   if (isBroken(one) !== isBroken(other)) return isBroken(one) ? -1 : 1;
-  if (one.orders !== other.orders) return one.orders > other.orders ? -1 : 1;
+  if (one.orders !== other.orders) return BigInt(one.orders) > BigInt(other.orders) ? -1 : 1;
   const [first, second] = [toSortKey(one), toSortKey(other)];
   if (first === second) return JSON.stringify(one.broken) < JSON.stringify(other.broken) ? -1 : 1;
   return first < second ? -1 : 1;
@@ -62,104 +100,4 @@ function compareOutcomes(one: Outcome, other: Outcome): number {
 
 function toSortKey({ ends, statuses }: RaceEnd): string {
   return `${JSON.stringify(ends)}${statuses ?? ""}`;
-}
-
-type Counts = ReadonlyMap<string, bigint>;
-
-/**
- * Counts the interleavings for each outcome, keyed by the outcome's JSON. It relies on each node being listed after
- * its successors.
- */
-function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
-  const countsByNode: Counts[] = [];
-  for (const node of nodes.slice(0, start + 1)) {
-    const counts = new Map<string, bigint>();
-    if (!Array.isArray(node)) counts.set(JSON.stringify(node), 1n);
-    else {
-      for (const [, , , , next] of node) {
-        for (const [end, orders] of countsByNode[next] ?? []) {
-          counts.set(end, (counts.get(end) ?? 0n) + orders);
-        }
-      }
-    }
-    countsByNode.push(counts);
-  }
-  return countsByNode[start] ?? new Map();
-}
-
-/**
- * The remaining steps of an interleaving, as a linked list, with the numbers of participant switches and lock waits in
- * them.
- */
-type Path = {
-  readonly switches: number;
-  readonly waits: number;
-  readonly participantIndex: number | undefined;
-  readonly rest: Path | undefined;
-};
-
-/**
- * Returns a function that finds the simplest interleaving with a given outcome: the one with the fewest switches
- * between participants, and then the fewest lock waits.
- */
-function createSimplestLookup(
-  race: Pick<Race, "nodes" | "answers">,
-  start: number,
-): (end: string) => number[] {
-  const cache = new Map<string, ReadonlyMap<string, Path>>();
-  const getPaths = (
-    nodeIndex: number,
-    lastParticipant: number | undefined,
-  ): ReadonlyMap<string, Path> => {
-    const key = `${nodeIndex} ${lastParticipant}`;
-    const paths = cache.get(key) ?? findSimplestPaths(race, nodeIndex, lastParticipant, getPaths);
-    cache.set(key, paths);
-    return paths;
-  };
-  const pathsByOutcome = getPaths(start, undefined);
-  return (end) => {
-    const interleaving: number[] = [];
-    for (let path = pathsByOutcome.get(end); path?.participantIndex !== undefined; path = path.rest)
-      interleaving.push(path.participantIndex);
-    return interleaving;
-  };
-}
-
-/** Returns the simplest path from a node to each outcome, given that `lastParticipant` took the previous step. */
-function findSimplestPaths(
-  { nodes, answers }: Pick<Race, "nodes" | "answers">,
-  nodeIndex: number,
-  lastParticipant: number | undefined,
-  getPaths: (nodeIndex: number, lastParticipant: number) => ReadonlyMap<string, Path>,
-): ReadonlyMap<string, Path> {
-  const node = nodes[nodeIndex];
-  if (!Array.isArray(node)) {
-    const emptyPath = { switches: 0, waits: 0, participantIndex: undefined, rest: undefined };
-    return new Map([[JSON.stringify(node), emptyPath]]);
-  }
-  const paths = new Map<string, Path>();
-  for (const [participantIndex, , answersIndex, , next] of node) {
-    const switchCount =
-      lastParticipant === undefined || lastParticipant === participantIndex ? 0 : 1;
-    const waitCount = answers[answersIndex]?.some(
-      ([responderIndex]) => responderIndex === participantIndex,
-    )
-      ? 0
-      : 1;
-    for (const [end, rest] of getPaths(next, participantIndex)) {
-      const path = {
-        switches: rest.switches + switchCount,
-        waits: rest.waits + waitCount,
-        participantIndex,
-        rest,
-      };
-      if (isSimpler(path, paths.get(end))) paths.set(end, path);
-    }
-  }
-  return paths;
-}
-
-function isSimpler(one: Path, other: Path | undefined): boolean {
-  if (other === undefined || one.switches < other.switches) return true;
-  return one.switches === other.switches && one.waits < other.waits;
 }

@@ -1,7 +1,12 @@
-import type { Race, RaceEnd, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { createNondeterminismReason, type UndecidedReason } from "../../common/undecided.ts";
-import { buildRaceDocument } from "../document.ts";
-import type { CommittedState, LevelResult, RaceNode } from "../tree.ts";
+import { toColumnKey } from "../../database/object-ids.ts";
+import type { TableSnapshot } from "../../scheduler/database-state.ts";
+import type { StepObservation } from "../../scheduler/executed-step.ts";
+import { toPositionKey } from "../../scheduler/varying.ts";
+import type { StepGraph } from "../../search/graph.ts";
+import { buildRaceResult } from "../build-result.ts";
+import type { RaceResult } from "../race-result.ts";
 
 /** Describes a synthetic race. Each call reads a wide table `steps - 1` times and then updates it, as an ORM does. */
 export type RaceShape = {
@@ -22,11 +27,22 @@ const columns = [
   "sold",
 ];
 
+const table = {
+  name: "shop_ticket",
+  oid: 1,
+  columns,
+  numbers: [...columns.keys()],
+  primaryKey: [0],
+};
+
 /**
  * Returns a race result with these isolation levels. Only the graphs of interleavings are synthetic; the counts are
  * computed by the production code.
  */
-function buildRace({ names, injectedText }: RaceShape, levels: readonly LevelResult[]): Race {
+function buildRace(
+  { names, injectedText }: RaceShape,
+  levels: Parameters<typeof buildRaceResult>[2],
+): RaceResult {
   const resultHeader = {
     source: { path: injectedText ?? "shop.json", sha256: "0".repeat(64) },
     title: injectedText ?? "selling the last ticket",
@@ -34,41 +50,49 @@ function buildRace({ names, injectedText }: RaceShape, levels: readonly LevelRes
     rules: [
       { name: injectedText ?? ruleName, sql: injectedText ?? "select sold <= 1 from shop_ticket" },
     ],
-    tables: [{ name: "shop_ticket", columns }],
   };
-  return buildRaceDocument(resultHeader, buildState(0, injectedText), levels);
+  const statements = [false, true].map(
+    (isLast) => buildStatementAndResponse(0, isLast, injectedText).statement,
+  );
+  const varying = {
+    columns: new Set([toColumnKey(table.oid, columns.indexOf("updated_at"))]),
+    positions: new Set(statements.map(({ text }) => toPositionKey(text, "parameter", 1))),
+  };
+  const database = { schema: { tables: [table] }, initial: buildState(0, injectedText) };
+  return buildRaceResult(database, resultHeader, levels, varying);
 }
 
 /**
  * Returns the graph of all interleavings. If `prefix` is given, the graph contains only the interleavings whose first
  * steps are taken by those participants.
  */
-function buildTree(shape: RaceShape, prefix: readonly number[] = []): RaceNode {
+function buildTree(shape: RaceShape, prefix: readonly number[] = []): StepGraph {
   const { names, steps, overlapOutcome, injectedText } = shape;
   const passingEnd: RaceEnd = { broken: [], ends: names.map(() => "ok") };
-  const cache = new Map<string, RaceNode>();
-  const getNode = (stepCounts: readonly number[], hasOverlap: boolean): RaceNode => {
+  const cache = new Map<string, StepGraph>();
+  const getNode = (stepCounts: readonly number[], hasOverlap: boolean): StepGraph => {
     const key = `${stepCounts} ${hasOverlap}`;
     const node = cache.get(key) ?? buildNode(stepCounts, hasOverlap);
     cache.set(key, node);
     return node;
   };
-  const buildNode = (stepCounts: readonly number[], hasOverlap: boolean): RaceNode => {
+  const buildNode = (stepCounts: readonly number[], hasOverlap: boolean): StepGraph => {
     const forcedParticipant = prefix[stepCounts.reduce((sum, count) => sum + count)];
     const edges = stepCounts.flatMap((count, participantIndex) => {
       if (count === steps || (forcedParticipant ?? participantIndex) !== participantIndex)
         return [];
       const nextStepCounts = stepCounts.with(participantIndex, count + 1);
-      const committed = buildState(
-        nextStepCounts.filter((stepCount) => stepCount === steps).length,
-        injectedText,
-      );
+      const getState = (counts: readonly number[]) =>
+        buildState(counts.filter((stepCount) => stepCount === steps).length, injectedText);
+      const committed = { before: getState(stepCounts), after: getState(nextStepCounts) };
       const overlapsOther = stepCounts.some(
         (stepCount, other) => other !== participantIndex && stepCount > 0 && stepCount < steps,
       );
       const step = {
         participantIndex,
-        committed,
+        enabled: [],
+        // A result uses no other part of an observation.
+        observation: { committed } as StepObservation,
         ...buildStatementAndResponse(participantIndex, count + 1 === steps, injectedText),
       };
       return [{ step, next: getNode(nextStepCounts, hasOverlap || overlapsOther) }];
@@ -88,31 +112,37 @@ function buildStatementAndResponse(participantIndex: number, isLast: boolean, in
     ? `UPDATE "shop_ticket" SET "sold" = "sold" + 1, "updated_at" = $2 WHERE "id" = $1`
     : `SELECT ${columnList} FROM "shop_ticket" WHERE "id" = $1 AND "updated_at" < $2`;
   const response = isLast
-    ? { done: "UPDATE 1" }
-    : { done: "SELECT 1", columns, rows: [buildRow(0, injectedText)] };
-  const parameters: RaceValue[] = [`1${injectedText}`, { varies: true }];
+    ? { done: "UPDATE 1", columns: undefined, rows: [] }
+    : {
+        done: "SELECT 1",
+        columns: columns.map((name, number) => ({ name, table: table.oid, number })),
+        rows: [buildRow(0, injectedText)],
+      };
+  const parameters = [`1${injectedText}`, "now"];
   return {
-    statement: { text: `${sql}${injectedText}`, parameters },
+    statement: { begin: undefined, text: `${sql}${injectedText}`, parameters },
     responses: [[participantIndex, response] as const],
   };
 }
 
-function buildState(sold: number, injectedText = ""): CommittedState {
+function buildState(sold: number, injectedText = ""): TableSnapshot {
   return [[buildRow(sold, injectedText)]];
 }
 
-function buildRow(sold: number, injectedText: string): RaceValue[] {
+function buildRow(sold: number, injectedText: string) {
   const attributes = columns
     .slice(1, -2)
     .map((_, index) => (index % 5 === 4 ? null : `value ${index}`));
-  return [`1${injectedText}`, ...attributes, { varies: true }, String(sold)];
+  return [`1${injectedText}`, ...attributes, "now", String(sold)];
 }
 
 /** Returns a result with all interleavings at read committed. */
-export function buildDecidedRace(shape: RaceShape): Race {
-  return buildRace(shape, [
-    { level: "read committed", root: buildTree(shape), undecided: undefined },
-  ]);
+export function buildDecidedRace(shape: RaceShape): RaceResult {
+  return buildRace(shape, [{ level: "read committed", ...completePass(shape) }]);
+}
+
+function completePass(shape: RaceShape) {
+  return { graph: buildTree(shape), undecided: undefined, runs: 0 };
 }
 
 const safeShape: RaceShape = { names: ["ana", "ben"], steps: 2 };
@@ -120,10 +150,9 @@ const racyShape: RaceShape = {
   ...safeShape,
   overlapOutcome: { broken: [0], ends: ["ok", "HTTP 500"] },
 };
-const completePass = (shape: RaceShape) => ({ root: buildTree(shape), undecided: undefined });
-const buildUndecidedRace = (shape: RaceShape, undecided: UndecidedReason, root: RaceNode) =>
+const buildUndecidedRace = (shape: RaceShape, undecided: UndecidedReason, graph: StepGraph) =>
   buildRace(shape, [
-    { level: "read committed", root, undecided, notes: ["A poller was not raced."] },
+    { level: "read committed", graph, runs: 0, undecided, notes: ["A poller was not raced."] },
   ]);
 
 /** One sample result for each kind of verdict. */
@@ -170,7 +199,8 @@ export const sampleResults = {
       level: "read committed",
       ...completePass(safeShape),
       overlap: {
-        root: buildTree(safeShape, [0, 0]),
+        graph: buildTree(safeShape, [0, 0]),
+        runs: 0,
         undecided: { code: "step_limit", message: "more than 9 steps" },
       },
     },
