@@ -1,5 +1,5 @@
+import type { StatementKind } from "../sql/describe.ts";
 import type { Hazard, Hazards } from "../sql/hazards.ts";
-import type { StatementKind } from "../sql/sql-text.ts";
 import type { ServerLock, SessionProbe } from "./locks.ts";
 import { noRowAccess, type RowFootprint } from "./row-access.ts";
 import type { RaceSchema } from "./schema.ts";

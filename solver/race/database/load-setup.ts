@@ -1,6 +1,8 @@
 import pg from "pg";
 import { RaceProblem } from "../common/problem.ts";
-import { getTransactionControl, type ScriptStatement } from "../sql/statements.ts";
+import { isCommand } from "../sql/command.ts";
+import type { ScriptStatement } from "../sql/script.ts";
+import { getSettingName } from "../sql/settings.ts";
 import { connect, type DatabaseAddress, getLineNumber, isServerError } from "./session.ts";
 
 /**
@@ -32,16 +34,13 @@ export async function loadSetup(
 }
 
 async function runStatement(client: pg.Client, statement: ScriptStatement): Promise<void> {
-  const [first = "", second] = statement.leadingWords;
+  const { command, text } = statement;
   // pg_dump 17 sets this parameter, which older servers do not have.
-  if (first === "set" && second === "transaction_timeout") return;
-  if (getTransactionControl(statement) === "begin") {
-    await client.query(`commit; ${statement.text}`);
-  } else if (
-    getTransactionControl(statement) !== undefined ||
-    /^(savepoint|release|rollback)$/.test(first)
-  ) {
-    await client.query(`${statement.text}; begin`);
+  if (command === "set" && getSettingName(text) === "transaction_timeout") return;
+  if (command === "begin") {
+    await client.query(`commit; ${text}`);
+  } else if (isCommand(command, "commit", "rollback", "savepoint", "release", "rollback to")) {
+    await client.query(`${text}; begin`);
   } else if (!(await trySendInSavepoint(client, statement))) {
     await client.query("commit");
     await sendAndCreateMissingRoles(client, statement);
@@ -70,7 +69,7 @@ async function sendAndCreateMissingRoles(
   client: pg.Client,
   statement: ScriptStatement,
 ): Promise<void> {
-  const mayNameRole = /^(alter|create|grant|revoke|set)$/.test(statement.leadingWords[0] ?? "");
+  const mayNameRole = isCommand(statement.command, "alter", "create", "grant", "revoke", "set");
   const createdRoles = new Set<string>();
   for (;;) {
     try {

@@ -12,8 +12,8 @@ import {
   type PlaceholderResolver,
   type TypedValue,
 } from "../sql/placeholders.ts";
-import { normalizeSql } from "../sql/sql-text.ts";
-import type { FileStatement } from "../sql/statements.ts";
+import { hasOrderBy } from "../sql/row-effects.ts";
+import type { FileStatement } from "../sql/script.ts";
 
 export type FileRuleChecker = {
   readonly checkRules: RuleChecker;
@@ -95,7 +95,7 @@ function getSortedRuleNotes(
   firstFalseRows: ReadonlySet<number>,
 ): readonly string[] {
   if (firstFalseRows.size === 0 || firstFalseRows.has(0)) return [];
-  if (!/\border\s+by\b/.test(normalizeSql(text))) return [];
+  if (!hasOrderBy(text)) return [];
   return [
     `The rule "${name}" is false only in rows after the first, and every row is checked. To check only the first row, add limit 1.`,
   ];

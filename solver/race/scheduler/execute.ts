@@ -7,8 +7,9 @@ import {
   sendCommand,
 } from "../database/session.ts";
 import { flushStatisticsSql } from "../database/write-counts.ts";
+import { describeStatement, type StatementKind } from "../sql/describe.ts";
 import { findStatementHazards, type Hazard } from "../sql/hazards.ts";
-import { getStatementKind, type StatementKind } from "../sql/sql-text.ts";
+import { clearsLockTimeout } from "../sql/settings.ts";
 import type { RaceDatabaseState } from "./database-state.ts";
 import type { StatementRequest } from "./participant.ts";
 
@@ -91,7 +92,7 @@ export function classifyStatement(
     hazardSet?.has("lock timeout"),
   );
   return {
-    kind: getStatementKind(query.text),
+    kind: describeStatement(query.text).kind,
     hazards,
     wasOpaque: sessionInfo.isOpaque,
     startsTransaction: openingSql !== undefined || session.state() === "none",
@@ -157,7 +158,7 @@ async function recordTransactionEnd(
   }
   sessionInfo.isOpaque ||= running.hazards.has("opaque");
   dbState.flags.hasUnflushedWrites ||=
-    running.kind === "other" && /\b(?:commit|end)\b/i.test(query.text);
+    running.kind === "other" && describeStatement(query.text).mayCommit;
 }
 
 /** Returns the error that leaves a race undecided when `lock_timeout` ends a wait, or nothing else can end it. */
@@ -188,8 +189,7 @@ async function hasLockTimeout(
 ): Promise<boolean> {
   if (session.state() === "failed") return false;
   // The statement itself, or a function that it calls, may set lock_timeout.
-  const isCleared = /\block_timeout\W+(?:to\W+)?0(?![.\d])/i.test(query.text);
-  if (running.hazards.has("lock timeout") && !isCleared) return true;
+  if (running.hazards.has("lock timeout") && !clearsLockTimeout(query.text)) return true;
   return (await sendCommand(session, "show lock_timeout")).rows[0]?.[0] !== "0";
 }
 

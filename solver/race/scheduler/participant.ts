@@ -1,7 +1,6 @@
 import type { Result } from "@receipts/formats/result.ts";
 import type pg from "pg";
 import type { DriverResult, RaceSession, StatementReply } from "../database/session.ts";
-import { readStatements } from "../sql/sql-text.ts";
 
 /** The connection that a call uses. */
 export type CallConnection = {
@@ -108,17 +107,5 @@ export function getNextRequest({ requests }: Participant): StatementRequest | un
     (request, index) =>
       request.state === "queued" &&
       !requests.slice(0, index).some(({ session }) => session === request.session),
-  );
-}
-
-/**
- * Returns whether a text only opens a transaction and changes its settings. Other participants cannot observe that, so
- * it takes no step. SET CONSTRAINTS is excluded because it runs checks.
- */
-export function isBegin(text: string): boolean {
-  const [first = "", ...rest] = readStatements(text) ?? [];
-  return (
-    /^(?:begin|start\s+transaction)\b/.test(first) &&
-    rest.every((part) => part === "" || /^set\s(?!\s*constraints\b)/.test(part))
   );
 }

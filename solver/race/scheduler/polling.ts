@@ -6,14 +6,10 @@
 import { pollAttemptsMax, pollRepeatsMax } from "../common/limits.ts";
 import { diffRows } from "../common/row-diff.ts";
 import { formatParameter, type QueryResponse } from "../database/session.ts";
+import { toStatementShape } from "../sql/literals.ts";
+import { trimSemicolons } from "../sql/script.ts";
 import type { Exchange, ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
-import {
-  maskStatementText,
-  toPositionKey,
-  toRaceResponse,
-  toStatementShape,
-  type VaryingValues,
-} from "./varying.ts";
+import { maskStatementText, toPositionKey, toRaceResponse, type VaryingValues } from "./varying.ts";
 
 /** An exchange with keys for comparison, in which the varying values are masked. */
 type Entry = Exchange & {
@@ -150,7 +146,7 @@ export function findPolledResponses(
 /** Returns the statements of one attempt, for a message. */
 export function formatLoop({ attempt }: Loop, varying: VaryingValues): string {
   return attempt
-    .map(({ statement }) => maskStatementText(statement.text, varying).replace(/[\s;]+$/, ""))
+    .map(({ statement }) => trimSemicolons(maskStatementText(statement.text, varying)))
     .join("; ");
 }
 

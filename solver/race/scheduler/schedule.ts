@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import type { Result } from "@receipts/formats/result.ts";
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
-import { replaceLiterals } from "../sql/sql-text.ts";
+import { toStableText } from "../sql/literals.ts";
 
 /** How the pass that found an interleaving divided the calls into steps. */
 export type PassFlags = {
@@ -84,16 +84,6 @@ export function computeNamesChecksum(names: readonly string[]): string {
 
 function computeChecksum(value: readonly unknown[], length: number): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, length);
-}
-
-/**
- * Removes what may differ between two processes that run the same code: comments, strings, long numbers and savepoint
- * names, which hold times, session keys and source lines. A result has `(varies)` in place of some of them.
- */
-export function toStableText(text: string): string {
-  return replaceLiterals(text, () => "")
-    .replaceAll("(varies)", "")
-    .replace(/\s+/g, "");
 }
 
 export function formatSchedule(schedule: Schedule): string {

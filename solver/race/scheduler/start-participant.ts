@@ -1,12 +1,12 @@
 import type pg from "pg";
 import type { Notifier } from "../common/notifier.ts";
-import { toStepStatement } from "../common/step-text.ts";
 import type { RaceSession } from "../database/session.ts";
+import { describeStatement } from "../sql/describe.ts";
+import { toStepStatement } from "../sql/step-text.ts";
 import type { RaceDatabaseState } from "./database-state.ts";
 import {
   type CallConnection,
   createAbandonedError,
-  isBegin,
   type Participant,
   type RaceCall,
   type ScheduledStatement,
@@ -51,7 +51,8 @@ export function startParticipant(
   const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
     if (isOver) return refuse();
     const isSessionIdle = participant.requests.every((request) => request.session !== session);
-    if (isSessionIdle && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
+    if (isSessionIdle && describeStatement(query.text).onlyBegins)
+      return sendBegin(session, query, pendingBegins);
     const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
     pendingBegins.delete(session);
     return submitAndWait({ ...toSendable(session, query), ...pendingBegin }, submit);

@@ -6,8 +6,8 @@ import {
   type SessionProbe,
 } from "../database/locks.ts";
 import type { QueryResponse, RaceSession } from "../database/session.ts";
+import { isCompound } from "../sql/describe.ts";
 import type { Hazard } from "../sql/hazards.ts";
-import { getStatementKind, isCompound } from "../sql/sql-text.ts";
 import { hasWritten } from "./execute.ts";
 import type { StepObservation } from "./executed-step.ts";
 import type { Participant, StatementRequest } from "./participant.ts";
@@ -121,7 +121,7 @@ export function createStepWatcher(
         holdsLocks: holdsRelationLocks(participant, after),
         mayHaveAutocommitted: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
         hasUnreadableTable: after.some(blocksReaders),
-        isCompound: isCompoundStep(request, isAutocommit),
+        isCompound: isCompound(request.query.text, isAutocommit),
         committed: mayCommit ? { before: previousTables, after: tables } : undefined,
       };
     },
@@ -157,10 +157,6 @@ function inferLocks(
   const sessionLocks = hasNoLocks ? [] : getSessionInfo(interleaving, session).probe?.locks;
   if (sessionLocks === undefined || actors.size > 1) return undefined;
   return [...before.filter((lock) => !isOwn(lock)), ...sessionLocks];
-}
-
-function isCompoundStep({ query: { text } }: StatementRequest, isAutocommit: boolean): boolean {
-  return getStatementKind(text) === "other" && isCompound(text, isAutocommit);
 }
 
 function holdsRelationLocks({ sessions }: Participant, locks: readonly ServerLock[]): boolean {

@@ -4,7 +4,7 @@ import { findVaryingPaths, maskPaths } from "../common/value-paths.ts";
 import { toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { formatParameter, type QueryResponse, type SuccessResponse } from "../database/session.ts";
-import { replaceLiterals } from "../sql/sql-text.ts";
+import { getLiterals, replaceLiterals, toStatementShape } from "../sql/literals.ts";
 import type { ExecutedStep } from "./executed-step.ts";
 
 /**
@@ -22,11 +22,6 @@ export const toPositionKey = (
   kind: "column" | "parameter" | "literal",
   index: number,
 ): string => `${kind} ${index} ${toStatementShape(text)}`;
-
-/** Returns a statement's text with each literal replaced by `?`. */
-export function toStatementShape(text: string): string {
-  return replaceLiterals(text, () => "?");
-}
 
 /** Returns a value with the varying parts replaced. `keys` is one of the sets of `VaryingValues`. */
 export function maskValue(value: string | null, keys: ReadonlySet<string>, key: string): RaceValue {
@@ -91,12 +86,6 @@ function recordDifference(
     typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
   if (!paths) keys.add(key);
   else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
-}
-
-function getLiterals(text: string): readonly string[] {
-  const values: string[] = [];
-  replaceLiterals(text, (value) => String(values.push(value)));
-  return values;
 }
 
 /**

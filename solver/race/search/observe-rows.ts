@@ -1,5 +1,6 @@
 import type { ObservedQuery, RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import { maySetSequence } from "../sql/row-effects.ts";
 import { getOrderedTables, type RowFindings, refineSteps } from "./refine-steps.ts";
 
 /**
@@ -24,7 +25,7 @@ export async function checkWithRows(
 }
 
 function mayChangeCatalog({ statement, observation }: ExecutedStep): boolean {
-  return observation?.hazards.has("catalog") === true || /setval/i.test(statement.text);
+  return observation?.hazards.has("catalog") === true || maySetSequence(statement.text);
 }
 
 /** Checks the rules, and adds the tables whose row order their queries may depend on to `orderedTables`. */

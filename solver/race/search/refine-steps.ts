@@ -11,7 +11,8 @@ import type { RaceSchema } from "../database/schema.ts";
 import type { QueryResponse } from "../database/session.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { ExecutedStep, StepObservation } from "../scheduler/executed-step.ts";
-import { getStatementKind } from "../sql/sql-text.ts";
+import { describeStatement } from "../sql/describe.ts";
+import { mayHaveLockingClause } from "../sql/row-effects.ts";
 
 /** What an interleaving shows about the limits of row footprints. */
 export type RowFindings = {
@@ -141,7 +142,7 @@ function getUnexplainedTables(
   if (!access.dependsOnAll)
     return isUnknown && access.kind === "statement" ? [...access.reads] : [];
   // A commit that fails or waits may be running deferred checks.
-  const mayBeCommit = mayBeResumed || getStatementKind(step.statement.text) === "end";
+  const mayBeCommit = mayBeResumed || describeStatement(step.statement.text).kind === "end";
   return isUnknown || (mayBeCommit && schema.deferredKeys.size > 0)
     ? [...schema.relations.keys()]
     : [];
@@ -158,10 +159,10 @@ function getStatementRows(
   if (access?.kind !== "statement" || access.mayBeSerializable || access.affectsLockQueue)
     return undefined;
   if (response === undefined || "refused" in response || resumesSession) return undefined;
-  if (getStatementKind(step.statement.text) !== "query") return undefined;
+  if (describeStatement(step.statement.text).kind !== "query") return undefined;
   const rows = new Map(footprint);
   // A statement that wrote no row has only read, unless it also locks rows in a subquery.
-  if (/^(?:UPDATE|DELETE) 0$/.test(response.done) && !/\bfor\b/i.test(step.statement.text))
+  if (/^(?:UPDATE|DELETE) 0$/.test(response.done) && !mayHaveLockingClause(step.statement.text))
     for (const [oid, { reads }] of footprint) rows.set(oid, { ...noRowAccess, reads });
   for (const oid of [...access.reads, ...access.appends])
     if (schema.relations.get(oid)?.kind === "S")

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { toReadKey } from "../drivers/suggest/trial.ts";
 import { addForUpdate } from "./add-for-update.ts";
+import { toReadKey } from "./literals.ts";
 
 test.for([
   ["select n from t", "select n from t for update"],

@@ -1,6 +1,6 @@
 import { unescape as percentDecode } from "node:querystring";
 import { toPortablePath } from "../common/portable-path.ts";
-import { readToken } from "./tokens.ts";
+import { readTokens } from "./tokens.ts";
 
 /** Matches a sqlcommenter tag, `key='value'`, or a tag in the older format of Rails and Marginalia, `key:value`. */
 const tagPattern = /(?<=^\/\*\s*|,\s*)(file|line|source_location)(?:='([^']*)'|:([^,*]*))/g;
@@ -8,9 +8,7 @@ const tagPattern = /(?<=^\/\*\s*|,\s*)(file|line|source_location)(?:='([^']*)'|:
 /** Returns the file and line in a statement's sqlcommenter comment, as in `src/checkout.ts:41`. */
 export function readCommentLocation(sql: string): string | undefined {
   const tags = new Map<string, string>();
-  for (let offset = 0; offset < sql.length; ) {
-    const { kind, text } = readToken(sql, offset);
-    offset += text.length;
+  for (const { kind, text } of readTokens(sql)) {
     if (kind !== "blockComment") continue;
     for (const [, key = "", quoted, plain = ""] of text.matchAll(tagPattern))
       tags.set(key, quoted === undefined ? plain.trim() : percentDecode(quoted));

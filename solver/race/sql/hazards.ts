@@ -1,4 +1,7 @@
-import { getStatementKind, normalizeSql, replaceLiterals } from "./sql-text.ts";
+import { describeStatement, rowLockPattern } from "./describe.ts";
+import { replaceLiterals } from "./literals.ts";
+import { cacheByText } from "./text-cache.ts";
+import { normalizeSql } from "./tokens.ts";
 
 /**
  * An effect of SQL code that its locks do not show:
@@ -39,7 +42,7 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
   ["ids", /xact_id|txid_|_snapshot\b|\bxm(?:in|ax)\b/i],
   // Outside RETURNING, xmax shows the uncommitted writes and the row locks of other transactions.
   ["opaque", /\bxmax\b(?<!\breturning\b[^;]*)/i],
-  ["row locks", /\bfor\b[\s\S]*\b(?:update|share)\b|\b(?:fetch|move)\b/i],
+  ["row locks", rowLockPattern],
   ["catalog", /\blo_(?:creat|import|unlink|put|from_bytea|open)/i],
   [
     "session",
@@ -64,19 +67,11 @@ export function hasKnownEffects(name: string): boolean {
   return knownFunctionPattern.test(name);
 }
 
-/** Returns the names that a text may refer to, in lower case. */
-function extractNames(text: string): ReadonlySet<string> {
-  const lower = text.toLowerCase();
-  const quoted = [...lower.matchAll(/"([^"]+)"(?=\s*\()/g)].map(([, name = ""]) => name);
-  return new Set([...(lower.match(/[\w$\u0080-\uffff]+/g) ?? []), ...quoted]);
-}
-
 /** Returns the hazards of an expression or a query, with those of the functions that it names. */
 export function findHazards(text: string, functions: FunctionHazards): Set<Hazard> {
-  const hazards = new Set(
-    patterns.flatMap(([hazard, pattern]) => (pattern.test(text) ? hazard : [])),
-  );
-  for (const name of extractNames(text)) {
+  const { matched, names } = searchText(text);
+  const hazards = new Set(matched);
+  for (const name of names) {
     if (name.startsWith("pg_") && !hasKnownEffects(name)) hazards.add("opaque");
     for (const hazard of functions.get(name) ?? []) hazards.add(hazard);
   }
@@ -127,13 +122,35 @@ export function findStatementHazards(
   if (strings.some((value) => /^\s*now\s*$/i.test(value))) hazards.add("start time");
   if (strings.includes("lock_timeout")) hazards.add("lock timeout");
   const normalizedSql = normalizeSql(text);
-  if (getStatementKind(text) === "other") {
+  const { kind, commands } = describeStatement(text);
+  if (kind === "other") {
     hazards.add("opaque");
-    if (ddlPattern.test(normalizedSql) || /(?:^|;)\s*do\b/.test(normalizedSql))
-      hazards.add("catalog");
+    if (ddlPattern.test(normalizedSql) || commands.includes("do")) hazards.add("catalog");
   }
   // SELECT INTO creates a table.
   if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(normalizedSql))
     hazards.add("opaque").add("catalog");
   return hazards;
 }
+
+/** Returns whether a text is one query that cannot write or lock. */
+export function isReadOnlyQuery(text: string, functions: FunctionHazards): boolean {
+  const { kind, mayWriteOrLock } = describeStatement(text);
+  const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
+  return (
+    kind === "query" &&
+    !mayWriteOrLock &&
+    !findHazards(normalizeSql(text), functions).has("row locks") &&
+    !calls.some(([, name = ""]) => functions.has(name))
+  );
+}
+
+/** Returns the hazards whose patterns match a text, and the names that it may refer to, even in its strings. */
+const searchText = cacheByText((text) => {
+  const lower = text.toLowerCase();
+  const quoted = [...lower.matchAll(/"([^"]+)"(?=\s*\()/g)].map(([, name = ""]) => name);
+  return {
+    matched: patterns.flatMap(([hazard, pattern]) => (pattern.test(text) ? hazard : [])),
+    names: new Set([...(lower.match(/[\w$\u0080-\uffff]+/g) ?? []), ...quoted]),
+  };
+});

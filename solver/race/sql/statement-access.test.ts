@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatBriefStatement } from "../result/text/brief-statement.ts";
+import { formatBriefStatement } from "./brief-statement.ts";
 import { mayMatch } from "./conditions.ts";
 import { readStatementAccess } from "./statement-access.ts";
 

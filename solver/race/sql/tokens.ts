@@ -1,3 +1,5 @@
+import { cacheByText } from "./text-cache.ts";
+
 /**
  * A SQL token. The kind `meta` is a psql meta-command, and the kind `quoted` is a string literal or a quoted
  * identifier.
@@ -23,6 +25,51 @@ const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
 /** The tag of a dollar quote may contain any character outside ASCII. */
 const openingDelimiterPattern = /[eE]?'|"|\$(?:[A-Za-z_\x80-\uFFFF][\w\x80-\uFFFF]*)?\$|\/\*/y;
 
+/** The server truncates longer names. */
+export const nameBytesMax = 63;
+
+/** Returns all tokens of a text, including its spaces and comments. */
+export const readTokens = cacheByText((text): readonly SqlToken[] => {
+  const tokens: SqlToken[] = [];
+  for (let offset = 0; offset < text.length; ) {
+    const token = readToken(text, offset);
+    tokens.push(token);
+    offset += token.text.length;
+  }
+  return tokens;
+});
+
+/** Returns a text in lower case and without comments, with `?` for each string and quoted name. */
+export const normalizeSql = cacheByText((text) =>
+  readTokens(text)
+    .map((token) => {
+      if (token.isUnclosed) return token.text;
+      if (isComment(token)) return " ";
+      return token.kind === "quoted" ? " ? " : token.text;
+    })
+    .join("")
+    .trim()
+    .toLowerCase(),
+);
+
+/** Returns the words and quoted names of a text, in lower case. */
+export function readNames(text: string): readonly string[] {
+  return readTokens(text).flatMap((token) => toName(token)?.toLowerCase() ?? []);
+}
+
+/** Returns a word, or the content of a quoted name. */
+export function toName(token: SqlToken | undefined): string | undefined {
+  return token?.kind === "word" || token?.text[0] === '"' ? unquoteName(token.text) : undefined;
+}
+
+export function unquoteName(name: string): string {
+  return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
+}
+
+export function isComment({ kind }: SqlToken): boolean {
+  return kind === "lineComment" || kind === "blockComment";
+}
+
 /** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
 export function readToken(sql: string, start: number): SqlToken {
   const openingDelimiter = matchAt(openingDelimiterPattern, sql, start);
@@ -43,17 +90,14 @@ function matchAt(pattern: RegExp, sql: string, start: number): string | undefine
   return pattern.exec(sql)?.[0];
 }
 
-/**
- * Returns the offset just after the delimiter that closes `openingDelimiter`, or undefined if there is none. A string
- * with a doubled quote inside is read as two adjacent tokens.
- */
+/** Returns the offset just after the delimiter that closes `openingDelimiter`, or undefined if there is none. */
 function findClosingOffset(
   openingDelimiter: string,
   sql: string,
   from: number,
 ): number | undefined {
   if (openingDelimiter === "/*") return findCommentEnd(sql, from);
-  if (/^e'$/i.test(openingDelimiter)) return findEscapeStringEnd(sql, from);
+  if (!openingDelimiter.startsWith("$")) return findQuoteEnd(openingDelimiter, sql, from);
   const offset = sql.indexOf(openingDelimiter, from);
   return offset < 0 ? undefined : offset + openingDelimiter.length;
 }
@@ -69,10 +113,14 @@ function findCommentEnd(sql: string, from: number): number | undefined {
   return delimiter.lastIndex;
 }
 
-function findEscapeStringEnd(sql: string, from: number): number | undefined {
+/** Finds the end of a string or a name. A doubled quote does not end it, nor does `\'` in an escape string. */
+function findQuoteEnd(openingDelimiter: string, sql: string, from: number): number | undefined {
+  const quote = openingDelimiter.slice(-1);
+  const hasEscapes = openingDelimiter !== quote;
   for (let offset = from; offset < sql.length; offset += 1) {
-    if (sql[offset] === "\\" || sql.startsWith("''", offset)) offset += 1;
-    else if (sql[offset] === "'") return offset + 1;
+    const isQuote = sql[offset] === quote;
+    if (isQuote && sql[offset + 1] !== quote) return offset + 1;
+    if (isQuote || (hasEscapes && sql[offset] === "\\")) offset += 1;
   }
   return undefined;
 }

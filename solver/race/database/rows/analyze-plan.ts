@@ -1,4 +1,5 @@
-import { getAssignedColumns, getNames } from "../../sql/statement-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { getAssignedColumns } from "../../sql/row-effects.ts";
 import { toColumnKey } from "../object-ids.ts";
 import {
   addRowAccess,
@@ -81,7 +82,10 @@ function analyzeWrite(
   { table, scans, catalog }: WriteContext,
 ): Partial<RowAccess> | undefined {
   // A view may rename the columns that an UPDATE assigns.
-  if (!table.hasPlainWrites || getNames(text).some((name) => catalog.viewNames.has(name)))
+  if (
+    !table.hasPlainWrites ||
+    describeStatement(text).names.some((name) => catalog.viewNames.has(name))
+  )
     return undefined;
   if (root.Operation === "Insert")
     return root["Conflict Resolution"] === undefined

@@ -1,9 +1,10 @@
-import { isExplicitStep } from "../../common/step-text.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
-import { getNames } from "../../sql/statement-text.ts";
+import { isCommand } from "../../sql/command.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { isPlannable } from "../../sql/row-effects.ts";
+import { isExplicitStep } from "../../sql/step-text.ts";
 import { formatParameter, type ObserverClient } from "../session.ts";
 import { analyzePlan, type StatementAnalysis } from "./analyze-plan.ts";
-import { hiddenEffectPattern, type RowCatalog, readRowCatalog } from "./catalog.ts";
+import { type RowCatalog, readRowCatalog } from "./catalog.ts";
 import { explainQueries, type PlannedQuery } from "./plan.ts";
 
 /** Returns the analysis of each statement, or `undefined` for one that is not understood. Call it between runs. */
@@ -15,13 +16,6 @@ const noTables: StatementAnalysis = {
   footprint: new Map(),
   order: { tables: [], affects: "nothing", limit: Number.POSITIVE_INFINITY },
 };
-
-/** Matches single statements of the kind `other` that read no rows. */
-const rowlessPattern =
-  /^(?:rollback\s+(?:work\s+|transaction\s+)?to|lock|begin|start\s+transaction)\b[^;]*[;\s]*$/;
-
-/** Matches texts that the observer might read differently than the session did: escapes depend on settings. */
-const escapePattern = /\\|\bu&["']/i;
 
 /** Creates an analyzer that reads the catalog when it is first used, and plans each distinct statement once. */
 export function createRowAnalyzer(observer: ObserverClient): RowAnalyzer {
@@ -51,22 +45,16 @@ function toKey({ text, values }: PlannedQuery): string {
 }
 
 function classifyText(text: string, catalog: RowCatalog): "plan" | "no tables" | "unknown" {
-  const kind = getStatementKind(text);
-  if (kind === "other")
-    return isExplicitStep(text) || rowlessPattern.test(normalizeSql(text))
-      ? "no tables"
-      : "unknown";
+  const { kind, command, names } = describeStatement(text);
+  if (kind === "other") {
+    const readsNoRows = isExplicitStep(text) || isCommand(command, "rollback to", "lock", "begin");
+    return readsNoRows ? "no tables" : "unknown";
+  }
   if (kind !== "query") return "no tables";
-  const names = getNames(text);
   if (
     catalog.hasImplicitCode ||
-    escapePattern.test(text) ||
-    hiddenEffectPattern.test(text) ||
-    // The server truncates names to 63 bytes. A temporary function is not in the catalog.
-    names.some(
-      (name) =>
-        catalog.opaqueNames.has(name) || name.startsWith("pg_temp") || Buffer.byteLength(name) > 63,
-    )
+    !isPlannable(text) ||
+    names.some((name) => catalog.opaqueNames.has(name))
   )
     return "unknown";
   return names.some((name) => catalog.relationNames.has(name)) ? "plan" : "no tables";

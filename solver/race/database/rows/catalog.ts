@@ -1,4 +1,5 @@
 import { hasKnownEffects } from "../../sql/hazards.ts";
+import { hasHiddenEffects } from "../../sql/row-effects.ts";
 import { firstUserOid } from "../object-ids.ts";
 import { snapshotSchema } from "../schema.ts";
 import type { ObserverClient } from "../session.ts";
@@ -51,12 +52,6 @@ export type RowCatalog = {
   /** Whether a sequence may return a value twice. */
   readonly mayRepeatIds: boolean;
 };
-
-/**
- * Matches SQL with an effect that its plan does not show. `ctid` and `array(…)` reveal the physical position of rows.
- * A FOR KEY SHARE lock allows updates, and stays on a row that no longer meets the query's conditions.
- */
-export const hiddenEffectPattern = /\bctid\b|\barray\s*[(/-]|\bkey\b.*\bshare\b/is;
 
 const userRelations = `(select c.*, nspname from pg_class c join pg_namespace n on n.oid = relnamespace
   where c.oid >= ${firstUserOid} and nspname not like 'pg\\_%' and nspname <> '${snapshotSchema}')`;
@@ -134,7 +129,7 @@ export async function readRowCatalog(observer: ObserverClient): Promise<RowCatal
     new Set(rows.map(({ name }) => name.toLowerCase()));
   const views = relations.filter(({ view }) => view !== null);
   // A view may be built on another one, so one that hides something makes all of them opaque.
-  const areViewsOpaque = views.some(({ view }) => hiddenEffectPattern.test(view ?? ""));
+  const areViewsOpaque = views.some(({ view }) => hasHiddenEffects(view ?? ""));
   return {
     tables,
     relationNames: toNames(relations),

@@ -1,4 +1,4 @@
-import { normalizeSql } from "../../sql/sql-text.ts";
+import { readLimit } from "../../sql/row-effects.ts";
 import { toColumnKey } from "../object-ids.ts";
 import type { RowSet } from "../row-access.ts";
 import type { CatalogTable, RowCatalog } from "./catalog.ts";
@@ -69,7 +69,8 @@ export function getOrderUse(
   if (hasOneResult || (!isModifying && isTotallySorted(body, scans)))
     return { tables, affects: "nothing", limit: none };
   const hasLimit = top.some((node) => node["Node Type"] === "Limit");
-  return { tables, affects: "result", limit: hasLimit ? readLimit(text, isModifying) : none };
+  if (!hasLimit) return { tables, affects: "result", limit: none };
+  return { tables, affects: "result", limit: isModifying ? 0 : readLimit(text) };
 }
 
 /** Returns whether a scan's filter fixes all columns of a unique key. */
@@ -88,14 +89,6 @@ function raisesNoError(node: PlanNode): boolean {
   const compared =
     node["Parent Relationship"] === "SubPlan" && !isAggregate ? (node.Output ?? []) : [];
   return [filter, node["Join Filter"], node["Hash Cond"], ...compared].every(isHarmless);
-}
-
-/** Returns the number in the only LIMIT clause of a query without OFFSET, and otherwise 0. */
-function readLimit(text: string, isModifying: boolean): number {
-  const sql = normalizeSql(text);
-  const limit = /\blimit\s+(\d+)(?:\s+for\s+update)?[\s;]*$/.exec(sql)?.[1];
-  const clauses = sql.match(/\b(?:limit|offset|fetch)\b/g) ?? [];
-  return isModifying || clauses.length !== 1 ? 0 : Number(limit ?? 0);
 }
 
 function hasOrderFreeExpressions(

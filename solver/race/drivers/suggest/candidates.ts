@@ -4,7 +4,8 @@ import { diagnoseRace } from "../../result/diagnosis/diagnose.ts";
 import type { TracedStatement } from "../../result/diagnosis/types.ts";
 import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
-import { createLevelTrial, createLockTrial, type Trial, toReadKey } from "./trial.ts";
+import { toReadKey } from "../../sql/literals.ts";
+import { createLevelTrial, createLockTrial, type Trial } from "./trial.ts";
 import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
 
 /** A race with a candidate fix. `notes` are those that the result does not store. */

@@ -2,9 +2,9 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { analyzeFailure } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
-import { formatBriefStatement } from "../../result/text/brief-statement.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
+import { formatBriefStatement } from "../../sql/brief-statement.ts";
 import { listUnverifiedAdvice } from "./advice.ts";
 import {
   type CandidateOptions,

@@ -2,10 +2,10 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { sendCommand } from "../../database/session.ts";
 import type { ScheduledStatement } from "../../scheduler/participant.ts";
 import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
-import { toStableText } from "../../scheduler/schedule.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { toReadKey } from "../../sql/literals.ts";
 import { findLevelNames } from "../../sql/settings.ts";
-import { getStatementKind } from "../../sql/sql-text.ts";
 
 /** Applies a candidate fix to one race, and records whether the fix took effect. */
 export type Trial = {
@@ -29,7 +29,7 @@ export const isolationLevels = ["read committed", "repeatable read", "serializab
 export function createLevelTrial(level: RaceLevel["level"]): Trial {
   const observedLevels = new Set<string>();
   const beforeSend = async ({ session, query }: ScheduledStatement) => {
-    const kind = getStatementKind(query.text);
+    const kind = describeStatement(query.text).kind;
     if (session.state() === "failed" || (kind !== "query" && kind !== "other")) return;
     // A text of several statements may set the level and use it at once.
     const namedLevels = kind === "other" ? findLevelNames(query.text) : [];
@@ -52,11 +52,6 @@ export function createLevelTrial(level: RaceLevel["level"]): Trial {
     getObstacle,
     isApplied: () => observedLevels.has(level),
   };
-}
-
-/** Returns the key under which queries count as the same read: their text without values and comments. */
-export function toReadKey(text: string): string {
-  return toStableText(text.replace(/(?<![\w$"])\d+\b(?![.\d])/g, "0.0")).replace(/;$/, "");
 }
 
 /** Adds `for update` to every query, in any call, that differs from one of the `reads` only in its values. */

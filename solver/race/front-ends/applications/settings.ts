@@ -2,7 +2,7 @@ import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import * as z from "zod/mini";
 import { RaceProblem } from "../../common/problem.ts";
 import { findName, findPlaceholders } from "../../sql/placeholders.ts";
-import { isStatement, readScript } from "../../sql/statements.ts";
+import { isStatement, readScript } from "../../sql/script.ts";
 import { type CallSettings, type HeaderList, parseCall, parseHeader } from "./parse-call.ts";
 import "@receipts/formats/json/zod-messages.ts";
 

@@ -1,7 +1,7 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { formatSqlState } from "../../result/text/format.ts";
-import { getTransactionControl } from "../../sql/statements.ts";
+import { controlsTransaction } from "../../sql/command.ts";
 import type { FileTransaction } from "./race-file.ts";
 
 /**
@@ -31,9 +31,9 @@ export function assertSomethingCommits(
 /** Returns whether a transaction has a commit, or a statement outside a transaction block. */
 function canCommit({ statements }: FileTransaction): boolean {
   let isOpen = false;
-  for (const control of statements.map(getTransactionControl)) {
-    if (control === "commit" || (control === undefined && !isOpen)) return true;
-    if (control !== undefined) isOpen = control === "begin";
+  for (const { command } of statements) {
+    if (command === "commit" || (!controlsTransaction(command) && !isOpen)) return true;
+    if (controlsTransaction(command)) isOpen = command === "begin";
   }
   return false;
 }

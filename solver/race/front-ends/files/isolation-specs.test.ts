@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { isBegin } from "../../scheduler/participant.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import { type IsolationSpec, readExpected, readSpec } from "./read-spec.testing.ts";
 import { runSpec } from "./run-spec.testing.ts";
 
@@ -74,7 +74,7 @@ test.for(names)(
     const output = path.join(directory, "expected", file.replace(/spec$/, "out"));
     const beginSteps = new Set(
       spec.sessions.flatMap(({ steps }) =>
-        steps.filter(({ sql }) => isBegin(sql)).map((step) => step.name),
+        steps.filter(({ sql }) => describeStatement(sql).onlyBegins).map((step) => step.name),
       ),
     );
     const expected = readExpected(readFileSync(output, "utf8")).map((events) =>

@@ -1,7 +1,7 @@
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { expect, test } from "vitest";
 import { fillPlaceholders, type TypedValue } from "../../sql/placeholders.ts";
-import { isStatement, readScript } from "../../sql/statements.ts";
+import { isStatement, readScript } from "../../sql/script.ts";
 import { parseRaceFile } from "./parse-file.ts";
 
 const baseFile = `-- race: selling

@@ -1,7 +1,7 @@
 import type { Result } from "@receipts/formats/result.ts";
 import { retriesMax } from "../../common/limits.ts";
 import { findName, findPlaceholders, findUnsupportedPlaceholders } from "../../sql/placeholders.ts";
-import type { FileProblem } from "../../sql/statements.ts";
+import type { FileProblem } from "../../sql/script.ts";
 import type { FileTransaction, RaceFile } from "./race-file.ts";
 import {
   markerSyntax,

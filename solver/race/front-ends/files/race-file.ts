@@ -1,4 +1,4 @@
-import type { FileStatement, ScriptStatement } from "../../sql/statements.ts";
+import type { FileStatement, ScriptStatement } from "../../sql/script.ts";
 
 export type FileTransaction = {
   readonly line: number;

@@ -2,8 +2,9 @@ import { connect } from "../../database/session.ts";
 import { withTemporaryDatabase } from "../../database/temporary-database.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { ExecutedStep } from "../../scheduler/executed-step.ts";
-import { isBegin, type RaceCall } from "../../scheduler/participant.ts";
+import type { RaceCall } from "../../scheduler/participant.ts";
 import { runInterleaving } from "../../scheduler/run-interleaving.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import type { IsolationSpec, SpecSession } from "./read-spec.testing.ts";
 
 /** Runs each permutation and returns its events, in the format of `readExpected`. */
@@ -38,7 +39,9 @@ async function runPermutation(
   const getStepSql = (step: string) =>
     sessions.flatMap(({ steps }) => steps).find(({ name }) => name === step)?.sql ?? "";
   /** A statement that only opens a transaction is not scheduled. */
-  const scheduledSteps = permutation.filter((step) => !isBegin(getStepSql(step)));
+  const scheduledSteps = permutation.filter(
+    (step) => !describeStatement(getStepSql(step)).onlyBegins,
+  );
   let isReady: boolean[] = [];
   let isInvalid = false;
   let index = 0;
@@ -65,7 +68,7 @@ async function runPermutation(
       [index, chosenSteps.length, isReady] = [
         0,
         0,
-        sessions.map(({ setup }) => setup === "" || isBegin(setup)),
+        sessions.map(({ setup }) => setup === "" || describeStatement(setup).onlyBegins),
       ];
     }
     const unpreparedIndex = isReady.indexOf(false);

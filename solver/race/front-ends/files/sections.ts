@@ -1,11 +1,11 @@
+import { controlsTransaction, isCommand } from "../../sql/command.ts";
 import {
   type FileProblem,
-  getTransactionControl,
   isStatement,
   readScript,
   type ScriptComment,
   type ScriptStatement,
-} from "../../sql/statements.ts";
+} from "../../sql/script.ts";
 
 export type SectionKind = "race" | "setup" | "transaction" | "rule";
 
@@ -145,9 +145,9 @@ function getLocalContext(
   const followingStatements = items
     .slice(index + 1, end < 0 ? undefined : end)
     .filter((item) => "text" in item);
-  const controls = items.map((item) => ("text" in item ? getTransactionControl(item) : undefined));
-  const previousControl = controls.slice(0, index).findLast((control) => control !== undefined);
-  const nextControl = controls.slice(index).find((control) => control !== undefined);
+  const commands = items.map((item) => ("text" in item ? item.command : "empty"));
+  const previousControl = commands.slice(0, index).findLast(controlsTransaction);
+  const nextControl = commands.slice(index).find(controlsTransaction);
   return {
     followingStatements,
     isInTransactionBlock:
@@ -198,9 +198,7 @@ function classifyTransaction(
 
 function mayStartTransaction({ sections, followingStatements: [next] }: CandidateContext): boolean {
   if (next === undefined) return false;
-  return (
-    getTransactionControl(next) === "begin" || sections.some(({ kind }) => kind === "transaction")
-  );
+  return next.command === "begin" || sections.some(({ kind }) => kind === "transaction");
 }
 
 function classifyRule(
@@ -208,8 +206,7 @@ function classifyRule(
   { sections, followingStatements }: CandidateContext,
 ): Classification {
   const [next] = followingStatements;
-  const isQuery =
-    next !== undefined && /^(select|with|values|table|)$/.test(next.leadingWords[0] ?? "");
+  const isQuery = isCommand(next?.command, "select", "empty");
   const isInSetup = sections.at(-1)?.kind === "setup";
   if (isExact) {
     const precedesNonRule =
@@ -221,8 +218,8 @@ function classifyRule(
   return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
 }
 
-function isDdlStatement({ leadingWords: [first = ""] }: ScriptStatement): boolean {
-  return ["create", "alter", "drop", "comment", "grant", "copy"].includes(first);
+function isDdlStatement({ command }: ScriptStatement): boolean {
+  return isCommand(command, "create", "alter", "drop", "comment", "grant", "copy");
 }
 
 /** Returns whether a word is capitalized like the start of a sentence. */

@@ -8,7 +8,7 @@ import {
   type PlaceholderResolver,
   type TypedValue,
 } from "../../sql/placeholders.ts";
-import { type FileStatement, getTransactionControl } from "../../sql/statements.ts";
+import type { FileStatement } from "../../sql/script.ts";
 import { addCastHints } from "./cast-hints.ts";
 import type { FileTransaction } from "./race-file.ts";
 
@@ -102,7 +102,7 @@ async function attemptTransaction(
     if (!connection.isInTransaction()) return values;
     throw new RaceProblem(
       `${name} leaves this transaction open; end it with commit or rollback`,
-      statements.findLast((statement) => getTransactionControl(statement) === "begin")?.line,
+      statements.findLast(({ command }) => command === "begin")?.line,
     );
   } catch (error) {
     const isAborted = error instanceof AbandonedError || error instanceof RaceProblem;

@@ -2,10 +2,9 @@ import type pg from "pg";
 import { UndecidedError } from "../../common/problem.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
-import { findHazards } from "../../sql/hazards.ts";
-import { getStatementKind } from "../../sql/sql-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { findHazards, isReadOnlyQuery } from "../../sql/hazards.ts";
 import { runOutsideCalls } from "../proxy/between-interleavings.ts";
-import { isReadOnlyQuery } from "../proxy/pollers.ts";
 import type { ProxiedWork } from "../proxy/proxied-call.ts";
 import { raceThroughProxy } from "../proxy/proxied-race.ts";
 import { failProxy, type ProxyState, UnattributedStatementError } from "../proxy/proxy-state.ts";
@@ -96,7 +95,7 @@ function runReadOnlyHook(
     const rowCount = Number.POSITIVE_INFINITY;
     flags.observedQueries?.push({ text, values, ignoresRowOrder: false, rowCount });
     flags.areIdsObserved ||= findHazards(text, schema.code.functions).has("ids");
-    if (!isReadOnlyQuery(text, schema) && getStatementKind(text) !== "end")
+    if (!isReadOnlyQuery(text, schema.code.functions) && describeStatement(text).kind !== "end")
       failProxy(proxy, new UnattributedStatementError("the application", text));
   });
 }

@@ -11,7 +11,7 @@ import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { CallConnection } from "../../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
 import type { ExploredLevel } from "../../search/race-level.ts";
-import { getStatementKind } from "../../sql/sql-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import type { PgDriver } from "./application-driver.ts";
 import { createRacePool } from "./pool.ts";
 import type { RaceOptions } from "./types.ts";
@@ -115,7 +115,7 @@ function trackReads(observer: ObserverClient) {
   const send = (config: pg.QueryConfig) => {
     const run = () => observer.query(config);
     if (!isRuleRunning || !isObservable || observedTexts.has(config.text)) return run();
-    isObservable = getStatementKind(config.text) === "query";
+    isObservable = describeStatement(config.text).kind === "query";
     if (!isObservable) return run();
     observedTexts.add(config.text);
     return observeRelations(observer, run, (oids) => {

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import { RaceProblem } from "../../common/problem.ts";
 import type { CallConnection, RaceCall, SchedulerControls } from "../../scheduler/participant.ts";
-import { isListen } from "../../sql/statements.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import type { ActivityTracker } from "./activity.ts";
 import type { PgDriver } from "./application-driver.ts";
 import type { WatchedConnection } from "./client.ts";
@@ -118,7 +118,7 @@ function startCall(
       query: async (query) => {
         const result = await requests.send(number, () => connection.query(query));
         // Check on the next event loop turn, since the call may add its listener after the response.
-        if (isListen(query.text))
+        if (describeStatement(query.text).commands.includes("listen"))
           requests.runSoon(() => {
             if (!client?.listenerCount("notification")) return;
             options.observations.usedListen.add(name);

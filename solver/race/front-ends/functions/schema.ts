@@ -3,7 +3,7 @@ import type pg from "pg";
 import { RaceProblem } from "../../common/problem.ts";
 import { loadSetup } from "../../database/load-setup.ts";
 import { type DatabaseAddress, getClientConfig } from "../../database/session.ts";
-import { isStatement, readScript } from "../../sql/statements.ts";
+import { isStatement, readScript } from "../../sql/script.ts";
 import type { PgDriver } from "./application-driver.ts";
 import type { RaceOptions } from "./types.ts";
 

@@ -2,9 +2,9 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { DriverResult, RaceSession } from "../../database/session.ts";
 import type { ScheduledStatement } from "../../scheduler/participant.ts";
 import type { Hazard } from "../../sql/hazards.ts";
+import type { VisibilityClassifier } from "../../sql/visibility.ts";
 import type { PreparedObjects } from "./message-units.ts";
 import type { UpstreamConnection } from "./upstream.ts";
-import type { VisibilityClassifier } from "./visibility.ts";
 
 /** The state of one proxied connection. */
 export type ProxyChannel = {

@@ -1,7 +1,7 @@
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
-import { toStatementShape } from "../../scheduler/varying.ts";
-import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
+import { toStatementShape } from "../../sql/literals.ts";
+import { createClassifier, type VisibilityClassifier } from "../../sql/visibility.ts";
 
 /**
  * Tracks the tables that no interleaving has written so far. Reading them gives the same rows in every interleaving,

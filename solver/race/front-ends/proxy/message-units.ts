@@ -1,5 +1,6 @@
 import { serialize } from "pg-protocol";
 import type { StatementReply } from "../../database/session.ts";
+import { trimSemicolons } from "../../sql/script.ts";
 import { createBodyReader, getMessageType, readList, readValues } from "./messages.ts";
 import { createEmptyDescription, parseReply, type StatementDescription } from "./replies.ts";
 import { decodeValues } from "./values.ts";
@@ -160,11 +161,8 @@ function readMessage(
   }
 }
 
-/** Creates a prepared statement. Removes the final semicolon, which only some clients send. */
 function createStatement(text: string): PreparedStatement {
-  let end = text.length;
-  while (/[\s;]/.test(text.charAt(end - 1))) end -= 1;
-  return { ...createEmptyDescription(), text: text.slice(0, end).trimStart() };
+  return { ...createEmptyDescription(), text: trimSemicolons(text).trimStart() };
 }
 
 function createPortal(statement: PreparedStatement): Portal {

@@ -1,6 +1,7 @@
 import type { DriverResult, StatementReply } from "../../database/session.ts";
 import { implicitCommitText } from "../../scheduler/run-step.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { runsStoredCode } from "../../sql/command.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import { noTransaction, type ProxyChannel } from "./channel.ts";
 import type { MessageUnit, UnitAction } from "./message-units.ts";
 import { encodeErrorResponse, getMessageType, isError } from "./messages.ts";
@@ -63,7 +64,7 @@ export async function performAction(
     (isImplicit ? explainRejectedCommit(action, serverMessages) : undefined) ??
     explainUnreadableText(upstream.encoding(), action, serverMessages);
   if (reason !== undefined) channel.router.reportUndecided(channel, reason);
-  recordSettings(channel, text.includes("set_config") ? `${text} ${values.join(" ")}` : text);
+  recordSettings(channel, text, values);
   return serverMessages;
 }
 
@@ -94,8 +95,10 @@ export async function disconnect(channel: ProxyChannel): Promise<void> {
 
 /** Returns whether a statement behaves the same in a transaction block as in a pipeline. VACUUM, for example, does not. */
 function canRunInBlock(text: string, end: MessageUnit["end"]): boolean {
-  const runsStoredCode = end === "more" && /^(?:call|do|execute)\b/.test(normalizeSql(text));
-  return runsStoredCode || /^(?:query|session-only)$/.test(getStatementKind(text));
+  const { kind, commands } = describeStatement(text);
+  return (
+    kind === "query" || kind === "session-only" || (end === "more" && runsStoredCode(commands[0]))
+  );
 }
 
 async function isVisibleToOthers(
@@ -103,11 +106,12 @@ async function isVisibleToOthers(
   { text, leavesPortal }: UnitAction,
 ): Promise<boolean> {
   const { transaction, upstream, router } = channel;
-  if (getStatementKind(text) === "end") return transaction.hasTakenSteps;
+  const { kind, mayBegin } = describeStatement(text);
+  if (kind === "end") return transaction.hasTakenSteps;
   const visibilities = router.classify(text);
   const isOpen = upstream.state() !== "none";
   // In a text of several statements, a query may follow BEGIN.
-  const mayBeOpen = isOpen || (visibilities.length > 1 && /\b(?:begin|start)\b/i.test(text));
+  const mayBeOpen = isOpen || (visibilities.length > 1 && mayBegin);
   if (visibilities.includes("always") || (visibilities.includes("release") && transaction.isUsed))
     return true;
   // The scheduler rolls back and reopens a transaction at its first step, which would lose a setting or a cursor.

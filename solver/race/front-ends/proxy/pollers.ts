@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { UndecidedError } from "../../common/problem.ts";
 import type { RaceSchema } from "../../database/schema.ts";
-import { toStatementShape } from "../../scheduler/varying.ts";
-import { findHazards } from "../../sql/hazards.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { isReadOnlyQuery } from "../../sql/hazards.ts";
+import { toStatementShape } from "../../sql/literals.ts";
 import { runOutsideCalls } from "./between-interleavings.ts";
 import type { ProxyState } from "./proxy-state.ts";
 
@@ -38,7 +37,7 @@ export function allowPollers(
   schema: RaceSchema,
 ): void {
   const [firstWrite] = texts
-    .filter((text) => !isReadOnlyQuery(text, schema))
+    .filter((text) => !isReadOnlyQuery(text, schema.code.functions))
     .map(toStatementShape)
     .sort();
   if (firstWrite !== undefined) {
@@ -48,16 +47,4 @@ export function allowPollers(
     });
   }
   for (const text of texts) proxy.pollingShapes.add(toStatementShape(text));
-}
-
-/** Returns whether a text is one query that cannot write or lock. */
-export function isReadOnlyQuery(text: string, { code }: RaceSchema): boolean {
-  const normalizedSql = normalizeSql(text);
-  const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
-  return (
-    getStatementKind(text) === "query" &&
-    !/\b(?:insert|update|delete|merge|into)\b/.test(normalizedSql) &&
-    !findHazards(normalizedSql, code.functions).has("row locks") &&
-    !calls.some(([, name = ""]) => code.functions.has(name))
-  );
 }

@@ -2,11 +2,11 @@ import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers/promises";
 import { computingMsMax, idleMsMax } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
-import { toStepStatement } from "../../common/step-text.ts";
 import type { DriverResult } from "../../database/session.ts";
 import type { RaceCall } from "../../scheduler/participant.ts";
-import { toStatementShape } from "../../scheduler/varying.ts";
-import { getStatementKind } from "../../sql/sql-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { toStatementShape } from "../../sql/literals.ts";
+import { toStepStatement } from "../../sql/step-text.ts";
 import { resumeLinks } from "./between-interleavings.ts";
 import {
   type ActiveCall,
@@ -165,9 +165,7 @@ function resume(progress: CallProgress, text: string, driverResult: DriverResult
     !driverResult.ok && driverResult.error instanceof WireError ? driverResult.error : undefined;
   // 25P02 only repeats that the transaction has failed.
   const isCleanup =
-    error === undefined
-      ? getStatementKind(text) === "end" || /^rollback\b/i.test(text)
-      : error.code === "25P02";
+    error === undefined ? describeStatement(text).isCleanup : error.code === "25P02";
   if (!isCleanup) progress.lastError = error;
   progress.unansweredCount -= 1;
   caller.isRunning = true;

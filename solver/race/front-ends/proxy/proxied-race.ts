@@ -3,6 +3,7 @@ import { retryWithoutFailedAssumptions } from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { LevelOptions } from "../../search/options.ts";
+import { createClassifier } from "../../sql/visibility.ts";
 import {
   endInterleaving,
   resetDatabase,
@@ -21,7 +22,6 @@ import { watchIdle } from "./pollers.ts";
 import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
 import type { ProxiedOptions, ProxyRaceState } from "./race-state.ts";
-import { createClassifier } from "./visibility.ts";
 
 /** A race whose calls send their statements through the proxy. */
 export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {

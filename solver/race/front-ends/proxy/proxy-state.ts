@@ -7,14 +7,14 @@ import {
   type ScheduledStatement,
   type SchedulerControls,
 } from "../../scheduler/participant.ts";
-import { toStatementShape } from "../../scheduler/varying.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import { definesOnlyTemporaryFunctions, findStatementHazards } from "../../sql/hazards.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { toStatementShape } from "../../sql/literals.ts";
+import { createClassifier, type VisibilityClassifier } from "../../sql/visibility.ts";
 import type { ChannelRouter, ProxyChannel } from "./channel.ts";
 import { openLink, type ProxyLink } from "./link.ts";
 import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
 import { encodeErrorResponse } from "./messages.ts";
-import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
 
 /** A statement or an explicit step that a call has requested and that must be scheduled. */
 export type PendingRequest = {
@@ -250,6 +250,7 @@ function schedule(
  * that.
  */
 function isDdl(text: string): boolean {
-  if (getStatementKind(text) !== "other" || /^do\b/.test(normalizeSql(text))) return false;
+  const { kind, commands } = describeStatement(text);
+  if (kind !== "other" || commands[0] === "do") return false;
   return findStatementHazards({ text }, new Map()).has("catalog");
 }

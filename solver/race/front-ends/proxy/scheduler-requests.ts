@@ -1,6 +1,6 @@
 import { serialize } from "pg-protocol";
 import { probeSql } from "../../database/locks.ts";
-import { isStatement, readScript } from "../../sql/statements.ts";
+import { splitStatements } from "../../sql/script.ts";
 import { createBodyReader, getMessageType } from "./messages.ts";
 
 /**
@@ -49,11 +49,6 @@ export function createSchedulerRequests(): SchedulerRequests {
       if (type === "E" || /^(?:DEALLOCATE|DISCARD)/.test(tag)) isProbePrepared = false;
     },
   };
-}
-
-function splitStatements(text: string): readonly string[] {
-  if (!text.includes(";")) return [text];
-  return readScript(text).items.flatMap((item) => (isStatement(item) ? item.text : []));
 }
 
 function encodePrepareAndExecute(text: string): readonly Buffer[] {

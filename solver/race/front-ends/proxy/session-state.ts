@@ -1,6 +1,6 @@
-import { findHazards } from "../../sql/hazards.ts";
-import { findLevelNames, normalizeLevel } from "../../sql/settings.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { isCommand } from "../../sql/command.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { findSettingChanges, normalizeLevel } from "../../sql/settings.ts";
 import { noTransaction, type ProxyChannel, type TransactionState } from "./channel.ts";
 
 /** Sets the race's default isolation level, unless the client, its role or its database has chosen one. */
@@ -28,25 +28,17 @@ function recordLevel({ router }: ProxyChannel, level: string): void {
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
-export function recordSettings(channel: ProxyChannel, text: string): void {
-  if (!/timeout|isolation|reset|discard/i.test(text)) return;
-  const normalizedSql = normalizeSql(text);
-  const [level] = findLevelNames(text);
-  if (level !== undefined) recordLevel(channel, level);
-  // A timeout of 0 disables the timeout.
-  for (const hazard of findHazards(
-    text.replace(/\w+_timeout\W+(?:to\W+)?0(?![.\d])/gi, ""),
-    new Map(),
-  )) {
-    if (hazard.endsWith("timeout")) channel.session.timeouts.add(hazard);
-  }
-  if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(normalizedSql)) {
-    channel.level = undefined;
-  } else if (setLevelPattern.test(text)) channel.level = "client-defined";
+export function recordSettings(
+  channel: ProxyChannel,
+  text: string,
+  values: readonly unknown[] = [],
+): void {
+  const { namedLevel, defaultLevel, timeouts } = findSettingChanges(text, values);
+  if (namedLevel !== undefined) recordLevel(channel, namedLevel);
+  for (const timeout of timeouts) channel.session.timeouts.add(timeout);
+  if (defaultLevel === "reset") channel.level = undefined;
+  if (defaultLevel === "set") channel.level = "client-defined";
 }
-
-const setLevelPattern =
-  /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;
 
 /**
  * How a statement was run: `invisible` if no other call can notice it, `unscheduled` if it is visible but ran
@@ -72,26 +64,21 @@ export function recordTransactionState(
       isImplicit: transaction.isImplicit,
       isUsed: true,
       hasTakenSteps: transaction.hasTakenSteps || mode === "scheduled",
-      hasSnapshot: transaction.hasSnapshot || getStatementKind(text) === "query",
+      hasSnapshot: transaction.hasSnapshot || describeStatement(text).kind === "query",
     };
   }
 }
 
 /** Collects the statements that open a transaction, which the scheduler repeats in its first step. */
 function applyInvisibleStatement(transaction: TransactionState, text: string): TransactionState {
-  const normalizedSql = normalizeSql(text);
-  const opensTransaction = /(?:^|;)\s*(?:begin|start)\b/.test(normalizedSql);
+  const { command, commands } = describeStatement(text);
   const { isUsed, openingSql = "" } = transaction;
-  const nextTransaction = opensTransaction
+  const nextTransaction = commands.includes("begin")
     ? { ...transaction, isImplicit: false, begin: text }
     : transaction;
   if (isUsed) return { ...nextTransaction, begin: undefined };
   // A rollback does not undo these statements, and some would fail a second time.
-  if (
-    !opensTransaction &&
-    /^(?:[\s(]*(?:select|with|values|table)|close|deallocate)\b[^;]*;?$/.test(normalizedSql)
-  )
-    return nextTransaction;
+  if (isCommand(command, "select", "close", "deallocate")) return nextTransaction;
   return { ...nextTransaction, openingSql: `${openingSql}\n;${text}` };
 }
 

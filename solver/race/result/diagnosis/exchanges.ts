@@ -1,8 +1,8 @@
 import type { Race, RaceResponse, RaceStatement } from "@receipts/formats/solver/race.ts";
 import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { implicitCommitText } from "../../scheduler/run-step.ts";
-import { toStatementShape } from "../../scheduler/varying.ts";
-import { normalizeSql } from "../../sql/sql-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { toStatementShape } from "../../sql/literals.ts";
 import { readStatementAccess, type StatementAccess } from "../../sql/statement-access.ts";
 import type { TracedStatement } from "./types.ts";
 
@@ -64,7 +64,7 @@ export function traceExchanges(
     const isCommitted =
       response !== undefined && "done" in response && response.done !== "ROLLBACK";
     const lastUndo = transaction.findLast(({ statement }) =>
-      /\brollback\s+(?:\w+\s+)?to\b/.test(normalizeSql(statement.text)),
+      describeStatement(statement.text).commands.includes("rollback to"),
     );
     return transaction.map((exchange) => ({
       ...exchange,
@@ -122,12 +122,11 @@ function groupTransactions(exchanges: readonly Exchange[]): readonly (readonly E
   let isOpen = false;
   for (const exchange of exchanges) {
     const { begin, text } = exchange.statement;
-    const sql = normalizeSql(text);
+    const { commands, endsTransaction } = describeStatement(text);
     if (isOpen || text === implicitCommitText) transactions.at(-1)?.push(exchange);
     else transactions.push([exchange]);
-    isOpen ||= begin !== undefined || /^(?:begin|start)\b/.test(sql);
-    if (/(?:^|;)\s*(?:commit|end|rollback|abort)(?:\s+(?:work|transaction))?[\s;]*$/.test(sql))
-      isOpen = false;
+    isOpen ||= begin !== undefined || commands[0] === "begin";
+    if (endsTransaction) isOpen = false;
   }
   return transactions;
 }

@@ -1,5 +1,6 @@
 import { mayIntersect } from "../../sql/conditions.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
+import { describeStatement } from "../../sql/describe.ts";
+import { isPlainSelect } from "../../sql/row-effects.ts";
 import type { FailureAnalysis } from "./analysis.ts";
 import { indexExchanges } from "./dependencies.ts";
 import { getErrorCode, type TracedExchange } from "./exchanges.ts";
@@ -50,10 +51,9 @@ function isStructural({ steps }: FailureAnalysis, exchange: TracedExchange): boo
   if (unblocks || responseStep > step || getErrorCode(exchange) !== undefined) return true;
   if (statement.begin !== undefined) return true;
   if (access.references.length > 0) return false;
-  if (["session-only", "release"].includes(getStatementKind(statement.text))) return false;
+  if (["session-only", "release"].includes(describeStatement(statement.text).kind)) return false;
   // The result of an application race lists only the tables that change, so a query may name none of them.
-  const sql = normalizeSql(statement.text);
-  return !/^\(*select\b.*\bfrom\b/s.test(sql) || /\b(?:update|share)\b|advisory/.test(sql);
+  return !isPlainSelect(statement.text);
 }
 
 /** Returns a function that checks whether every serial order sends a statement and gets the same response. */

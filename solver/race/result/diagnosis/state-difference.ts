@@ -1,8 +1,8 @@
 import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { formatValue } from "../../common/abridge.ts";
 import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
-import { formatValue } from "../abridge.ts";
 import type { FailureAnalysis } from "./analysis.ts";
 import type { Execution } from "./executions.ts";
 import type { Finding } from "./finding.ts";

@@ -1,10 +1,10 @@
 import type { RaceResponse } from "@receipts/formats/solver/race.ts";
 import { padToWidth } from "@receipts/formats/text/align-text.ts";
 import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
+import { formatBriefStatement, formatLiteral, shortenMiddle } from "../../sql/brief-statement.ts";
 import { isEqual } from "../diagnosis/row-changes.ts";
 import { locateStatement, type StatementSources } from "../diagnosis/sources.ts";
 import type { ConflictingStatement, Diagnosis } from "../diagnosis/types.ts";
-import { formatBriefStatement, formatLiteral, shortenMiddle } from "./brief-statement.ts";
 import { formatResponse } from "./format.ts";
 
 /** The minimum width of a statement, in characters. */

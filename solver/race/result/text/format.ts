@@ -1,5 +1,5 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
-import { columnsMax, formatValue } from "../abridge.ts";
+import { columnsMax, formatValue } from "../../common/abridge.ts";
 import type { ErrorCount } from "../verdict.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */

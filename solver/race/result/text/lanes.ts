@@ -3,8 +3,9 @@ import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { padToWidth } from "@receipts/formats/text/align-text.ts";
 import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { isExplicitStep } from "../../common/step-text.ts";
-import { formatStatement, truncateValue } from "../abridge.ts";
+import { truncateValue } from "../../common/abridge.ts";
+import { formatStatement } from "../../sql/brief-statement.ts";
+import { formatExplicitStep, isExplicitStep } from "../../sql/step-text.ts";
 import type { TraceEntry } from "./collapse-steps.ts";
 import { formatResponse } from "./format.ts";
 
@@ -101,7 +102,7 @@ function renderStepLines(
     );
   if (participantIndex !== laneIndex) return responseLines;
   const { begin, text, parameters = [] } = statement;
-  if (isExplicitStep(text)) return [text.replace("-- ", "")];
+  if (isExplicitStep(text)) return [formatExplicitStep(text)];
   const values = parameters
     .map((value, index) => `$${index + 1} = ${formatParameter(value)}`)
     .join(", ");

@@ -1,5 +1,5 @@
 import { isSqlState } from "../../database/sql-state.ts";
-import { isListen } from "../../sql/statements.ts";
+import { describeStatement } from "../../sql/describe.ts";
 import type { RaceResult } from "../race-result.ts";
 
 /** Returns the notes that are printed with a race result to help the reader interpret its counts. */
@@ -20,7 +20,7 @@ export function getRaceNotes({
         ),
     )
     .map((name) => `${name} fails in every interleaving.`);
-  if (statements.some(({ text }) => isListen(text))) {
+  if (statements.some(({ text }) => describeStatement(text).commands.includes("listen"))) {
     notes.push("LISTEN is not explored: a race delivers no notifications.");
   }
   const levelNotes = levels.flatMap((level) => level.notes ?? []);

@@ -1,7 +1,7 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
+import { columnsMax } from "../../common/abridge.ts";
 import { subtractRows } from "../../common/row-diff.ts";
-import { columnsMax } from "../abridge.ts";
 import { formatRow } from "./format.ts";
 
 /**

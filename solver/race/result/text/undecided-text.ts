@@ -1,6 +1,6 @@
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { omitSelectLists } from "../abridge.ts";
+import { omitSelectLists } from "../../sql/brief-statement.ts";
 import type { ResultPass } from "../race-result.ts";
 
 /** The label of an isolation level's second pass, in which an autocommit write and its commit are separate steps. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { formatStatement, formatValue } from "./abridge.ts";
-import { renderFinalState } from "./text/state.ts";
+import { formatValue } from "../../common/abridge.ts";
+import { formatStatement } from "../../sql/brief-statement.ts";
+import { renderFinalState } from "./state.ts";
 
 const columns = Array.from({ length: 30 }, (_, index) => `c${index}`);
 const list = columns.map((name) => `"t"."${name}"`).join(",\n  ");

@@ -1,8 +1,9 @@
-import type { RaceSchema } from "../../database/schema.ts";
-import { findHazards } from "../../sql/hazards.ts";
-import { getStatementKind, normalizeSql } from "../../sql/sql-text.ts";
-import { isStatement, readScript } from "../../sql/statements.ts";
-import { readToken } from "../../sql/tokens.ts";
+import { isCommand } from "./command.ts";
+import { describeStatement } from "./describe.ts";
+import { type FunctionHazards, findHazards } from "./hazards.ts";
+import { isStatement, readScript } from "./script.ts";
+import { cacheByText } from "./text-cache.ts";
+import { nameBytesMax, normalizeSql } from "./tokens.ts";
 
 /**
  * Whether other calls can notice a statement, from the least to the most noticeable:
@@ -18,6 +19,12 @@ type Visibility = "never" | "unlock" | "catalog" | "setting" | "release" | "alwa
 /** Returns the visibility of each statement in a text. */
 export type VisibilityClassifier = (text: string) => readonly Visibility[];
 
+/** The relations of a schema by oid, and its functions. */
+type SchemaNames = {
+  readonly relations: ReadonlyMap<number, { readonly name: string }>;
+  readonly code: { readonly functions: FunctionHazards };
+};
+
 /**
  * Matches the keywords and names that let a query write, lock, inspect other sessions, or read a table without naming
  * it.
@@ -25,77 +32,63 @@ export type VisibilityClassifier = (text: string) => readonly Visibility[];
 const sideEffectPattern =
   /^(?:insert|update|delete|merge|into|share|pg_locks|pg_stat\w*|pg_sequences|pg_prepared_xacts|pg_largeobject\w*|\w+_to_xml\w*)$/;
 
-const sessionOnlyPattern =
-  /^(?:begin|start\s+transaction|deallocate|close|unlisten|discard\s+(?:plans|sequences))\b/;
-
-/** The server truncates longer names. */
-const nameBytesMax = 63;
-
-const cacheSizeMax = 1000;
+const unlockPattern = /^select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\)[\s;]*$/;
 
 /**
  * Returns a visibility classifier for statements on a schema. Before the schema is known, every query is visible. The
  * tables in `constantTables` are treated like system catalogs.
  */
 export function createClassifier(
-  schema?: RaceSchema,
+  schema?: SchemaNames,
   constantTables: ReadonlySet<number> = new Set(),
 ): VisibilityClassifier {
   const relations = [...(schema?.relations ?? [])].flatMap(([oid, { name }]) =>
-    constantTables.has(oid) ? [] : (extractNames(name).at(-1) ?? []),
+    constantTables.has(oid) ? [] : (readServerNames(name).at(-1) ?? []),
   );
   const functions = schema?.code.functions ?? new Map();
   const schemaNames = new Set([...relations, ...functions.keys()]);
   const classifyQuery = (text: string): Visibility => {
-    const names = extractNames(text);
+    const names = readServerNames(text);
     const isShared = (name: string) =>
       name !== "set_config" && (schemaNames.has(name) || sideEffectPattern.test(name));
-    if (schema === undefined || names.some(isShared)) return "always";
+    // A name with Unicode escapes may be that of any table.
+    if (schema === undefined || names.some(isShared) || /\bu&"/i.test(text)) return "always";
     const hazards = findHazards(text, functions);
     if (hazards.has("clock") || hazards.has("start time") || hazards.has("ids")) return "always";
     return names.includes("set_config") ? "setting" : "catalog";
   };
-  const cache = new Map<string, readonly Visibility[]>();
-  return (text) => {
-    const visibilities =
-      cache.get(text) ??
-      splitStatements(text).map((statement) => getVisibility(statement, classifyQuery));
-    if (cache.size >= cacheSizeMax) cache.clear();
-    cache.set(text, visibilities);
-    return visibilities;
-  };
+  return cacheByText((text) =>
+    splitIfCertain(text).map((statement) => getVisibility(statement, classifyQuery)),
+  );
 }
 
 /** Splits a text into statements. A text that cannot be split with certainty is returned whole. */
-function splitStatements(text: string): readonly string[] {
+function splitIfCertain(text: string): readonly string[] {
   if (!text.includes(";") || text.includes("\\")) return [text];
   const { items, problems } = readScript(text);
   return problems.length > 0 ? [text] : items.filter(isStatement).map((item) => item.text);
 }
 
 function getVisibility(text: string, classifyQuery: (text: string) => Visibility): Visibility {
-  const normalizedSql = normalizeSql(text).replace(/[\s;]+$/, "");
-  const kind = getStatementKind(text);
-  if (
-    /^(?:discard\s+all|select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\))$/.test(normalizedSql)
-  )
-    return "unlock";
+  const { kind, command } = describeStatement(text);
+  if (command === "discard all" || unlockPattern.test(normalizeSql(text))) return "unlock";
   if (kind === "query") return classifyQuery(text);
   if (kind === "release") return "release";
-  const isSessionOnly = sessionOnlyPattern.test(normalizedSql) && !normalizedSql.includes(";");
-  return kind === "session-only" || normalizedSql === "" || isSessionOnly ? "never" : "always";
+  const isLocal = isCommand(
+    command,
+    "empty",
+    "begin",
+    "deallocate",
+    "close",
+    "unlisten",
+    "discard",
+  );
+  return kind === "session-only" || isLocal ? "never" : "always";
 }
 
-/** Returns the words and quoted names of a text in lower case, without those in strings and comments. */
-function extractNames(text: string): readonly string[] {
-  const names: string[] = [];
-  for (let offset = 0; offset < text.length; ) {
-    const token = readToken(text, offset);
-    if (token.kind === "word") names.push(token.text.toLowerCase());
-    else if (token.text.startsWith('"')) names.push(token.text.slice(1, -1).toLowerCase());
-    offset += token.text.length;
-  }
-  return names.map((name) =>
+/** Returns the names in a text, truncated as the server does. */
+function readServerNames(text: string): readonly string[] {
+  return describeStatement(text).names.map((name) =>
     Buffer.from(name)
       .toString("utf8", 0, nameBytesMax)
       .replace(/\uFFFD$/, ""),

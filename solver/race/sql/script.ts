@@ -1,11 +1,11 @@
+import { type Command, readCommand } from "./command.ts";
 import { readToken, type SqlToken } from "./tokens.ts";
 
 /** A statement with the line that it begins on. */
 export type FileStatement = { readonly text: string; readonly line: number };
 
 export type ScriptStatement = FileStatement & {
-  /** The statement's first few words outside parentheses, in lowercase. */
-  readonly leadingWords: readonly string[];
+  readonly command: Command;
   /** The rows that follow `COPY … FROM stdin`. */
   readonly copyData?: string;
 };
@@ -25,7 +25,7 @@ export type ParsedScript = {
 type PartialStatement = {
   text: string;
   line: number;
-  /** The statement's first few words outside parentheses, in lowercase. */
+  /** The statement's first word and its next few words outside parentheses, in lowercase. */
   readonly leadingWords: string[];
   isEmpty: boolean;
   parenthesisDepth: number;
@@ -55,10 +55,11 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
   };
   const finishStatement = () => {
     const { text, leadingWords, isEmpty } = draft;
-    const statement = { text: text.trimEnd(), line: draft.line, leadingWords };
+    const head = leadingWords.join(" ");
+    const statement = { text: text.trimEnd(), line: draft.line, command: readCommand(head) };
     draft = createDraft();
     if (isEmpty) return;
-    if (leadingWords[0] !== "copy" || !leadingWords.join(" ").includes("from stdin")) {
+    if (statement.command !== "copy" || !head.includes("from stdin")) {
       items.push(statement);
       return;
     }
@@ -99,23 +100,17 @@ export function isStatement(item: ScriptStatement | ScriptComment): item is Scri
   return "text" in item;
 }
 
-/** Returns whether a statement opens, commits or rolls back a transaction block. */
-export function getTransactionControl({
-  leadingWords,
-}: ScriptStatement): "begin" | "commit" | "rollback" | undefined {
-  const [first] = leadingWords;
-  if (first === "begin" || first === "start") return "begin";
-  if (first === "commit" || first === "end") return "commit";
-  const isRollback = first === "abort" || (first === "rollback" && !leadingWords.includes("to"));
-  return isRollback ? "rollback" : undefined;
+/** Returns the texts of the statements in a text that the server has accepted. */
+export function splitStatements(text: string): readonly string[] {
+  if (!text.includes(";")) return [text];
+  return readScript(text).items.flatMap((item) => (isStatement(item) ? item.text : []));
 }
 
-/** Returns whether one of the statements in a query's text is LISTEN. */
-export function isListen(text: string): boolean {
-  if (!/\blisten\b/i.test(text)) return false;
-  return readScript(text).items.some(
-    (item) => isStatement(item) && item.leadingWords[0] === "listen",
-  );
+/** Removes the final semicolons, which only some clients send, and the spaces among them. */
+export function trimSemicolons(text: string): string {
+  let end = text.length;
+  while (/[\s;]/.test(text.charAt(end - 1))) end -= 1;
+  return text.slice(0, end);
 }
 
 function createDraft(): PartialStatement {
@@ -157,7 +152,8 @@ function appendToken(draft: PartialStatement, { kind, text }: SqlToken, line: nu
   if (text === "(") draft.parenthesisDepth += 1;
   if (text === ")" && draft.parenthesisDepth > 0) draft.parenthesisDepth -= 1;
   const word = kind === "word" ? text.toLowerCase() : "";
-  if (word !== "" && draft.parenthesisDepth === 0) appendWord(draft, word);
+  if (word !== "" && (draft.parenthesisDepth === 0 || draft.leadingWords.length === 0))
+    appendWord(draft, word);
   draft.previousWord = word;
 }
 

@@ -12,3 +12,8 @@ export function toStepStatement(name: string): string {
 export function isExplicitStep(text: string): boolean {
   return text.startsWith(prefix) && !/[\n\r]/.test(text);
 }
+
+/** Returns an explicit step as a report shows it. */
+export function formatExplicitStep(text: string): string {
+  return text.replace("-- ", "");
+}

@@ -3,8 +3,9 @@ import type pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { connect } from "../database/session.ts";
 import { type RaceServer, startServer } from "../database/start-server.ts";
-import { isBegin } from "../scheduler/participant.ts";
-import { getStatementKind, isCompound, normalizeSql, replaceLiterals } from "./sql-text.ts";
+import { describeStatement, isCompound } from "./describe.ts";
+import { replaceLiterals } from "./literals.ts";
+import { normalizeSql } from "./tokens.ts";
 
 let server: RaceServer;
 let client: pg.Client;
@@ -66,8 +67,8 @@ test("the SQL scanner finds the same statements as PostgreSQL in texts with quot
     expect(await readCommands(blanked)).toEqual(commands);
     // The meaning of a backslash before a quote may depend on the setting, which the next test covers.
     if (text.includes("\\'")) return;
-    expect(isBegin(text)).toBe(onlyBegins(commands));
-    expect(getStatementKind(text) === "query").toBe(commands.join() === "select");
+    expect(describeStatement(text).onlyBegins).toBe(onlyBegins(commands));
+    expect(describeStatement(text).kind === "query").toBe(commands.join() === "select");
   });
   await fc.assert(property, options);
 });
@@ -77,8 +78,8 @@ test("the SQL scanner overlooks no statement when standard_conforming_strings is
   const property = fc.asyncProperty(script, async (text) => {
     const commands = await readCommands(text).catch(() => undefined);
     if (commands === undefined) return;
-    if (isBegin(text)) expect(onlyBegins(commands)).toBe(true);
-    if (getStatementKind(text) !== "other") expect(commands).toHaveLength(1);
+    if (describeStatement(text).onlyBegins) expect(onlyBegins(commands)).toBe(true);
+    if (describeStatement(text).kind !== "other") expect(commands).toHaveLength(1);
   });
   const examples: [string][] = [
     ["begin; set local application_name = 'a\\''; select 1 --'"],

@@ -1,7 +1,13 @@
-import { isExplicitStep } from "../../common/step-text.ts";
-import { readToken } from "../../sql/tokens.ts";
-import { formatValue } from "../abridge.ts";
-import type { TracedStatement } from "../diagnosis/types.ts";
+import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import { formatValue, truncate } from "../common/abridge.ts";
+import { formatExplicitStep, isExplicitStep } from "./step-text.ts";
+import { isComment, readTokens } from "./tokens.ts";
+
+// An ORM lists every column of a wide table in its queries. These functions shorten such statements for the text
+// report. The JSON result and the HTML report keep the full text.
+
+const listCharactersMax = 100;
+const statementCharactersMax = 600;
 
 /** The most characters of a string value. */
 const valueCharactersMax = 24;
@@ -19,22 +25,39 @@ const abbreviations: readonly (readonly [RegExp, string])[] = [
   [/^(insert into [^\s(]+) ?\([^()]{30,}\)/i, "$1 (…)"],
 ];
 
+/** Returns a statement on one line, without a long select list. */
+export function formatStatement(text: string): string {
+  const line = text.replace(/\s+/g, " ");
+  const [match = "", start, selectList = ""] =
+    /^(.*?\bselect (?:distinct )?)([^()']*?) from /i.exec(line) ?? [];
+  const shortened =
+    selectList.length > listCharactersMax
+      ? `${start}… ${line.slice(match.length - "from ".length)}`
+      : line;
+  return truncate(shortened, statementCharactersMax, statementCharactersMax / 3);
+}
+
+/** Returns a message without the long select lists of the statements that it quotes. */
+export function omitSelectLists(message: string): string {
+  return message.replace(/\b(select (?:distinct )?)([^()']*?)(?= from )/gi, (match, start, list) =>
+    list.length > listCharactersMax ? `${start}…` : match,
+  );
+}
+
 /** Returns a statement on one line of at most `width` characters, with its parameters in place and without comments. */
 export function formatBriefStatement(
-  { text, parameters }: Pick<TracedStatement, "text" | "parameters">,
+  { text, parameters }: { readonly text: string; readonly parameters: readonly RaceValue[] },
   width: number,
 ): string {
-  if (isExplicitStep(text)) return shortenMiddle(text.replace("-- ", ""), width);
+  if (isExplicitStep(text)) return shortenMiddle(formatExplicitStep(text), width);
   const strings: string[] = [];
   // Strings are set aside while the code around them is shortened.
   const reserve = (value: string) => `\0${strings.push(value) - 1}\0`;
   const restore = (code: string) =>
     code.replace(/\0(\d+)\0/g, (_, index) => strings[Number(index)] ?? "");
   let code = "";
-  for (let offset = 0; offset < text.length; ) {
-    const token = readToken(text, offset);
-    offset += token.text.length;
-    if (token.kind === "blockComment" || token.kind === "lineComment") code += " ";
+  for (const token of readTokens(text)) {
+    if (isComment(token)) code += " ";
     else if (token.kind !== "quoted" || token.text.startsWith('"')) code += token.text;
     else code += reserve(shortenMiddle(token.text.replace(/\s+/g, " "), valueCharactersMax));
   }
@@ -49,7 +72,7 @@ export function formatBriefStatement(
 }
 
 /** Returns a value as a SQL literal, shortened if it is long. */
-export function formatLiteral(value: TracedStatement["parameters"][number]): string {
+export function formatLiteral(value: RaceValue): string {
   const text = formatValue(value);
   const isBare = typeof value !== "string" || /^(?:-?\d+(?:\.\d+)?|true|false)$/.test(value);
   return isBare ? text : shortenMiddle(`'${text}'`, valueCharactersMax);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { getStatementKind, replaceLiterals } from "./sql-text.ts";
+import { describeStatement } from "./describe.ts";
+import { replaceLiterals } from "./literals.ts";
 
 test.for([
   ["/* a; b */ SELECT ';', $x$ ; $x$, \";\" -- ;\n;", "query"],
@@ -14,8 +15,8 @@ test.for([
   ["commit and chain", "other"],
   ["COMMIT;", "end"],
   ["-- step: cache", "other"],
-] as const)("getStatementKind classifies %j as %s", ([text, kind]) => {
-  expect(getStatementKind(text)).toBe(kind);
+] as const)("describeStatement classifies %j as %s", ([text, kind]) => {
+  expect(describeStatement(text).kind).toBe(kind);
 });
 
 test.for([
