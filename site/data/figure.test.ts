@@ -3,20 +3,27 @@ import { type FigureKind, formatFigure, selectFigureFile } from "./figure.ts";
 
 const files: Readonly<Record<string, string>> = {
   "a.json": `{ "count": 3, "amount": "-1250", "big": 9007199254740993, "price": 2.50, "word": "verified",
-    "list": ["t1", "t2"], "nothing": null, "deep": { "a/b": 1 } }`,
-  "a.csv": "city,people\r\nOslo,709037\r\n",
+    "list": ["t1", "t2"], "nothing": null, "deep": { "a/b": 1 },
+    "paid": 115999.99999, "orderIDs": [10482], "startYear": 2026, "zip": "01234" }`,
+  "a.csv": "city,people,Census year\r\nOslo,709037,2023\r\n",
   "stdout.txt": "total\n42\n",
 };
 
 test.each<[string, string, FigureKind, string | RegExp]>([
   ["a.json", "/count", "number", "3"],
-  ["a.json", "/amount", "number", "\u22121250"],
-  ["a.json", "/big", "number", "9007199254740993"],
+  ["a.json", "/amount", "number", "\u22121,250"],
+  ["a.json", "/big", "number", "9,007,199,254,740,993"],
   ["a.json", "/price", "number", "2.50"],
   ["a.json", "/deep/a~1b", "number", "1"],
   ["a.json", "/list", "count", "2"],
   ["a.json", "/word", "word", "verified"],
-  ["a.csv", "/0/people", "number", "709037"],
+  ["a.csv", "/0/people", "number", "709,037"],
+  ["a.csv", "/0/people", "word", "709037"],
+  ["a.csv", "/0/Census year", "number", "2023"],
+  ["a.json", "/paid", "number", "115,999.99999"],
+  ["a.json", "/orderIDs/0", "number", "10482"],
+  ["a.json", "/startYear", "number", "2026"],
+  ["a.json", "/zip", "number", "01234"],
   ["stdout.txt", "/1", "number", "42"],
   ["a.json", "/word", "number", /is "verified", not a number. To show it, pass kind="word"/],
   ["a.json", "/list", "number", /has 2 entries/],

@@ -3,14 +3,21 @@ import { formatFigureValue, isNumeric } from "@receipts/astro/reading/figure-for
 import { getFigureMediaFilter } from "@receipts/astro/reading/media.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { formatThousands } from "../views/yen.ts";
 
 /**
  * The type of a figure, which is a value that a page quotes from a run's output. A `number` must be numeric, a `count`
- * is the length of a list or table, and a `word` is any other single value.
+ * is the length of a list or table, and a `word` is any single value, shown as it is written.
  */
 export type FigureKind = "number" | "count" | "word";
 
-/** Formats the value at `pointer` of an output, as `<Figure>` of `@receipts/astro` does. */
+/** Matches the last word of a key or column whose numbers are labels and not quantities, such as `id` or `startYear`. */
+const labelKeyPattern = /(?:^|[^a-z])(?:[px]?ids?|year|seed|port|line|version|code|sqlstate)$/;
+
+/**
+ * Formats the value at `pointer` of an output. The digits of a quantity are grouped, as in the site's tables. Those of
+ * a `word`, an id, a year or another label are not.
+ */
 export function formatFigure(
   file: { readonly name: string; readonly bytes: Uint8Array },
   pointer: string,
@@ -19,10 +26,20 @@ export function formatFigure(
   const figure = findFigure(file, { at: pointer }, kind === "count" ? "count" : "value");
   if (!figure.ok) return figure;
   const { value } = figure.value;
-  if (kind !== "number" || isNumeric(value)) return success(formatFigureValue(value, "en"));
+  const text = formatFigureValue(value, "en");
+  if (kind === "word" || (kind === "number" && isNumeric(value) && isLabel(pointer)))
+    return success(text);
+  // Only the integer part is grouped, and not if it has a leading zero, as a postal code can.
+  if (isNumeric(value))
+    return success(text.replace(/(?<=^\D?)[1-9]\d*/, (digits) => formatThousands(BigInt(digits))));
   return failure(
     `${pointer} in ${file.name} is ${JSON.stringify(value)}, not a number. To show it, pass kind="word"`,
   );
+}
+
+function isLabel(pointer: string): boolean {
+  const key = pointer.split("/").findLast((segment) => !/^\d*$/.test(segment)) ?? "";
+  return labelKeyPattern.test(key.replace(/(?<=[a-z])(?=[A-Z])/g, "_").toLowerCase());
 }
 
 /**

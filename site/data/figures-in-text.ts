@@ -1,6 +1,5 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { spellNumber } from "../i18n/messages/locale.ts";
-import { formatThousands } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadFigure } from "./figure-view.ts";
 import { getRun, getRuns } from "./runs.ts";
@@ -28,12 +27,8 @@ export function interpolateFigures(
           ? String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length)
           : loadFigure(getRun(id, location).run, request, { language, where: location }).text;
       // Negative values are amounts owed. Their sign is dropped, because the surrounding sentence says who owes them.
-      if (inWords === undefined) {
-        return /^\D?\d+$/.test(figure)
-          ? formatThousands(BigInt(figure.replace(/^\D/, "")))
-          : figure;
-      }
-      const spelled = spellNumber(Number(figure), language);
+      if (inWords === undefined) return figure.replace(/^\u2212(?=[\d,]+$)/, "");
+      const spelled = spellNumber(Number(figure.replaceAll(",", "")), language);
       return offset === 0 ? spelled.slice(0, 1).toUpperCase() + spelled.slice(1) : spelled;
     },
   );
