@@ -8,7 +8,7 @@ const statements: readonly StatementLabels[] = [
   statementLabel("select place, journal", "仕訳を追加"),
   statementLabel("select", "確認"),
   statementLabel("insert into expenses", "支出を追加", "追加なし"),
-  statementLabel("insert into expense_versions", "版を追加"),
+  statementLabel("insert into expense_versions", "バージョンを追加"),
   statementLabel("insert into outbox", "イベントを追加"),
   statementLabel("insert into deliveries", "配信済みにする"),
   statementLabel("insert into diary", "1行書く"),
@@ -27,7 +27,7 @@ export const ledgerRaceLabels: Readonly<Record<string, RaceLabels>> = {
     failurePhrase: { one: "2回記録される", many: "2回記録されます" },
     failureVerdict: "2回記録されました。",
     successVerdict: "1回だけ記録されました。",
-    watchedColumns: [{ column: "expense_versions.version", label: "版" }],
+    watchedColumns: [{ column: "expense_versions.version", label: "バージョン" }],
   },
   "ledger-delivered": {
     statements: statements,
@@ -45,7 +45,7 @@ export const ledgerRaceLabels: Readonly<Record<string, RaceLabels>> = {
   },
   "ledger-ordered": {
     ...earlyDelivery,
-    watchedColumns: [{ column: "expense_versions.version", label: "版" }],
+    watchedColumns: [{ column: "expense_versions.version", label: "バージョン" }],
   },
   "ledger-overtaken": {
     ...earlyDelivery,

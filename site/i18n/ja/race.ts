@@ -63,7 +63,7 @@ export const messages: RaceMessages = {
     statementLabel("insert", "1行追加", "追加なし"),
     statementLabel("delete", "削除", "削除なし"),
     statementLabel("commit", "コミット"),
-    statementLabel("rollback", "中止"),
+    statementLabel("rollback", "ロールバック"),
     statementLabel("", "実行"),
   ],
   table: "異常が起こる実行順序の数です。押すと、その場で試せます。",
