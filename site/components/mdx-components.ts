@@ -35,6 +35,7 @@ import Verdicts from "./verdicts.astro";
 import VerifyReport from "./verify-report.astro";
 import Witness from "./witness.astro";
 import Workbench from "./workbench.astro";
+import WriteOff from "./write-off.astro";
 import WriteRounds from "./write-rounds.astro";
 
 /**
@@ -80,4 +81,5 @@ export const mdxComponents = {
   VerifyReport,
   Witness,
   Workbench,
+  WriteOff,
 };

@@ -1,5 +1,6 @@
+import { getMemberName } from "../views/ledger-text.ts";
 import { failBuild } from "./fail-build.ts";
-import { loadSnapshot } from "./ledger.ts";
+import { findGroup, loadSnapshot } from "./ledger.ts";
 import { readArtifactText } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 
@@ -51,20 +52,14 @@ export function loadForgeries(): readonly Forgery[] {
 
 /** Returns the lines of the only bill in a run's ledger snapshot. */
 export function loadBill(id: string): readonly BillLine[] {
-  return loadJournalLines(id)[0] ?? failBuild(undefined, `the book of "${id}" has no journal`);
-}
-
-/** Returns the lines of each journal of a run. */
-export function loadJournalLines(id: string): readonly (readonly BillLine[])[] {
-  const [group] = loadSnapshot(id).groups;
-  const names = new Map(group?.members.map(({ member, name }) => [member, name]));
-  return (group?.journals ?? []).map(({ postings }) =>
-    postings.map(({ member, kind, minor }) => ({
-      member: names.get(member) ?? member,
-      isPaid: kind === "EXPENSE_PAID",
-      minor: BigInt(minor),
-    })),
-  );
+  const group = findGroup(loadSnapshot(id), undefined);
+  const { postings } =
+    group.journals[0] ?? failBuild(undefined, `the book of "${id}" has no journal`);
+  return postings.map(({ member, kind, minor }) => ({
+    member: getMemberName(group, member),
+    isPaid: kind === "EXPENSE_PAID",
+    minor,
+  }));
 }
 
 function shortenMessage(line: string): string {

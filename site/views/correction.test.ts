@@ -1,18 +1,17 @@
 import { splitAmount } from "evenly/money/split.ts";
 import { expect, test } from "vitest";
-import { computeCorrectionJournals } from "./correction.ts";
+import { computeCorrectionJournals, priceRange } from "./correction.ts";
 import { formatSignedYen, formatThousands } from "./yen.ts";
 
 test("the correction widget splits every price on its slider the same way as the ledger", () => {
   const names = ["asha", "jonas", "mika"];
-  for (let price = 30_000n; price <= 90_000n; price += 3000n) {
-    const parts = splitAmount(price, { mode: "equal", among: names }, "ryokan");
+  const bill = { members: ["mika", ...names], keys: [], enteredPrice: "54000" };
+  for (let price = priceRange.min; price <= priceRange.max; price += priceRange.step) {
+    const parts = splitAmount(BigInt(price), { mode: "equal", among: names }, "ryokan");
     if (!parts.ok) throw new Error("a price that cannot be shared");
-    const [, , corrected = []] = computeCorrectionJournals(54_000n, price, names.length);
-    const shares = parts.value.map(({ amount }) => -amount);
-    expect(corrected).toEqual(shares.map((share, index) => (index === 2 ? share + price : share)));
-    const all = computeCorrectionJournals(54_000n, price, names.length).flat();
-    expect(all.reduce((sum, amount) => sum + amount, 0n)).toBe(0n);
+    const [original = [], reversal, corrected] = computeCorrectionJournals(bill, BigInt(price));
+    expect(corrected).toEqual([BigInt(price), ...parts.value.map(({ amount }) => -amount)]);
+    expect(reversal).toEqual(original.map((amount) => -amount));
   }
 });
 

@@ -1,57 +1,55 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { forgeryMessages } from "../i18n/messages/forgery.ts";
-import { element, type Markup } from "../markup/markup.ts";
-import { columnHead, row, rowHead, table } from "./table.ts";
-import { formatSignedYen } from "./yen.ts";
+import type { Markup } from "../markup/markup.ts";
+import { accumulate, renderJournalPicture } from "./journal-picture.ts";
 
-/** One journal's net amount for each member, in member order. */
-export type NetAmounts = readonly bigint[];
+/** A bill that one member paid and that all members share equally. */
+export type CorrectedBill = {
+  /** The member of each posting: the payer, and then the owner of each share. The first share is the reader's. */
+  readonly members: readonly string[];
+  /** The idempotency keys of the original journal, its reversal and the corrected journal. */
+  readonly keys: readonly string[];
+  /** The price that was first entered, in yen. */
+  readonly enteredPrice: string;
+};
 
-/**
- * Returns the three journals of a corrected bill: the original entry, its reversal and the corrected entry. The last
- * member paid the bill, and all members share it equally. Prices are multiples of `memberCount`, so nothing is
- * rounded.
- */
+/** The slider's range. Every price on it divides evenly among three members, so nothing is rounded. */
+export const priceRange = { min: 30_000, max: 90_000, step: 3000 };
+
+/** Returns the posted amounts of a bill's three journals: the original entry, its reversal and the corrected entry. */
 export function computeCorrectionJournals(
-  enteredPrice: bigint,
+  { members, enteredPrice }: CorrectedBill,
   correctPrice: bigint,
-  memberCount: number,
-): readonly NetAmounts[] {
-  const computeNets = (price: bigint) =>
-    Array.from({ length: memberCount }, (_, member) => {
-      const share = -price / BigInt(memberCount);
-      return member === memberCount - 1 ? price + share : share;
-    });
-  return [
-    computeNets(enteredPrice),
-    computeNets(enteredPrice).map((net) => -net),
-    computeNets(correctPrice),
-  ];
+): readonly (readonly bigint[])[] {
+  const computeAmounts = (price: bigint) =>
+    members.map((_, line) => (line === 0 ? price : -price / BigInt(members.length - 1)));
+  return [BigInt(enteredPrice), -BigInt(enteredPrice), correctPrice].map(computeAmounts);
 }
 
-/** Renders the journals as a table. Each row sums to zero, and each column sums to the amount that its member is owed. */
-export function renderCorrectionTable(
-  journals: readonly NetAmounts[],
-  names: readonly string[],
+/** Draws the three journals above the reader's balance. */
+export function renderCorrection(
+  bill: CorrectedBill,
+  correctPrice: bigint,
   language: Language,
 ): Markup {
-  const { correction: messages } = forgeryMessages[language];
-  const renderAmountCell = (net: bigint, className = "amount") =>
-    element("td", { class: className }, formatSignedYen(net));
-  const renderNetRow = (title: string | undefined, nets: NetAmounts) =>
-    row([
-      rowHead(title),
-      nets.map((net) => renderAmountCell(net)),
-      renderAmountCell(sumAmounts(nets), "amount zero"),
-    ]);
-  const owed = names.map((_, member) => sumAmounts(journals.map((nets) => nets[member] ?? 0n)));
-  return table({
-    head: [messages.journal, ...names, messages.sum].map(columnHead),
-    rows: journals.map((nets, index) => renderNetRow(messages.rows[index], nets)),
-    foot: renderNetRow(messages.owed, owed),
-  }).children;
-}
-
-function sumAmounts(amounts: readonly bigint[]): bigint {
-  return amounts.reduce((sum, amount) => sum + amount, 0n);
+  const messages = forgeryMessages[language];
+  const journals = computeCorrectionJournals(bill, correctPrice);
+  const [payer = "", ...sharers] = bill.members;
+  const readerShares = journals.map(([, share = 0n]) => share);
+  return renderJournalPicture({
+    label: messages.correction.label,
+    postingNames: [messages.paid(payer), ...sharers.map(messages.share)],
+    journals: journals.map((amounts, index) => ({
+      title: messages.correction.journals[index] ?? "",
+      code: bill.keys[index] ?? "",
+      postings: amounts.map((amount) => ({ amount })),
+    })),
+    totals: [
+      {
+        name: messages.balance(sharers[0] ?? ""),
+        values: accumulate(0n, readerShares),
+        extent: BigInt(-priceRange.max / sharers.length),
+      },
+    ],
+  });
 }

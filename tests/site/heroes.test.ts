@@ -129,15 +129,26 @@ describe("the widget that demonstrates ledger tampering", () => {
     await nextButton.press("Enter");
     const price = page.locator("correct-bill input");
     expect(await price.evaluate((element) => element === document.activeElement)).toBe(true);
-    const before = await page.locator("correct-bill tfoot").textContent();
+    const balances = page.locator("correct-bill tfoot text");
+    const getLastHeight = async () =>
+      Number(await page.locator("correct-bill rect").last().getAttribute("height"));
+    const heightBefore = await getLastHeight();
     await price.press("ArrowRight");
-    await expect.poll(() => page.locator("correct-bill tfoot").textContent()).not.toBe(before);
+    await expect.poll(() => balances.allTextContents()).toEqual(["−18,000", "0", "−17,000"]);
+    expect(await getLastHeight()).toBeGreaterThan(heightBefore);
   });
 
-  test("shows every output without JavaScript", async () => {
+  test("shows every output and the article's pictures without JavaScript", async () => {
     const page = await open("en/blog/the-append-only-ledger/", { javaScriptEnabled: false });
     expect(await page.locator("forgery-steps samp:visible").count()).toBe(5);
     expect(await page.locator("forgery-steps button:visible").count()).toBe(0);
+    const readVisible = (selector: string) => page.locator(`${selector}:visible`).allTextContents();
+    // The balance through a correction, the balance through a payment and a write-off, and the total repaid.
+    expect((await readVisible(".journal-picture text")).join(" ")).toBe(
+      "−18,000 0 −16,000 −17,867 −867 0 +17,000 +17,000",
+    );
+    expect(await readVisible(".orders .mark")).toEqual(["An event is lost.", "Correct."]);
+    expect(await readVisible(".verification .has-reason")).toHaveLength(5);
   });
 });
 

@@ -16,9 +16,8 @@ const articles = listContentPages()
   .map(({ url }) => url.slice(base.length))
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
-/** The two pages that each explain a whole system may be longer. */
-const getHeightMax = (path: string) =>
-  /\/(blog\/the-append-only-ledger|demos\/admission)\//.test(path) ? 14_000 : 9000;
+/** The page that explains a whole system may be longer. */
+const getHeightMax = (path: string) => (/\/demos\/admission\//.test(path) ? 14_000 : 9000);
 
 test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));

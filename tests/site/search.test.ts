@@ -52,11 +52,11 @@ const japaneseCases: readonly SearchCase[] = [
   ["チェックサム", "audit/", "docs/receipts/audit/"],
   ["円", ledgerPost],
   ["勧告的ロック", "notes/how-the-ledger-works/#ロックはidより先に取ります"],
-  ["検算", `${admissionPost}#別のプログラムで検算します`],
+  ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
   ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
   ["端数", `${ledgerPost}#金額は最小通貨単位の整数です`, "docs/evenly/events/#形式のバージョン"],
   ["遅延制約トリガー", `${ledgerPost}#合計がゼロであることを3か所で検査します`],
-  ["べきとう", `${ledgerPost}#冪等キーはidと版から導出します`],
+  ["べきとう", `${ledgerPost}#冪等キーはイベントから導出します`],
   ["飛ばされる出来事", watermarkPost, "docs/evenly/events/"],
 ];
 

@@ -15,6 +15,7 @@ export type ForgeryMessages = {
   readonly paid: (name: string) => string;
   readonly yourShare: string;
   readonly share: (name: string) => string;
+  readonly balance: (name: string) => string;
   readonly sum: string;
   readonly safeguardsTitle: string;
   readonly bypassed: string;
@@ -27,15 +28,19 @@ export type ForgeryMessages = {
   /** The messages for the initial state, followed by those for each forgery attempt. */
   readonly attempts: readonly AttemptMessages[];
   readonly provenance: string;
-  readonly commands: string;
+  readonly runs: string;
   readonly liveLink: string;
   readonly correction: {
     readonly price: string;
     readonly yen: (amount: string) => string;
-    readonly journal: string;
-    readonly sum: string;
-    readonly rows: readonly [string, string, string];
-    readonly owed: string;
+    readonly label: string;
+    readonly journals: readonly [string, string, string];
+    readonly caption: string;
+  };
+  readonly writeOff: {
+    readonly label: string;
+    readonly totalPaid: (name: string) => string;
+    readonly caption: string;
   };
 };
 
@@ -44,8 +49,9 @@ export const messages: ForgeryMessages = {
   paid: (name) => `${name} paid`,
   yourShare: "your share",
   share: (name) => `${name}’s share`,
+  balance: (name) => `${name}’s balance`,
   sum: "must sum to 0",
-  safeguardsTitle: "Safeguards",
+  safeguardsTitle: "The safeguards in your way",
   bypassed: "Bypassed.",
   stopped: "This one stops you.",
   safeguards: [
@@ -58,7 +64,10 @@ export const messages: ForgeryMessages = {
   colon: ": ",
   startOver: "Start over",
   attempts: [
-    { next: "Make your share {forged}", message: "You are Asha. One UPDATE should do it." },
+    {
+      next: "Make your share {forged}",
+      message: "You are Asha. Press the button to try an UPDATE.",
+    },
     {
       next: "Log in as the owner",
       message: "The application can’t change a posting. But you own the database.",
@@ -88,14 +97,19 @@ export const messages: ForgeryMessages = {
     },
   ],
   provenance: "PostgreSQL and the verifier printed these lines when this site was built.",
-  commands: "Runs:",
+  runs: "The runs behind each step",
   liveLink: "Forge it yourself in this tab",
   correction: {
     price: "Corrected amount",
     yen: (amount) => `${amount} yen`,
-    journal: "journal",
-    sum: "sum",
-    rows: ["Original expense", "Reversal", "Corrected expense"],
-    owed: "Balance",
+    label: "The journals of a corrected expense, in yen",
+    journals: ["Original", "Reversal", "New version"],
+    caption:
+      "The edit appends the two blue journals in one transaction. The original never changes.",
+  },
+  writeOff: {
+    label: "A payment and a write-off, in yen",
+    totalPaid: (name) => `Repaid by ${name}`,
+    caption: "Both journals reduce the debt. Only the payment counts as money repaid.",
   },
 };

@@ -39,7 +39,7 @@ export const messages = {
     `Scanned ${journals} journals, ${postings} postings and ${balances} balances.`,
   check: "Check",
   findingsColumn: "Findings",
-  noFindings: "none",
+  passedChecks: (count: number) => `Checks that found nothing: ${count}`,
   report: "Verification checks and their findings",
   findings: "Findings",
   checks: {

@@ -83,6 +83,17 @@ export const messages: ExplorerMessages = {
       },
       missedCommit: (eventId) => `commits ${eventId}, never read`,
     },
+    "relay-by-xid": {
+      variant: "The relay reads only rows below the watermark",
+      names: ["Asha", "Ben", "relay"],
+      statements: [
+        statementLabel("insert into events", "takes ID #"),
+        statementLabel("insert into delivered", "delivers #", "nothing below the watermark"),
+        statementLabel("commit", "commits"),
+      ],
+      failureVerdict: "An event is lost.",
+      explainFailure: () => "",
+    },
     "relay-below-watermark": {
       variant: "The usual fix: read only rows below the xmin watermark",
       names: ["expense", "correction", "relay"],

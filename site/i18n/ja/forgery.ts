@@ -5,8 +5,9 @@ export const messages: ForgeryMessages = {
   paid: (name) => `${name}の支払い`,
   yourShare: "あなたの負担",
   share: (name) => `${name}の負担`,
+  balance: (name) => `${name}の残高`,
   sum: "合計は必ず0",
-  safeguardsTitle: "改ざんを防ぐもの",
+  safeguardsTitle: "改ざんを防ぐ仕組み",
   bypassed: "突破しました。",
   stopped: "ここで止められます。",
   safeguards: [
@@ -14,18 +15,18 @@ export const messages: ForgeryMessages = {
     ["トリガー", "所有者の更新も拒否する"],
     ["複式簿記", "どの仕訳も合計は0"],
     ["ハッシュチェーン", "仕訳を直前の仕訳とつなぐ"],
-    ["外部の控え", "Mikaが最後のダイジェストを別の場所に保管"],
+    ["外部のアンカー", "Mikaが最後のダイジェストを別の場所に保管"],
   ],
   colon: "：",
   startOver: "最初から",
   attempts: [
     {
       next: "自分の負担を{forged}円にする",
-      message: "あなたはAshaです。UPDATEを1回実行するだけです。",
+      message: "あなたはAshaです。ボタンを押して、UPDATEを試してください。",
     },
     {
       next: "所有者としてログインする",
-      message: "アプリケーションは支出を変更できません。でも、データベースの所有者はあなたです。",
+      message: "アプリケーションは明細を変更できません。でも、データベースの所有者はあなたです。",
     },
     {
       next: "トリガーを止める",
@@ -47,18 +48,23 @@ export const messages: ForgeryMessages = {
     {
       next: "正しい方法で訂正する ↓",
       verdict: { mark: "good", text: "見つかりました。" },
-      message: "Mikaが控えた64文字で分かりました。所有者の手が届かない場所に控えてください。",
+      message:
+        "Mikaの手元のダイジェスト1つで十分でした。所有者の手が届かない場所に保管してください。",
     },
   ],
   provenance: "サイトのビルド時に、PostgreSQLと検証プログラムが表示した内容です。",
-  commands: "コマンド：",
+  runs: "各ステップの実行",
   liveLink: "このタブで改ざんを試す",
   correction: {
     price: "正しい金額",
     yen: (amount) => `${amount}円`,
-    journal: "仕訳",
-    sum: "合計",
-    rows: ["旅館（入力した金額）", "逆仕訳", "旅館（正しい金額）"],
-    owed: "残高",
+    label: "訂正した支出の仕訳（円）",
+    journals: ["元の仕訳", "逆仕訳", "新しい仕訳"],
+    caption: "訂正は、青い2つの仕訳を1つのトランザクションで追記します。元の仕訳は変わりません。",
+  },
+  writeOff: {
+    label: "支払いと帳消し（円）",
+    totalPaid: (name) => `${name}の返済額`,
+    caption: "どちらの仕訳でも借りは減ります。返済額に数えるのは、支払いだけです。",
   },
 };

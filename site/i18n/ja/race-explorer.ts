@@ -21,22 +21,33 @@ export const messages: ExplorerMessages = {
   positionAnnouncement: (index, all, isBroken) =>
     `${all}通りの${index}番目：${isBroken ? "失敗" : "正常"}`,
   provenance: "どの順序も、サイトのビルド時にPostgreSQLで実行しました。",
-  runsLink: "その応答",
+  runsLink: "実行",
   labelsByRace: {
     "relay-by-number": {
-      variant: "最後に読んだ番号より大きい行をすべて読む",
+      variant: "最後に読んだIDより大きい行をすべて読む",
       names: ["Asha", "Ben", "リレー"],
       statements: [
-        statementLabel("insert into events", "番号#を取得"),
+        statementLabel("insert into events", "ID #を取得"),
         statementLabel("insert into delivered", "#を配信", "新しい行なし"),
         statementLabel("commit", "コミット"),
       ],
       failureVerdict: "イベントが失われました。",
       explainFailure: (numbers) => {
         const [low, high] = numbers.toSorted();
-        return `リレーは番号${high}まで読みました。番号${low}はそのあとで現れますが、リレーは${high}以下を二度と読みません。`;
+        return `リレーはID ${high}まで読みました。ID ${low}はそのあとでコミットされますが、リレーは${high}以下を二度と読みません。`;
       },
       missedCommit: (number) => `${number}は読まれない`,
+    },
+    "relay-by-xid": {
+      variant: "ウォーターマークより下の行だけを読む",
+      names: ["Asha", "Ben", "リレー"],
+      statements: [
+        statementLabel("insert into events", "ID #を取得"),
+        statementLabel("insert into delivered", "#を配信", "配信を保留"),
+        statementLabel("commit", "コミット"),
+      ],
+      failureVerdict: "イベントが失われました。",
+      explainFailure: () => "",
     },
     "relay-below-watermark": {
       variant: "よくある対策。実行中のどのトランザクションよりも古い行だけを読む",

@@ -20,6 +20,7 @@ const loadRace = (run: string) => decodeRace(readAccepted(`race/${run}/race.json
  */
 const racesWithModels = [
   ["relay-by-number", "outbox-by-id"],
+  ["relay-by-xid", "outbox-below-watermark"],
   ["relay-below-watermark", "overtaking"],
   ["relay-lock-first", "overtaking-mended"],
 ] as const;
