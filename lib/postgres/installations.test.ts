@@ -42,7 +42,7 @@ function createHost(
 const findVersions = (host: HostSystem) =>
   findInstallations(host).map(({ name }) => name.split(" ")[1]);
 
-test("installations are searched in this order: PATH, pg_config, Debian, Red Hat, Homebrew, the build's cache, the npm package", () => {
+test("installations are searched in this order: PATH, pg_config, Debian, Red Hat, Homebrew, Postgres.app, the build's cache, the npm package", () => {
   const host = createHost({
     bin: "15.1",
     "configured/bin": "15.2",
@@ -51,11 +51,14 @@ test("installations are searched in this order: PATH, pg_config, Debian, Red Hat
     "usr/pgsql-16/bin": "16.4",
     "opt/homebrew/opt/postgresql@17/bin": "17.5 (Homebrew)",
     "usr/local/opt/postgresql@19/bin": "19beta1",
+    "Applications/Postgres.app/Contents/Versions/17/bin": "17.2 (Postgres.app)",
     "app/node_modules/.cache/postgresql/bin": "18.6",
     [npmPackage]: "18.4",
   });
   writeScript(path.join(host.root, "bin/pg_config"), `echo ${host.root}/configured/bin`);
-  expect(findVersions(host).join(" ")).toBe("15.1 15.2 100.0 15.3 16.4 17.5 19beta1 18.6 18.4");
+  expect(findVersions(host).join(" ")).toBe(
+    "15.1 15.2 100.0 15.3 16.4 17.5 19beta1 17.2 18.6 18.4",
+  );
   expect(findInstallation(host)?.postgres).toBe(path.join(host.root, "bin/postgres"));
 });
 

@@ -13,7 +13,7 @@ export type Installation = {
 /** The parts of the machine that the search reads. */
 export type HostSystem = {
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** The directory that contains `usr/` and `opt/`. */
+  /** The directory that contains `usr/`, `opt/` and `Applications/`. */
   readonly root: string;
   /** Directories from which `node_modules` is searched, upwards. */
   readonly projectDirectories: readonly string[];
@@ -109,13 +109,14 @@ function* listCandidateDirectories(host: HostSystem): Generator<string> {
   for (const project of host.projectDirectories) yield* listProjectDirectories(project);
 }
 
-/** Yields the Debian, Red Hat and Homebrew locations, each newest first. */
+/** Yields the Debian, Red Hat, Homebrew and Postgres.app locations, each newest first. */
 function* listSystemDirectories(root: string): Generator<string> {
   const locations: readonly (readonly [string, RegExp])[] = [
     ["usr/lib/postgresql", /^(\d+)$/],
     ["usr", /^pgsql-(\d+)$/],
     ["opt/homebrew/opt", /^postgresql@(\d+)$/],
     ["usr/local/opt", /^postgresql@(\d+)$/],
+    ["Applications/Postgres.app/Contents/Versions", /^(\d+)$/],
   ];
   for (const [location, pattern] of locations) {
     const parent = path.join(root, location);

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { statSync } from "node:fs";
+import { mkdtempSync, rmdirSync, statSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
@@ -9,7 +10,10 @@ import { findInstallation } from "./installations.ts";
 import { createServerDirectory, launchEmptyServer, launchServer } from "./temporary-server.ts";
 
 const installation = findInstallation() ?? expect.fail("PostgreSQL was not found");
-const directory = createServerDirectory("private-server-");
+// A socket in this directory would have too long a path, so the server starts only if it is placed elsewhere.
+const longParent = mkdtempSync(join(tmpdir(), "long-".repeat(20)));
+const directory = createServerDirectory("private-server-", longParent);
+afterAll(() => rmdirSync(longParent));
 
 const portFinder = createServer().listen(0, "127.0.0.1");
 await once(portFinder, "listening");

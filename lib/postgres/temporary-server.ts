@@ -57,6 +57,9 @@ const serverGroupId = 65_530;
 /** The free space that `/dev/shm` must have for servers to use it. */
 const freeBytesMin = 2 ** 31;
 
+/** The longest path of a Unix socket on macOS. Linux allows 107 bytes. */
+const socketPathBytesMax = 103;
+
 /** Cached, because spawning is slow in a process with a large heap. */
 let nobodyUserId: number | undefined;
 
@@ -64,9 +67,14 @@ let nobodyUserId: number | undefined;
  * Creates a directory with mode 0700, which is removed when this process ends. PostgreSQL refuses to run as root, so
  * under root the server runs as `nobody` and gets access through a dedicated group. That keeps out other processes of
  * `nobody`, and root remains the owner, as it must be in a sandbox without capabilities.
+ *
+ * If the socket's path would be too long in `parent`, the directory is created in `/tmp`. Throws if root
+ * has no other user to switch to.
  */
 export function createServerDirectory(prefix: string, parent = tmpdir()): ServerDirectory {
-  const path = mkdtempSync(join(parent, prefix));
+  const socketPath = join(parent, `${prefix}XXXXXX`, ".s.PGSQL.65535");
+  const fits = Buffer.byteLength(socketPath) <= socketPathBytesMax;
+  const path = mkdtempSync(join(fits ? parent : "/tmp", prefix));
   removeOnExit(path);
   const env = { PATH: process.env["PATH"] ?? "", LC_ALL: "C", TZ: "UTC", HOME: path };
   const remove = () => rmSync(path, { recursive: true, force: true });
@@ -78,7 +86,15 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
   };
   if (process.getuid?.() !== 0) return directory;
   nobodyUserId ??= Number(spawnSync("id", ["-u", "nobody"], { encoding: "utf8" }).stdout);
-  chownSync(path, 0, serverGroupId);
+  try {
+    chownSync(path, 0, serverGroupId);
+  } catch (cause) {
+    remove();
+    throw new Error(
+      "PostgreSQL does not run as root, and this process cannot switch to another user, as in a sandbox or container whose only user is root. Run the command as a user other than root.",
+      { cause },
+    );
+  }
   chmodSync(path, 0o770);
   return { ...directory, spawnOptions: { uid: nobodyUserId, gid: serverGroupId, cwd: path, env } };
 }

@@ -8,6 +8,7 @@ import {
   createServerDirectory,
   findFastTemporaryDirectory,
   launchEmptyServer,
+  type ServerDirectory,
 } from "@receipts/postgres/temporary-server.ts";
 import { RaceProblem } from "../common/problem.ts";
 import { logSettings, readLog } from "./server-log.ts";
@@ -44,13 +45,15 @@ export async function startServer(
     throw new RaceProblem("A race needs Linux or macOS: on Windows, run it in WSL.");
   }
   if (installation === undefined) throw new RaceProblem(formatNotFoundMessage());
-  const directory = createServerDirectory("yichus-race-", parent);
+  let directory: ServerDirectory | undefined;
   try {
+    directory = createServerDirectory("yichus-race-", parent);
+    const { path, remove } = directory;
     const server = await launchEmptyServer(installation, directory, settings);
-    readLog(directory.path, server.log);
-    return { directory: directory.path, stop: () => server.stop("SIGQUIT").then(directory.remove) };
+    readLog(path, server.log);
+    return { directory: path, stop: () => server.stop("SIGQUIT").then(remove) };
   } catch (error) {
-    directory.remove();
+    directory?.remove();
     const output = getErrorMessage(error);
     throw new RaceProblem(describeStartFailure(installation.postgres, output));
   }

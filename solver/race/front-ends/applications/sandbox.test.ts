@@ -16,9 +16,10 @@ import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { canSandbox } from "../../../../tests/support/can-sandbox.ts";
 import { nightly } from "../../../../tests/support/nightly.ts";
+import { rerunInSandbox } from "./sandbox.ts";
 
 const mainPath = fileURLToPath(new URL("../../../main.ts", import.meta.url));
 const shopPath = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
@@ -146,6 +147,31 @@ test.for([
   expect({ status, ran: existsSync(join(cwd, "ran")) }).toEqual({ status: 2, ran: false });
   expect(stderr).toMatch(new RegExp(`\\(${reason}\\).*pass --no-sandbox`));
 });
+
+test("on macOS, the error about the sandbox does not advise installing bubblewrap", async () => {
+  const platform = vi.spyOn(process, "platform", "get").mockReturnValue("darwin");
+  const failure = rerunInSandbox(".").finally(() => platform.mockRestore());
+  await expect(failure).rejects.toThrow(/database\. Check that .* pass --no-sandbox/);
+});
+
+test.skipIf(!canSandbox())(
+  "where root is the only user of the bubblewrap sandbox, a race exits with 2 and says what to do",
+  () => {
+    const cwd = createProject();
+    const file = fileURLToPath(new URL("../files/cases/lock-timeout.sql", import.meta.url));
+    const onlyRoot = ["--dev-bind", "/", "/", "--unshare-user", "--uid", "0", "--gid", "0"];
+    const { status, stderr } = spawnSync(
+      "bwrap",
+      [...onlyRoot, process.execPath, mainPath, "race", file],
+      {
+        env: { NODE_COMPILE_CACHE: join(root, "cache"), ...process.env, TMPDIR: join(cwd, "tmp") },
+        encoding: "utf8",
+      },
+    );
+    expect(stderr).toContain("Run the command as a user other than root.");
+    expect({ status, left: readdirSync(join(cwd, "tmp")) }).toEqual({ status: 2, left: [] });
+  },
+);
 
 /**
  * Returns the command lines of the running processes that mention the project directory, including the race's

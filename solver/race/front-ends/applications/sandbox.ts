@@ -79,8 +79,9 @@ function findSandboxError(variant: readonly string[]): string | undefined {
 }
 
 function createNoSandboxError(reason: string | undefined): RaceProblem {
+  const check = process.platform === "linux" ? "Install bubblewrap, or check" : "Check";
   return new RaceProblem(
-    `Cannot isolate the application with bubblewrap (${reason}), so no command was run. Without it, an application that ignores DATABASE_URL migrates and changes its usual database. Install bubblewrap, or check that the application reads DATABASE_URL and pass --no-sandbox.`,
+    `Cannot isolate the application with bubblewrap (${reason}), so no command was run. Without it, an application that ignores DATABASE_URL migrates and changes its usual database. ${check} that the application reads DATABASE_URL and pass --no-sandbox.`,
   );
 }
 
