@@ -3,13 +3,18 @@ import { explorationBenchmark } from "./exploration.ts";
 import { raceFileBenchmark } from "./race-files.ts";
 import { raceProxyBenchmark } from "./race-proxy.ts";
 import { raceRowsBenchmark } from "./race-rows.ts";
-import { isolationTesterBenchmark, raceSizeBenchmark } from "./race-size.ts";
+import {
+  isolationTesterBenchmark,
+  raceSizeBenchmark,
+  referenceDataBenchmark,
+} from "./race-size.ts";
 
 /** The benchmarks for exploring interleavings, both in a model and between transactions on a server. */
 export const benchmarks: readonly BenchmarkDefinition[] = [
   explorationBenchmark,
   raceFileBenchmark,
   raceSizeBenchmark,
+  referenceDataBenchmark,
   raceRowsBenchmark,
   raceProxyBenchmark,
   isolationTesterBenchmark,
