@@ -5,6 +5,6 @@ import stringWidth from "string-width";
  * for a combining mark. Loading this module takes tens of milliseconds, so quick commands use `loadWidthMeasure`.
  */
 export function measureDisplayWidth(text: string): number {
-  // Reports add → and … to ASCII text. The first text that is not ASCII makes `stringWidth` compile a large pattern.
-  return /^[ -~→…]*$/.test(text) ? text.length : stringWidth(text);
+  // Reports add →, … and ─ to ASCII text. The first text that is not ASCII makes `stringWidth` compile a large pattern.
+  return /^[ -~→…─]*$/.test(text) ? text.length : stringWidth(text);
 }

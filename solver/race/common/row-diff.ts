@@ -10,6 +10,7 @@ export function diffRows<Value>(
 
 /** Returns `rows` minus `others`, as multisets. */
 export function subtractRows<Value>(rows: Rows<Value>, others: Rows<Value>): Rows<Value> {
+  if (rows === others) return [];
   const remaining = new Map<string, number>();
   for (const row of others) {
     const text = JSON.stringify(row);

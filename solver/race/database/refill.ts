@@ -1,62 +1,91 @@
 import { type RaceSchema, snapshotSchema } from "./schema.ts";
 import type { ObserverClient } from "./session.ts";
 
-/** Returns the SQL that restores the given tables and sequences, by oid, to their state after the setup. */
-export type RefillSqlBuilder = (writtenOids: ReadonlySet<number>) => string;
+/** Restores single tables and sequences to their state after the setup. */
+export type Refiller = {
+  /** The oids of the tables and sequences that it can restore. */
+  readonly oids: ReadonlySet<number>;
+  /** For each table that it cannot restore exactly, the cause, such as `the ivfflat index docs_idx`. */
+  readonly obstacles: ReadonlyMap<number, string>;
+  /** Returns the SQL that restores those of the given relations that are in `oids`, and touches no others. */
+  readonly getSql: (writtenOids: Iterable<number>) => string;
+};
+
+/** Drops the copies. The replica role keeps the setup's event triggers from firing. */
+export const dropCopiesSql = `set local session_replication_role = replica; drop schema ${snapshotSchema} cascade`;
 
 /**
- * Copies every table, and returns a builder for the SQL that restores tables from those copies. A table is truncated
- * before it is refilled, which leaves no dead rows, so unsorted queries return their rows in the same order every
- * time.
+ * Copies every table that can be refilled. A table is truncated before it is refilled, which leaves no dead rows, so
+ * unsorted queries return their rows in the same order every time.
  */
 export async function prepareRefill(
   observer: ObserverClient,
   schema: RaceSchema,
-): Promise<RefillSqlBuilder> {
-  const { tables, relations } = schema;
-  const insertSqlByOid = new Map<number, string>();
+): Promise<Refiller> {
+  const obstacles = await readObstacles(observer);
+  const inserts = new Map<number, { readonly name: string; readonly sql: string }>();
   const copyStatements = [`create schema ${snapshotSchema}`];
-  for (const { oid, stored } of tables) {
-    const { name, kind } = relations.get(oid) ?? {};
+  for (const { oid, stored } of schema.tables) {
+    const { name = "", kind } = schema.relations.get(oid) ?? {};
     if (kind !== "r") continue;
+    copyStatements.push(`alter table ${name} set (autovacuum_enabled = false)`);
+    if (obstacles.has(oid)) continue;
     const copy = `${snapshotSchema}.t${oid}`;
     copyStatements.push(
       `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
-      `alter table ${name} set (autovacuum_enabled = false)`,
     );
-    const insertTarget = stored === "" ? name : `${name} (${stored}) overriding system value`;
-    insertSqlByOid.set(oid, `insert into ${insertTarget} select ${stored} from ${copy}`);
+    const target = stored === "" ? name : `${name} (${stored}) overriding system value`;
+    inserts.set(oid, { name, sql: `insert into ${target} select ${stored} from ${copy}` });
   }
   await observer.query(copyStatements.join(";"));
   const sequences = await readSequenceResets(observer, schema);
-  const dependentTables = await readDependentTables(observer);
-  const replicaTriggers = await readReplicaTriggers(observer);
   const guardedOids = await readGuardedTables(observer);
-  return (writtenOids) => {
-    const truncatedOids = new Set(
-      [...writtenOids].filter((oid) => /[rp]/.test(relations.get(oid)?.kind ?? "")),
-    );
-    for (const oid of truncatedOids)
-      for (const other of dependentTables.get(oid) ?? []) truncatedOids.add(other);
-    const names = [...truncatedOids].flatMap((oid) => relations.get(oid)?.name ?? []);
-    const triggers = replicaTriggers.filter(({ oid }) => truncatedOids.has(oid));
-    const guarded = guardedOids.filter((oid) => truncatedOids.has(oid)).join();
+  const { rowCount: unvalidatedCount } = await observer.query(unvalidatedNotNullSql);
+  const getSql = (writtenOids: Iterable<number>) => {
+    const oids = [...writtenOids];
+    const tables = oids.flatMap((oid) => inserts.get(oid) ?? []);
+    const guarded = oids.filter((oid) => inserts.has(oid) && guardedOids.has(oid)).join();
+    const setGuards = (areEnforced: boolean) => [
+      ...(guarded === "" ? [] : [(areEnforced ? getResumeSql : getSuspendSql)(guarded)]),
+      ...(guarded === "" || unvalidatedCount === 0 ? [] : [getNotNullSql(guarded, areEnforced)]),
+    ];
     return [
       // These writes must not appear in the write statistics of the next interleaving.
       "set local track_counts = off",
       // Triggers and foreign keys have already run for these rows, in the setup.
       "set local session_replication_role = replica",
-      ...triggers.map(({ table, name }) => `alter table ${table} disable trigger ${name}`),
-      ...(names.length > 0 ? [`truncate ${names.join(", ")}`] : []),
-      ...(guarded === "" ? [] : [getSuspendSql(guarded)]),
-      ...[...truncatedOids].flatMap((oid) => insertSqlByOid.get(oid) ?? []),
-      ...[...writtenOids].flatMap((oid) => sequences.get(oid) ?? []),
-      ...(guarded === "" ? [] : [getResumeSql(guarded)]),
-      ...triggers.map(
-        ({ table, mode, name }) => `alter table ${table} enable ${mode} trigger ${name}`,
-      ),
+      ...setGuards(false),
+      ...(tables.length > 0 ? [`truncate ${tables.map(({ name }) => `only ${name}`)}`] : []),
+      ...tables.map(({ sql }) => sql),
+      ...oids.flatMap((oid) => sequences.get(oid) ?? []),
+      ...setGuards(true),
     ].join(";");
   };
+  return { oids: new Set([...inserts.keys(), ...sequences.keys()]), obstacles, getSql };
+}
+
+/**
+ * Finds the tables that a refill is not known to restore exactly. TRUNCATE rebuilds each index while the table is
+ * empty, and the rows are then inserted one by one. That is exact for a heap table whose indexes are all valid, and:
+ * - B-tree, hash, GIN or BRIN indexes, which depend only on the rows and their order; or
+ * - GiST or SP-GiST indexes that have not outgrown their first pages. Larger ones choose among equally good subtrees at
+ *   random, which changes the order of unsorted rows.
+ *
+ * An extension's index method may do anything: IVFFlat computes its clusters from the rows that exist when it is built.
+ */
+async function readObstacles(observer: ObserverClient): Promise<Refiller["obstacles"]> {
+  const { rows } = await observer.query<{ oid: number; cause: string }>(`
+    select coalesce(indrelid, c.oid) as oid, min(case
+        when relkind = 'r' then 'the access method ' || amname
+        when not indisvalid then 'the invalid index ' || c.oid::regclass
+        else format('the %s index %s', amname, c.oid::regclass) end) as cause
+    from pg_class c join pg_am a on a.oid = relam left join pg_index on indexrelid = c.oid
+    where relkind in ('r', 'i') and not (indisvalid is not false and case amname
+      when 'gist' then pg_relation_size(c.oid) <= current_setting('block_size')::int
+      when 'spgist' then pg_relation_size(c.oid) <= 3 * current_setting('block_size')::int
+      else amname in ('heap', 'btree', 'hash', 'gin', 'brin') end)
+    group by 1`);
+  return new Map(rows.map(({ oid, cause }) => [oid, cause]));
 }
 
 async function readSequenceResets(
@@ -74,70 +103,40 @@ async function readSequenceResets(
   return resets;
 }
 
-/**
- * Returns, for each table, the tables that must be truncated with it: its child tables and those whose foreign keys
- * reference it.
- */
-async function readDependentTables(
-  observer: ObserverClient,
-): Promise<ReadonlyMap<number, readonly number[]>> {
-  const { rows } = await observer.query<{ oid: number; others: readonly number[] }>(`
-    select oid, array_agg(other) as others from (
-      select confrelid, conrelid from pg_constraint where contype = 'f'
-      union select inhparent, inhrelid from pg_inherits) as edges (oid, other)
-    group by oid`);
-  return new Map(rows.map(({ oid, others }) => [oid, others]));
-}
-
-/** Returns the triggers that fire in the replica role, such as those that forbid truncating. */
-async function readReplicaTriggers(observer: ObserverClient) {
-  const { rows } = await observer.query<{
-    oid: number;
-    table: string;
-    name: string;
-    mode: string;
-  }>(`
-    select tgrelid as oid, tgrelid::regclass::text as table, quote_ident(tgname) as name,
-      case tgenabled when 'A' then 'always' else 'replica' end as mode
-    from pg_trigger join pg_class on pg_class.oid = tgrelid
-    where tgenabled in ('A', 'R') and not tgisinternal and relkind = 'r'
-    order by pg_trigger.oid`);
-  return rows;
-}
-
 /** NOT VALID not-null constraints, which exist since PostgreSQL 18. */
 const unvalidatedNotNullSql =
   "select conrelid, conkey[1] from pg_constraint where contype = 'n' and not convalidated";
 
 /**
- * Returns the tables whose own rows could be rejected or acted on during a refill. Existing rows need not satisfy a
- * constraint that is NOT VALID, or that reads the clock or another table. ALWAYS and REPLICA rules fire
- * in the replica role.
+ * Returns the tables whose refill could be rejected or acted on. Existing rows need not satisfy a constraint that is
+ * NOT VALID, or that reads the clock or another table. ALWAYS and REPLICA rules and triggers fire in the replica role.
+ * TRUNCATE rejects a table that a foreign key references, unless the referencing table is truncated too.
  */
-async function readGuardedTables(observer: ObserverClient): Promise<readonly number[]> {
+async function readGuardedTables(observer: ObserverClient): Promise<ReadonlySet<number>> {
   const { rows } = await observer.query<{ oid: number }>(`
     select oid from pg_class where relchecks > 0
     union select conrelid from (${unvalidatedNotNullSql}) as constraints
     union select ev_class from pg_rewrite where ev_enabled in ('A', 'R')
-    order by 1`);
-  return rows.map(({ oid }) => oid);
+    union select tgrelid from pg_trigger where tgenabled in ('A', 'R')
+    union select confrelid from pg_constraint where contype = 'f'`);
+  return new Set(rows.map(({ oid }) => oid));
 }
 
 /**
- * Returns the SQL that hides the constraints and rules of tables from the refill's transaction. It changes
- * the catalog directly, because ALTER TABLE can neither disable a check constraint nor drop an inherited one.
+ * Returns the SQL that hides the constraints, rules and triggers of tables from the refill's transaction. It changes
+ * the catalog directly, because ALTER TABLE can neither disable a check constraint nor drop an inherited one. TRUNCATE
+ * looks for foreign keys only if a table has triggers (`heap_truncate_check_FKs`).
  */
 function getSuspendSql(oids: string): string {
-  return `update pg_class set relchecks = 0, relhasrules = false where oid in (${oids});
-    ${getNotNullSql(oids, false)}`;
+  return `update pg_class set relchecks = 0, relhasrules = false, relhastriggers = false where oid in (${oids})`;
 }
 
 function getResumeSql(oids: string): string {
   return `update pg_class c set
       relchecks = (select count(*) from pg_constraint where conrelid = c.oid and contype = 'c'),
-      relhasrules = exists (select from pg_rewrite where ev_class = c.oid)
-    where oid in (${oids});
-    ${getNotNullSql(oids, true)}`;
+      relhasrules = exists (select from pg_rewrite where ev_class = c.oid),
+      relhastriggers = exists (select from pg_trigger where tgrelid = c.oid)
+    where oid in (${oids})`;
 }
 
 function getNotNullSql(oids: string, isEnforced: boolean): string {

@@ -1,6 +1,6 @@
 import { RaceProblem, UndecidedError } from "../common/problem.ts";
 import type { RaceConnections } from "./connections.ts";
-import { prepareRefill } from "./refill.ts";
+import { dropCopiesSql, prepareRefill, type Refiller } from "./refill.ts";
 import { type RaceSchema, readRelations } from "./schema.ts";
 import type { DatabaseAddress, ObserverClient } from "./session.ts";
 import { type DatabaseTemplate, saveTemplate } from "./temporary-database.ts";
@@ -8,17 +8,20 @@ import {
   createWriteCountReader,
   diffWriteCounts,
   flushStatisticsSql,
+  type WriteCounts,
   waitForOtherSessions,
 } from "./write-counts.ts";
 
 /**
  * Brings a database back to its state after the setup. It refills the tables and sequences that were written. After
- * any other change, it replaces the whole database with a template copy. That is slower, so the copy is made only on
- * demand.
+ * any other change, or a write to a table that cannot be refilled, it replaces the whole database with a template copy.
+ * That is slower, so the copy is made only if it may be needed.
  */
 export type DatabaseRestorer = {
   /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
   readonly readWrittenOids: () => Promise<ReadonlySet<number>>;
+  /** From now on, counts every table and sequence as written, because the statistics may miss a write. */
+  readonly distrustCounts: () => void;
   /** The oids of the relations that any interleaving has written, up to the last restore. */
   readonly everWritten: ReadonlySet<number>;
   /** Restores the database. Call it after all connections have flushed their write statistics. */
@@ -29,6 +32,8 @@ export type DatabaseRestorer = {
   readonly saveTemplate: () => Promise<void>;
   /** Returns whether an interleaving has changed functions, triggers or other code, so that `schema.code` is outdated. */
   readonly isCodeChanged: () => boolean;
+  /** Closes the connections and drops the copies, so that the database can be prepared again. */
+  readonly close: () => Promise<void>;
 };
 
 /** The oids of pg_proc, pg_attrdef, pg_cast, pg_constraint, pg_operator, pg_rewrite, pg_trigger and pg_policy. */
@@ -37,9 +42,6 @@ const codeCatalogs = [1255, 2604, 2605, 2606, 2617, 2618, 2620, 3256];
 /** The oids of pg_proc, pg_depend and pg_namespace, which creating and dropping a temporary function writes. */
 const functionCatalogs = [1255, 2608, 2615];
 
-const unrestorableMessage =
-  "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected";
-
 export async function prepareRestore(
   address: DatabaseAddress,
   connections: RaceConnections,
@@ -47,9 +49,9 @@ export async function prepareRestore(
   applicationPids: readonly number[] | undefined,
 ): Promise<DatabaseRestorer> {
   const { observer } = connections;
-  const refill = await prepareRefill(observer, schema);
+  const refiller = await prepareRefill(observer, schema);
   const readCounts = await createWriteCountReader(observer, schema);
-  const refillAll = refill(new Set(schema.relations.keys()));
+  const refillAll = refiller.getSql(refiller.oids);
   // Every interleaving starts from refilled tables, whose row order and statistics differ from those of the setup.
   await observer.query(`${refillAll}; ${flushStatisticsSql}`);
   await waitForOtherSessions(observer, applicationPids ?? []);
@@ -62,11 +64,13 @@ export async function prepareRestore(
     await connections.reconnect();
     counts = await readCounts();
   };
-  const isRefillable = (oid: number) => /[rS]/.test(schema.relations.get(oid)?.kind ?? "");
+  let assumedOids: readonly number[] = [];
+  const getWrittenOids = (current: WriteCounts) =>
+    new Set([...diffWriteCounts(counts, current), ...assumedOids]);
   const restore = async () => {
     const current = await readCounts();
-    const writtenOids = diffWriteCounts(counts, current);
-    const otherOids = [...writtenOids].filter((oid) => !isRefillable(oid));
+    const writtenOids = getWrittenOids(current);
+    const otherOids = [...writtenOids].filter((oid) => !refiller.oids.has(oid));
     // A function that was created and dropped again leaves nothing to undo.
     const hasUnrefillableWrites =
       otherOids.some((oid) => !functionCatalogs.includes(oid)) ||
@@ -75,7 +79,7 @@ export async function prepareRestore(
     for (const oid of writtenOids) everWritten.add(oid);
     isCodeChanged ||= codeCatalogs.some((oid) => writtenOids.has(oid));
     if (hasUnrefillableWrites && applicationPids !== undefined)
-      throw new UndecidedError({ code: "schema_changed", message: unrestorableMessage });
+      throw createUnrestorableError(otherOids, refiller, schema);
     if (
       template !== undefined &&
       (hasUnrefillableWrites || (await template.isClusterChanged(observer)))
@@ -86,22 +90,51 @@ export async function prepareRestore(
     } else if (hasUnrefillableWrites) {
       await assertRelationsUnchanged(observer, schema);
       await observer.query(refillAll);
-    } else if (writtenOids.size > 0) await observer.query(refill(writtenOids));
+    } else if (writtenOids.size > 0) await observer.query(refiller.getSql(writtenOids));
   };
+  const copyDatabase = async () => {
+    await connections.clear();
+    await restore();
+    await connections.close();
+    template = await saveTemplate(address);
+    await reconnect();
+  };
+  const mayNeedTemplate =
+    refiller.obstacles.size > 0 ||
+    schema.code.combined.has("catalog") ||
+    [...schema.relations.values()].some(({ kind }) => kind === "m");
+  if (mayNeedTemplate && applicationPids === undefined) await copyDatabase();
   return {
-    readWrittenOids: async () => diffWriteCounts(counts, await readCounts()),
+    readWrittenOids: async () => getWrittenOids(await readCounts()),
+    distrustCounts: () => {
+      assumedOids = [...refiller.oids, ...refiller.obstacles.keys()];
+    },
     everWritten,
     restore,
     hasTemplate: () => template !== undefined,
-    saveTemplate: async () => {
-      await connections.clear();
-      await restore();
-      await connections.close();
-      template = await saveTemplate(address);
-      await reconnect();
-    },
+    saveTemplate: copyDatabase,
     isCodeChanged: () => isCodeChanged,
+    close: async () => {
+      // If the race has lost its observer, it is already failing with a more useful error.
+      await observer.query(dropCopiesSql).catch(() => undefined);
+      await connections.close();
+      await template?.drop();
+    },
   };
+}
+
+/** Returns the error for writes that only the template could undo, which would end the application's connections. */
+function createUnrestorableError(
+  writtenOids: readonly number[],
+  { obstacles }: Refiller,
+  { relations }: RaceSchema,
+): UndecidedError {
+  const oid = writtenOids.find((each) => relations.get(each)?.kind === "r" && obstacles.has(each));
+  const message =
+    oid === undefined
+      ? "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected"
+      : `the application writes to ${relations.get(oid)?.name}, and ${obstacles.get(oid)} cannot be restored exactly while it stays connected. Remove that from the table at the end of the setup, or, for a GiST or SP-GiST index, insert fewer rows`;
+  return new UndecidedError({ code: "schema_changed", message });
 }
 
 /** Returns a digest of the row versions in `functionCatalogs`, apart from the sessions' temporary schemas. */

@@ -19,10 +19,7 @@ export type SchemaCode = {
   readonly onRead: ReadonlyMap<number, Hazards>;
   /** The hazards of a relation's defaults, constraints, indexes, triggers and rules, by relation oid. */
   readonly onWrite: ReadonlyMap<number, Hazards>;
-  /**
-   * The hazards of code that any statement may run without naming it: operators, casts, aggregates, domains and
-   * settings.
-   */
+  /** The hazards of code that any statement may run without naming it: operators, casts, domains and settings. */
   readonly onAnyStatement: Hazards;
   /** The hazards of all the code combined. */
   readonly combined: Hazards;
@@ -46,8 +43,6 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
     union all select 'always', 0, typdefault from pg_type where oid >= ${firstUserOid} and typdefault is not null
     union all select 'always', 0, oprcode::text from pg_operator where oid >= ${firstUserOid}
     union all select 'always', 0, castfunc::regproc::text from pg_cast where oid >= ${firstUserOid}
-    union all select 'always', 0, concat_ws(' ', aggtransfn, aggfinalfn) from pg_aggregate
-      where aggfnoid::oid >= ${firstUserOid}
     union all select 'always', 0, setconfig::text from pg_db_role_setting`);
   const [onRead, onWrite] = [new Map<number, Hazards>(), new Map<number, Hazards>()];
   const onAnyStatement = new Set<Hazard>();
@@ -73,14 +68,20 @@ type FunctionRow = {
   readonly head: string;
 };
 
-/** Returns the hazards of all functions, and the names of those that the setup created. */
+/**
+ * Returns the hazards of all functions, and the names of those that the setup created. An aggregate counts as an SQL
+ * function that calls its support functions.
+ */
 async function readFunctions(
   observer: pg.Client,
 ): Promise<{ readonly functions: FunctionHazards; readonly userFunctionNames: readonly string[] }> {
   const { rows } = await observer.query<FunctionRow>(`
-    select lower(proname) as name, lanname as language, provolatile = 'v' as volatile,
-      p.oid >= ${firstUserOid} as own,
-      case when p.oid < ${firstUserOid} then '' else coalesce(pg_get_function_sqlbody(p.oid), prosrc) end as body,
+    select lower(proname) as name, case prokind when 'a' then 'sql' else lanname end as language,
+      provolatile = 'v' as volatile, p.oid >= ${firstUserOid} as own,
+      case when p.oid < ${firstUserOid} then ''
+        when prokind = 'a' then (select concat_ws('() ', aggtransfn, aggfinalfn, aggmtransfn, aggminvtransfn, aggmfinalfn, '')
+          from pg_aggregate where aggfnoid = p.oid)
+        else coalesce(pg_get_function_sqlbody(p.oid), prosrc) end as body,
       concat(pg_get_expr(proargdefaults, 0), ' ', proconfig) as head
     from pg_proc p join pg_language l on l.oid = prolang
     where p.oid >= ${firstUserOid} or (provolatile = 'v' and prorettype <> 'trigger'::regtype)`);
@@ -88,12 +89,10 @@ async function readFunctions(
   const add = (name: string, hazards: Iterable<Hazard>) => {
     for (const hazard of hazards) functions.get(name)?.add(hazard);
   };
-  const readableFunctions = rows.filter(
-    ({ own, language }) => own && /^(?:sql|plpgsql)$/.test(language),
-  );
+  const isReadable = ({ own, language }: FunctionRow) => own && /^(?:sql|plpgsql)$/.test(language);
   for (const row of rows) {
     const { name, own, language, volatile, body } = row;
-    if (readableFunctions.includes(row)) add(name, findBodyHazards(body));
+    if (isReadable(row)) add(name, findBodyHazards(body));
     else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadableCodeHazards);
     else if (volatile && !hasKnownEffects(name)) add(name, ["opaque"]);
   }
@@ -101,7 +100,7 @@ async function readFunctions(
     [...functions.values()].reduce((sum, hazards) => sum + hazards.size, 0);
   for (let previousCount = -1; previousCount !== countHazards(); ) {
     previousCount = countHazards();
-    for (const { name, head, body } of readableFunctions)
+    for (const { name, head, body } of rows.filter(isReadable))
       add(name, findHazards(`${head} ${body}`, functions));
   }
   return { functions, userFunctionNames: rows.filter(({ own }) => own).map(({ name }) => name) };

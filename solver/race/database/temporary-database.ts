@@ -97,6 +97,7 @@ export type DatabaseTemplate = {
   readonly isClusterChanged: (client: ObserverClient) => Promise<boolean>;
   /** Replaces the database by the copy. */
   readonly restore: () => Promise<void>;
+  readonly drop: () => Promise<unknown>;
 };
 
 /** Copies a database. The database must have no open connections. */
@@ -117,6 +118,7 @@ export function saveTemplate({ host, database }: DatabaseAddress): Promise<Datab
             "A transaction changes a role of the setup, which cannot be restored between interleavings. Change the role in the setup instead.",
           );
         }),
+      drop: () => withAdminClient(host, (other) => other.query(`drop database ${database}_start`)),
     };
   });
 }

@@ -52,7 +52,14 @@ export function createSerialChecker(
     const succeededCalls = [...calls.keys()].filter((index) => failures[index] === undefined);
     const includedCalls = [...calls.keys()].filter((index) => failures[index] !== "40001");
     const matchesAnySerialRun = (serialRuns: readonly FinishedRun[]) => {
-      const getFacts = (run: FinishedRun) => getOutcomeFacts(dbState, run, succeededCalls, options);
+      // A table that none of these runs wrote is the same array in all of them, and needs no comparison.
+      const isUnwritten = finished.tables.map((rows, index) =>
+        serialRuns.every(({ tables }) => tables[index] === rows),
+      );
+      const getFacts = (run: FinishedRun) => {
+        const tables = run.tables.map((rows, index) => (isUnwritten[index] ? [] : rows));
+        return getOutcomeFacts(dbState, { ...run, tables }, succeededCalls, options);
+      };
       const facts = getFacts(finished);
       return serialRuns.some((run) => isEqualUpToRenaming(facts, getFacts(run)));
     };

@@ -13,7 +13,12 @@ import {
 import { type DatabaseRestorer, prepareRestore } from "../database/restore.ts";
 import { createRowAnalyzer, type RowAnalyzer } from "../database/rows/analyzer.ts";
 import { type RaceSchema, readSchema } from "../database/schema.ts";
-import { connect, type DatabaseAddress, type ObserverClient } from "../database/session.ts";
+import {
+  connect,
+  type DatabaseAddress,
+  type ObserverClient,
+  type RaceSession,
+} from "../database/session.ts";
 import { flushStatisticsSql } from "../database/write-counts.ts";
 import { findHazards } from "../sql/hazards.ts";
 import type { Loop } from "./executed-step.ts";
@@ -24,24 +29,26 @@ export type { TableSnapshot };
 /** A database on which the race's setup script has run, and the connections of each participant. */
 export type RaceDatabaseState = Pick<
   RaceConnections,
-  "observer" | "sessions" | "dirtySessions" | "openSession" | "close"
+  "observer" | "sessions" | "dirtySessions" | "openSession"
 > &
-  Pick<DatabaseRestorer, "hasTemplate" | "saveTemplate" | "isCodeChanged" | "everWritten"> & {
+  Omit<DatabaseRestorer, "restore" | "readWrittenOids"> & {
     readonly schema: RaceSchema;
     /** The tables after the setup. */
     readonly initial: TableSnapshot;
     /** Restores the state after the setup, gives each participant a session, and sets the default isolation level. */
     readonly reset: (level: RaceLevel["level"]) => Promise<void>;
     /**
-     * Reads the committed rows of all tables. For a table that is locked against readers, it uses the rows in
-     * `before`. Call it without arguments at the end of an interleaving.
+     * Returns the committed rows of all tables. For a table that was not written, or is locked against readers, it
+     * returns the array in `before`. Call it without arguments at the end of an interleaving.
      */
     readonly readTables: (
       before?: TableSnapshot,
       locks?: readonly ServerLock[],
     ) => Promise<TableSnapshot>;
     /** Whether sessions must flush their write statistics after each transaction. */
-    readonly needsWriteCounts: boolean;
+    readonly needsWriteCounts: () => boolean;
+    /** The sessions that may have committed writes which their statistics do not show yet. */
+    readonly unflushedSessions: Set<RaceSession>;
     /** Whether an application keeps its own connections, so that the database cannot be replaced. */
     readonly hasApplicationConnections: boolean;
     readonly flags: DatabaseFlags;
@@ -54,8 +61,6 @@ export type RaceDatabaseState = Pick<
   };
 
 type DatabaseFlags = {
-  /** Whether a transaction of this interleaving may have committed without flushing its write statistics. */
-  hasUnflushedWrites: boolean;
   /** Whether a query of the observer, such as a rule, may have read transaction ids. */
   areIdsObserved: boolean;
   /** While the rules are being checked, collects the queries of the observer. */
@@ -84,7 +89,7 @@ export type DatabaseStateOptions = {
   readonly applicationPids?: readonly number[] | undefined;
 };
 
-/** With at most this many tables, reading all of them is faster than asking the server which ones were written. */
+/** If the calls write every table, reading up to this many is faster than asking which ones were written so far. */
 const readAllTablesMax = 8;
 
 /** Takes the current contents of a database as the state from which every interleaving starts. */
@@ -106,12 +111,18 @@ export async function openDatabaseState(
   const restorer = await prepareRestore(address, connections, schema, applicationPids);
   const initialRows = await readRows(observer, tables);
   const initial = tables.map((table) => initialRows.get(table) ?? []);
-  const hasMaterializedViews = [...relations.values()].some(({ kind }) => kind === "m");
   const hasApplicationConnections = applicationPids !== undefined;
-  if (!hasApplicationConnections && (hasMaterializedViews || code.combined.has("catalog")))
-    await restorer.saveTemplate();
+  // A foreign table may lead back to this database, through a session that flushes its statistics at any time.
+  if (
+    code.combined.has("uncounted writes") ||
+    [...relations.values()].some(({ kind }) => kind === "f")
+  )
+    restorer.distrustCounts();
+  const unflushedSessions = new Set<RaceSession>();
+  const readsAllTables = () =>
+    tables.length <= readAllTablesMax && tables.every(({ oid }) => restorer.everWritten.has(oid));
   const areIdsObserved = [...code.onRead.values()].some((hazards) => hazards.has("ids"));
-  const flags: DatabaseFlags = { hasUnflushedWrites: false, areIdsObserved };
+  const flags: DatabaseFlags = { areIdsObserved };
   return {
     ...connections,
     ...restorer,
@@ -127,7 +138,8 @@ export async function openDatabaseState(
     loops: [],
     stepsMax,
     hasApplicationConnections,
-    needsWriteCounts: tables.length > readAllTablesMax || schema.logs.size > 0,
+    needsWriteCounts: () => !readsAllTables() || schema.logs.size > 0,
+    unflushedSessions,
     reset: async (level) => {
       // When the application has its own connections, the scheduler's sessions run only explicit `step()` markers,
       // which leave no state to clear.
@@ -135,7 +147,7 @@ export async function openDatabaseState(
         ? observer.query(flushStatisticsSql)
         : connections.clear(level));
       await restorer.restore();
-      flags.hasUnflushedWrites = false;
+      unflushedSessions.clear();
       await Promise.all(
         sessions.flatMap((participantSessions, participantIndex) =>
           participantSessions.length > 0 ? [] : openSession(participantIndex),
@@ -143,7 +155,7 @@ export async function openDatabaseState(
       );
     },
     readTables: async (before, locks = []) => {
-      const hasWriteCounts = tables.length > readAllTablesMax && !flags.hasUnflushedWrites;
+      const hasWriteCounts = !readsAllTables() && unflushedSessions.size === 0;
       const written = hasWriteCounts ? await restorer.readWrittenOids() : undefined;
       const mayAllHaveChanged =
         written === undefined || [...written].some((oid) => !relations.has(oid));

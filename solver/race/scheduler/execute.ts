@@ -87,6 +87,7 @@ export function classifyStatement(
   if (hazards.has("catalog") && !dbState.hasTemplate() && !dbState.hasApplicationConnections)
     throw new NeedsTemplateError();
   if (hazards.has("session") || combined.has("session")) dbState.dirtySessions.add(session);
+  if (hazards.has("uncounted writes")) dbState.distrustCounts();
   if (session.timeouts?.has("other timeout")) hazards.add("other timeout");
   sessionInfo.mayTimeOut ||= [hazards, combined, session.timeouts].some((hazardSet) =>
     hazardSet?.has("lock timeout"),
@@ -116,6 +117,9 @@ export async function executeStatement(
   const isWrapped =
     running.kind === "query" && session.state() === "none" && getSendOptions().wrapsAutocommit;
   if (isWrapped) await sendCommand(session, "begin");
+  // A text can commit and then wait for a lock, or begin another transaction. Its session cannot flush until that ends.
+  if (running.kind === "other" && describeStatement(request.query.text).mayCommit)
+    dbState.unflushedSessions.add(session);
   let [response, driverResult] = await request.send();
   await probeIfNeeded(session, context, isWrapped);
   const isUncommitted = isWrapped && getSendOptions().splitsAutocommit && hasWritten(running.probe);
@@ -147,18 +151,19 @@ async function probeIfNeeded(
 /** Records whether the transaction has ended, and if so flushes the session's write statistics. */
 async function recordTransactionEnd(
   dbState: RaceDatabaseState,
-  { session, query }: StatementRequest,
+  { session }: StatementRequest,
   context: ExecutionContext,
 ): Promise<void> {
   const { sessionInfo, running } = context;
   if (session.state() === "none") {
     Object.assign(sessionInfo, { hasSnapshot: false, isOpaque: false, probe: undefined });
-    if (dbState.needsWriteCounts) await session.send({ text: flushStatisticsSql });
+    if (!dbState.needsWriteCounts()) return;
+    const [, { ok }] = await session.send({ text: flushStatisticsSql });
+    if (ok) dbState.unflushedSessions.delete(session);
+    else dbState.unflushedSessions.add(session);
     return;
   }
   sessionInfo.isOpaque ||= running.hazards.has("opaque");
-  dbState.flags.hasUnflushedWrites ||=
-    running.kind === "other" && describeStatement(query.text).mayCommit;
 }
 
 /** Returns the error that leaves a race undecided when `lock_timeout` ends a wait, or nothing else can end it. */

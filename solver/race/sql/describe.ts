@@ -34,6 +34,7 @@ export type StatementDescription = {
   readonly isCleanup: boolean;
   /** Whether it has the keyword anywhere, even in a string, which may be executed. */
   readonly mayBegin: boolean;
+  /** The same for a commit, which CALL and DO may also run. */
   readonly mayCommit: boolean;
 };
 
@@ -66,7 +67,7 @@ export const describeStatement = cacheByText((text): StatementDescription => {
     endsTransaction,
     isCleanup: kind === "end" || /^rollback\b/i.test(text),
     mayBegin: /\b(?:begin|start)\b/i.test(text),
-    mayCommit: /\b(?:commit|end)\b/i.test(text),
+    mayCommit: /\b(?:commit|end|call|do)\b/i.test(text),
   };
 });
 

@@ -12,6 +12,7 @@ import { normalizeSql } from "./tokens.ts";
  * - `row locks`: it may lock rows with FOR UPDATE or FOR SHARE;
  * - `catalog`: it may change more than rows and sequences;
  * - `session`: it may leave state in the session that only a new connection clears;
+ * - `uncounted writes`: it may write rows without a trace in the session's statistics;
  * - `lock timeout`, `other timeout`: it may set a timeout;
  * - `timed wait`: it has waited for a lock with `lock_timeout` set.
  */
@@ -23,6 +24,7 @@ export type Hazard =
   | "row locks"
   | "catalog"
   | "session"
+  | "uncounted writes"
   | "lock timeout"
   | "other timeout"
   | "timed wait";
@@ -48,6 +50,7 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
     "session",
     /\bsetseed\b|\bset_config\b|\bset\s+(?:local\s+|session\s+)?"?\w+"?\.[\w".]+\s*(?:=|to\b)/i,
   ],
+  ["uncounted writes", /\b(?:track_counts\b|pg_stat_reset|dblink)/i],
   ["lock timeout", /\block_timeout\b/i],
   ["other timeout", /\b(?:statement|transaction|idle_in_transaction_session)_timeout\b/i],
 ];
@@ -120,6 +123,7 @@ export function findStatementHazards(
   const hazards = findHazards(text, functions);
   const strings = values.filter((value) => typeof value === "string");
   if (strings.some((value) => /^\s*now\s*$/i.test(value))) hazards.add("start time");
+  if (strings.includes("track_counts")) hazards.add("uncounted writes");
   if (strings.includes("lock_timeout")) hazards.add("lock timeout");
   const normalizedSql = normalizeSql(text);
   const { kind, commands } = describeStatement(text);
