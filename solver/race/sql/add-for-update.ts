@@ -1,5 +1,5 @@
 import { describeStatement } from "./describe.ts";
-import { normalizeSql, readTokens } from "./tokens.ts";
+import { isBlank, normalizeSql, readTokens } from "./tokens.ts";
 
 /**
  * Returns a query with `for update` after its last clause, before any final semicolon or comment. Returns `undefined`
@@ -11,10 +11,7 @@ export function addForUpdate(text: string): string | undefined {
   if (command !== "select" || names[0] === "values" || writesOrLocks.test(normalizeSql(text)))
     return undefined;
   const tokens = readTokens(text);
-  const last = tokens.findLastIndex(
-    ({ kind, text: token }) =>
-      kind === "word" || kind === "quoted" || (kind === "symbol" && token !== ";"),
-  );
+  const last = tokens.findLastIndex((token) => !isBlank(token) && token.text !== ";");
   return tokens
     .map((token, index) => (index === last ? `${token.text} for update` : token.text))
     .join("");

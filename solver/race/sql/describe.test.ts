@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { describeStatement } from "./describe.ts";
+import { describeStatement, type StatementDescription } from "./describe.ts";
 import { replaceLiterals } from "./literals.ts";
+import { createClassifier } from "./visibility.ts";
 
 test.for([
   ["/* a; b */ SELECT ';', $x$ ; $x$, \";\" -- ;\n;", "query"],
@@ -32,4 +33,27 @@ test.for([
   ["savepoint trx12", "savepoint ?"],
 ] as const)("replaceLiterals turns %j into %j", ([text, shape]) => {
   expect(replaceLiterals(text, () => "?")).toBe(shape);
+});
+
+test.for<readonly [string, Partial<StatementDescription>]>([
+  ["START TRANSACTION; set local a = 1;;", { commands: ["begin", "set"], onlyBegins: true }],
+  ["begin; set constraints all immediate", { command: "other", onlyBegins: false }],
+  ["/* a */ rollback work to s", { command: "rollback to", endsTransaction: false }],
+  ["delete from t; abort", { commands: ["delete", "rollback"], endsTransaction: true }],
+  ["(table t) for share", { command: "select", mayWriteOrLock: true }],
+  [`select "A""b", 'update' -- c`, { names: ["select", 'a"b'], mayWriteOrLock: false }],
+])("describeStatement describes %j as %j", ([text, description]) => {
+  expect(describeStatement(text)).toMatchObject(description);
+});
+
+test.for([
+  ["select 1 from pg_class", ["catalog"]],
+  ['select 1 from "a""b"', ["always"]],
+  ['select 1 from U&"\\0074"', ["always"]],
+  ["discard plans; discard all; discard temp", ["never", "unlock", "always"]],
+] as const)("the visibility of %j to other calls is %j", ([text, visibilities]) => {
+  const relations = new Map(["t", 's."a""b"'].map((name, oid) => [oid, { name }]));
+  expect(createClassifier({ relations, code: { functions: new Map() } })(text)).toEqual(
+    visibilities,
+  );
 });

@@ -1,6 +1,6 @@
 import { describeStatement } from "./describe.ts";
 import {
-  isComment,
+  isBlank,
   nameBytesMax,
   normalizeSql,
   readTokens,
@@ -66,9 +66,7 @@ export function isPlainSelect(text: string): boolean {
  * a statement of another form than `update … set column = …, column = …`.
  */
 export function getAssignedColumns(text: string): readonly string[] | undefined {
-  const tokens = withoutNested(
-    readTokens(text).filter((token) => token.kind !== "space" && !isComment(token)),
-  );
+  const tokens = withoutNested(readTokens(text).filter((token) => !isBlank(token)));
   const isKeyword = (index: number, pattern: RegExp) =>
     pattern.test(tokens[index]?.text ?? "") && !/^(?:\.|as)$/i.test(tokens[index - 1]?.text ?? "");
   const start = tokens.findIndex((_, index) => isKeyword(index, /^set$/i));

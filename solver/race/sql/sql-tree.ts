@@ -1,4 +1,4 @@
-import { readToken } from "./tokens.ts";
+import { isBlank, readTokens, type SqlToken } from "./tokens.ts";
 
 /**
  * A token, or the contents of a pair of parentheses. A `word` is a keyword or an unquoted name, in lower case. A
@@ -11,16 +11,13 @@ export type SqlNode =
 /** Parentheses that are nested more deeply than this are read as symbols. */
 const depthMax = 50;
 
-const numberPattern = /\$\d+|\d+(?:\.\d+)?(?![\w.])/y;
-
 /** Returns the tokens of a SQL text without spaces and comments, nested by parentheses. */
 export function readSqlTree(text: string): readonly SqlNode[] {
   const root: SqlNode[] = [];
   const open = [root];
-  for (let offset = 0; offset < text.length; ) {
-    const [node, length] = readNode(text, offset);
-    offset += length;
-    if (node === undefined) continue;
+  for (const token of readTokens(text)) {
+    if (isBlank(token)) continue;
+    const node = toNode(token);
     const symbol = node.kind === "symbol" ? node.text : "";
     if (symbol === "(" && open.length <= depthMax) {
       const nodes: SqlNode[] = [];
@@ -69,20 +66,12 @@ export function flattenNodes(nodes: readonly SqlNode[]): readonly SqlNode[] {
   return nodes.flatMap((node) => (node.kind === "group" ? flattenNodes(node.nodes) : node));
 }
 
-function readNode(sql: string, start: number): readonly [SqlNode | undefined, length: number] {
-  numberPattern.lastIndex = start;
-  const [number] = numberPattern.exec(sql) ?? [];
-  if (number !== undefined)
-    return [{ kind: number.startsWith("$") ? "parameter" : "value", text: number }, number.length];
-  const { kind, text } = readToken(sql, start);
-  if (kind === "word" || kind === "symbol")
-    return [{ kind, text: text.toLowerCase() }, text.length];
-  if (kind !== "quoted") return [undefined, text.length];
-  const [quote = ""] = text;
+function toNode({ kind, text }: SqlToken): SqlNode {
+  if (kind === "number") return { kind: text.startsWith("$") ? "parameter" : "value", text };
+  if (kind === "word" || kind === "symbol") return { kind, text: text.toLowerCase() };
+  const [quote] = text;
   // The value of an escape string or a dollar-quoted string is not needed.
-  if (quote !== "'" && quote !== '"') return [{ kind: "symbol", text: "?" }, text.length];
-  let end = start + text.length;
-  while (sql[end] === quote) end += readToken(sql, end).text.length;
-  const content = sql.slice(start + 1, end - 1).replaceAll(quote + quote, quote);
-  return [{ kind: quote === "'" ? "value" : "name", text: content }, end - start];
+  if (quote !== "'" && quote !== '"') return { kind: "symbol", text: "?" };
+  const content = text.slice(1, -1).replaceAll(quote + quote, quote);
+  return { kind: quote === "'" ? "value" : "name", text: content };
 }

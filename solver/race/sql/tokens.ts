@@ -2,10 +2,18 @@ import { cacheByText } from "./text-cache.ts";
 
 /**
  * A SQL token. The kind `meta` is a psql meta-command, and the kind `quoted` is a string literal or a quoted
- * identifier.
+ * identifier. A `number` has no sign or exponent, and may be a parameter such as `$1`.
  */
 export type SqlToken = {
-  readonly kind: "space" | "lineComment" | "blockComment" | "meta" | "quoted" | "word" | "symbol";
+  readonly kind:
+    | "space"
+    | "lineComment"
+    | "blockComment"
+    | "meta"
+    | "quoted"
+    | "word"
+    | "number"
+    | "symbol";
   readonly text: string;
   /** Whether the input ends before the token's closing quote or closing comment delimiter. */
   readonly isUnclosed: boolean;
@@ -19,6 +27,7 @@ const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
   ["space", /[\s\u200B]+/y],
   ["lineComment", /--[^\n\r]*/y],
   ["meta", /\\[^\n\r]*/y],
+  ["number", /\$\d+|\d+(?:\.\d+)?(?![\w.])/y],
   ["word", /[^\s\u200B\0-/:-@[-^`{-\x7F](?:[^\s\u200B\0-/:-@[-^`{-\x7F]|\$)*/y],
 ];
 
@@ -64,6 +73,11 @@ export function toName(token: SqlToken | undefined): string | undefined {
 
 export function unquoteName(name: string): string {
   return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name;
+}
+
+/** Returns whether a token is a space or a comment. */
+export function isBlank(token: SqlToken): boolean {
+  return token.kind === "space" || isComment(token);
 }
 
 export function isComment({ kind }: SqlToken): boolean {

@@ -1,4 +1,10 @@
 import { describeStatement } from "../../sql/describe.ts";
+import {
+  getCalledNames,
+  isGeneratorCall,
+  readConstant,
+  readFilter,
+} from "../../sql/plan-expressions.ts";
 import { getAssignedColumns } from "../../sql/row-effects.ts";
 import { toColumnKey } from "../object-ids.ts";
 import {
@@ -9,16 +15,11 @@ import {
   type RowSet,
 } from "../row-access.ts";
 import type { CatalogTable, RowCatalog } from "./catalog.ts";
-import { getCalledNames, readConstant, readFilter } from "./expressions.ts";
 import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
 import { getOrderUse, type OrderUse, type TableScan } from "./row-order.ts";
 
 /** What a statement does to rows in any state of the database. */
 export type StatementAnalysis = { readonly footprint: RowFootprint; readonly order: OrderUse };
-
-/** Matches the expressions that never return the same value twice. */
-const generatorPattern =
-  /^(?:nextval\('[^']*'(?:::regclass)?\)|(?:\w+\.)?(?:gen_random_uuid|uuid_generate_v4|uuidv[47])\(\))$/;
 
 /** Derives a statement's row footprint from its plan. Returns `undefined` if any part of the plan is not understood. */
 export function analyzePlan(
@@ -59,7 +60,10 @@ function readScans(
     if (node["Relation Name"] === undefined && node["Node Type"] !== "Foreign Scan") continue;
     const [table, alias] = [findTable(node, catalog), node.Alias ?? ""];
     if (table === undefined || node["Node Type"] !== "Seq Scan") return undefined;
-    scans.push({ table, alias, rows: readFilter(node.Filter, alias, table) });
+    const rows = readFilter(node.Filter, alias, table.columns).map(
+      ([{ number }, values]) => [toColumnKey(table.oid, number), values] as const,
+    );
+    scans.push({ table, alias, rows: new Map(rows) });
   }
   return scans;
 }
@@ -115,7 +119,7 @@ function analyzeInsert(
     if (value !== undefined) rows.set(toColumnKey(table.oid, number), [value]);
   }
   const isGenerator = (number: number) =>
-    generatorPattern.test(getExpression(number)) &&
+    isGeneratorCall(getExpression(number)) &&
     /integer|uuid/.test(table.columns.find((column) => column.number === number)?.keyType ?? "");
   const addedKeys = table.keys.map((key) => {
     const number = mayRepeatIds ? undefined : key.columns.find(isGenerator);

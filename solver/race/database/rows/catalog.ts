@@ -1,11 +1,9 @@
 import { hasKnownEffects } from "../../sql/hazards.ts";
+import type { KeyType } from "../../sql/plan-expressions.ts";
 import { hasHiddenEffects } from "../../sql/row-effects.ts";
 import { firstUserOid } from "../object-ids.ts";
 import { snapshotSchema } from "../schema.ts";
 import type { ObserverClient } from "../session.ts";
-
-/** The types whose constants are compared. Two of their values are equal only if they print the same. */
-export type KeyType = "integer" | "text" | "uuid";
 
 export type CatalogColumn = {
   readonly name: string;

@@ -1,8 +1,16 @@
+import {
+  getCalledNames,
+  isExactExpression,
+  isHarmless,
+  omitExactAggregates,
+  omitHarmlessAggregates,
+  omitSortOrder,
+  readColumn,
+} from "../../sql/plan-expressions.ts";
 import { readLimit } from "../../sql/row-effects.ts";
 import { toColumnKey } from "../object-ids.ts";
 import type { RowSet } from "../row-access.ts";
 import type { CatalogTable, RowCatalog } from "./catalog.ts";
-import { getCalledNames, isHarmless, maskQuoted, readColumn } from "./expressions.ts";
 import { getInput, getNodeText, listNodes, type PlanNode } from "./plan.ts";
 
 /** One scan of a table in a plan. */
@@ -33,9 +41,6 @@ const joinNodePattern = /^(?:Seq Scan|Nested Loop|Hash Join|Hash|Materialize|Mem
 
 /** Aggregates that do not depend on the order of their input, whatever its type. */
 const countingAggregatePattern = /^(?:count|bool_and|bool_or|every)$/;
-
-/** Aggregates that do not depend on the order of exact values. */
-const exactAggregatePattern = /\b(?:sum|avg|min|max)\(((?:[^()]|\([^()]*\))*)\)/g;
 
 export function getOrderUse(
   text: string,
@@ -83,9 +88,7 @@ function hasOneRow({ table, rows }: TableScan): boolean {
 /** Returns whether a node's conditions cannot fail. A scan that stops early may or may not reach the row that does. */
 function raisesNoError(node: PlanNode): boolean {
   const isAggregate = node["Node Type"] === "Aggregate";
-  const filter = isAggregate
-    ? node.Filter?.replace(/\b(?:count|sum|min|max)\([^()]*\)/g, "0")
-    : node.Filter;
+  const filter = isAggregate ? omitHarmlessAggregates(node.Filter ?? "") : node.Filter;
   const compared =
     node["Parent Relationship"] === "SubPlan" && !isAggregate ? (node.Output ?? []) : [];
   return [filter, node["Join Filter"], node["Hash Cond"], ...compared].every(isHarmless);
@@ -99,10 +102,9 @@ function hasOrderFreeExpressions(
 ): boolean {
   // The columns of a subquery may have the name of a table's column, but another type.
   const hasOnlyTables = nodes.every((other) => !/^(?!Seq).* Scan$|Append/.test(other["Node Type"]));
-  const isExact = (expression: string) => hasOnlyTables && isExactExpression(expression, scans);
-  const text = getNodeText(node).replace(exactAggregatePattern, (call, argument: string) =>
-    isExact(argument) ? "0" : call,
-  );
+  const columns = scans.flatMap(({ table }) => table.columns);
+  const isExact = (expression: string) => hasOnlyTables && isExactExpression(expression, columns);
+  const text = omitExactAggregates(getNodeText(node), isExact);
   const isOrderFreeCall = (name: string) =>
     countingAggregatePattern.test(name) ||
     !(volatileNames.has(name) || aggregateNames.has(name) || name.endsWith("agg"));
@@ -114,37 +116,18 @@ function hasOrderFreeExpressions(
   );
 }
 
-/** Returns whether an expression only adds, subtracts and multiplies integers and columns of exact types. */
-function isExactExpression(expression: string, scans: readonly TableScan[]): boolean {
-  const columns = scans.flatMap(({ table }) => table.columns);
-  const isExactColumn = (name: string) => {
-    const matches = columns.filter((column) => [column.name, `"${column.name}"`].includes(name));
-    return matches.length > 0 && matches.every(({ isExact }) => isExact);
-  };
-  return (
-    getCalledNames(expression).length === 0 &&
-    !/'|\.\*/.test(maskQuoted(expression)) &&
-    expression
-      .replace(/(?:\b[a-z_]\w*|"\w+")\./g, "")
-      .split(/[-+*() ]+/)
-      .every((operand) => /^\d*$/.test(operand) || isExactColumn(operand))
-  );
-}
-
 /** Returns whether a node sorts joined tables by a unique key of each one that may have several rows. */
 function isTotallySorted(node: PlanNode, scans: readonly TableScan[]): boolean {
   const input = getInput(node);
   if (node["Node Type"] !== "Sort" || input === undefined) return false;
   if (!listNodes(input).every((below) => joinNodePattern.test(below["Node Type"]))) return false;
-  const sortKeys = (node["Sort Key"] ?? []).map((key) =>
-    key.replace(/(?: DESC)?(?: NULLS (?:FIRST|LAST))?$/, ""),
-  );
+  const sortKeys = (node["Sort Key"] ?? []).map(omitSortOrder);
   return scans.every((scan) => {
     const { table, alias, rows } = scan;
     const isDetermined = (number: number) =>
       rows.get(toColumnKey(table.oid, number))?.length === 1 ||
       sortKeys.some((key) => {
-        const column = readColumn(key, alias, table);
+        const column = readColumn(key, alias, table.columns);
         return column?.number === number && column.isExact && !column.isNullable;
       });
     return table.keys.some(({ columns }) => columns.every(isDetermined));

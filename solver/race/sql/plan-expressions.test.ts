@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { decodeValues } from "../../front-ends/proxy/values.ts";
-import { readConstant } from "./expressions.ts";
+import { decodeValues } from "../front-ends/proxy/values.ts";
+import { readConstant } from "./plan-expressions.ts";
 
 test.for([
   [25, "ana"],
