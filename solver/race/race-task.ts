@@ -246,7 +246,8 @@ async function reportResult(
   context: RaceCommandContext,
 ): Promise<number> {
   const { result, report, expect, strict = false, reportOptions } = options;
-  const json = encodeResult(race);
+  // A result contains every table of the setup, so encoding it can take longer than the race.
+  const json = result !== undefined || options.format === "json" ? encodeResult(race) : "";
   const page =
     report === undefined
       ? ""
