@@ -45,7 +45,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasProgram }: Machine) => !hasProgram("actionlint") && !hasProgram("micromamba"),
   })),
   {
-    file: "solver/race/race.test.ts",
+    file: "solver/race/front-ends/files/race-transactions.test.ts",
     title: /^another installed PostgreSQL version gives byte-identical results$/,
     reason: "It needs two PostgreSQL versions.",
   },

@@ -145,7 +145,7 @@ test.for([
 );
 
 test("an entry in allowedSkips does not match another file, another title or a todo test", () => {
-  const file = "solver/race/race.test.ts";
+  const file = "solver/race/front-ends/files/race-transactions.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
   expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejectedSummary);

@@ -3,15 +3,15 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { nightly } from "../../tests/support/nightly.ts";
-import { type RaceServer, startServer } from "./database/start-server.ts";
-import { parseRaceFile } from "./front-ends/files/parse-file.ts";
-import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
-import { raceCalls } from "./front-ends/functions/race-calls.ts";
-import type { RaceOptions } from "./front-ends/functions/types.ts";
-import { compareRaces } from "./result/text/compare.ts";
-import { renderRaceText } from "./result/text/text.ts";
-import { isPassingRace } from "./result/verdict.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import { type RaceServer, startServer } from "../database/start-server.ts";
+import { parseRaceFile } from "../front-ends/files/parse-file.ts";
+import { type RaceFileOptions, raceFile } from "../front-ends/files/race-transactions.ts";
+import { raceCalls } from "../front-ends/functions/race-calls.ts";
+import type { RaceOptions } from "../front-ends/functions/types.ts";
+import { compareRaces } from "../result/text/compare.ts";
+import { renderRaceText } from "../result/text/text.ts";
+import { isPassingRace } from "../result/verdict.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -22,7 +22,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
   const parsed = parseRaceFile(
-    readFileSync(new URL(`front-ends/files/cases/${name}.sql`, import.meta.url), "utf8"),
+    readFileSync(new URL(`../front-ends/files/cases/${name}.sql`, import.meta.url), "utf8"),
   );
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: name, sha256: "0".repeat(64) };

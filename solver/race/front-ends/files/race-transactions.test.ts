@@ -3,16 +3,16 @@ import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { includesNightly, nightly } from "../../tests/support/nightly.ts";
-import { RaceProblem } from "./common/problem.ts";
-import { type RaceServer, startServer } from "./database/start-server.ts";
-import { parseRaceFile } from "./front-ends/files/parse-file.ts";
-import { type RaceFileOptions, raceFile } from "./front-ends/files/race-transactions.ts";
-import { encodeResult } from "./result/stored-result.ts";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import { type RaceServer, startServer } from "../../database/start-server.ts";
+import { encodeResult } from "../../result/stored-result.ts";
+import { parseRaceFile } from "./parse-file.ts";
+import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
 
 /** These tests run real transactions on one shared PostgreSQL server. */
 
-const demos = new URL("../../content/demos/race/", import.meta.url);
+const demos = new URL("../../../../content/demos/race/", import.meta.url);
 const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
 
 let server: RaceServer;

@@ -1,15 +1,15 @@
 import { once } from "node:events";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nightly } from "../../tests/support/nightly.ts";
-import { createEmptyDatabase } from "./database/create-database.ts";
-import { connect } from "./database/session.ts";
-import { type RaceServer, startServer } from "./database/start-server.ts";
-import { parseRaceFile } from "./front-ends/files/parse-file.ts";
-import { raceFile } from "./front-ends/files/race-transactions.ts";
-import { renderRacePage } from "./result/page/race-page.ts";
-import { renderRaceText } from "./result/text/text.ts";
-import { isPassingRace } from "./result/verdict.ts";
+import { nightly } from "../../../tests/support/nightly.ts";
+import { createEmptyDatabase } from "../database/create-database.ts";
+import { connect } from "../database/session.ts";
+import { type RaceServer, startServer } from "../database/start-server.ts";
+import { parseRaceFile } from "../front-ends/files/parse-file.ts";
+import { raceFile } from "../front-ends/files/race-transactions.ts";
+import { renderRacePage } from "../result/page/race-page.ts";
+import { renderRaceText } from "../result/text/text.ts";
+import { isPassingRace } from "../result/verdict.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
