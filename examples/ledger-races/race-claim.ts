@@ -33,12 +33,11 @@ export async function raceClaim(
   }
   const { title, rule, race: definition } = selected;
   const sha256 = createHash("sha256").update(source.value).digest("hex");
-  const { race, silentCallError, failingCallError } = await useServer((directory) =>
+  const { race, untested } = await useServer((directory) =>
     raceCalls(directory, definition, { title, rule, source: { path, sha256 } }),
   );
-  const errorMessage = silentCallError ?? failingCallError;
-  if (errorMessage !== undefined) {
-    error(`${errorMessage}\n`);
+  if (untested !== undefined) {
+    error(`${untested.message}\n`);
     return 2;
   }
   write([{ path: result, text: encodeResult(race) }]);

@@ -2,31 +2,28 @@ import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem } from "./common/problem.ts";
 import { type RaceServer, startServer } from "./database/start-server.ts";
+import type { RerunOptions } from "./drivers/backend.ts";
 import { withCallSites } from "./drivers/call-sites.ts";
 import { findFailingSchedule } from "./drivers/replay/failing-schedule.ts";
+import { oneInterleavingNote, readReplayOption, replayRace } from "./drivers/replay/replay.ts";
+import { suggestFixes } from "./drivers/suggest/suggest-fixes.ts";
 import { currentCall } from "./front-ends/functions/current-call.ts";
 import { getExpectedErrorsHint } from "./front-ends/functions/expected-errors.ts";
-import { createFailureError } from "./front-ends/functions/failure-error.ts";
 import { checkRaceOptions } from "./front-ends/functions/options.ts";
 import { raceCalls } from "./front-ends/functions/race-calls.ts";
 import { openRaceDatabase } from "./front-ends/functions/race-database.ts";
-import { replayCalls } from "./front-ends/functions/replay-calls.ts";
-import { suggestForCalls } from "./front-ends/functions/suggest-for-calls.ts";
 import type { RaceDatabase, RaceOptions, RaceSummary } from "./front-ends/functions/types.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
 import { countBoundedInterleavings } from "./result/outcomes.ts";
 import { formatSqlState } from "./result/text/format.ts";
 import { getRaceNotes } from "./result/text/notes.ts";
-import {
-  formatPassingVerdict,
-  type ReportOptions,
-  renderFailureText,
-  renderNotes,
-} from "./result/text/text.ts";
+import { formatPassingVerdict, renderFailureText, renderNotes } from "./result/text/text.ts";
 import { formatUndecided, overlapLabel } from "./result/text/undecided-text.ts";
 import { countErrors, isBoundedPass, isPassingRace } from "./result/verdict.ts";
 
 const reportWidth = 110;
+
+const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
 
 /** The server, which is started for the first race of a process and stops when the process exits. */
 let server: Promise<RaceServer> | undefined;
@@ -39,39 +36,44 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   checkRaceOptions(options);
   server ??= startServer();
   const { directory } = await server;
-  if (options.replay !== undefined) return replayCalls(directory, options, reportWidth);
+  const rerunOptions: RerunOptions = {
+    rerun: (isolation, mode) => raceCalls(directory, { ...options, isolation, first: true, mode }),
+    isStrict: options.strict === true,
+    width: reportWidth,
+  };
+  if (options.replay !== undefined) return replayCalls(options, rerunOptions);
   const sources = createStatementSources();
   const reportOptions = {
     sources,
     isFullTrace: options.fullTrace,
     fullTraceName: "fullTrace: true",
   };
-  const { runs, race, isReversed, notes, unexploredNotes, silentCallError, failingCallError } =
-    await raceCalls(directory, {
+  const { race, runs, untested, isReversed, stuckReasons, unexploredNotes } = await raceCalls(
+    directory,
+    {
       ...options,
       calls: withCallSites(options.calls, sources),
-      onViolation: (partial) => onViolation(partial, reportOptions),
-    });
-  if (silentCallError !== undefined) throw new RaceProblem(silentCallError);
+      // The test runner may time out before the race ends.
+      onViolation: (partial) =>
+        warn(`yichus: ${renderFailureText(partial, reportWidth, false, reportOptions)}`),
+    },
+  );
+  if (untested !== undefined) throw new RaceProblem(untested.message);
   const [level] = race.levels;
-  if (isPassingRace(race) && failingCallError !== undefined)
-    throw new RaceProblem(failingCallError);
-  const allNotes = [...getRaceNotes(race), ...unexploredNotes];
   if (level !== undefined && isPassingRace(race, options.strict)) {
     const orders = level.orders ?? String(countBoundedInterleavings(race, level));
-    return { orders, runs, ...reportPassingRace(race, level, allNotes) };
+    const notes = [...getRaceNotes(race), ...unexploredNotes];
+    return { orders, runs, ...reportPassingRace(race, level, notes) };
   }
-  const message = [
-    renderFailureText(race, reportWidth, options.strict, reportOptions),
-    ...notes,
-  ].join("\n");
-  const notesText = renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)]);
-  const fixes = options.suggest
-    ? await suggestForCalls(directory, race, options, { width: reportWidth, sources })
-    : "";
-  throw createFailureError(
-    `${message}${notesText}${renderReplayOption(race, options, isReversed)}${fixes}`,
-  );
+  const failure = renderFailureText(race, reportWidth, options.strict, reportOptions);
+  const parts = [
+    [failure, ...(isReversed ? [reversedNote] : []), ...stuckReasons].join("\n"),
+    renderNotes([...getRaceNotes(race), ...getExpectedErrorsHint(race)]),
+    renderReplayOption(race, options, isReversed),
+  ];
+  if (options.suggest)
+    await suggestFixes(race, { ...rerunOptions, sources, print: (text) => parts.push(text) });
+  throw createFailureError(parts.join(""));
 }
 
 /**
@@ -81,6 +83,22 @@ export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
 export async function raceDatabase(): Promise<RaceDatabase> {
   server ??= startServer();
   return openRaceDatabase((await server).directory);
+}
+
+/** Runs the interleaving of the option `replay`. Throws if it fails, or if the schedule does not fit the calls. */
+async function replayCalls(options: RaceOptions, rerunOptions: RerunOptions): Promise<RaceSummary> {
+  const { first, runs, preemptions, suggest, isolation } = options;
+  const schedule = readReplayOption(options.replay, {
+    label: "The option replay",
+    callNames: Object.keys(options.calls),
+    levels: isolation && [isolation],
+    otherOptions: { first, runs, preemptions, suggest },
+  });
+  const print = (text: string) => warn(text.trimEnd());
+  const { isPassing, text } = await replayRace({ schedule, print }, rerunOptions);
+  if (!isPassing) throw createFailureError(text);
+  print(`yichus: ${text}`);
+  return { orders: "1", runs: 1, notes: [oneInterleavingNote] };
 }
 
 /** Prints and returns the database errors and notes of a race that passed, if there are any. */
@@ -98,8 +116,7 @@ function reportPassingRace(
   if (preemptions !== undefined || errors.length > 0 || notes.length > 0) {
     const overlapText = overlapPass === undefined ? "" : formatOverlapPass(race, overlapPass);
     const verdict = `${race.transactions.join(" and ")}: ${formatPassingVerdict(race, level)}${overlapText}`;
-    // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-    console.warn(`yichus: ${verdict}${renderNotes(notes)}`.trimEnd());
+    warn(`yichus: ${verdict}${renderNotes(notes)}`.trimEnd());
   }
   return {
     ...(overlapPass?.orders ? { overlapping: overlapPass.orders } : {}),
@@ -123,10 +140,14 @@ function renderReplayOption(race: Race, { strict }: RaceOptions, isReversed = fa
     : `\nTo run only this interleaving, add the option replay: "${schedule}"\n`;
 }
 
-/** Prints a violation as soon as it is found, because the test runner may time out before the race ends. */
-function onViolation(race: Race, options: ReportOptions): void {
+/** Returns the error that fails a test. It has no stack trace, which would only distract from the message. */
+function createFailureError(message: string): Error {
+  return Object.assign(new Error(message), { stack: `Error: ${message}` });
+}
+
+function warn(text: string): void {
   // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-  console.warn(`yichus: ${renderFailureText(race, reportWidth, false, options)}`);
+  console.warn(text);
 }
 
 /**

@@ -5,13 +5,12 @@ import { CallFailure } from "../common/problem.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import { getResponseFacts, getRowFacts } from "../result/facts.ts";
-import { errorRule, type RaceResult, serialRule } from "../result/race-result.ts";
+import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
 import { compareSteps, type VaryingValues } from "../scheduler/varying.ts";
-import type { RuleChecker } from "../search/options.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
 
 /** A finished interleaving, with its final tables. */
@@ -34,16 +33,16 @@ export type SerialOptions = {
 };
 
 /**
- * Creates the default rule checker. Rule 0 is serializability: an interleaving's tables and responses must match those
- * of some serial order, either of all calls or of the calls that succeeded. Rule 1 is `errorRule`: the calls that fail
- * must fail in the same way in some serial order. A call that ends in a serialization failure is ignored, because it
- * should be retried. Generated ids are compared up to a consistent renaming, because sequences are not transactional.
+ * Creates the check of the default rules. `serialRule` is serializability: an interleaving's tables and responses must
+ * match those of some serial order, either of all calls or of the calls that succeeded. For `errorRule`, the calls that
+ * fail must fail in the same way in some serial order. A call that ends in a serialization failure is ignored, because
+ * it should be retried. Generated ids are compared up to a consistent renaming, because sequences are not transactional.
  */
-export function createSerialChecker(
+export function createSerialCheck(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
   options: SerialOptions,
-): RuleChecker {
+): (executed: ExecutedInterleaving) => Promise<readonly ResultRule[]> {
   const finish = createFinisher(dbState, options);
   const runSerialOrders = createSerialRunner(dbState, calls, options);
   return async (executed) => {
@@ -64,7 +63,7 @@ export function createSerialChecker(
       return serialRuns.some((run) => isEqualUpToRenaming(facts, getFacts(run)));
     };
     if (includedCalls.length === succeededCalls.length)
-      return matchesAnySerialRun(await runSerialOrders(includedCalls)) ? [] : [0];
+      return matchesAnySerialRun(await runSerialOrders(includedCalls)) ? [] : [serialRule];
     const matchingRuns = (await runSerialOrders(includedCalls)).filter(({ executed: { ended } }) =>
       includedCalls.every(
         (participantIndex) =>
@@ -75,11 +74,11 @@ export function createSerialChecker(
     const areAllExpected = includedCalls.every((index) =>
       isSuccessOrExpected(executed.ended[index], options),
     );
-    if (matchingRuns.length === 0 && !areAllExpected) return [1];
+    if (matchingRuns.length === 0 && !areAllExpected) return [errorRule];
     return matchesAnySerialRun(matchingRuns) ||
       matchesAnySerialRun(await runSerialOrders(succeededCalls))
       ? []
-      : [0];
+      : [serialRule];
   };
 }
 
@@ -112,19 +111,6 @@ export function createExceptionCheck(
 
 function isSuccessOrExpected(outcome: CallOutcome | undefined, options: SerialOptions): boolean {
   return outcome?.ok !== false || options.isExpectedError?.(outcome.error) === true;
-}
-
-/** Sets the rules of a race result that has no explicit rules. `errorRule` is listed only if an interleaving breaks it. */
-export function withDefaultRules(race: RaceResult): RaceResult {
-  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(1));
-  return { ...race, rules: isUsed ? [serialRule, errorRule] : [serialRule] };
-}
-
-/** Adds `errorRule` after the explicit rules of a race, if an interleaving breaks it. */
-export function withErrorRule(race: RaceResult): RaceResult {
-  const index = race.rules.length;
-  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(index));
-  return isUsed ? { ...race, rules: [...race.rules, errorRule] } : race;
 }
 
 /**

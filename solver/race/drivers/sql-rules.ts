@@ -1,99 +1,148 @@
 import { RaceProblem } from "../common/problem.ts";
 import { observeRelations } from "../database/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../database/session.ts";
-import { addCastHints } from "../front-ends/files/cast-hints.ts";
-import type { RaceFile } from "../front-ends/files/race-file.ts";
-import { type ColumnValues, getColumnValue } from "../front-ends/files/transaction-call.ts";
-import type { ObserverQuery } from "../scheduler/database-state.ts";
-import type { RuleChecker } from "../search/options.ts";
+import type { ResultRule } from "../result/race-result.ts";
+import { getInconclusiveNotes, type InconclusiveRules } from "../result/text/inconclusive-rules.ts";
+import type { ObserverQuery, RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { CallOutcome } from "../scheduler/participant.ts";
 import {
+  type ColumnValues,
   fillPlaceholders,
   findName,
+  getColumnValue,
   type PlaceholderResolver,
-  type TypedValue,
 } from "../sql/placeholders.ts";
 import { hasOrderBy } from "../sql/row-effects.ts";
-import type { FileStatement } from "../sql/script.ts";
+import type { RaceRules, RuleCheck } from "./backend.ts";
+import { addCastHints } from "./cast-hints.ts";
+import { getUntestedNotes } from "./coverage.ts";
 
-export type FileRuleChecker = {
-  readonly checkRules: RuleChecker;
-  /** Returns the indexes of the rules that returned no row or null in the last check. */
-  readonly getInconclusiveRules: () => readonly number[];
-  /** Returns a note for each rule that has only ever returned null. */
-  readonly getNotes: () => readonly string[];
+/** A rule that is a SQL query. One from a race file has a line. */
+export type SqlRule = { readonly name: string; readonly text: string; readonly line?: number };
+
+export type SqlRuleOptions = {
+  readonly callNames: readonly string[];
+  /** What to check if no call changes a table that a rule reads. */
+  readonly untestedAdvice: string;
+  /** Whether to point out a broken rule that sorts its rows. */
+  readonly notesSortedRules?: boolean;
+};
+
+/** A rule, and what the checks of one isolation level have shown about it. */
+type TrackedRule = SqlRule & {
+  readonly listed: ResultRule;
+  /** The oids of the relations that it read until it was first broken. */
+  readonly relations: Set<number>;
+  /** The indexes of the rows that have been the first to break it. */
+  readonly firstFalseRows: Set<number>;
+  hasNonNullResult: boolean;
+  /** Whether it returned no row or null in the last check. */
+  isInconclusive: boolean;
 };
 
 /**
- * Creates a checker for a race file's rules, which are SQL queries. As with a CHECK constraint, a rule is broken if
- * any row is false, but not if it is null. `onRead` receives a rule's index and the oids of the relations that it read,
- * until that rule is first broken.
+ * Returns the rules for SQL queries, or `undefined` if there are none. As with a CHECK constraint, a rule is broken if
+ * any row is false, but not if it is null.
  */
-export function createFileRuleChecker(
-  observer: ObserverClient,
-  transactionNames: readonly string[],
-  rules: RaceFile["rules"],
-  onRead?: (ruleIndex: number, relations: readonly number[]) => void,
-): FileRuleChecker & { readonly getFailureNotes: () => readonly string[] } {
-  const hasNonNullResult = rules.map(() => false);
-  /** For each rule, the indexes of the rows that have been the first to break it. */
-  const firstFalseRows = rules.map(() => new Set<number>());
-  /**
-   * The values that each transaction read the last time that it succeeded. When a transaction fails, its placeholders
-   * become null, and these values supply the SQL types of those nulls.
-   */
+export function createSqlRules(
+  dbState: RaceDatabaseState,
+  sqlRules: readonly SqlRule[],
+  options: SqlRuleOptions,
+): RaceRules | undefined {
+  if (sqlRules.length === 0) return undefined;
+  const rules = sqlRules.map((rule) => ({ ...rule, listed: { name: rule.name, sql: rule.text } }));
+  const track = (rule: (typeof rules)[number]): TrackedRule => ({
+    ...rule,
+    relations: new Set(),
+    firstFalseRows: new Set(),
+    hasNonNullResult: false,
+    isInconclusive: false,
+  });
+  return {
+    listed: rules.map(({ listed }) => listed),
+    createCheck: () => createCheck(dbState, rules.map(track), options),
+  };
+}
+
+function createCheck(
+  { observer, schema }: RaceDatabaseState,
+  rules: readonly TrackedRule[],
+  { callNames, untestedAdvice, notesSortedRules }: SqlRuleOptions,
+): RuleCheck {
+  const createResolver = trackReadValues(callNames);
+  const inconclusive: InconclusiveRules = new WeakMap();
+  return {
+    check: async ({ ended }) => {
+      const broken: ResultRule[] = [];
+      for (const rule of rules)
+        if (await isBroken(observer, rule, createResolver(ended))) broken.push(rule.listed);
+      return broken;
+    },
+    onOutcome: (end) =>
+      inconclusive.set(
+        end,
+        rules.flatMap((rule, index) => (rule.isInconclusive ? index : [])),
+      ),
+    getPassNotes: (level) => ({
+      untested: getUntestedNotes(rules, level, schema.tables, untestedAdvice),
+      inconclusive: getInconclusiveNotes(rules, level, inconclusive),
+      unchecked: rules
+        .filter(({ hasNonNullResult }) => !hasNonNullResult)
+        .map(
+          ({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`,
+        ),
+    }),
+    getFailureNotes: () => (notesSortedRules ? rules.flatMap(getSortedRuleNotes) : []),
+  };
+}
+
+/** Returns a function that resolves a rule's placeholders to the values that the calls of an interleaving have read. */
+function trackReadValues(
+  names: readonly string[],
+): (outcomes: readonly (CallOutcome | undefined)[]) => PlaceholderResolver {
+  // The values from each call's last success. When it fails, its placeholders become null, and these supply the types.
   const lastValues = new Map<number, ColumnValues>();
-  let inconclusiveRules: number[] = [];
-  const checkRules: RuleChecker = async ({ ended: callOutcomes }) => {
-    inconclusiveRules = [];
-    const getValueReadBy = (transactionName: string, column: string, line: number): TypedValue => {
-      const participantIndex = transactionNames.indexOf(
-        findName(transactionNames, transactionName) ?? "",
-      );
-      const outcome = callOutcomes[participantIndex];
-      if (outcome?.ok === true) lastValues.set(participantIndex, outcome.value as ColumnValues);
-      const values = lastValues.get(participantIndex);
+  return (outcomes) =>
+    ({ transactionName, column }) => {
+      if (transactionName === undefined) return undefined;
+      const index = names.indexOf(findName(names, transactionName) ?? "");
+      const outcome = outcomes[index];
+      if (outcome?.ok === true) lastValues.set(index, outcome.value as ColumnValues);
+      const values = lastValues.get(index);
       if (values === undefined) return { text: null, type: undefined };
-      const value = getColumnValue(
-        values,
-        column,
-        `no statement of ${transactionNames[participantIndex]}`,
-        line,
-      );
+      const value = getColumnValue(values, column, `no statement of ${names[index]}`);
       return outcome?.ok === true ? value : { ...value, text: null };
     };
-    const brokenRules: number[] = [];
-    for (const [index, { text, line }] of rules.entries()) {
-      const resolve: PlaceholderResolver = ({ transactionName, column }) =>
-        transactionName === undefined ? undefined : getValueReadBy(transactionName, column, line);
-      const query = () => queryRule(observer, { text, line }, resolve);
-      // Observing takes three round trips, and only the notes of a race that passes use the relations.
-      const rows = await (onRead === undefined || firstFalseRows[index]?.size !== 0
-        ? query()
-        : observeRelations(observer, query, (relations) => onRead(index, relations)));
-      hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
-      if (rows.length === 0 || rows.some(([first]) => first === null))
-        inconclusiveRules.push(index);
-      const falseRow = rows.findIndex((row) => row.includes(false));
-      if (falseRow < 0) continue;
-      brokenRules.push(index);
-      firstFalseRows[index]?.add(falseRow);
-    }
-    return brokenRules;
-  };
-  const getNotes = () =>
-    rules
-      .filter((_, index) => !hasNonNullResult[index])
-      .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
-  const getFailureNotes = () =>
-    rules.flatMap((rule, index) => getSortedRuleNotes(rule, firstFalseRows[index] ?? new Set()));
-  return { checkRules, getInconclusiveRules: () => inconclusiveRules, getNotes, getFailureNotes };
+}
+
+async function isBroken(
+  observer: ObserverClient,
+  rule: TrackedRule,
+  resolve: PlaceholderResolver,
+): Promise<boolean> {
+  const query = () =>
+    queryRule(observer, rule.text, resolve).catch((error: unknown) => {
+      throw error instanceof RaceProblem ? locateProblem(error, rule) : error;
+    });
+  // Observing takes three round trips, and only the notes of a race that passes use the relations.
+  const rows = await (rule.firstFalseRows.size > 0
+    ? query()
+    : observeRelations(observer, query, (oids) => {
+        for (const oid of oids) rule.relations.add(oid);
+      }));
+  rule.hasNonNullResult ||= rows.length === 0 || rows.some(([first]) => first !== null);
+  rule.isInconclusive = rows.length === 0 || rows.some(([first]) => first === null);
+  const falseRow = rows.findIndex((row) => row.includes(false));
+  if (falseRow >= 0) rule.firstFalseRows.add(falseRow);
+  return falseRow >= 0;
+}
+
+function locateProblem({ message }: RaceProblem, { name, line }: SqlRule): RaceProblem {
+  return new RaceProblem(line === undefined ? `The rule "${name}": ${message}` : message, line);
 }
 
 /** Returns a note for a broken rule that sorts its rows, if its first row has never been false. */
-function getSortedRuleNotes(
-  { name, text }: RaceFile["rules"][number],
-  firstFalseRows: ReadonlySet<number>,
-): readonly string[] {
+function getSortedRuleNotes({ name, text, firstFalseRows }: TrackedRule): readonly string[] {
   if (firstFalseRows.size === 0 || firstFalseRows.has(0)) return [];
   if (!hasOrderBy(text)) return [];
   return [
@@ -103,21 +152,19 @@ function getSortedRuleNotes(
 
 async function queryRule(
   observer: ObserverClient,
-  { text, line }: FileStatement,
+  text: string,
   resolve: PlaceholderResolver,
 ): Promise<unknown[][]> {
   const query: ObserverQuery = { text: fillPlaceholders(text, resolve), ignoresRowOrder: true };
   const { rows, fields } = await observer
     .query<unknown[]>({ ...query, rowMode: "array" })
     .catch((error: unknown) => {
-      throw isServerError(error)
-        ? new RaceProblem(addCastHints(error, text, resolve), line)
-        : error;
+      throw isServerError(error) ? new RaceProblem(addCastHints(error, text, resolve)) : error;
     });
   const isNotBoolean = ([first]: readonly unknown[]) =>
     first !== null && typeof first !== "boolean";
   if (fields.length === 0 || rows.some(isNotBoolean)) {
-    throw new RaceProblem("a rule must return true or false", line);
+    throw new RaceProblem("a rule must return true or false");
   }
   return rows;
 }

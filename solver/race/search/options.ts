@@ -31,15 +31,15 @@ export type LevelOptions = {
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
   /** How many connections all calls may have at a time. */
-  readonly connectionsMax?: number;
-  /** Called with the reasons when calls are blocked forever. */
-  readonly onStuck?: (reasons: readonly string[]) => void;
+  readonly connectionsMax?: number | undefined;
+  /** Called with the reason when a call is blocked forever. */
+  readonly onStuck?: (reason: string) => void;
   /** Returns the HTTP status or the exit code of a call, for the result. */
   readonly formatStatus?: (outcome: CallOutcome) => string;
   /** Called before every interleaving. */
   readonly before?: (() => unknown) | undefined;
   /** Called after the rules were checked, with the object that represents the outcome in the graph. */
-  readonly onOutcome?: (end: RaceEnd) => void;
+  readonly onOutcome?: ((end: RaceEnd) => void) | undefined;
   /** Called after every interleaving. */
   readonly onRun?: (runs: number) => void;
   /** Called once with the partial result when an interleaving breaks a rule while the exploration is still running. */

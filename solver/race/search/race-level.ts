@@ -16,6 +16,8 @@ import { createRowKnowledge } from "./row-dependence.ts";
 export type ExploredLevel = ExplorationResult & {
   /** The second pass, in which an autocommit write and its commit are separate steps. */
   readonly overlap?: ExplorationResult | undefined;
+  /** Whether an interleaving breaks a rule. Unset in an early report. */
+  readonly isBroken?: boolean;
   /** Notes that qualify the verdict. */
   readonly notes?: readonly Note[] | undefined;
 };
@@ -28,7 +30,7 @@ export async function raceLevel(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
   options: LevelOptions,
-): Promise<ExploredLevel & { readonly isBroken: boolean }> {
+): Promise<ExploredLevel> {
   const { replay, ignoredOrders = [] } = dbState.mode;
   const progress = createProgress(dbState, options);
   maskLogTableSerialColumns(dbState, options.varying);

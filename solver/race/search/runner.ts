@@ -64,7 +64,7 @@ export function createRunner(
       throw new AssumptionError("tablesIndependent");
     const { enabled, steps } = executed;
     recordProgress(progress, steps, calls);
-    if (executed.stuckMessages.length > 0) onStuck?.(executed.stuckMessages);
+    for (const reason of executed.stuckMessages) onStuck?.(reason);
     const usesRows = recordsFootprints && progress.rows.isUsable && level !== "serializable";
     const check = () => getBrokenRules(executed);
     const checked = usesRows

@@ -1,3 +1,5 @@
+import { RaceProblem } from "../common/problem.ts";
+
 /**
  * A placeholder such as `/*stock*\/1`. The comment names a column that was read earlier, and the literal after it is a
  * sample value. Both are replaced with the value that was read.
@@ -39,8 +41,31 @@ export function findPlaceholders(text: string): readonly Placeholder[] {
 /** A value in the server's text format, with the name of its type if that is known. */
 export type TypedValue = { readonly text: string | null; readonly type: string | undefined };
 
+/** The values that a transaction has read: the first row of each result, by column. */
+export type ColumnValues = Readonly<Record<string, TypedValue>>;
+
 /** Returns the value for a placeholder, or `undefined` if the comment is not meant as one. */
 export type PlaceholderResolver = (placeholder: Placeholder) => TypedValue | undefined;
+
+/**
+ * Returns the value of a column that was read earlier. Throws if there is no such column, with a message that begins
+ * with `errorSubject`.
+ */
+export function getColumnValue(
+  values: ColumnValues,
+  column: string,
+  errorSubject: string,
+  line?: number,
+): TypedValue {
+  const name = findName(Object.keys(values), column);
+  const value = name === undefined ? undefined : values[name];
+  if (value !== undefined) return value;
+  const columnList = Object.keys(values).join(", ") || "none";
+  throw new RaceProblem(
+    `${errorSubject} read a column ${column} (columns read: ${columnList})`,
+    line,
+  );
+}
 
 /** Replaces each placeholder and its sample with a value, unless `resolve` returns `undefined`. */
 export function fillPlaceholders(text: string, resolve: PlaceholderResolver): string {

@@ -2,23 +2,11 @@ import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { diagnoseRace } from "../../result/diagnosis/diagnose.ts";
 import type { TracedStatement } from "../../result/diagnosis/types.ts";
-import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { toReadKey } from "../../sql/literals.ts";
+import type { RerunOptions } from "../backend.ts";
 import { createLevelTrial, createLockTrial, type Trial } from "./trial.ts";
 import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
-
-/** A race with a candidate fix. `notes` are those that the result does not store. */
-type CandidateRace = { readonly race: Race; readonly notes?: readonly string[] };
-
-export type CandidateOptions = {
-  /** Races the same calls again from their setup, and stops at the first violation. */
-  readonly rerun: (
-    level: RaceLevel["level"],
-    interceptor: StatementInterceptor,
-  ) => Promise<CandidateRace>;
-  readonly isStrict: boolean;
-};
 
 export type CandidateResult = {
   readonly label: string;
@@ -34,7 +22,7 @@ const everyCallNote = "The lock was added wherever a call sends that query, with
 
 export async function tryLevel(
   level: RaceLevel["level"],
-  options: CandidateOptions,
+  options: RerunOptions,
 ): Promise<CandidateResult> {
   const { verdict } = await runTrial(level, createLevelTrial(level), options);
   return { label: level, verdict, lockedReads: [] };
@@ -47,7 +35,7 @@ export async function tryLevel(
 export async function tryForUpdate(
   level: RaceLevel["level"],
   staleReads: readonly TracedStatement[],
-  options: CandidateOptions,
+  options: RerunOptions,
 ): Promise<CandidateResult> {
   const lockedReads: TracedStatement[] = [];
   let verdict = createNegativeVerdict(
@@ -74,9 +62,9 @@ export async function tryForUpdate(
 async function runTrial(
   level: RaceLevel["level"],
   { interceptor, getObstacle, isApplied }: Trial,
-  { rerun, isStrict }: CandidateOptions,
+  { rerun, isStrict }: RerunOptions,
 ): Promise<{ readonly verdict: FixVerdict; readonly race?: Race }> {
-  const result = await rerun(level, interceptor).catch((error: unknown) => {
+  const result = await rerun(level, { interceptor }).catch((error: unknown) => {
     if (error instanceof RaceProblem) return error;
     throw error;
   });
@@ -84,7 +72,9 @@ async function runTrial(
   if (obstacle !== undefined) return { verdict: createNegativeVerdict("not applicable", obstacle) };
   if (result instanceof RaceProblem)
     return { verdict: createNegativeVerdict("not decided", result.message) };
-  const { race, notes = [] } = result;
+  const { race, untested, unexploredNotes: notes = [] } = result;
+  if (untested?.code === "silent_call")
+    return { verdict: createNegativeVerdict("not decided", untested.message) };
   const verdict = judgeFix(race, isStrict);
   if (verdict.kind !== "not decided" && !isApplied())
     return {

@@ -5,19 +5,14 @@ import { locateStatement, type StatementSources } from "../../result/diagnosis/s
 import { findFirstFailure } from "../../result/verdict.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { formatBriefStatement } from "../../sql/brief-statement.ts";
+import type { RerunOptions } from "../backend.ts";
 import { listUnverifiedAdvice } from "./advice.ts";
-import {
-  type CandidateOptions,
-  type CandidateResult,
-  tryForUpdate,
-  tryLevel,
-} from "./candidates.ts";
+import { type CandidateResult, tryForUpdate, tryLevel } from "./candidates.ts";
 import { isolationLevels } from "./trial.ts";
 
-export type SuggestOptions = CandidateOptions & {
+export type SuggestOptions = RerunOptions & {
   /** Receives the text in parts, since each candidate takes as long as a race. */
   readonly print: (text: string) => void;
-  readonly width: number;
   readonly sources: StatementSources;
 };
 

@@ -1,5 +1,5 @@
 import { CallFailure } from "../../common/problem.ts";
-import type { ColumnValues } from "../files/transaction-call.ts";
+import type { ColumnValues } from "../../sql/placeholders.ts";
 import type { ProxiedWork, WorkContext } from "../proxy/proxied-call.ts";
 import { describeResponse, formatStatus, sendRequest } from "./http.ts";
 import type { RequestSettings } from "./parse-call.ts";

@@ -1,19 +1,16 @@
 import type pg from "pg";
 import { RaceProblem } from "../../common/problem.ts";
 import { isServerError, type ObserverClient, textTypeParsers } from "../../database/session.ts";
+import { addCastHints } from "../../drivers/cast-hints.ts";
 import { AbandonedError, type CallConnection, type RaceCall } from "../../scheduler/participant.ts";
 import {
+  type ColumnValues,
   fillPlaceholders,
-  findName,
+  getColumnValue,
   type PlaceholderResolver,
-  type TypedValue,
 } from "../../sql/placeholders.ts";
 import type { FileStatement } from "../../sql/script.ts";
-import { addCastHints } from "./cast-hints.ts";
 import type { FileTransaction } from "./race-file.ts";
-
-/** The values that a transaction has read: the first row of each result, by column. */
-export type ColumnValues = Readonly<Record<string, TypedValue>>;
 
 /** Maps each type's oid to its name, as it is written in a cast. */
 export type TypeNames = ReadonlyMap<number, string>;
@@ -60,26 +57,6 @@ export function createTransactionCall(
       }
     },
   };
-}
-
-/**
- * Returns the value of a column that was read earlier. Throws if there is no such column, with a message that begins
- * with `errorSubject`.
- */
-export function getColumnValue(
-  values: ColumnValues,
-  column: string,
-  errorSubject: string,
-  line: number,
-): TypedValue {
-  const name = findName(Object.keys(values), column);
-  const value = name === undefined ? undefined : values[name];
-  if (value !== undefined) return value;
-  const columnList = Object.keys(values).join(", ") || "none";
-  throw new RaceProblem(
-    `${errorSubject} read a column ${column} (columns read: ${columnList})`,
-    line,
-  );
 }
 
 async function attemptTransaction(

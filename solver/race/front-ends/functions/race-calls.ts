@@ -12,11 +12,11 @@ import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/datab
 import { openReplaySessions } from "../../scheduler/open-sessions.ts";
 import { raceLevel } from "../../search/race-level.ts";
 import { createActivityTracker } from "./activity.ts";
-import { loadApplicationDriver, type PgDriver } from "./application-driver.ts";
+import { loadApplicationDriver } from "./application-driver.ts";
 import {
   type CallsRaceResult,
+  type CallTransport,
   defaultPoolSize,
-  type RaceBackend,
   type RaceCallsOptions,
   type RaceLabels,
   type RaceRequest,
@@ -41,14 +41,15 @@ export async function raceCalls(
   labels?: RaceLabels,
 ): Promise<CallsRaceResult> {
   const { preemptions: preemptionsMax, ignoreOrder: ignoredOrders = [] } = options;
-  const request = { ...options, mode: { preemptionsMax, ignoredOrders, ...options.mode } };
-  const participantCount = Object.keys(request.calls).length;
+  const participantCount = Object.keys(options.calls).length;
   if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
   const driver = loadApplicationDriver();
+  const mode = { preemptionsMax, ignoredOrders, ...options.mode };
+  const request: RaceRequest = { ...options, mode, labels, driver };
   const { database } = request;
   if (database !== undefined)
     return withTracedPrototypes([driver.Pool.prototype, driver.Client.prototype], () =>
-      raceProxiedCalls(database, { ...request, labels }, driver),
+      raceProxiedCalls(database, request),
     );
   return withTemporaryDatabase(directory, async (address) => {
     await loadSchema(address, request.schema, driver);
@@ -56,12 +57,12 @@ export async function raceCalls(
       participantCount,
       logs: request.logs,
       stepsMax: request.steps,
-      mode: request.mode,
+      mode,
     });
     const failed: FailedAssumptions = new Set();
     try {
       return await retryWithoutFailedAssumptions("pool", failed, () =>
-        raceInDatabase(dbState, { ...request, labels }, driver, !failed.has("idleCallsBlocked")),
+        raceInDatabase(dbState, request, !failed.has("idleCallsBlocked")),
       );
     } finally {
       await dbState.close();
@@ -73,7 +74,6 @@ export async function raceCalls(
 async function raceInDatabase(
   dbState: RaceDatabaseState,
   request: RaceRequest,
-  driver: PgDriver,
   detectsBlockedCalls: boolean,
 ): Promise<CallsRaceResult> {
   const activity = createActivityTracker();
@@ -86,39 +86,31 @@ async function raceInDatabase(
     sentLateRequests: new Set(),
   };
   const options = {
-    driver,
+    driver: request.driver,
     max: request.max ?? defaultPoolSize,
     activity,
     waitDetector,
     observations,
   };
   const runPass = (isReversed: boolean) =>
-    runRacePass(dbState, request, createPoolBackend(dbState, request, { ...options, isReversed }));
+    runRacePass(createPoolTransport(dbState, request, { ...options, isReversed }), request);
   const runBothPasses = async () => {
     const { replay } = dbState.mode;
     if (replay !== undefined) {
       await openReplaySessions(dbState, replay.schedule, options.max);
       return runPass(replay.schedule.isReversed);
     }
-    const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
-      isPassingRace(race, request.strict);
-    const forwardResult = await runPass(false);
-    if (observations.sentParallelQueries.size === 0 || !isPassing(forwardResult))
-      return forwardResult;
-    const reversedResult = await runPass(true);
-    const runs = forwardResult.runs + reversedResult.runs;
-    if (isPassing(reversedResult)) {
-      const isPartial = reversedResult.race.levels.some(
-        (level) => hasPartialOverlap(level) || getPasses(level).some(isBoundedPass),
-      );
-      return { ...(isPartial ? reversedResult : forwardResult), runs };
-    }
-    return {
-      ...reversedResult,
-      runs,
-      isReversed: true,
-      notes: [reversedNote, ...reversedResult.notes],
-    };
+    const forward = await runPass(false);
+    if (observations.sentParallelQueries.size === 0 || !isPassingRace(forward.race, request.strict))
+      return forward;
+    const reversed = await runPass(true);
+    const runs = forward.runs + reversed.runs;
+    if (!isPassingRace(reversed.race, request.strict))
+      return { ...reversed, runs, isReversed: true };
+    const isPartial = reversed.race.levels.some(
+      (level) => hasPartialOverlap(level) || getPasses(level).some(isBoundedPass),
+    );
+    return { ...(isPartial ? reversed : forward), runs };
   };
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
@@ -140,14 +132,12 @@ function assertExplorable({ usedListen, sentLateRequests }: CallObservations): v
   if (lateCall !== undefined) throw createLateRequestError(lateCall);
 }
 
-const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
-
-function createPoolBackend(
+function createPoolTransport(
   dbState: RaceDatabaseState,
   request: RaceRequest,
   options: CallOptions,
-): RaceBackend {
-  const { waitDetector, driver, max } = options;
+): CallTransport {
+  const { waitDetector, max } = options;
   const calls = Object.entries(request.calls).map(([name, work]) =>
     createApplicationCall(name, work, options),
   );
@@ -157,6 +147,7 @@ function createPoolBackend(
     waitDetector.clear();
     return request.before?.();
   };
-  const explore: RaceBackend["explore"] = (levelOptions) => raceLevel(dbState, calls, levelOptions);
-  return { calls, before, explore, driver, connectionsMax: max };
+  const explore: CallTransport["explore"] = (levelOptions) =>
+    raceLevel(dbState, calls, levelOptions);
+  return { dbState, calls, before, explore, connectionsMax: max };
 }

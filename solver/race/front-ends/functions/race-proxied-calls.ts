@@ -9,7 +9,6 @@ import type { ProxiedWork } from "../proxy/proxied-call.ts";
 import { raceThroughProxy } from "../proxy/proxied-race.ts";
 import { failProxy, type ProxyState, UnattributedStatementError } from "../proxy/proxy-state.ts";
 import type { BeforeHookContext } from "../proxy/race-state.ts";
-import type { PgDriver } from "./application-driver.ts";
 import { currentCall } from "./current-call.ts";
 import { withRaceDatabase } from "./race-database.ts";
 import {
@@ -31,10 +30,9 @@ const externalStateNote =
 export function raceProxiedCalls(
   database: RaceDatabase,
   request: RaceRequest,
-  driver: PgDriver,
 ): Promise<CallsRaceResult> {
   return withRaceDatabase(database, async ({ proxy, urlFor, watchMs }) => {
-    const { rule, logs, max = defaultPoolSize } = request;
+    const { rule, logs, driver, max = defaultPoolSize } = request;
     await loadSchema(proxy.address, request.schema, driver);
     const pools: pg.Pool[] = [];
     const proxiedCalls: ProxiedWork[] = [];
@@ -65,14 +63,13 @@ export function raceProxiedCalls(
       resetHint: "Reset it in the option before.",
     };
     try {
-      return await raceThroughProxy(proxy, options, async ({ dbState, ...backend }) => {
+      return await raceThroughProxy(proxy, options, async (proxied) => {
         const readOnlyRule: typeof rule =
-          rule && ((...args) => runReadOnlyHook(proxy, dbState, () => rule(...args)));
-        const result = await runRacePass(
-          dbState,
-          { ...request, ...(readOnlyRule && { rule: readOnlyRule }) },
-          { ...backend, driver },
-        );
+          rule && ((...args) => runReadOnlyHook(proxy, proxied.dbState, () => rule(...args)));
+        const result = await runRacePass(proxied, {
+          ...request,
+          ...(readOnlyRule && { rule: readOnlyRule }),
+        });
         return { ...result, unexploredNotes: [externalStateNote] };
       });
     } finally {

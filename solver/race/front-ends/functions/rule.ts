@@ -2,15 +2,13 @@ import { stripVTControlCharacters } from "node:util";
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type pg from "pg";
-import type { Note } from "../../common/note.ts";
 import { observeRelations } from "../../database/observe-relations.ts";
 import { isServerError, type ObserverClient } from "../../database/session.ts";
+import type { RuleCheck } from "../../drivers/backend.ts";
+import { createUntestedNote, getUntestedNotes } from "../../drivers/coverage.ts";
 import { formatShare } from "../../result/text/inconclusive-rules.ts";
-import { createUntestedNote, getUntestedNotes } from "../../result/text/untested-rules.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { CallConnection } from "../../scheduler/participant.ts";
-import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
-import type { ExploredLevel } from "../../search/race-level.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import type { PgDriver } from "./application-driver.ts";
 import { createRacePool } from "./pool.ts";
@@ -24,22 +22,13 @@ export type RuleCheckOptions = {
   readonly driver: PgDriver;
 };
 
-export type RuleCheck = {
-  /** Runs the rule after an interleaving, and resolves to its failure message, if any. */
-  readonly check: (executed: ExecutedInterleaving) => Promise<string | undefined>;
-  /** Associates the last check with the outcome of its interleaving. */
-  readonly onOutcome: (end: RaceEnd) => void;
-  /** Adds the notes about the rule to those of a level that passes. */
-  readonly getLevelNotes: (level: ExploredLevel) => readonly Note[];
-};
-
 const untestedAdvice = "Check that the calls do their work, and do not return early.";
 
 const dataNote = createUntestedNote(
   "the rule returned data instead of true or false, such as a row or a count. Only false or an exception breaks it, so return a comparison, or use an assertion.",
 );
 
-/** Creates the check for a test's rule. */
+/** Creates the check for a test's rule. Each distinct failure message counts as a separate rule. */
 export function createRuleCheck(
   { observer, schema }: RaceDatabaseState,
   { callNames, rule, failureMessage, driver }: RuleCheckOptions,
@@ -67,29 +56,28 @@ export function createRuleCheck(
       lastValue = await reads.observe(() => rule(db, Object.fromEntries(results)));
       hasReturnedTrue ||= lastValue === true;
       hasReturnedData ||= isData(lastValue);
-      return lastValue === false ? failureMessage : undefined;
+      return lastValue === false ? [{ name: failureMessage, sql: null }] : [];
     } catch (error) {
       // A database error means that the rule's own SQL is wrong, so rethrow it instead of reporting a violation.
       if (isServerError(error)) throw error;
-      return stripVTControlCharacters(getErrorMessage(error));
+      return [{ name: stripVTControlCharacters(getErrorMessage(error)), sql: null }];
     }
   };
   // A rule that only asserts returns undefined every time.
   const isInconclusive = (end: RaceEnd) =>
     valuesByOutcome.get(end) === null ||
     ((hasReturnedTrue || hasReturnedData) && valuesByOutcome.get(end) === undefined);
-  const getLevelNotes: RuleCheck["getLevelNotes"] = (level) => {
+  const getPassNotes: RuleCheck["getPassNotes"] = (level) => {
     const share = formatShare(level, isInconclusive);
     const inconclusiveNote = `The rule returned null or undefined in ${share}, which does not break it. If it should, add ?? false to the result, or use coalesce in the query.`;
     const ruleReads = [{ name: undefined, relations: reads.getRelations() }];
-    return [
-      ...(hasReturnedData ? [dataNote] : []),
-      ...getUntestedNotes(ruleReads, level, schema.tables, untestedAdvice),
-      ...(level.notes ?? []),
-      ...(share === undefined ? [] : [inconclusiveNote]),
-    ];
+    const unchangedNotes = getUntestedNotes(ruleReads, level, schema.tables, untestedAdvice);
+    return {
+      untested: [...(hasReturnedData ? [dataNote] : []), ...unchangedNotes],
+      inconclusive: share === undefined ? [] : [inconclusiveNote],
+    };
   };
-  return { check, onOutcome: (end) => void valuesByOutcome.set(end, lastValue), getLevelNotes };
+  return { check, onOutcome: (end) => void valuesByOutcome.set(end, lastValue), getPassNotes };
 }
 
 /** Returns whether a rule's value is a number, a string, rows or a query result, as opposed to an assertion object. */

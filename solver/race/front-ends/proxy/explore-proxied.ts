@@ -13,9 +13,7 @@ import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 import { warmUp } from "./warm-up.ts";
 
-export type ProxiedLevelResult = ExploredLevel & { readonly isBroken: boolean };
-
-const emptyResult: ProxiedLevelResult = {
+const emptyResult: ExploredLevel = {
   graph: { steps: [], end: undefined },
   undecided: undefined,
   runs: 0,
@@ -29,7 +27,7 @@ const emptyResult: ProxiedLevelResult = {
 export async function exploreProxied(
   raceState: ProxyRaceState,
   options: LevelOptions,
-): Promise<ProxiedLevelResult> {
+): Promise<ExploredLevel> {
   const { proxy, dbState, calls, pacing, constantTables } = raceState;
   const checkRules: RuleChecker = (executed) => {
     constantTables.record(executed);

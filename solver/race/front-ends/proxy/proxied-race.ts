@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { retryWithoutFailedAssumptions } from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import type { RaceBackend } from "../../drivers/backend.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
-import type { LevelOptions } from "../../search/options.ts";
 import { createClassifier } from "../../sql/visibility.ts";
 import {
   endInterleaving,
@@ -13,27 +12,17 @@ import {
   throwPendingError,
 } from "./between-interleavings.ts";
 import { watchConstantTables } from "./constant-tables.ts";
-import {
-  assertConstantTablesUnchanged,
-  exploreProxied,
-  type ProxiedLevelResult,
-} from "./explore-proxied.ts";
+import { assertConstantTablesUnchanged, exploreProxied } from "./explore-proxied.ts";
 import { watchIdle } from "./pollers.ts";
 import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
 import type { ProxiedOptions, ProxyRaceState } from "./race-state.ts";
 
-/** A race whose calls send their statements through the proxy. */
-export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {
-  /** The proxy's equivalent of `raceLevel`. */
-  readonly explore: (options: LevelOptions) => Promise<ProxiedLevelResult>;
-};
+/** The part of a backend that is the same for all calls that send their statements through the proxy. */
+export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before" | "failed"> &
+  Pick<RaceBackend, "explore">;
 
-/**
- * Takes the current contents of the proxy's database as the initial state of every interleaving, and invokes `race`.
- * Invokes it again if the application does something that the warm-up runs did not show, such as sending parallel
- * queries.
- */
+/** Takes the current contents of the proxy's database as the initial state of every interleaving, and invokes `race`. */
 export async function raceThroughProxy<Result>(
   proxy: ProxyState,
   options: ProxiedOptions,
@@ -66,9 +55,8 @@ export async function raceThroughProxy<Result>(
     const idleStatements = hasBackgroundTraffic ? await watchIdle(proxy, 2 * watchMs) : [];
     const raceState = await createRaceState(proxy, dbState, options, idleStatements);
     const { calls, before, failed } = raceState;
-    return await retryWithoutFailedAssumptions("race", failed, () =>
-      race({ dbState, calls, before, explore: (level) => exploreProxied(raceState, level) }),
-    );
+    const explore: RaceBackend["explore"] = (level) => exploreProxied(raceState, level);
+    return await race({ dbState, calls, before, explore, failed });
   } finally {
     Object.assign(proxy, {
       classify: createClassifier(),

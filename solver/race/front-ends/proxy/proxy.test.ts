@@ -383,7 +383,7 @@ test("a lock that a call leaves in its pool blocks the other call forever, in ev
     calls: forBothCalls(sendStatements("select pg_advisory_lock(1)")),
   });
   expect(getCounts(result)).toEqual(["2 of 2"]);
-  expect(result.notes.join()).toContain("ben is blocked forever on a lock held by ana");
+  expect(result.stuckReasons.join()).toContain("ben is blocked forever on a lock held by ana");
 });
 
 test("calls that share a client disable partial-order reduction, so a race on a shared variable is found", async () => {

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../../common/problem.ts";
+import { findSilentCall } from "../../drivers/coverage.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-interleaving.ts";
 import { compareSteps } from "../../scheduler/varying.ts";
 import type { LevelOptions } from "../../search/options.ts";
@@ -37,8 +38,8 @@ export async function warmUp(
   // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
   await sleep(2 * options.watchMs);
   throwPendingError(proxy);
-  const silentCallIndex = cold.enabled.indexOf(false);
-  if (silentCallIndex >= 0 && !raceState.failed.has("queriesRecur"))
+  const silentCallIndex = findSilentCall(cold);
+  if (silentCallIndex !== undefined && !raceState.failed.has("queriesRecur"))
     throw new RaceProblem(options.formatSilentCallError(silentCallIndex, cold));
   for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
     await run(firstParticipant);

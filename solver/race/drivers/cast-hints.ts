@@ -1,11 +1,11 @@
-import type { ServerError } from "../../database/session.ts";
+import type { ServerError } from "../database/session.ts";
 import {
   findPlaceholders,
   isNumberInText,
   type Placeholder,
   type PlaceholderResolver,
   type TypedValue,
-} from "../../sql/placeholders.ts";
+} from "../sql/placeholders.ts";
 
 /** The SQLSTATEs of an undefined or ambiguous function or operator, a type mismatch, and an impossible cast. */
 const typeErrorCodes = ["42883", "42725", "42804", "42846"];

@@ -1,0 +1,102 @@
+// What a front end gives the driver, and what it gets back.
+
+import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { FailedAssumptions } from "../common/assumptions.ts";
+import type { Note } from "../common/note.ts";
+import type { RaceResult, ResultRule } from "../result/race-result.ts";
+import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { RaceCall } from "../scheduler/participant.ts";
+import type { RaceMode } from "../scheduler/race-mode.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { LevelOptions } from "../search/options.ts";
+import type { ExploredLevel } from "../search/race-level.ts";
+import type { CallCoverage, CoverageOptions, Untested } from "./coverage.ts";
+import type { SerialOptions } from "./serial.ts";
+
+/** The calls of a race, the database state from which they start, and their rules. */
+export type RaceBackend = Omit<SerialOptions, "level" | "varying"> & {
+  readonly title: string;
+  readonly dbState: RaceDatabaseState;
+  readonly calls: readonly RaceCall[];
+  /** Explores one isolation level: `raceLevel`, or the proxy's equivalent. */
+  readonly explore: (options: LevelOptions) => Promise<ExploredLevel>;
+  /** Records the assumptions that fail, if `explore` makes any about the whole race. */
+  readonly failed?: FailedAssumptions;
+  /** The user's rules. Without them, every interleaving must match a serial order. */
+  readonly rules: RaceRules | undefined;
+  readonly coverage: CoverageOptions;
+  readonly notes?: NoteOptions;
+};
+
+type NoteOptions = {
+  /** Whether the notes give the reasons why calls are blocked forever. */
+  readonly listsStuckCalls?: boolean;
+  /** Whether columns of times and UUIDs are listed among those that the default rule does not compare. */
+  readonly listsTimeColumns?: boolean;
+  /** Returns the front end's notes on the calls of a level that passes. */
+  readonly getCallNotes?: (calls: readonly CallCoverage[]) => readonly Note[];
+  /** What a level that passes says nothing about. */
+  readonly scope?: Note;
+};
+
+export type RaceRules = {
+  /** The rules that the result lists even if no interleaving breaks them. */
+  readonly listed: readonly ResultRule[];
+  /** Creates the check for one isolation level. */
+  readonly createCheck: () => RuleCheck;
+};
+
+export type RuleCheck = {
+  /** Returns the rules that the interleaving which has just ended breaks. */
+  readonly check: (executed: ExecutedInterleaving) => Promise<readonly ResultRule[]>;
+  /** Associates the last check with the outcome of its interleaving. */
+  readonly onOutcome?: (end: RaceEnd) => void;
+  /** Returns the notes on the rules of a level that passes. */
+  readonly getPassNotes: (level: ExploredLevel) => {
+    /** A rule may have passed without checking anything. */
+    readonly untested?: readonly Note[];
+    /** A rule was neither true nor false in some interleavings. */
+    readonly inconclusive?: readonly Note[];
+    /** Something was checked in no interleaving. */
+    readonly unchecked?: readonly Note[];
+  };
+  readonly getFailureNotes?: () => readonly Note[];
+};
+
+/** How much of a race to explore, and whom to tell about its progress. */
+export type RaceSettings = {
+  readonly source: RaceResult["source"];
+  readonly levels: readonly RaceLevel["level"][];
+  readonly runsMax: number;
+  /** Whether to run every interleaving instead of skipping equivalent ones. */
+  readonly isExhaustive?: boolean;
+  /** Whether to stop at the first interleaving that fails. */
+  readonly stopsAtFirst?: boolean | undefined;
+  /** Called once with the result so far, when an interleaving breaks a rule while the race is still running. */
+  readonly onViolation?: ((race: RaceResult) => void) | undefined;
+  /** Called after every interleaving. */
+  readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
+};
+
+export type RaceRun = {
+  readonly race: RaceResult;
+  /** The number of interleavings that were run, at all levels together. */
+  readonly runs: number;
+  /** Why calls are blocked forever. */
+  readonly stuckReasons: readonly string[];
+  /** Set if the race proves nothing. It must then not be reported as passing. */
+  readonly untested: Untested | undefined;
+};
+
+/** What a replay and the trial of a fix need from an entry point. */
+export type RerunOptions = {
+  /** Races the same calls again from their setup, and stops at the first violation. */
+  readonly rerun: (level: RaceLevel["level"], mode: RaceMode) => Promise<Rerun>;
+  readonly isStrict: boolean;
+  /** The line width of the report, in characters. */
+  readonly width: number;
+};
+
+/** `unexploredNotes` are notes that the result does not store. */
+type Rerun = Pick<RaceRun, "race"> &
+  Partial<RaceRun> & { readonly unexploredNotes?: readonly string[] };

@@ -1,0 +1,178 @@
+// Decides whether a race has tested anything. Calls that send nothing, always fail or never write satisfy any rule that
+// the setup satisfies, so their race must not pass.
+
+import type { Note } from "../common/note.ts";
+import { diffRows } from "../common/row-diff.ts";
+import type { SchemaTable } from "../database/schema.ts";
+import type { RaceResult } from "../result/race-result.ts";
+import { formatSqlState } from "../result/text/format.ts";
+import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import type { RaceCall } from "../scheduler/participant.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import { type ExploredLevel, isPassingExploration } from "../search/race-level.ts";
+
+/** Why a race proves nothing. */
+export type Untested = {
+  readonly code: "silent_call" | "failing_call" | "no_write" | "no_commit";
+  readonly message: string;
+};
+
+/** What one call did in the interleavings that were run. */
+export type CallCoverage = {
+  readonly index: number;
+  readonly name: string;
+  hasSent: boolean;
+  /** Tracked only if the race requires a write. */
+  hasWritten: boolean;
+  /** The statuses with which it returned. */
+  readonly statuses: Set<number>;
+  /** Its first exception. */
+  error: unknown;
+};
+
+/** A front end's requirements. It selects each of the first three by giving the message for a race that misses it. */
+export type CoverageOptions = {
+  /** Every call sends a statement. */
+  readonly formatSilentCall?: (call: CallCoverage) => string;
+  /** Every call succeeds in some interleaving. */
+  readonly formatFailingCall?: (call: CallCoverage, searchNotes: readonly Note[]) => string;
+  /** Some call writes to a table. */
+  readonly formatNoWrite?: (searchNotes: readonly Note[]) => string;
+  /** If given, some call has to commit. For each call: whether it has done so when it succeeds. */
+  readonly commitsOnSuccess?: readonly boolean[];
+  /** Returns the HTTP status in a call's return value. Without one, the status is 0. */
+  readonly getStatus?: (value: unknown) => number;
+};
+
+/** A rule with the oids of the relations that it read in any interleaving. The rule of `expectNoRace` has no name. */
+export type RuleReads = { readonly name: string | undefined; readonly relations: Set<number> };
+
+export function trackCoverage(
+  raceCalls: readonly RaceCall[],
+  { formatNoWrite, getStatus }: CoverageOptions,
+): {
+  readonly calls: readonly CallCoverage[];
+  readonly record: (executed: ExecutedInterleaving) => void;
+} {
+  const calls = raceCalls.map(({ name }, index): CallCoverage => {
+    return {
+      index,
+      name,
+      hasSent: false,
+      hasWritten: false,
+      statuses: new Set(),
+      error: undefined,
+    };
+  });
+  const recordCall = (call: CallCoverage, { ended, steps }: ExecutedInterleaving) => {
+    const outcome = ended[call.index];
+    if (outcome?.ok === true) call.statuses.add(getStatus?.(outcome.value) ?? 0);
+    else call.error ??= outcome?.error;
+    call.hasSent ||= steps.some(({ participantIndex }) => participantIndex === call.index);
+    if (formatNoWrite) call.hasWritten ||= steps.some((step) => hasWrittenInStep(step, call.index));
+  };
+  return { calls, record: (executed) => calls.forEach((call) => void recordCall(call, executed)) };
+}
+
+/** Returns why the calls of a level prove nothing, if so. Only a silent call invalidates a level that fails. */
+export function findUntestedCall(
+  calls: readonly CallCoverage[],
+  level: ExploredLevel,
+  { formatSilentCall, formatFailingCall, formatNoWrite }: CoverageOptions,
+): Untested | undefined {
+  const silent = calls.find(({ hasSent, statuses }) => !hasSent && statuses.size > 0);
+  if (silent && formatSilentCall) return { code: "silent_call", message: formatSilentCall(silent) };
+  if (!isPassingExploration(level)) return undefined;
+  // A redirect without a write is a rejection, because that is how an application sends a request to its login page.
+  const failing = calls.find(({ statuses, hasWritten }) =>
+    [...statuses].every((status) => status >= (hasWritten ? 400 : 300)),
+  );
+  if (failing && formatFailingCall)
+    return { code: "failing_call", message: formatFailingCall(failing, level.notes ?? []) };
+  if (formatNoWrite && !calls.some(({ hasWritten }) => hasWritten))
+    return { code: "no_write", message: formatNoWrite(level.notes ?? []) };
+  return undefined;
+}
+
+/** Returns why a decided race proves nothing, if no call commits in any interleaving at any level. */
+export function findUncommitted(
+  { levels, transactions }: RaceResult,
+  { commitsOnSuccess }: CoverageOptions,
+): Untested | undefined {
+  if (!commitsOnSuccess || levels.some(({ orders }) => orders === null)) return undefined;
+  const outcomes = levels.flatMap((level) => level.outcomes);
+  const reasons = transactions.map((name, index) => {
+    const finalStatuses = outcomes.map(({ ends }) => ends[index] ?? "");
+    if (finalStatuses.includes("waits")) return undefined;
+    if (!finalStatuses.includes("ok")) return `${name} ${formatSqlState(finalStatuses[0] ?? "")}`;
+    return commitsOnSuccess[index] ? undefined : `${name} rolled back`;
+  });
+  if (reasons.includes(undefined)) return undefined;
+  return {
+    code: "no_commit",
+    message: `no transaction commits in any interleaving, so nothing was tested (${reasons.join("; ")})`,
+  };
+}
+
+/** Returns the index of a call that sent no statement in one run, if any. The proxy checks this before it explores. */
+export function findSilentCall({ enabled }: ExecutedInterleaving): number | undefined {
+  return enabled.includes(false) ? enabled.indexOf(false) : undefined;
+}
+
+/** Returns a note for each rule that reads tables, none of which changes in any interleaving. */
+export function getUntestedNotes(
+  rules: readonly RuleReads[],
+  level: ExploredLevel,
+  tables: readonly SchemaTable[],
+  advice: string,
+): readonly Note[] {
+  return rules.flatMap(({ name, relations }) => {
+    const readTables = tables.filter(({ oid }) => relations.has(oid));
+    if (
+      readTables.length === 0 ||
+      readTables.some((table) => isChanged(level, tables.indexOf(table)))
+    )
+      return [];
+    const names = readTables.map((table) => table.name).join(", ");
+    return createUntestedNote(
+      `no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`,
+    );
+  });
+}
+
+export function createUntestedNote(reason: string): Note {
+  return { code: "untested", message: `POSSIBLY UNTESTED: ${reason}` };
+}
+
+/**
+ * Returns whether a call wrote to a table in a step. PostgreSQL's command tag (`done`) reveals a write that changes no
+ * value, and comparing the rows reveals a write made inside a function.
+ */
+function hasWrittenInStep(step: ExecutedStep, callIndex: number): boolean {
+  const writeTagPattern = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
+  const responses = step.responses.filter(([responderIndex]) => responderIndex === callIndex);
+  if (responses.some(([, response]) => "done" in response && writeTagPattern.test(response.done)))
+    return true;
+  const tables = step.observation?.committed?.after ?? [];
+  return responses.length > 0 && tables.some((_, index) => changesTable(step, index));
+}
+
+/** Returns whether any step of either pass commits a change to a table's rows. */
+function isChanged({ graph, overlap }: ExploredLevel, tableIndex: number): boolean {
+  const nodes = new Set([graph, overlap?.graph ?? graph]);
+  for (const { steps } of nodes) {
+    for (const { step, next } of steps) {
+      if (changesTable(step, tableIndex)) return true;
+      nodes.add(next);
+    }
+  }
+  return false;
+}
+
+function changesTable({ observation }: ExecutedStep, tableIndex: number): boolean {
+  const committed = observation?.committed;
+  const [before, after] = [committed?.before[tableIndex], committed?.after[tableIndex]];
+  if (before === after) return false;
+  const { removed, added } = diffRows(before, after);
+  return removed.length + added.length > 0;
+}

@@ -1,0 +1,76 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { getCommittedTables, walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import { listSteps } from "../../result/text/collapse-steps.ts";
+import { renderLanes } from "../../result/text/lanes.ts";
+import { renderFinalState } from "../../result/text/state.ts";
+import { formatOutcomeSummary, renderNotes } from "../../result/text/text.ts";
+import { findFirstFailure } from "../../result/verdict.ts";
+import type { ReplayRequest } from "../../scheduler/race-mode.ts";
+import { parseSchedule, type Schedule } from "../../scheduler/schedule.ts";
+import { assertSameCalls } from "../../search/replay-fit.ts";
+import type { RerunOptions } from "../backend.ts";
+
+export const oneInterleavingNote =
+  "A replay checks one interleaving only. Run the race without the schedule to check all of them.";
+
+export type ReplayOptionContext = {
+  /** The option's name in messages. */
+  readonly label: string;
+  readonly callNames: readonly string[];
+  /** The isolation levels that the user has chosen, if any. */
+  readonly levels: readonly RaceLevel["level"][] | undefined;
+  /** The values of the options that do not apply to a single interleaving. */
+  readonly otherOptions: Readonly<Record<string, unknown>>;
+};
+
+/** Reads the schedule of a replay. Throws if it is malformed or for other calls, or if another option contradicts it. */
+export function readReplayOption(
+  text: unknown,
+  { label, callNames, levels, otherOptions }: ReplayOptionContext,
+): Schedule {
+  const conflicts = Object.keys(otherOptions).filter(
+    (name) => otherOptions[name] !== undefined && otherOptions[name] !== false,
+  );
+  if (conflicts.length > 0)
+    throw new RaceProblem(
+      `${label} runs one interleaving, and cannot be combined with ${conflicts.join(" or ")}. Remove one of them.`,
+    );
+  const parsed = parseSchedule(typeof text === "string" ? text : "");
+  if (!parsed.ok) throw new RaceProblem(`${label}: ${JSON.stringify(text)} is ${parsed.error}`);
+  const { level } = parsed.value;
+  if (levels?.includes(level) === false)
+    throw new RaceProblem(
+      `${label}: the schedule is for ${level}, not for ${levels.join(" or ")}. Leave out the isolation level; the schedule includes it.`,
+    );
+  assertSameCalls(parsed.value, callNames);
+  return parsed.value;
+}
+
+/** Runs the interleaving of a schedule, and renders its verdict and steps. Throws if it does not reach its end. */
+export async function replayRace(
+  replay: ReplayRequest,
+  { rerun, width, isStrict }: RerunOptions,
+): Promise<{ readonly isPassing: boolean; readonly text: string }> {
+  const { race, stuckReasons = [] } = await rerun(replay.schedule.level, { replay });
+  const [level] = race.levels;
+  const outcome = level?.outcomes[0];
+  if (outcome === undefined || level?.undecidedCode !== "replayed")
+    throw new RaceProblem(
+      `The replay did not finish: ${level?.undecided}${renderNotes(level?.notes ?? [])}`.trimEnd(),
+    );
+  const isPassing = findFirstFailure(race, isStrict) === undefined;
+  const steps = walkInterleaving(race, level.start, outcome.clearest);
+  const verdict = isPassing ? "passes; no other interleaving was checked" : "fails";
+  const text = `The replayed interleaving of ${race.transactions.join(" and ")} at ${level.level} ${verdict}
+  ${formatOutcomeSummary(race, outcome)}
+
+${renderLanes(listSteps(steps), race.transactions, width)}
+Final state:
+${renderFinalState(getCommittedTables(race, race.initial), steps.at(-1)?.committed ?? [])}`;
+  const notes = [...(level.notes ?? []), ...(isPassing ? [oneInterleavingNote] : [])];
+  return {
+    isPassing,
+    text: [`${text}${renderNotes(notes)}`, ...(isPassing ? [] : stuckReasons)].join("\n"),
+  };
+}

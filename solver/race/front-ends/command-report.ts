@@ -1,0 +1,59 @@
+import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { findFailingSchedule } from "../drivers/replay/failing-schedule.ts";
+import type { PageOptions } from "../result/page/race-page.ts";
+import type { RaceResult } from "../result/race-result.ts";
+import { encodeResult } from "../result/stored-result.ts";
+import { compareRaces } from "../result/text/compare.ts";
+import { renderRaceText } from "../result/text/text.ts";
+import { hasStrictFailure, isBoundedPass, isPassingRace } from "../result/verdict.ts";
+import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
+
+/** Writes and prints the result, and returns the exit status. */
+export async function reportResult(
+  race: RaceResult,
+  expectedRace: RaceResult | undefined,
+  options: RaceCommandOptions & { readonly reportOptions: PageOptions },
+  context: RaceCommandContext,
+): Promise<number> {
+  const { result, report, expect, strict = false, reportOptions } = options;
+  // A result contains every table of the setup, so encoding it can take longer than the race.
+  const json = result !== undefined || options.format === "json" ? encodeResult(race) : "";
+  const page =
+    report === undefined
+      ? ""
+      : (await import("../result/page/race-page.ts")).renderRacePage(race, strict, reportOptions);
+  context.write([
+    { path: result, text: json },
+    { path: report, text: page },
+  ]);
+  context.out(
+    options.format === "json" ? json : renderRaceText(race, context.width, strict, reportOptions),
+  );
+  const schedule = findFailingSchedule(race, { isStrict: strict });
+  if (schedule !== undefined) printSchedule(schedule, options, context);
+  if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
+  const differences = compareRaces(expectedRace, race);
+  for (const difference of differences) context.error(`${expect}: ${difference}.\n`);
+  const isUndecided = race.levels.some(
+    (level) =>
+      (level.orders === null && !level.outcomes.some(isBroken)) ||
+      getPasses(level).some(isBoundedPass),
+  );
+  if (differences.length === 0 && isUndecided)
+    context.error(
+      `${expect}: warning: the results match, but the race is not decided, so a violation may exist.\n`,
+    );
+  return differences.length === 0 && !(strict && hasStrictFailure(race)) ? 0 : 1;
+}
+
+function printSchedule(
+  schedule: string,
+  { format }: RaceCommandOptions,
+  { out, error }: RaceCommandContext,
+): void {
+  if (format === "text") out(`\nTo run only this interleaving, add --replay ${schedule}\n`);
+  else
+    error(
+      `To run only the simplest failing interleaving, replace --format with --replay ${schedule}\n`,
+    );
+}
