@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { expect, test } from "vitest";
-import { includesNightly } from "../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOptions } from "./front-ends/functions/types.ts";
 
@@ -271,3 +271,32 @@ test("the schema can be a migration function, even one whose trigger forbids TRU
   });
   expect(result.orders).toBe("2");
 });
+
+const readStockSql = "select stock from products";
+
+const retryOpenings: readonly (readonly [string, (client: pg.PoolClient) => Promise<unknown>])[] = [
+  ["in one query with its first read", (client) => client.query(`begin; ${readStockSql}`)],
+  ...nightly([
+    "while the rollback is still running",
+    (client: pg.PoolClient) => client.query("begin").then(() => client.query(readStockSql)),
+  ] as const),
+];
+
+test.each(retryOpenings)(
+  "without a rule, a failed attempt is not compared if the retry sends BEGIN %s",
+  async (_, open) => {
+    const restock = async (pool: pg.Pool) => {
+      const client = await pool.connect();
+      for (let isDone = false; !isDone; ) {
+        await open(client);
+        isDone = await client.query("update products set stock = stock + 1").then(Boolean, () => false);
+        if (isDone) await client.query("commit");
+        else void client.query("rollback");
+      }
+      client.release();
+    };
+    const calls = { ana: restock, ben: restock };
+    const race = expectNoRace({ schema, calls, isolation: "repeatable read" });
+    await expect(race).resolves.toMatchObject({ orders: expect.any(String) });
+  },
+);

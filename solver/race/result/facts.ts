@@ -1,3 +1,4 @@
+import { describeStatement } from "../sql/describe.ts";
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
 import { toColumnKey } from "../database/object-ids.ts";
@@ -35,10 +36,13 @@ export function getResponseFacts(
   let text = "";
   for (const { participantIndex, statement, responses } of steps) {
     if (participantIndex === callIndex) {
-      // Discard the responses of an earlier attempt.
-      if (statement.begin !== undefined) facts = [];
       text = statement.text;
+      // Discard the responses of an earlier attempt.
+      if (statement.begin !== undefined || describeStatement(text).commands.includes("begin"))
+        facts = [];
     }
+    // BEGIN takes a step, and so has a response here, only if its connection was busy when the call sent it.
+    if (describeStatement(text).onlyBegins) continue;
     for (const [responderIndex, response] of responses) {
       if (responderIndex === callIndex && !ignored.has(response))
         facts.push(toResponseFact([callIndex, facts.length], text, response, context));
