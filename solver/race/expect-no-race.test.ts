@@ -289,7 +289,9 @@ test.each(retryOpenings)(
       const client = await pool.connect();
       for (let isDone = false; !isDone; ) {
         await open(client);
-        isDone = await client.query("update products set stock = stock + 1").then(Boolean, () => false);
+        isDone = await client
+          .query("update products set stock = stock + 1")
+          .then(Boolean, () => false);
         if (isDone) await client.query("commit");
         else void client.query("rollback");
       }

@@ -4,8 +4,12 @@ import { RaceProblem } from "./common/problem.ts";
 import { type RaceServer, startServer } from "./database/start-server.ts";
 import type { RerunOptions } from "./drivers/backend.ts";
 import { withCallSites } from "./drivers/call-sites.ts";
-import { findFailingSchedule } from "./drivers/replay/failing-schedule.ts";
-import { oneInterleavingNote, readReplayOption, replayRace } from "./drivers/replay/replay.ts";
+import {
+  findFailingSchedule,
+  oneInterleavingNote,
+  readReplayOption,
+  replayRace,
+} from "./drivers/replay/replay.ts";
 import { suggestFixes } from "./drivers/suggest/suggest-fixes.ts";
 import { currentCall } from "./front-ends/functions/current-call.ts";
 import { getExpectedErrorsHint } from "./front-ends/functions/expected-errors.ts";

@@ -9,6 +9,7 @@ import { formatSqlState } from "../result/text/format.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { RuleChecker } from "../search/options.ts";
 import { type ExploredLevel, isPassingExploration } from "../search/race-level.ts";
 
 /** Why a race proves nothing. */
@@ -47,12 +48,13 @@ export type CoverageOptions = {
 /** A rule with the oids of the relations that it read in any interleaving. The rule of `expectNoRace` has no name. */
 export type RuleReads = { readonly name: string | undefined; readonly relations: Set<number> };
 
+/** Records what the calls do in each interleaving that a watched checker receives. */
 export function trackCoverage(
   raceCalls: readonly RaceCall[],
   { formatNoWrite, getStatus }: CoverageOptions,
 ): {
   readonly calls: readonly CallCoverage[];
-  readonly record: (executed: ExecutedInterleaving) => void;
+  readonly watch: (checkRules: RuleChecker) => RuleChecker;
 } {
   const calls = raceCalls.map(({ name }, index): CallCoverage => {
     return {
@@ -71,7 +73,13 @@ export function trackCoverage(
     call.hasSent ||= steps.some(({ participantIndex }) => participantIndex === call.index);
     if (formatNoWrite) call.hasWritten ||= steps.some((step) => hasWrittenInStep(step, call.index));
   };
-  return { calls, record: (executed) => calls.forEach((call) => void recordCall(call, executed)) };
+  return {
+    calls,
+    watch: (checkRules) => (executed) => {
+      for (const call of calls) recordCall(call, executed);
+      return checkRules(executed);
+    },
+  };
 }
 
 /** Returns why the calls of a level prove nothing, if so. Only a silent call invalidates a level that fails. */

@@ -1,7 +1,7 @@
 import { retryWithoutFailedAssumptions } from "../common/assumptions.ts";
 import type { Note } from "../common/note.ts";
 import { buildRaceResult } from "../result/build-result.ts";
-import { errorRule, type RaceResult, type ResultRule, serialRule } from "../result/race-result.ts";
+import { errorRule, type RaceResult, serialRule } from "../result/race-result.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import { type ExploredLevel, isPassingExploration } from "../search/race-level.ts";
 import type { RaceBackend, RaceRun, RaceSettings, RuleCheck } from "./backend.ts";
@@ -9,15 +9,6 @@ import { createChecker } from "./checker.ts";
 import { type CallCoverage, findUncommitted, findUntestedCall, trackCoverage } from "./coverage.ts";
 
 type RacedLevel = Parameters<typeof buildRaceResult>[2][number];
-
-/** What the levels of a race have found so far. It is discarded when the race starts again. */
-type Findings = {
-  readonly varying: VaryingValues;
-  /** The listed rules, followed by the others in the order in which they were first broken. */
-  readonly rules: ResultRule[];
-  readonly levels: RacedLevel[];
-  readonly stuckReasons: Set<string>;
-};
 
 /** Races a backend's calls from its database state, and starts again if an assumption about the whole race fails. */
 export function runRace(backend: RaceBackend, settings: RaceSettings): Promise<RaceRun> {
@@ -33,49 +24,36 @@ export function runRace(backend: RaceBackend, settings: RaceSettings): Promise<R
 
 /** Runs the stages of a race: for each level the checker, the search, the coverage and the notes; then the result. */
 async function raceLevels(backend: RaceBackend, settings: RaceSettings): Promise<RaceRun> {
-  const findings = createFindings(backend);
-  const { varying, rules, levels, stuckReasons } = findings;
-  const { runsMax, isExhaustive = false, stopsAtFirst, onRun, onViolation } = settings;
+  const { dbState, calls, title, before, connectionsMax } = backend;
+  const { source, runsMax, isExhaustive = false, stopsAtFirst, onRun, onViolation } = settings;
+  const varying: VaryingValues = { columns: new Set(), positions: new Set() };
+  const rules = [...(backend.rules?.listed ?? [serialRule])];
+  const header = { source, title, transactions: calls.map(({ name }) => name), rules };
+  const buildResult = (levels: readonly RacedLevel[]) =>
+    withoutUnusedErrorRule(buildRaceResult(dbState, header, levels, varying));
+  const levels: RacedLevel[] = [];
   let untested: RaceRun["untested"];
   for (const level of settings.levels) {
     const checker = createChecker(backend, { level, varying }, rules);
-    const coverage = trackCoverage(backend.calls, backend.coverage);
-    const stuck = new Set<string>();
+    const coverage = trackCoverage(calls, backend.coverage);
     const explored = await backend.explore({
-      ...{ level, varying, runsMax, isExhaustive, stopsAtFirst },
-      before: backend.before,
-      connectionsMax: backend.connectionsMax,
-      checkRules: (executed) => {
-        coverage.record(executed);
-        return checker.checkRules(executed);
-      },
+      ...{ level, varying, runsMax, isExhaustive, stopsAtFirst, before, connectionsMax },
+      checkRules: coverage.watch(checker.checkRules),
       onOutcome: checker.onOutcome,
-      onStuck: (reason) => stuck.add(reason),
       onRun: (runs) => onRun?.(level, runs),
-      onViolation: (partial) =>
-        onViolation?.(buildResult(backend, settings, findings, [{ level, ...partial }])),
+      onViolation: (partial) => onViolation?.(buildResult([{ level, ...partial }])),
     });
     untested = findUntestedCall(coverage.calls, explored, backend.coverage);
-    const notes = assembleNotes(backend, explored, checker, { calls: coverage.calls, stuck });
+    const notes = assembleNotes(backend, explored, checker, coverage.calls);
     levels.push({ level, ...explored, notes });
-    for (const reason of stuck) stuckReasons.add(reason);
     if (untested !== undefined || (explored.isBroken && stopsAtFirst)) break;
   }
-  const race = buildResult(backend, settings, findings, levels);
+  const race = buildResult(levels);
   return {
     race,
     runs: levels.reduce((sum, { runs }) => sum + runs, 0),
-    stuckReasons: [...stuckReasons],
+    stuckReasons: levels.flatMap(({ stuckReasons = [] }) => [...stuckReasons]),
     untested: untested ?? findUncommitted(race, backend.coverage),
-  };
-}
-
-function createFindings({ rules }: RaceBackend): Findings {
-  return {
-    varying: { columns: new Set(), positions: new Set() },
-    rules: [...(rules?.listed ?? [serialRule])],
-    levels: [],
-    stuckReasons: new Set(),
   };
 }
 
@@ -84,10 +62,13 @@ function assembleNotes(
   { notes: options = {} }: RaceBackend,
   level: ExploredLevel,
   checker: Omit<RuleCheck, "check">,
-  { calls, stuck }: { readonly calls: readonly CallCoverage[]; readonly stuck: Set<string> },
+  calls: readonly CallCoverage[],
 ): readonly Note[] {
-  const stuckNotes = options.listsStuckCalls ? [...stuck].map((reason) => `${reason}.`) : [];
-  const searchNotes = [...stuckNotes.sort(), ...(level.notes ?? [])];
+  const stuckReasons = options.listsStuckCalls ? [...(level.stuckReasons ?? [])] : [];
+  const searchNotes = [
+    ...stuckReasons.map((reason) => `${reason}.`).sort(),
+    ...(level.notes ?? []),
+  ];
   if (!isPassingExploration(level)) return [...searchNotes, ...(checker.getFailureNotes?.() ?? [])];
   const { untested = [], inconclusive = [], unchecked = [] } = checker.getPassNotes(level);
   return [
@@ -100,17 +81,11 @@ function assembleNotes(
   ];
 }
 
-function buildResult(
-  { dbState, title, calls }: RaceBackend,
-  { source }: RaceSettings,
-  { rules, varying }: Findings,
-  levels: readonly RacedLevel[],
-): RaceResult {
-  const header = { source, title, transactions: calls.map(({ name }) => name), rules: [...rules] };
-  const race = buildRaceResult(dbState, header, levels, varying);
-  // A pass that was discarded may have been the only one to break `errorRule`.
-  const isErrorRuleUnused =
-    rules.at(-1) === errorRule &&
-    race.nodes.every((node) => Array.isArray(node) || !node.broken.includes(rules.length - 1));
-  return isErrorRuleUnused ? { ...race, rules: rules.slice(0, -1) } : race;
+/** Removes `errorRule` if only a pass that was discarded has broken it. */
+function withoutUnusedErrorRule(race: RaceResult): RaceResult {
+  const isUnused = (index: number) =>
+    race.nodes.every((node) => Array.isArray(node) || !node.broken.includes(index));
+  const { rules } = race;
+  const isLastUnused = rules.at(-1) === errorRule && isUnused(rules.length - 1);
+  return { ...race, rules: rules.slice(0, isLastUnused ? -1 : undefined) };
 }

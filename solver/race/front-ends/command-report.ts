@@ -1,5 +1,5 @@
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { findFailingSchedule } from "../drivers/replay/failing-schedule.ts";
+import { findFailingSchedule } from "../drivers/replay/replay.ts";
 import type { PageOptions } from "../result/page/race-page.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { encodeResult } from "../result/stored-result.ts";

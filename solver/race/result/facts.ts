@@ -1,4 +1,3 @@
-import { describeStatement } from "../sql/describe.ts";
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
 import { toColumnKey } from "../database/object-ids.ts";
@@ -7,6 +6,7 @@ import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { locateColumn, maskValue, toRaceResponse } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
+import { describeStatement } from "../sql/describe.ts";
 import type { MaskingContext } from "./committed.ts";
 
 export type FactContext = MaskingContext & { readonly nameId: IdNamer };

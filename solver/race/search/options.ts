@@ -32,8 +32,6 @@ export type LevelOptions = {
   readonly stopsAtFirst?: boolean | undefined;
   /** How many connections all calls may have at a time. */
   readonly connectionsMax?: number | undefined;
-  /** Called with the reason when a call is blocked forever. */
-  readonly onStuck?: (reason: string) => void;
   /** Returns the HTTP status or the exit code of a call, for the result. */
   readonly formatStatus?: (outcome: CallOutcome) => string;
   /** Called before every interleaving. */
@@ -62,6 +60,7 @@ export type LevelProgress = {
   /** What the statements that may change the catalog have defined. */
   readonly definitions: Set<"temporary function" | "other">;
   readonly notes: Set<string>;
+  readonly stuckReasons: Set<string>;
 };
 
 export type PassOptions = LevelOptions & { readonly splitsAutocommit: boolean };

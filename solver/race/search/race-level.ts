@@ -18,6 +18,8 @@ export type ExploredLevel = ExplorationResult & {
   readonly overlap?: ExplorationResult | undefined;
   /** Whether an interleaving breaks a rule. Unset in an early report. */
   readonly isBroken?: boolean;
+  /** Why calls are blocked forever. */
+  readonly stuckReasons?: ReadonlySet<string>;
   /** Notes that qualify the verdict. */
   readonly notes?: readonly Note[] | undefined;
 };
@@ -33,10 +35,11 @@ export async function raceLevel(
 ): Promise<ExploredLevel> {
   const { replay, ignoredOrders = [] } = dbState.mode;
   const progress = createProgress(dbState, options);
+  const { stuckReasons } = progress;
   maskLogTableSerialColumns(dbState, options.varying);
   if (replay !== undefined) {
     const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
-    return { ...replayed, isBroken: hasViolation(replayed.graph) };
+    return { ...replayed, stuckReasons, isBroken: hasViolation(replayed.graph) };
   }
   const firstPass = await explorePass(
     dbState,
@@ -64,7 +67,7 @@ export async function raceLevel(
   const undecided =
     hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
   const pass = { ...firstPass, undecided };
-  return { ...pass, runs, overlap: overlapPass, notes: allNotes, isBroken };
+  return { ...pass, runs, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
 }
 
 function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): LevelProgress {
@@ -84,6 +87,7 @@ function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): Lev
     isBrokenByPolling: false,
     definitions: new Set(),
     notes: new Set(),
+    stuckReasons: new Set(),
   };
 }
 

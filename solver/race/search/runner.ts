@@ -16,16 +16,7 @@ import type { LevelProgress, PassOptions } from "./options.ts";
 export function createRunner(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
-  {
-    level,
-    checkRules,
-    splitsAutocommit,
-    before,
-    onStuck,
-    onRun,
-    formatStatus,
-    ...options
-  }: PassOptions,
+  { level, checkRules, splitsAutocommit, before, onRun, formatStatus, ...options }: PassOptions,
   progress: LevelProgress,
 ): InterleavingRunner {
   const { connectionsMax = Number.POSITIVE_INFINITY } = options;
@@ -64,7 +55,7 @@ export function createRunner(
       throw new AssumptionError("tablesIndependent");
     const { enabled, steps } = executed;
     recordProgress(progress, steps, calls);
-    for (const reason of executed.stuckMessages) onStuck?.(reason);
+    for (const reason of executed.stuckMessages) progress.stuckReasons.add(reason);
     const usesRows = recordsFootprints && progress.rows.isUsable && level !== "serializable";
     const check = () => getBrokenRules(executed);
     const checked = usesRows

@@ -1,13 +1,19 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, walkInterleaving } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import { findNote, type RaceResult } from "../../result/race-result.ts";
 import { listSteps } from "../../result/text/collapse-steps.ts";
 import { renderLanes } from "../../result/text/lanes.ts";
 import { renderFinalState } from "../../result/text/state.ts";
 import { formatOutcomeSummary, renderNotes } from "../../result/text/text.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import type { ReplayRequest } from "../../scheduler/race-mode.ts";
-import { parseSchedule, type Schedule } from "../../scheduler/schedule.ts";
+import {
+  createSchedule,
+  formatSchedule,
+  parseSchedule,
+  type Schedule,
+} from "../../scheduler/schedule.ts";
 import { assertSameCalls } from "../../search/replay-fit.ts";
 import type { RerunOptions } from "../backend.ts";
 
@@ -23,6 +29,28 @@ export type ReplayOptionContext = {
   /** The values of the options that do not apply to a single interleaving. */
   readonly otherOptions: Readonly<Record<string, unknown>>;
 };
+
+/** Returns the schedule of the interleaving that a report shows, or `undefined` if no step leads to a failure. */
+export function findFailingSchedule(
+  race: RaceResult,
+  {
+    isStrict = false,
+    isReversed = false,
+  }: { readonly isStrict?: boolean | undefined; readonly isReversed?: boolean },
+): string | undefined {
+  const failure = findFirstFailure(race, isStrict);
+  if (failure === undefined || failure.outcome.clearest.length === 0) return undefined;
+  const { pass, outcome } = failure;
+  const level = race.levels.find(({ level }) => level === pass.level);
+  const flags = {
+    splitsAutocommit: !race.levels.includes(pass),
+    isReversed,
+    skipsConstantQueries: findNote(level, "constant_queries") !== undefined,
+    hasIdRanges: findNote(level, "ignored_ids") !== undefined,
+  };
+  const steps = walkInterleaving(race, pass.start, outcome.clearest);
+  return formatSchedule(createSchedule({ level: pass.level, ...flags }, race.transactions, steps));
+}
 
 /** Reads the schedule of a replay. Throws if it is malformed or for other calls, or if another option contradicts it. */
 export function readReplayOption(
