@@ -1,12 +1,16 @@
 // The import rules of ARCHITECTURE.md. After a change, run `node scripts/start.mjs scripts/import-rules.ts` to
 // regenerate the configuration that biome.json extends.
 
+import { posix } from "node:path";
+
 export type ImportRule = {
   readonly files: readonly string[];
   /** Import specifiers in gitignore syntax: `!` allows what an earlier pattern denies. */
   readonly deny: readonly string[];
   readonly message: string;
 };
+
+type RuleRow = readonly [files: string, deny: readonly string[], message: string];
 
 const yichus = ["yichus", "yichus/**"];
 const evenly = ["evenly", "evenly/**"];
@@ -47,7 +51,9 @@ const writerLayerMessage =
   "The database writer's imports go one way: entry points, queue/, commit/, table/, the connection, and then admission.";
 const outsideEngine = [...programSources, ...denyDirectories("scripts", "site")];
 const engineMessage = "The engine runs any program: it imports none of ours, and no page.";
-/** The directories of engine/. Each may import only earlier ones, and the standalone auditor. */
+/** The standalone auditor, and the files of runs/ that its stages share. */
+const sharedInEngine = ["!**/audit/standalone/**", "!../{png,requirements,variation}.ts"];
+/** The directories of engine/. Each may import only earlier ones, and `sharedInEngine`. */
 // biome-ignore format: one group per line
 const engineOrder = [
   "paths", "git", "ownership", "merge", "privacy", "results", "markdown",
@@ -55,21 +61,33 @@ const engineOrder = [
   "watch", "accept", "add", "attest", "audit", "publish", "commands", "workflow",
 ];
 const engineOrderMessage = `${engineMessage} Its directories import each other only in the order of engineOrder in scripts/checks/import-rules.ts.`;
-/** Reversed, so that the rule of a directory in runs/ comes after the rule of runs/, and wins. */
-const engineLayers = engineOrder
-  .map((directory, at) => {
-    const later = engineOrder.slice(at + 1).map((name) => name.replace("runs/", ""));
-    const deny = [...outsideEngine, ...denyDirectories(...later), "!**/audit/standalone/**"];
-    return [`engine/${directory}/**`, deny, engineOrderMessage] as const;
-  })
-  .toReversed();
+const deniedInRace = [
+  "@receipts/disk/**",
+  "@receipts/command-line/**",
+  ...programs,
+  ...outsideSolver,
+  ...denyDirectories("admission", "bosatsu", "interleaving"),
+  "**/sql/{tokens,sql-tree}.ts",
+];
+const raceMessage =
+  "The race checker is independent of Bosatsu and starts its own server. Only sql/ reads the tokens of SQL text.";
+/** The directories of solver/race/. Each may import only earlier ones. The last holds the entry points. */
+// biome-ignore format: one group per line
+const raceOrder = [
+  "common", "sql", "database", "database/rows", "scheduler", "search",
+  "result", "result/diagnosis", "result/text", "result/page",
+  "drivers", "drivers/replay", "drivers/suggest",
+  "front-ends/proxy", "front-ends/files", "front-ends/functions", "front-ends/applications", "front-ends/scan", "front-ends",
+  ".",
+];
+const raceOrderMessage = `${raceMessage} Its directories import each other only in the order of raceOrder in scripts/checks/import-rules.ts.`;
 const nonLocalImports = [...ourPackages, "node:*"];
 const phaseMessage =
   "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
 
 /** The rules as tuples. If several rules match a file, only the last one applies. */
 // biome-ignore format: one rule per line
-const table: readonly (readonly [files: string, deny: readonly string[], message: string])[] = [
+const table: readonly RuleRow[] = [
   ["lib/formats/**", [...nonLocalImports, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
   ["lib/formats/*.ts", [...nonLocalImports, parentImports], "lib/formats/ imports no other part of the project and no Node module."],
   ["lib/disk/**", [...ourPackages, parentImports], "This library imports no other part of the project."],
@@ -95,13 +113,14 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/postgres/commit/**", [...deniedInWriterLayer, "../queue/**"], writerLayerMessage],
   ["solver/postgres/table/**", [...deniedInWriterLayer, "../queue/**", "../commit/**"], writerLayerMessage],
   ["solver/postgres/{connection,error,session,types}.ts", [...deniedInWriter, "./{queue,commit,table}/**"], writerLayerMessage],
-  ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...denyDirectories("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
+  ["solver/race/**", deniedInRace, raceMessage],
+  ...orderDirectories("solver/race", raceOrder, deniedInRace, raceOrderMessage),
 
   ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
   ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
 
   ["engine/**", outsideEngine, engineMessage],
-  ...engineLayers,
+  ...orderDirectories("engine", engineOrder, [...outsideEngine, ...sharedInEngine], engineOrderMessage),
   ["engine/{audit,runs,runs/programs}/index.ts", outsideEngine, engineMessage],
   ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
   ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],
@@ -114,3 +133,27 @@ export const importRules: readonly ImportRule[] = table.map(([files, deny, messa
   deny,
   message,
 }));
+
+/** Returns the rules that let each directory below `root` import only the earlier ones. `deny` applies to all. */
+function orderDirectories(
+  root: string,
+  order: readonly string[],
+  deny: readonly string[],
+  message: string,
+): readonly RuleRow[] {
+  const rows = order.flatMap((directory, at): readonly RuleRow[] => {
+    if (directory === ".") return [];
+    const later = order.slice(at + 1);
+    const names = later.filter((name) => name !== ".").map((name) => posix.basename(name));
+    const directories = denyDirectories(...names);
+    const row: RuleRow = [`${root}/${directory}/**`, [...directories, ...deny], message];
+    // The path to a file in an ancestor directory names no directory.
+    const files = later
+      .map((name) => `${posix.relative(directory, name)}/*.ts`)
+      .filter((pattern) => !/\w\//.test(pattern));
+    if (files.length === 0) return [row];
+    return [row, [`${root}/${directory}/*.ts`, [...directories, ...files, ...deny], message]];
+  });
+  // The rules of a subdirectory must follow those of its parent, so that they win.
+  return rows.toSorted(([one], [other]) => one.split("/").length - other.split("/").length);
+}

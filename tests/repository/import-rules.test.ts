@@ -1,5 +1,13 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -33,6 +41,15 @@ const violations = [
   ["solver/interleaving/b.ts", "node:fs", "interleaving checker imports only"],
   ["solver/race/scheduler/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
   ["solver/race/database/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
+  ["solver/race/a.ts", "./sql/tokens.ts", "Only sql/ reads"],
+  ["solver/race/front-ends/proxy/a.ts", "../../sql/tokens.ts", "Only sql/ reads"],
+  ["solver/race/sql/a.ts", "../database/session.ts", "order of raceOrder"],
+  ["solver/race/database/b.ts", "./rows/plan.ts", "order of raceOrder"],
+  ["solver/race/result/diagnosis/a.ts", "../text/text.ts", "order of raceOrder"],
+  ["solver/race/front-ends/applications/a.ts", "../scan/scan.ts", "order of raceOrder"],
+  ["solver/race/front-ends/files/a.ts", "../race-input.ts", "order of raceOrder"],
+  ["solver/race/front-ends/a.ts", "../race-task.ts", "order of raceOrder"],
+  ["solver/race/drivers/suggest/a.ts", "../../expect-no-race.ts", "order of raceOrder"],
   ["solver/postgres/a.ts", "../race/race-level.ts", "database writer imports only"],
   ["solver/postgres/queue/a.ts", "../index.ts", "imports go one way"],
   ["solver/postgres/commit/a.ts", "../queue/batcher.ts", "imports go one way"],
@@ -62,8 +79,17 @@ const violations = [
   ["engine/privacy/a.ts", "../runs/pipeline.ts", "only in the order"],
   ["engine/runs/a.ts", "../accept/changes.ts", "only in the order"],
   ["engine/runs/execution/a.ts", "../discovery/confirm.ts", "only in the order"],
+  ["engine/runs/cache/a.ts", "../pipeline.ts", "only in the order"],
   ["ledger/commands/a.ts", "yichus", "does not import the solver"],
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
+] as const;
+
+const allowedImports = [
+  ["engine/a.test.ts", "yichus"],
+  ["solver/race/sql/a.testing.ts", "../race-task.ts"],
+  ["solver/race/database/rows/a.ts", "../session.ts"],
+  ["solver/race/front-ends/b.ts", "./scan/scan.ts"],
+  ["solver/race/front-ends/scan/a.ts", "../applications/settings.ts"],
 ] as const;
 
 // In each cycle, `first.ts` imports `second.ts` with a different kind of import. `second.ts` always uses an ordinary
@@ -82,7 +108,7 @@ const writeSourceFile = (file: string, text: string) => {
   mkdirSync(path.dirname(path.join(directory, file)), { recursive: true });
   writeFileSync(path.join(directory, file), `${text}\n`);
 };
-for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
+for (const [file, imported] of [...violations, ...allowedImports]) {
   writeSourceFile(file, `import "${imported}";`);
 }
 for (const [kind, statement] of cycles) {
@@ -119,8 +145,15 @@ test("every import rule is triggered by one of the sample violations", () => {
   expect(importRules.filter(({ message }) => !stderr.includes(message))).toEqual([]);
 });
 
-test("test files are exempt from the import rules", () => {
-  expect(getDiagnostics("engine/a.test.ts")).toBe("");
+test.for(allowedImports)("%s may import %s", ([file]) => {
+  expect(getDiagnostics(file)).toBe("");
+});
+
+test("every directory with sources of the race checker has a place in the order", () => {
+  const sources = globSync("solver/race/*/**/*.ts", { cwd: inRoot(".") });
+  const ordered = importRules.flatMap(({ files }) => files);
+  expect(sources).not.toEqual([]);
+  expect(sources.filter((file) => !ordered.includes(`${path.dirname(file)}/*.ts`))).toEqual([]);
 });
 
 test("the generated linter configuration matches the table of import rules", () => {
