@@ -75,9 +75,9 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "ledger/commands/legacy-lock.ts",
       "ledger/commands/shell-user.ts",
       "solver/language-server/library-files.ts",
+      "solver/race/database/start-server.ts",
       "solver/race/front-ends/applications/sandbox.ts",
       "solver/race/front-ends/applications/server-copy.ts",
-      "solver/race/database/start-server.ts",
     ],
   ],
 ];

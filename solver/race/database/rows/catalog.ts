@@ -5,7 +5,7 @@ import { firstUserOid } from "../object-ids.ts";
 import { snapshotSchema } from "../schema.ts";
 import type { ObserverClient } from "../session.ts";
 
-export type CatalogColumn = {
+type CatalogColumn = {
   readonly name: string;
   readonly number: number;
   readonly keyType: KeyType | null;

@@ -1,18 +1,18 @@
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { describeStatement } from "../../sql/describe.ts";
-import { type RaceResult } from "../race-result.ts";
+import type { RaceResult } from "../race-result.ts";
 import { findFirstFailure, hasError } from "../verdict.ts";
 import { analyzeFailure, type FailureAnalysis } from "./analysis.ts";
 import { findAnomaly, listOppositeReads } from "./anomalies.ts";
-import { type Dependency } from "./dependencies.ts";
-import { getErrorCode, isQuery, toTracedStatement, type TracedExchange } from "./exchanges.ts";
+import type { Dependency } from "./dependencies.ts";
+import { getErrorCode, isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";
 import { toSegments } from "./executions.ts";
-import { getKey, toReadPart, toWritePart, type Finding, type FindingPart } from "./finding.ts";
+import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
 import { findLockWaits } from "./lock-waits.ts";
 import { findStateDifference } from "./state-difference.ts";
-import { type Diagnosis } from "./types.ts";
+import type { Diagnosis } from "./types.ts";
 import { isSameFailure } from "./window.ts";
 import { mayShareRow } from "./writes.ts";
-import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 
 /** The most statements in a diagnosis. */
 const statementsMax = 4;
