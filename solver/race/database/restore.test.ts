@@ -146,6 +146,23 @@ test("tables with built-in index methods and small GiST indexes are refilled whi
     },
   ));
 
+test("an extension's function that runs DDL needs a template from the start only if a trigger calls it", () =>
+  withTables(
+    [
+      "create extension bloom",
+      "create function ddl() returns trigger language plpgsql as 'begin create table t (); end'",
+      "alter extension bloom add function ddl",
+    ],
+    async (address) => {
+      const unused = await openDatabaseState(address, { participantCount: 0 });
+      await unused.observer.query("create trigger t after insert on plain execute function ddl()");
+      await unused.close();
+      const used = await openDatabaseState(address, { participantCount: 0 });
+      await used.close();
+      expect([unused.hasTemplate(), used.hasTemplate()]).toEqual([false, true]);
+    },
+  ));
+
 test("an aggregate's hazards belong to the statements that name it, and not to every statement", () =>
   withTables(
     [

@@ -101,7 +101,7 @@ export async function prepareRestore(
   };
   const mayNeedTemplate =
     refiller.obstacles.size > 0 ||
-    schema.code.combined.has("catalog") ||
+    schema.code.mayChangeCatalog ||
     [...schema.relations.values()].some(({ kind }) => kind === "m");
   if (mayNeedTemplate && applicationPids === undefined) await copyDatabase();
   return {

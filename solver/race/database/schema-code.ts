@@ -23,11 +23,13 @@ export type SchemaCode = {
   readonly onAnyStatement: Hazards;
   /** The hazards of all the code combined. */
   readonly combined: Hazards;
+  /** Whether code may change the catalog, apart from the functions of extensions that no other code calls. */
+  readonly mayChangeCatalog: boolean;
 };
 
 /** Reads the code that the setup created, and finds its hazards. */
 export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
-  const { functions, userFunctionNames } = await readFunctions(observer);
+  const { functions, userFunctions } = await readFunctions(observer);
   const { rows } = await observer.query<{ place: string; oid: number; source: string | null }>(`
     select 'write' as place, adrelid as oid, pg_get_expr(adbin, adrelid) as source from pg_attrdef
     union all select case when conrelid = 0 then 'always' else 'write' end, conrelid, pg_get_constraintdef(oid)
@@ -46,7 +48,8 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
     union all select 'always', 0, setconfig::text from pg_db_role_setting`);
   const [onRead, onWrite] = [new Map<number, Hazards>(), new Map<number, Hazards>()];
   const onAnyStatement = new Set<Hazard>();
-  const combined = new Set(userFunctionNames.flatMap((name) => [...(functions.get(name) ?? [])]));
+  const getHazards = ({ name }: FunctionRow) => [...(functions.get(name) ?? [])];
+  const combined = new Set(userFunctions.filter((row) => !row.isInExtension).flatMap(getHazards));
   for (const { place, oid, source } of rows) {
     const hazards = findHazards(source ?? "", functions);
     const byOid = place === "read" ? onRead : onWrite;
@@ -54,7 +57,9 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
     if (place === "always") for (const hazard of hazards) onAnyStatement.add(hazard);
     else byOid.set(oid, new Set([...(byOid.get(oid) ?? []), ...hazards]));
   }
-  return { functions, onRead, onWrite, onAnyStatement, combined };
+  const mayChangeCatalog = combined.has("catalog");
+  for (const hazard of userFunctions.flatMap(getHazards)) combined.add(hazard);
+  return { functions, onRead, onWrite, onAnyStatement, combined, mayChangeCatalog };
 }
 
 type FunctionRow = {
@@ -63,21 +68,26 @@ type FunctionRow = {
   readonly volatile: boolean;
   /** Whether the setup created the function. */
   readonly own: boolean;
+  readonly isInExtension: boolean;
   readonly body: string;
   /** The function's default arguments and SET clauses. */
   readonly head: string;
 };
 
 /**
- * Returns the hazards of all functions, and the names of those that the setup created. An aggregate counts as an SQL
+ * Returns the hazards of all functions, and those that the setup created. An aggregate counts as an SQL
  * function that calls its support functions.
  */
 async function readFunctions(
   observer: pg.Client,
-): Promise<{ readonly functions: FunctionHazards; readonly userFunctionNames: readonly string[] }> {
+): Promise<{
+  readonly functions: FunctionHazards;
+  readonly userFunctions: readonly FunctionRow[];
+}> {
   const { rows } = await observer.query<FunctionRow>(`
     select lower(proname) as name, case prokind when 'a' then 'sql' else lanname end as language,
       provolatile = 'v' as volatile, p.oid >= ${firstUserOid} as own,
+      p.oid in (select objid from pg_depend where classid = 'pg_proc'::regclass and deptype = 'e') as "isInExtension",
       case when p.oid < ${firstUserOid} then ''
         when prokind = 'a' then (select concat_ws('() ', aggtransfn, aggfinalfn, aggmtransfn, aggminvtransfn, aggmfinalfn, '')
           from pg_aggregate where aggfnoid = p.oid)
@@ -103,7 +113,7 @@ async function readFunctions(
     for (const { name, head, body } of rows.filter(isReadable))
       add(name, findHazards(`${head} ${body}`, functions));
   }
-  return { functions, userFunctionNames: rows.filter(({ own }) => own).map(({ name }) => name) };
+  return { functions, userFunctions: rows.filter(({ own }) => own) };
 }
 
 /** What a function in another language, such as PL/Python, may do. */
