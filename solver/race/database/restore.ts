@@ -133,7 +133,7 @@ function createUnrestorableError(
   const message =
     oid === undefined
       ? "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected"
-      : `the application writes to ${relations.get(oid)?.name}, and ${obstacles.get(oid)} cannot be restored exactly while it stays connected. Remove that from the table at the end of the setup, or, for a GiST or SP-GiST index, insert fewer rows`;
+      : `the application writes to ${relations.get(oid)?.name}, and ${obstacles.get(oid)} cannot be restored exactly while it stays connected. Drop or replace it at the end of the setup. A GiST or SP-GiST index also works with fewer rows`;
   return new UndecidedError({ code: "schema_changed", message });
 }
 

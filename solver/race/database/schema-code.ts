@@ -78,9 +78,7 @@ type FunctionRow = {
  * Returns the hazards of all functions, and those that the setup created. An aggregate counts as an SQL
  * function that calls its support functions.
  */
-async function readFunctions(
-  observer: pg.Client,
-): Promise<{
+async function readFunctions(observer: pg.Client): Promise<{
   readonly functions: FunctionHazards;
   readonly userFunctions: readonly FunctionRow[];
 }> {
