@@ -30,6 +30,11 @@ const applicationFlags = {
     description:
       "shell command that runs once after the setup, with the application at $YICHUS_URL",
   },
+  scan: {
+    valueName: "command",
+    description:
+      "shell command, such as an API test suite, whose requests to $YICHUS_URL are recorded and raced",
+  },
   call: {
     valueName: "call",
     description: "a concurrent call: 'NAME: METHOD /path [BODY]' or 'NAME: $ COMMAND'",
@@ -85,6 +90,11 @@ in a .json settings file. yichus starts one copy of the application for each cal
 PG* variables set to a proxy that schedules its statements. Without a rule, the tables and the HTTP statuses
 must match a serial order. Everything runs inside bubblewrap, where no other database is reachable.
 
+--scan finds the calls itself. It runs its command once, and races each request that wrote against a copy of
+itself and against the next requests that touch its rows, with one preemption unless --preemptions is given.
+Rules are checked in addition to the serial orders. A scan exits with 1 if a race is BROKEN or not decided, and
+with 2 if no request wrote.
+
 To log in, send requests to $YICHUS_URL in --prepare, and append lines such as TOKEN=abc to the file
 $YICHUS_VALUES. A path, header or body can then contain {{TOKEN}}, and a command gets $TOKEN. A call that is a
 command can send several requests to $YICHUS_URL, and has the status of the last one.
@@ -101,6 +111,7 @@ Examples:
   yichus race last-ticket.sql
   yichus race last-ticket.sql --level all --result race.json
   yichus race last-ticket.sql --level all --expect race.json
+  yichus race --setup ./migrate --serve './serve --port $PORT' --scan 'npm run test:api'
   yichus race --setup 'python manage.py migrate' --serve 'gunicorn shop.wsgi -b 127.0.0.1:$PORT' \\
     --call 'ana: POST /buy' --call 'ben: POST /buy' --rule 'select count(*) <= 1 from orders'
 

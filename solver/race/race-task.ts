@@ -15,6 +15,7 @@ import {
 } from "./front-ends/command-options.ts";
 import { createRerunOptions, raceInput } from "./front-ends/command-race.ts";
 import { reportResult } from "./front-ends/command-report.ts";
+import { assertScanFlags, runScan } from "./front-ends/command-scan.ts";
 import { type RaceInput, readExpectedRace, readInput } from "./front-ends/race-input.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
 import type { Schedule } from "./scheduler/schedule.ts";
@@ -39,6 +40,7 @@ export async function runRaceCommand(
 ): Promise<number> {
   try {
     const input = readInput(path, options, context);
+    assertScanFlags(options);
     const schedule = readReplayFlag(options, input);
     assertSuggestFlags(options);
     const expectedRace =
@@ -48,6 +50,8 @@ export async function runRaceCommand(
         throw new RaceProblem("This process is not allowed to start an application.");
       if (!shouldSkipSandbox(options, context)) return await rerunInSandbox(input.directory);
     }
+    if ("settings" in input && input.settings.scan !== undefined)
+      return await runScan(input, input.settings.scan, options, context);
     if (schedule !== undefined) return await runReplay(input, schedule, options, context);
     const sources = createStatementSources();
     const calls = "settings" in input ? input.settings.calls : [];

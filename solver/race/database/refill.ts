@@ -11,6 +11,9 @@ export type Refiller = {
   readonly getSql: (writtenOids: Iterable<number>) => string;
 };
 
+/** A table with its SQL name, and the statement that inserts its rows. */
+type TableFill = { readonly oid: number; readonly name: string; readonly sql: string };
+
 /** Drops the copies. The replica role keeps the setup's event triggers from firing. */
 export const dropCopiesSql = `set local session_replication_role = replica; drop schema ${snapshotSchema} cascade`;
 
@@ -23,7 +26,7 @@ export async function prepareRefill(
   schema: RaceSchema,
 ): Promise<Refiller> {
   const obstacles = await readObstacles(observer);
-  const inserts = new Map<number, { readonly name: string; readonly sql: string }>();
+  const inserts = new Map<number, TableFill>();
   const copyStatements = [`create schema ${snapshotSchema}`];
   for (const { oid, stored } of schema.tables) {
     const { name = "", kind } = schema.relations.get(oid) ?? {};
@@ -35,16 +38,32 @@ export async function prepareRefill(
       `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
     );
     const target = stored === "" ? name : `${name} (${stored}) overriding system value`;
-    inserts.set(oid, { name, sql: `insert into ${target} select ${stored} from ${copy}` });
+    inserts.set(oid, { oid, name, sql: `insert into ${target} select ${stored} from ${copy}` });
   }
   await observer.query(copyStatements.join(";"));
   const sequences = await readSequenceResets(observer, schema);
-  const guardedOids = await readGuardedTables(observer);
-  const { rowCount: unvalidatedCount } = await observer.query(unvalidatedNotNullSql);
+  const getReplaceSql = await prepareReplace(observer);
   const getSql = (writtenOids: Iterable<number>) => {
     const oids = [...writtenOids];
-    const tables = oids.flatMap((oid) => inserts.get(oid) ?? []);
-    const guarded = oids.filter((oid) => inserts.has(oid) && guardedOids.has(oid)).join();
+    return getReplaceSql(
+      oids.flatMap((oid) => inserts.get(oid) ?? []),
+      oids.flatMap((oid) => sequences.get(oid) ?? []),
+    );
+  };
+  return { oids: new Set([...inserts.keys(), ...sequences.keys()]), obstacles, getSql };
+}
+
+/**
+ * Returns a function that gives the SQL to replace the rows of some tables, and then to run other statements. No
+ * constraint, rule or trigger acts on it.
+ */
+export async function prepareReplace(
+  observer: ObserverClient,
+): Promise<(tables: readonly TableFill[], otherStatements: readonly string[]) => string> {
+  const guardedOids = await readGuardedTables(observer);
+  const { rowCount: unvalidatedCount } = await observer.query(unvalidatedNotNullSql);
+  return (tables, otherStatements) => {
+    const guarded = tables.flatMap(({ oid }) => (guardedOids.has(oid) ? oid : [])).join();
     const setGuards = (areEnforced: boolean) => [
       ...(guarded === "" ? [] : [(areEnforced ? getResumeSql : getSuspendSql)(guarded)]),
       ...(guarded === "" || unvalidatedCount === 0 ? [] : [getNotNullSql(guarded, areEnforced)]),
@@ -57,11 +76,10 @@ export async function prepareRefill(
       ...setGuards(false),
       ...(tables.length > 0 ? [`truncate ${tables.map(({ name }) => `only ${name}`)}`] : []),
       ...tables.map(({ sql }) => sql),
-      ...oids.flatMap((oid) => sequences.get(oid) ?? []),
+      ...otherStatements,
       ...setGuards(true),
     ].join(";");
   };
-  return { oids: new Set([...inserts.keys(), ...sequences.keys()]), obstacles, getSql };
 }
 
 /**

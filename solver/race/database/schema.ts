@@ -14,6 +14,8 @@ export type SchemaTable = {
   readonly numbers: readonly number[];
   /** The attribute numbers of the primary key, if there is one. */
   readonly primaryKey: readonly number[];
+  /** For each column, whether it is a generated column. */
+  readonly generated: readonly boolean[];
   /** The query that reads all its rows. */
   readonly read: string;
   /** The stored columns (those that are not generated), as a comma-separated SQL list. */
@@ -117,6 +119,8 @@ async function readTableDefinitions(observer: pg.Client): Promise<readonly Schem
         and not attisdropped order by attnum) as numbers,
       array(select unnest(conkey)::int from pg_constraint
         where conrelid = c.oid and contype = 'p') as "primaryKey",
+      array(select attgenerated <> '' from pg_attribute where attrelid = c.oid and attnum > 0
+        and not attisdropped order by attnum) as generated,
       array_to_string(array(select quote_ident(attname) from pg_attribute where attrelid = c.oid
         and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ', ') as stored
     from pg_class c join pg_namespace n on n.oid = relnamespace

@@ -78,7 +78,8 @@ function runExclusively<Result>(
   return result;
 }
 
-async function dropSchemas(address: DatabaseAddress): Promise<void> {
+/** Leaves a database with nothing but an empty schema `public`. */
+export async function dropSchemas(address: DatabaseAddress): Promise<void> {
   const client = await connect(address);
   try {
     const { rows } = await client.query<{ name: string }>(`select quote_ident(nspname) as name

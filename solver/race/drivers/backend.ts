@@ -42,6 +42,8 @@ type NoteOptions = {
 export type RaceRules = {
   /** The rules that the result lists even if no interleaving breaks them. */
   readonly listed: readonly ResultRule[];
+  /** Whether the default rule applies too. */
+  readonly keepsDefault?: boolean;
   /** Creates the check for one isolation level. */
   readonly createCheck: () => RuleCheck;
 };

@@ -17,7 +17,11 @@ export function createChecker(
   const { check, ...rest } =
     backend.rules === undefined
       ? createDefaultCheck(backend, options)
-      : withErrorRule(backend.rules.createCheck(), backend, options);
+      : (backend.rules.keepsDefault ? withDefaultRule : withErrorRule)(
+          backend.rules.createCheck(),
+          backend,
+          options,
+        );
   const toIndex = (rule: ResultRule) => {
     // A rule without SQL is named after its failure message, and is the same rule whenever that message recurs.
     const index = rules.findIndex(
@@ -37,6 +41,28 @@ function createDefaultCheck(
   return {
     check: createSerialCheck(dbState, calls, options),
     getPassNotes: () => ({ unchecked: getMaskedColumnsNote(schema, options.varying, unlisted) }),
+  };
+}
+
+/** Adds the default rule to the user's rules. */
+function withDefaultRule(
+  ruleCheck: RuleCheck,
+  backend: RaceBackend,
+  options: SerialOptions,
+): RuleCheck {
+  const serial = createDefaultCheck(backend, options);
+  return {
+    ...ruleCheck,
+    check: async (executed) => {
+      const broken = await ruleCheck.check(executed);
+      return broken.length > 0 ? broken : serial.check(executed);
+    },
+    getPassNotes: (level) => {
+      const notes = ruleCheck.getPassNotes(level);
+      const { unchecked = [] } = serial.getPassNotes(level);
+      // A rule that the calls cannot affect does not make their race untested.
+      return { ...notes, untested: [], unchecked: [...(notes.unchecked ?? []), ...unchecked] };
+    },
   };
 }
 

@@ -64,6 +64,19 @@ export function createSqlRules(
   };
 }
 
+/** Returns the rules that the database's current contents break. They must have no placeholders. */
+export async function findFalseRules(
+  observer: ObserverClient,
+  rules: readonly SqlRule[],
+): Promise<readonly SqlRule[]> {
+  const falseRules: SqlRule[] = [];
+  for (const rule of rules) {
+    const rows = await queryRule(observer, rule, () => undefined);
+    if (rows.some((row) => row.includes(false))) falseRules.push(rule);
+  }
+  return falseRules;
+}
+
 function createCheck(
   { observer, schema }: RaceDatabaseState,
   rules: readonly TrackedRule[],
@@ -120,10 +133,7 @@ async function isBroken(
   rule: TrackedRule,
   resolve: PlaceholderResolver,
 ): Promise<boolean> {
-  const query = () =>
-    queryRule(observer, rule.text, resolve).catch((error: unknown) => {
-      throw error instanceof RaceProblem ? locateProblem(error, rule) : error;
-    });
+  const query = () => queryRule(observer, rule, resolve);
   // Observing takes three round trips, and only the notes of a race that passes use the relations.
   const rows = await (rule.firstFalseRows.size > 0
     ? query()
@@ -150,7 +160,17 @@ function getSortedRuleNotes({ name, text, firstFalseRows }: TrackedRule): readon
   ];
 }
 
-async function queryRule(
+function queryRule(
+  observer: ObserverClient,
+  rule: SqlRule,
+  resolve: PlaceholderResolver,
+): Promise<unknown[][]> {
+  return queryText(observer, rule.text, resolve).catch((error: unknown) => {
+    throw error instanceof RaceProblem ? locateProblem(error, rule) : error;
+  });
+}
+
+async function queryText(
   observer: ObserverClient,
   text: string,
   resolve: PlaceholderResolver,

@@ -3,8 +3,9 @@ import type { RerunOptions } from "../drivers/backend.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { type ReportOptions, renderRaceText } from "../result/text/text.ts";
 import type { RaceMode } from "../scheduler/race-mode.ts";
-import { raceApplication } from "./applications/race-application.ts";
+import { type ApplicationOptions, raceApplication } from "./applications/race-application.ts";
 import { isSandboxed, sandboxTmpDirectory } from "./applications/sandbox.ts";
+import type { ApplicationSettings } from "./applications/settings.ts";
 import type { IsolationLevel, RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { raceFile } from "./files/race-transactions.ts";
 import type { RaceInput } from "./race-input.ts";
@@ -12,16 +13,67 @@ import type { RaceInput } from "./race-input.ts";
 const failureWarning =
   "An interleaving fails. Counting the others; pass --first to stop at this point.\n";
 
+type InputOptions = RaceCommandOptions & { readonly mode?: RaceMode };
+
 /** Starts a server, and races a SQL file or an application on it. */
 export function raceInput(
   input: RaceInput,
-  options: RaceCommandOptions & { readonly mode?: RaceMode },
-  { progress, error, width, withServer = useServer, watchMs }: RaceCommandContext,
+  options: InputOptions,
+  context: RaceCommandContext,
   reportOptions?: ReportOptions,
 ): Promise<RaceResult> {
-  const logs = options.logs?.split(",").map((name) => name.trim()) ?? [];
-  const commonOptions = {
-    source: input.source,
+  const { error, width, withServer = useServer } = context;
+  // With --expect, a violation may be the expected result, so do not warn about it early.
+  const warn = options.expect === undefined ? error : undefined;
+  if ("file" in input) {
+    const onViolation =
+      warn &&
+      ((partial: RaceResult) => warn(`${renderRaceText(partial, width, false, reportOptions)}\n`));
+    const fileOptions = {
+      ...getCommonOptions(input, options, context),
+      ...{ logs: getLogs(options), onViolation, sources: reportOptions?.sources },
+    };
+    return withServer((socketDirectory) => raceFile(socketDirectory, input.file, fileOptions));
+  }
+  const onViolation = warn && (() => warn(failureWarning));
+  return withApplicationInput(input, options, context, (socketDirectory, settings, rest) =>
+    raceApplication(socketDirectory, settings, { ...rest, onViolation }),
+  );
+}
+
+/** Starts a server for an application, and passes its settings and options, with those of the flags, to `work`. */
+export function withApplicationInput<Result>(
+  input: Extract<RaceInput, { settings: unknown }>,
+  options: InputOptions,
+  context: RaceCommandContext,
+  work: (
+    socketDirectory: string,
+    settings: ApplicationSettings,
+    options: ApplicationOptions,
+  ) => Promise<Result>,
+): Promise<Result> {
+  const { progress, withServer = useServer, watchMs } = context;
+  const { settings, directory } = input;
+  const mergedSettings = {
+    ...settings,
+    logs: [...settings.logs, ...getLogs(options)],
+    restart: settings.restart || options.restart,
+  };
+  const common = getCommonOptions(input, options, context);
+  return withServer(
+    (socketDirectory) =>
+      work(socketDirectory, mergedSettings, { ...common, directory, watchMs, onStage: progress }),
+    isSandboxed() ? sandboxTmpDirectory : undefined,
+  );
+}
+
+function getCommonOptions(
+  { source }: RaceInput,
+  options: InputOptions,
+  { progress }: RaceCommandContext,
+) {
+  return {
+    source,
     levels: options.levels ?? (["read committed"] as const),
     mode: {
       preemptionsMax: options.preemptions,
@@ -33,33 +85,10 @@ export function raceInput(
     stopsAtFirst: options.first,
     onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };
-  // With --expect, a violation may be the expected result, so do not warn about it early.
-  const warn = options.expect === undefined ? error : undefined;
-  if ("file" in input) {
-    const onViolation =
-      warn &&
-      ((partial: RaceResult) => warn(`${renderRaceText(partial, width, false, reportOptions)}\n`));
-    const fileOptions = { ...commonOptions, logs, onViolation, sources: reportOptions?.sources };
-    return withServer((socketDirectory) => raceFile(socketDirectory, input.file, fileOptions));
-  }
-  const onViolation = warn && (() => warn(failureWarning));
-  const { settings, directory } = input;
-  const mergedSettings = {
-    ...settings,
-    logs: [...settings.logs, ...logs],
-    restart: settings.restart || options.restart,
-  };
-  return withServer(
-    (socketDirectory) =>
-      raceApplication(socketDirectory, mergedSettings, {
-        ...commonOptions,
-        directory,
-        watchMs,
-        onStage: progress,
-        onViolation,
-      }),
-    isSandboxed() ? sandboxTmpDirectory : undefined,
-  );
+}
+
+function getLogs({ logs }: RaceCommandOptions): readonly string[] {
+  return logs?.split(",").map((name) => name.trim()) ?? [];
 }
 
 /** Returns how the command races its input again, for a replay or a fix. */

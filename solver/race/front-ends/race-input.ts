@@ -43,12 +43,12 @@ export function readInput(
   flags: InputFlags,
   context: InputContext,
 ): RaceInput {
-  const applicationFlag = (["setup", "prepare", "serve", "call", "header", "rule"] as const).find(
-    (name) => {
-      const value = flags[name];
-      return typeof value === "string" || (value !== undefined && value.length > 0);
-    },
-  );
+  const applicationFlag = (
+    ["setup", "prepare", "serve", "scan", "call", "header", "rule"] as const
+  ).find((name) => {
+    const value = flags[name];
+    return typeof value === "string" || (value !== undefined && value.length > 0);
+  });
   if (path === undefined) {
     if (applicationFlag === undefined) throw new RaceProblem(missingInputMessage);
     const settings = parseSettingsFlags(flags);
@@ -76,7 +76,7 @@ export function readInput(
 }
 
 const missingInputMessage =
-  "yichus race: missing argument <file>: give a SQL file, a settings file or two --call options. Run `yichus race --help` for usage.";
+  "yichus race: missing argument <file>: give a SQL file, a settings file, two --call options or --scan. Run `yichus race --help` for usage.";
 
 /** Reads the stored race result whose path is given with `--expect`. */
 export function readExpectedRace(path: string, context: InputContext): Race {

@@ -33,7 +33,7 @@ export function createApplicationBackend(
         requests?.record();
         return options.checkRules(executed);
       };
-      return proxied.explore({ ...options, checkRules, formatStatus });
+      return proxied.explore({ ...options, checkRules, formatStatus: formatCallStatus });
     },
     comparesResults: true,
     rules: createSqlRules(proxied.dbState, rules, {
@@ -64,7 +64,7 @@ export function createApplicationBackend(
 }
 
 /** Returns how a call ended, such as `HTTP 409` or `exit code 0`. */
-function formatStatus(outcome: CallOutcome): string {
+export function formatCallStatus(outcome: CallOutcome): string {
   if (!outcome.ok) return getErrorMessage(outcome.error);
   const status = getCallStatus(outcome.value);
   return status === 0 ? "exit code 0" : `HTTP ${status}`;

@@ -1,8 +1,7 @@
 import { CallFailure } from "../../common/problem.ts";
 import type { ColumnValues } from "../../sql/placeholders.ts";
 import type { ProxiedWork, WorkContext } from "../proxy/proxied-call.ts";
-import { describeResponse, formatStatus, sendRequest } from "./http.ts";
-import type { RequestSettings } from "./parse-call.ts";
+import { describeResponse, formatStatus, type HttpRequest, sendRequest } from "./http.ts";
 import type { RelayedRequest } from "./relay.ts";
 import type { ServerCopy } from "./server-copy.ts";
 
@@ -25,7 +24,10 @@ export type ApplicationCall = ProxiedWork & {
   readonly close?: () => void;
 };
 
-export function createRequestCall(call: RequestSettings, server: ServerCopy): ApplicationCall {
+export function createRequestCall(
+  call: HttpRequest & { readonly name: string },
+  server: ServerCopy,
+): ApplicationCall {
   let outcome = "";
   return {
     name: call.name,

@@ -6,23 +6,25 @@ import type { LoopbackAddress } from "./ports.ts";
 /** `status` is `undefined` if the connection broke before the response was complete. */
 export type HttpResponse = { readonly status: number | undefined; readonly excerpt: string };
 
+/** A body of bytes was recorded, and is sent with no headers but its own. */
+export type HttpRequest = Omit<RequestSettings, "name" | "body"> & {
+  readonly body: string | Buffer;
+};
+
 const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
 
 /** Sends a request on a new connection and reads the whole response. Redirects are not followed. */
-export function sendRequest(
-  address: LoopbackAddress,
-  call: RequestSettings,
-): Promise<HttpResponse> {
+export function sendRequest(address: LoopbackAddress, call: HttpRequest): Promise<HttpResponse> {
   const { method, path, headers, body } = call;
   const allHeaders = {
     // Omit the port from the Host header. It differs between runs, and could otherwise end up in the database inside a
     // URL that the application builds.
     host: "localhost",
-    ...(body === ""
+    ...(body === "" || typeof body !== "string"
       ? {}
       : {
-          "content-type": getContentType(call),
+          "content-type": getContentType({ headers, body }),
           "content-length": String(Buffer.byteLength(body)),
         }),
     ...Object.fromEntries(headers),
@@ -38,7 +40,10 @@ export function sendRequest(
 }
 
 /** Returns the `Content-Type` header of a request, or the type that its body suggests. */
-export function getContentType({ headers, body }: RequestSettings): string {
+export function getContentType({
+  headers,
+  body,
+}: Pick<RequestSettings, "headers" | "body">): string {
   const declared = headers.findLast(([name]) => name === "content-type")?.[1];
   if (declared !== undefined) return declared;
   // A body that starts with `{{NAME}}` is not JSON.

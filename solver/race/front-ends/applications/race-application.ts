@@ -1,7 +1,7 @@
 import { watchMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { withTemporaryDatabase } from "../../database/temporary-database.ts";
-import type { RaceRun, RaceSettings } from "../../drivers/backend.ts";
+import type { RaceBackend, RaceRun, RaceSettings } from "../../drivers/backend.ts";
 import { runRace } from "../../drivers/run-race.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
 import type { RaceResult } from "../../result/race-result.ts";
@@ -14,7 +14,7 @@ import { createApplicationBackend } from "./backend.ts";
 import type { ApplicationCall } from "./calls.ts";
 import { urlVariable } from "./environment.ts";
 import { fillValues } from "./fill-values.ts";
-import { openCalls } from "./open-calls.ts";
+import { type OpenCallsOptions, openCalls } from "./open-calls.ts";
 import { createProcessManager, type ProcessManager } from "./processes.ts";
 import { type Prepared, runPrepare } from "./run-prepare.ts";
 import { runSetup } from "./run-setup.ts";
@@ -23,14 +23,19 @@ import { bootMsMax } from "./server-copy.ts";
 import type { ApplicationSettings } from "./settings.ts";
 
 export type ApplicationOptions = RaceSettings &
-  Pick<ProxiedOptions, "stepsMax" | "mode"> & {
+  Pick<ProxiedOptions, "stepsMax" | "mode" | "sharedWatch"> & {
     /** The working directory of the commands. */
     readonly directory: string;
     /** How long to watch the idle application for background queries, in milliseconds. Tests use a shorter time. */
     readonly watchMs?: number | undefined;
     /** Called at the start of each preparation stage, such as running the setup or warming up. */
     readonly onStage?: ((stage: string) => void) | undefined;
+    readonly adaptBackend?: (backend: RaceBackend) => RaceBackend;
   };
+
+/** An application whose setup and prepare command have run. */
+export type PreparedApplication = Prepared &
+  Pick<OpenCallsOptions, "processes" | "onOpen"> & { readonly proxy: ProxyState };
 
 /** An application whose setup has run and whose servers listen. */
 type StartedApplication = {
@@ -46,36 +51,38 @@ export async function raceApplication(
   settings: ApplicationSettings,
   options: ApplicationOptions,
 ): Promise<RaceResult> {
-  const { race, untested } = await withApplication(socketDirectory, settings, options, (started) =>
-    raceFromCurrentState(started, settings, options),
+  const start = async (prepared: PreparedApplication) => {
+    const { proxy, values, notes } = prepared;
+    const filled = fillValues(settings, values);
+    const calls = await openCalls(proxy, filled.calls, { ...prepared, serve: settings.serve });
+    options.onStage?.("starting the application");
+    await bootServers(proxy, calls);
+    return { proxy, calls, notes: [...notes, ...filled.notes] };
+  };
+  const { race, untested } = await withApplication(
+    socketDirectory,
+    settings,
+    options,
+    async (prepared) => raceFromCurrentState(await start(prepared), settings, options),
   );
   if (untested !== undefined) throw new RaceProblem(untested.message);
   return race;
 }
 
 /** Sets up an application in a temporary database behind a PostgreSQL proxy, runs `work`, and stops its processes. */
-function withApplication<Result>(
+export function withApplication<Result>(
   socketDirectory: string,
   settings: ApplicationSettings,
   options: ApplicationOptions,
-  work: (started: StartedApplication) => Promise<Result>,
+  work: (prepared: PreparedApplication) => Promise<Result>,
 ): Promise<Result> {
   return withTemporaryDatabase(socketDirectory, async (address) => {
     const processes = createProcessManager(options.directory, options.mode?.replay);
     const proxy = createProxyState(address);
     const ports: Pick<ProxyPort, "close">[] = [];
     try {
-      const { values, notes } = await prepareDatabase(proxy, processes, settings, options);
-      const filled = fillValues(settings, values);
-      const calls = await openCalls(proxy, filled.calls, {
-        serve: settings.serve,
-        processes,
-        values,
-        onOpen: (port) => ports.push(port),
-      });
-      options.onStage?.("starting the application");
-      await bootServers(proxy, calls);
-      return await work({ proxy, calls, notes: [...notes, ...filled.notes] });
+      const prepared = await prepareDatabase(proxy, processes, settings, options);
+      return await work({ ...prepared, proxy, processes, onOpen: (port) => ports.push(port) });
     } finally {
       await processes.stopAll();
       for (const port of ports) port.close();
@@ -84,7 +91,7 @@ function withApplication<Result>(
 }
 
 /** Races the calls from the database's current contents. The application keeps running. */
-async function raceFromCurrentState(
+export async function raceFromCurrentState(
   { proxy, calls, notes }: StartedApplication,
   settings: ApplicationSettings,
   options: ApplicationOptions,
@@ -94,10 +101,12 @@ async function raceFromCurrentState(
     ...createProxyOptions(proxy, calls, settings),
     stepsMax: options.stepsMax,
     mode: options.mode,
+    sharedWatch: options.sharedWatch,
     watchMs: options.watchMs ?? watchMs.application,
   };
+  const { adaptBackend = (backend) => backend } = options;
   const run = await raceThroughProxy(proxy, proxyOptions, (proxied) =>
-    runRace(createApplicationBackend(proxied, calls, settings, notes), options),
+    runRace(adaptBackend(createApplicationBackend(proxied, calls, settings, notes)), options),
   );
   return { ...run, race: withChangedTables(run.race) };
 }
@@ -120,7 +129,10 @@ async function prepareDatabase(
 }
 
 /** Starts the servers that are not running, one at a time, since each may migrate the database when it starts. */
-async function bootServers(proxy: ProxyState, calls: readonly ApplicationCall[]): Promise<void> {
+export async function bootServers(
+  proxy: ProxyState,
+  calls: readonly Pick<ApplicationCall, "needsBoot" | "boot" | "isComputing">[],
+): Promise<void> {
   for (const call of calls.filter(({ needsBoot }) => needsBoot())) {
     await call.boot();
     // A server may listen before its workers have loaded the application.

@@ -27,6 +27,23 @@ export type RelayOptions = {
   readonly headers?: HeaderList | undefined;
   /** Called when a request arrives while the server is not running. */
   readonly onMissingServer?: () => void;
+  /** Receives each request, and decides when it and its response pass. Without it, they pass at once. */
+  readonly hold?: (request: HeldRequest, server: ServerCopy) => void;
+};
+
+export type HeldRequest = {
+  readonly incoming: IncomingMessage;
+  readonly relayed: RelayedRequest;
+  /** Passes the request on, unless that has been done. Resolves when its response has ended or broken. */
+  readonly forward: () => Promise<void>;
+  /** Lets the client see the response. */
+  readonly release: () => void;
+};
+
+/** `released` resolves when the client may see the response. */
+type Exchange = Pick<HeldRequest, "incoming" | "relayed"> & {
+  readonly outgoing: ServerResponse;
+  readonly released: Promise<void>;
 };
 
 const noResponse: HttpResponse = { status: undefined, excerpt: "" };
@@ -38,9 +55,17 @@ export async function openRelay(server: ServerCopy, options: RelayOptions = {}):
     const label = `${incoming.method} ${incoming.url?.replace(/\?.*/s, "")}`;
     const relayed = { label, response: noResponse };
     requests.push(relayed);
-    forward({ incoming, outgoing }, server, options, (response) => {
-      relayed.response = response;
+    let release: () => void = () => undefined;
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
     });
+    let ended: Promise<void> | undefined;
+    const exchange = { incoming, outgoing, relayed, released };
+    const start = () => {
+      ended ??= new Promise((resolve) => forward(exchange, server, options, resolve));
+      return ended;
+    };
+    (options.hold ?? passAtOnce)({ incoming, relayed, forward: start, release }, server);
   });
   const { port, release } = await reservePort();
   await once(listener.listen(port, "127.0.0.1"), "listening");
@@ -55,23 +80,34 @@ export async function openRelay(server: ServerCopy, options: RelayOptions = {}):
   };
 }
 
-/** Forwards one request. `onResponse` is called before the client can see the end of the response. */
+function passAtOnce(request: HeldRequest): void {
+  void request.forward();
+  request.release();
+}
+
+/** Forwards one request. Its response is recorded before the client can see the end of it. */
 function forward(
-  { incoming, outgoing }: { incoming: IncomingMessage; outgoing: ServerResponse },
+  { incoming, outgoing, relayed, released }: Exchange,
   server: ServerCopy,
   { headers = [], onMissingServer }: RelayOptions,
-  onResponse: (response: HttpResponse) => void,
+  onEnd: () => void,
 ): void {
   const address = server.getAddress();
-  if (address === undefined) {
-    onMissingServer?.();
+  if (address === undefined) onMissingServer?.();
+  if (address === undefined || incoming.destroyed) {
     outgoing.destroy();
+    onEnd();
     return;
   }
+  const toClient = (send: () => unknown) => void released.then(send);
+  const end = (response: HttpResponse) => {
+    relayed.response = response;
+    onEnd();
+  };
   const onBroken = ({ message }: Error) => {
-    onResponse({ status: undefined, excerpt: message });
+    end({ status: undefined, excerpt: message });
     server.markLost();
-    outgoing.destroy();
+    toClient(() => outgoing.destroy());
   };
   const { method, url: path } = incoming;
   const allHeaders = { ...incoming.headers, connection: "close", ...Object.fromEntries(headers) };
@@ -79,10 +115,11 @@ function forward(
     { ...address, method, path, headers: allHeaders, agent: false },
     (reply) => {
       // A client may exit as soon as it has read the status.
-      onResponse({ status: reply.statusCode, excerpt: "" });
-      outgoing.writeHead(reply.statusCode ?? 502, reply.rawHeaders);
-      readResponse(reply.on("error", onBroken), onResponse);
-      reply.on("data", (chunk) => outgoing.write(chunk)).on("end", () => outgoing.end());
+      relayed.response = { status: reply.statusCode, excerpt: "" };
+      toClient(() => outgoing.writeHead(reply.statusCode ?? 502, reply.rawHeaders).flushHeaders());
+      readResponse(reply.on("error", onBroken), end);
+      reply.on("data", (chunk) => toClient(() => outgoing.write(chunk)));
+      reply.on("end", () => toClient(() => outgoing.end()));
     },
   );
   incoming.on("error", () => upstream.destroy()).pipe(upstream.on("error", onBroken));

@@ -5,28 +5,52 @@ import { waitUntilSilent } from "../proxy/silence.ts";
 import { createChildEnv, valuesVariable, withApplicationUrl } from "./environment.ts";
 import { describeResponse, formatStatus } from "./http.ts";
 import { formatOutput, type ProcessManager, type RunningCommand } from "./processes.ts";
-import { openRelay, type Relay, type RelayedRequest } from "./relay.ts";
+import { openRelay, type Relay, type RelayedRequest, type RelayOptions } from "./relay.ts";
 import { bootMsMax, createServerCopy, type ServerCopy } from "./server-copy.ts";
 import type { RaceValues } from "./values.ts";
 import { type ValuesFile, withValuesFile } from "./values-file.ts";
 
-export type PrepareOptions = {
-  readonly prepare: string;
+/** What a command needs to send requests to a copy of the application of its own. */
+export type CommandContext = {
   readonly serve: string;
   readonly processes: ProcessManager;
-  /** The values of the setup. */
+  /** The values of the earlier commands. */
   readonly values: RaceValues;
+};
+
+type CommandServer = {
+  readonly server: ServerCopy;
+  readonly relay: Relay;
+  /** Starts a command with the URLs of the relay and the database. */
+  readonly start: (command: string, env?: NodeJS.ProcessEnv) => RunningCommand;
 };
 
 /** The values of the setup and the prepare command, and a note if one of the command's requests was rejected. */
 export type Prepared = { readonly values: RaceValues; readonly notes: readonly string[] };
 
+/** Runs the prepare command, and reads its values. */
+export async function runPrepare(
+  proxy: ProxyState,
+  options: CommandContext & { readonly prepare: string },
+): Promise<Prepared> {
+  const prepared = await withCommandServer(proxy, options, ({ server, relay, start }) =>
+    withValuesFile(proxy.address, async (file) =>
+      readOutcome(start(options.prepare, { [valuesVariable]: file.path }), file, server, relay),
+    ),
+  );
+  return { ...prepared, values: new Map([...options.values, ...prepared.values]) };
+}
+
 /**
- * Runs the prepare command against a copy of the application that is stopped afterwards. The calls' copies start later,
- * so none of them has cached rows from before the command.
+ * Runs `work` with a copy of the application that is stopped afterwards. The calls' copies start later, so none of them
+ * has cached rows from before the command.
  */
-export async function runPrepare(proxy: ProxyState, options: PrepareOptions): Promise<Prepared> {
-  const { prepare, serve, processes, values } = options;
+export async function withCommandServer<Result>(
+  proxy: ProxyState,
+  options: CommandContext & RelayOptions,
+  work: (commandServer: CommandServer) => Promise<Result>,
+): Promise<Result> {
+  const { serve, processes, values } = options;
   const { host, database } = proxy.address;
   const [serverPort, commandPort] = [
     await openPort(proxy, "prepare"),
@@ -36,17 +60,16 @@ export async function runPrepare(proxy: ProxyState, options: PrepareOptions): Pr
     processes,
     env: createChildEnv(serverPort, database, values),
   });
-  const relay = await openRelay(server);
+  const relay = await openRelay(server, options);
   try {
     await server.boot();
     const env = withApplicationUrl(createChildEnv(commandPort, database, values), relay.url);
-    const prepared = await withValuesFile(proxy.address, async (file) => {
-      const child = processes.start(prepare, { ...env, [valuesVariable]: file.path });
-      return readOutcome(child, file, server, relay);
-    });
+    const start: CommandServer["start"] = (command, more) =>
+      processes.start(command, { ...env, ...more });
+    const result = await work({ server, relay, start });
     // The server may still write after its last response.
     await waitUntilSilent(proxy, server.isComputing, bootMsMax);
-    return { ...prepared, values: new Map([...values, ...prepared.values]) };
+    return result;
   } finally {
     relay.close();
     await server.stop();

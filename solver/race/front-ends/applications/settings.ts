@@ -3,7 +3,13 @@ import * as z from "zod/mini";
 import { RaceProblem } from "../../common/problem.ts";
 import { findName, findPlaceholders } from "../../sql/placeholders.ts";
 import { isStatement, readScript } from "../../sql/script.ts";
-import { type CallSettings, type HeaderList, parseCall, parseHeader } from "./parse-call.ts";
+import {
+  type CallSettings,
+  type CommandSettings,
+  type HeaderList,
+  parseCall,
+  parseHeader,
+} from "./parse-call.ts";
 import "@receipts/formats/json/zod-messages.ts";
 
 /** The application to test and the calls to run concurrently, as given on the command line or in a settings file. */
@@ -13,6 +19,8 @@ export type ApplicationSettings = {
   readonly prepare: string | undefined;
   readonly serve: string | undefined;
   readonly calls: readonly CallSettings[];
+  /** The command whose requests are raced instead of `calls`. */
+  readonly scan?: CommandSettings;
   readonly rules: readonly { readonly name: string; readonly text: string }[];
   /** The names of log tables, in which the order of inserted rows does not matter. */
   readonly logs: readonly string[];
@@ -25,6 +33,7 @@ export type ApplicationFlags = {
   readonly setup?: string | undefined;
   readonly prepare?: string | undefined;
   readonly serve?: string | undefined;
+  readonly scan?: string | undefined;
   readonly call: readonly string[];
   readonly header: readonly string[];
   readonly rule: readonly string[];
@@ -55,6 +64,7 @@ export function parseSettingsFlags({
   setup,
   prepare,
   serve,
+  scan,
   call,
   header,
   rule,
@@ -86,10 +96,20 @@ export function parseSettingsFlags({
     );
   });
   const rules = rule.map((text) => ({ name: text.trim(), text }));
-  return validateSettings(
-    { title: "", setup, prepare, serve, calls, rules, logs: [], restart: false },
-    "--",
-  );
+  const settings = { title: "", setup, prepare, serve, calls, rules, logs: [], restart: false };
+  if (scan === undefined) return validateSettings(settings, "--");
+  if (calls.length > 0) {
+    throw new RaceProblem(
+      "--call cannot be combined with --scan, which chooses the calls itself. Remove one of them.",
+    );
+  }
+  if (!serve?.trim()) {
+    throw new RaceProblem(
+      "--scan sends requests to the application, so --serve must give the command that starts it on $PORT.",
+    );
+  }
+  const command = { name: "--scan", command: scan, headers: headers.map((entry) => entry.header) };
+  return validateSettings({ ...settings, scan: command }, "--");
 }
 
 /** Parses the text of a settings file. Throws a `RaceProblem` that names the file and the location. */
@@ -171,11 +191,12 @@ function parseWithSchema<Value>(
  * string for a settings file.
  */
 function validateSettings(settings: ApplicationSettings, prefix: string): ApplicationSettings {
-  const { calls, prepare, serve, rules } = settings;
+  const { calls, scan, prepare, serve, rules } = settings;
   const names = calls.map(({ name }) => name);
   const duplicateName = names.find((name, index) => names.indexOf(name) !== index);
   const request = calls.find((call) => "method" in call);
-  if (calls.length < 2) throw new RaceProblem("A race needs at least two calls.");
+  if (scan === undefined && calls.length < 2)
+    throw new RaceProblem("A race needs at least two calls.");
   if (duplicateName !== undefined)
     throw new RaceProblem(`Two calls are named ${duplicateName}. Rename one.`);
   if (request !== undefined && !serve?.trim()) {

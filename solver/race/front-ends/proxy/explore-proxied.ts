@@ -31,6 +31,7 @@ export async function exploreProxied(
   const { proxy, dbState, calls, pacing, constantTables } = raceState;
   const checkRules: RuleChecker = (executed) => {
     constantTables.record(executed);
+    raceState.options.sharedWatch?.record(executed);
     return options.checkRules(executed);
   };
   const onUnexpectedRun = () => {
@@ -144,7 +145,7 @@ async function adaptToUnattributed(
 /** Throws if the last interleaving changed the schema or a constant table, or if the application does not become idle. */
 async function assertIdleAndUnchanged(raceState: ProxyRaceState): Promise<void> {
   const { proxy, dbState, options, pacing, unattributedStatement } = raceState;
-  await sleep(2 * options.watchMs);
+  await (options.sharedWatch?.finish() ?? sleep(2 * options.watchMs));
   await endInterleaving(proxy);
   throwPendingError(proxy);
   await resetDatabase(proxy, dbState);

@@ -28,8 +28,9 @@ export async function raceThroughProxy<Result>(
   options: ProxiedOptions,
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
-  const { proxiedCalls, watchMs, logs, stepsMax, mode } = options;
-  const hasBackgroundTraffic = (await watchIdle(proxy, watchMs)).length > 0;
+  const { proxiedCalls, watchMs, sharedWatch, logs, stepsMax, mode } = options;
+  const hasBackgroundTraffic =
+    sharedWatch === undefined && (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
   const dbState = await openDatabaseState(proxy.address, {
@@ -52,7 +53,9 @@ export async function raceThroughProxy<Result>(
       pendingError: undefined,
     });
     // The first statements may have belonged to the application's startup, so watch again.
-    const idleStatements = hasBackgroundTraffic ? await watchIdle(proxy, 2 * watchMs) : [];
+    const idleStatements = hasBackgroundTraffic
+      ? await watchIdle(proxy, 2 * watchMs)
+      : (sharedWatch?.idleStatements ?? []);
     const raceState = await createRaceState(proxy, dbState, options, idleStatements);
     const { calls, before, failed } = raceState;
     const explore: RaceBackend["explore"] = (level) => exploreProxied(raceState, level);

@@ -13,6 +13,14 @@ export type BeforeHookContext = {
   readonly reset: () => Promise<void>;
 };
 
+/** What several races on the same processes know about their work outside calls. It replaces a race's fixed pauses. */
+export type SharedWatch = {
+  readonly idleStatements: readonly string[];
+  readonly record: (executed: ExecutedInterleaving) => void;
+  /** Waits until any work that follows the responses of the recorded runs has had time to appear. */
+  readonly finish: () => Promise<void>;
+};
+
 export type ProxiedOptions = Pick<DatabaseStateOptions, "logs" | "stepsMax" | "mode"> & {
   readonly proxiedCalls: readonly ProxiedWork[];
   /**
@@ -20,6 +28,7 @@ export type ProxiedOptions = Pick<DatabaseStateOptions, "logs" | "stepsMax" | "m
    * call's response is twice as long.
    */
   readonly watchMs: number;
+  readonly sharedWatch?: SharedWatch | undefined;
   /** Whether the calls share no memory, so that no race is missed when a query is not scheduled. */
   readonly hasSeparateMemory: boolean;
   /** Called before every interleaving. While it runs, the application's statements go straight to the server. */

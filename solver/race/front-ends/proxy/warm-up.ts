@@ -29,6 +29,7 @@ export async function warmUp(
       varying,
     });
     raceState.constantTables.record(executed);
+    options.sharedWatch?.record(executed);
     return executed;
   };
   pacing.silenceWaitMode = "always";
@@ -36,7 +37,7 @@ export async function warmUp(
   dbState.mode.replay?.print?.("yichus: warming up with serial orders\n");
   const cold = await run(0);
   // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
-  await sleep(2 * options.watchMs);
+  if (options.sharedWatch === undefined) await sleep(2 * options.watchMs);
   throwPendingError(proxy);
   const silentCallIndex = findSilentCall(cold);
   if (silentCallIndex !== undefined && !raceState.failed.has("queriesRecur"))

@@ -1,0 +1,87 @@
+import querystring from "node:querystring";
+import { diffRows, type Rows } from "../../common/row-diff.ts";
+import { mayMatch } from "../../sql/conditions.ts";
+import { toReadKey } from "../../sql/literals.ts";
+import type { TableReference } from "../../sql/statement-access.ts";
+import { getWrittenTables, readAccesses } from "./effects.ts";
+import type { RecordedRequest } from "./record.ts";
+
+/** A recorded request, with what the choice of races needs to know about it. */
+export type ScannedRequest = RecordedRequest & {
+  readonly hasWritten: boolean;
+  /** The method and the path, with `:id` for each segment that identifies a row. */
+  readonly route: string;
+  /** Equal for requests that repeat the same route and statements, with the same kind of effect. */
+  readonly kind: string;
+  /** Those of the written tables that its statements name. Another process may have written the others. */
+  readonly ownTables: readonly string[];
+  /** The uses of tables in its statements. */
+  readonly references: readonly TableReference[];
+};
+
+/** How many of the following requests are searched for partners. */
+const lookaheadMax = 20;
+
+/** A number, or a long word with a digit, such as a UUID or a token. */
+const idPattern = /^\d+$|^(?=.*\d).{8,}$/;
+
+export function describeRequest(request: RecordedRequest): ScannedRequest {
+  const accesses = readAccesses(request);
+  const references = accesses.flatMap((access) => access.references);
+  const values = new Set(accesses.flatMap((access) => [...access.values]));
+  const route = request.label.replace(/(?<=\/)[^/]+/g, (segment) =>
+    idPattern.test(segment) || values.has(querystring.unescape(segment)) ? ":id" : segment,
+  );
+  const written = getWrittenTables(request);
+  const named = references.map(({ table }) => request.before.schema.definition.tables[table]?.name);
+  const ownTables = written.filter((name) => named.includes(name));
+  // A set, because a loop sends a statement once for each row.
+  const shapes = [...new Set(request.statements.map(({ text }) => toReadKey(text)))].sort();
+  const kind = JSON.stringify([route, request.status, ownTables, shapes]);
+  const hasWritten = written.length > 0 || request.lateWrite !== undefined;
+  return { ...request, hasWritten, route, kind, ownTables, references };
+}
+
+/**
+ * Returns the requests after `requests[index]` that may read or write a row that it wrote. Those that write come first,
+ * because only they can leave wrong data.
+ */
+export function findPartners(
+  requests: readonly ScannedRequest[],
+  index: number,
+): readonly ScannedRequest[] {
+  const [request, ...following] = requests.slice(index, index + 1 + lookaheadMax);
+  if (request === undefined) return [];
+  const writtenRows = getChangedRows(request);
+  const touchesRow = (other: ScannedRequest) =>
+    other.references.some(
+      ({ action, table, conditions }) =>
+        action !== "insert" && writtenRows[table]?.some((row) => mayMatch(conditions, row)),
+    ) ||
+    // A trigger or a function may write a row that no statement names.
+    getChangedRows(other).some((rows, table) =>
+      rows.some((row) => writtenRows[table]?.includes(row)),
+    );
+  const partners = following.filter(
+    (other) =>
+      other.before.schema === request.before.schema &&
+      (other.hasWritten ? other.lateWrite === undefined : other.status < 400) &&
+      !isSameRequest(request, other) &&
+      touchesRow(other),
+  );
+  return partners.toSorted((one, other) => Number(other.hasWritten) - Number(one.hasWritten));
+}
+
+/** Returns, for each table, the old and the new versions of the rows that a request changed. */
+function getChangedRows({ before, after }: RecordedRequest): readonly Rows[] {
+  return before.schema.definition.tables.map(({ name }) => {
+    const [old, current] = [before.rows.get(name), after.rows.get(name)];
+    return old === current ? [] : Object.values(diffRows(old, current)).flat();
+  });
+}
+
+function isSameRequest(one: RecordedRequest, other: RecordedRequest): boolean {
+  const toText = ({ method, path, headers, body }: RecordedRequest) =>
+    JSON.stringify([method, path, headers, body.toString("latin1")]);
+  return toText(one) === toText(other);
+}

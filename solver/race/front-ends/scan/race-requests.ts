@@ -1,0 +1,191 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import { RaceProblem, UndecidedError } from "../../common/problem.ts";
+import { isRunLimit } from "../../common/undecided.ts";
+import { isServerError } from "../../database/session.ts";
+import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
+import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
+import type { ResultPass } from "../../result/race-result.ts";
+import { formatUndecided } from "../../result/text/undecided-text.ts";
+import { judgePass } from "../../result/verdict.ts";
+import { toReadKey } from "../../sql/literals.ts";
+import { createRequestCall } from "../applications/calls.ts";
+import { type ApplicationOptions, raceFromCurrentState } from "../applications/race-application.ts";
+import type { ApplicationSettings } from "../applications/settings.ts";
+import type { ScannedRequest } from "./choose-races.ts";
+import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
+import { type RequestEffect, readAccesses } from "./effects.ts";
+import type { SavedState } from "./saved-states.ts";
+import { judgeRace, type ScannedRace } from "./scan-result.ts";
+import { createSharedWatch } from "./shared-watch.ts";
+
+/** What the races of a scan share. */
+export type Racer = {
+  readonly copies: Copies;
+  readonly getSettings: (state: SavedState) => ApplicationSettings;
+  readonly options: ApplicationOptions;
+  /** The behaviors of requests that have been watched for work after the response. */
+  readonly watched: Set<string>;
+};
+
+export type RequestPair = readonly [ScannedRequest, ScannedRequest];
+
+type Attempt = Omit<ScannedRace, "requests" | "state"> & {
+  /** Where an undecided attempt ended: in the check of a request before the race, at the run limit, or elsewhere. */
+  readonly end?: "check" | "limit" | "race";
+};
+
+/**
+ * Races two requests from the state before the first. Returns `undefined` if they differ and one of them does not work
+ * from that state. A race that is not decided is repeated as a single race would run, on new servers and with all its
+ * pauses, because an earlier race may have disturbed it.
+ */
+export async function raceRequests(
+  racer: Racer,
+  requests: RequestPair,
+): Promise<ScannedRace | undefined> {
+  const { copies } = racer;
+  const wasUsed = copies.isUsed;
+  let attempt = await attemptRace(racer, requests, "shared");
+  if (attempt.end === "check" && requests[0] !== requests[1]) return undefined;
+  if (attempt.end === "race" || (attempt.end === "check" && wasUsed)) {
+    await stopCopies(copies);
+    attempt = await attemptRace(racer, requests, "own");
+  }
+  const { end, ...race } = attempt;
+  // Work that the race has left behind must not reach the next one.
+  if ((end === "race" || end === "check") && copies.isUsed) await stopCopies(copies);
+  return { ...race, requests, state: requests[0].before };
+}
+
+async function attemptRace(
+  racer: Racer,
+  requests: RequestPair,
+  watch: "shared" | "own",
+): Promise<Attempt> {
+  try {
+    const { mismatch, falseRules } = await checkRequests(racer, requests);
+    if (mismatch !== undefined) return createUndecided(mismatch, "check");
+    const run = await runRequests(racer, requests, falseRules, watch);
+    // A token may have expired during the race, or a rate limit may have been reached.
+    const [request] = requests;
+    const last = await tryAlone(racer.copies, racer.copies.pair[0], request, request.before);
+    if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
+    const notes = [...falseRules.map(formatRuleNote), ...getCacheNotes(request, last.effect)];
+    return judgeRun(run, notes);
+  } catch (error) {
+    if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
+      throw error;
+    racer.copies.isUsed = true;
+    return createUndecided(error.message, "race");
+  }
+}
+
+/** Sends each request alone to its copy. Also finds the rules that are false without any concurrency. */
+async function checkRequests(
+  { copies, getSettings }: Racer,
+  [first, second]: RequestPair,
+): Promise<{ readonly mismatch?: string; readonly falseRules: readonly SqlRule[] }> {
+  const { rules } = getSettings(first.before);
+  const falseRules = new Set<SqlRule>();
+  const checkRules = async () => {
+    for (const rule of await findFalseRules(copies.reader.getLive().client, rules))
+      falseRules.add(rule);
+  };
+  await enterState(copies, first.before);
+  await checkRules();
+  for (const [copy, request] of [
+    [copies.pair[1], second],
+    [copies.pair[0], first],
+  ] as const) {
+    const { mismatch } = await tryAlone(copies, copy, request, first.before);
+    if (mismatch !== undefined) return { mismatch, falseRules: [] };
+    await checkRules();
+  }
+  return { falseRules: [...falseRules] };
+}
+
+async function runRequests(
+  { copies, getSettings, options, watched }: Racer,
+  requests: RequestPair,
+  falseRules: readonly SqlRule[],
+  watch: "shared" | "own",
+): Promise<RaceRun> {
+  const { proxy, reader, pair } = copies;
+  const settings = getSettings(requests[0].before);
+  const calls = ([0, 1] as const).map((index) =>
+    createRequestCall({ ...requests[index], name: pair[index].name }, pair[index].server),
+  );
+  const numbers = requests.map(({ number }) => number);
+  await enterState(copies, requests[0].before);
+  // A race waits for the sessions that it does not know.
+  await reader.disconnect();
+  return raceFromCurrentState(
+    { proxy, calls, notes: [] },
+    { ...settings, rules: settings.rules.filter((rule) => !falseRules.includes(rule)) },
+    {
+      ...options,
+      source: { ...options.source, path: formatRequests(requests) },
+      sharedWatch: watch === "shared" ? createSharedWatch(copies, watched, numbers) : undefined,
+      adaptBackend: (backend) => adaptBackend(backend, requests),
+    },
+  );
+}
+
+/** Names the requests of a race, as in `3 POST /cart and 4 POST /checkout`. */
+export function formatRequests([first, second]: ScannedRace["requests"]): string {
+  const format = ({ number, label }: typeof first) => `#${number} ${label}`;
+  return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
+}
+
+function adaptBackend(backend: RaceBackend, requests: RequestPair): RaceBackend {
+  const { rules, coverage, notes } = backend;
+  // Some requests answer with an error status when they succeed, and the recording shows which.
+  const getStatus = (value: unknown) => {
+    const status = coverage.getStatus?.(value) ?? 0;
+    return requests.some((request) => request.status === status) ? 200 : status;
+  };
+  return {
+    ...backend,
+    // A rule concerns a few of the requests, and must not leave the others unchecked.
+    rules: rules && { ...rules, keepsDefault: true },
+    coverage: { ...coverage, getStatus },
+    notes: { ...notes, getCallNotes: () => [] },
+  };
+}
+
+function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): Attempt {
+  if (untested !== undefined) return createUndecided(untested.message, "race", runs);
+  const verdict = judgeRace(race);
+  if (verdict !== "undecided") return { verdict, reason: undefined, runs, result: race, notes };
+  const passes: readonly ResultPass[] = race.levels.flatMap(getPasses);
+  const pass = passes.find((each) => judgePass(each) === "undecided");
+  const advice = race.levels.flatMap((level) => level.notes ?? []);
+  const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
+  return isRunLimit(pass?.undecidedCode)
+    ? createUndecided(`${reason} Raise --runs.`, "limit", runs)
+    : createUndecided(reason, "race", runs);
+}
+
+function createUndecided(reason: string, end: NonNullable<Attempt["end"]>, runs = 0): Attempt {
+  return { verdict: "undecided", reason, runs, result: undefined, notes: [], end };
+}
+
+function formatRuleNote({ name }: SqlRule): string {
+  return `The rule "${name}" was not checked, because it is false before the race or after one request alone.`;
+}
+
+/** Returns a note if a request no longer reads a table that it writes, which may hide a race. */
+function getCacheNotes(request: ScannedRequest, repeated: RequestEffect): readonly string[] {
+  const { tables } = request.before.schema.definition;
+  const sent = new Set(repeated.statements.map(({ text }) => toReadKey(text)));
+  const isCached = readAccesses(request).some(
+    ({ text, references }) =>
+      !sent.has(toReadKey(text)) &&
+      references.some(({ table }) => request.ownTables.includes(tables[table]?.name ?? "")),
+  );
+  return isCached
+    ? [
+        "A request sent fewer statements than when it was recorded, as with a cache. Only the later behavior was raced. Turn caches off, or pass --restart.",
+      ]
+    : [];
+}

@@ -1,0 +1,137 @@
+import { watchMs as defaultWatchMs } from "../../common/limits.ts";
+import { RaceProblem } from "../../common/problem.ts";
+import { readLogTables } from "../../database/log-tables.ts";
+import { findFalseRules } from "../../drivers/sql-rules.ts";
+import { urlVariable } from "../applications/environment.ts";
+import { fillValues } from "../applications/fill-values.ts";
+import { formatStatus } from "../applications/http.ts";
+import type { CommandSettings } from "../applications/parse-call.ts";
+import { type ApplicationOptions, withApplication } from "../applications/race-application.ts";
+import { getUnreachableHint } from "../applications/sandbox.ts";
+import type { ApplicationSettings } from "../applications/settings.ts";
+import { describeRequest, type ScannedRequest } from "./choose-races.ts";
+import { openCopies } from "./copies.ts";
+import { raceAll } from "./race-all.ts";
+import { formatRequests, type Racer, type RequestPair, raceRequests } from "./race-requests.ts";
+import { type Recording, recordRequests } from "./record.ts";
+import {
+  createStateReader,
+  getSqlName,
+  type SavedState,
+  type StateReader,
+} from "./saved-states.ts";
+import type { ScannedRace, ScanResult } from "./scan-result.ts";
+
+export type ScanOptions = Omit<ApplicationOptions, "onRun"> & {
+  readonly command: CommandSettings;
+  /** Called when the scan command has failed, with the end of its output. */
+  readonly onCommandFailure: (failure: string) => void;
+  /** Called when a race has ended. */
+  readonly onRace: (race: ScannedRace) => void;
+};
+
+/** Starts an application, records the requests of the scan command, races those that wrote, and stops it. */
+export function scanApplication(
+  socketDirectory: string,
+  settings: ApplicationSettings,
+  options: ScanOptions,
+): Promise<ScanResult> {
+  const { serve = "" } = settings;
+  const { watchMs = defaultWatchMs.application, onStage } = options;
+  return withApplication(socketDirectory, settings, options, async (prepared) => {
+    const filled = fillValues({ ...settings, calls: [options.command] }, prepared.values);
+    const reader = createStateReader(prepared.proxy.address);
+    try {
+      onStage?.("starting the application");
+      const recording = await recordRequests(
+        prepared.proxy,
+        { ...options.command, ...filled.calls[0] },
+        {
+          ...{ ...prepared, serve, reader, waitMs: 2 * watchMs },
+          onRequest: (count) => onStage?.(`recording request ${count}`),
+        },
+      );
+      const requests = recording.requests.map(describeRequest);
+      if (!requests.some(({ hasWritten }) => hasWritten)) throw createNoWriteError(recording);
+      await assertValidSettings(reader, requests, settings);
+      if (recording.failure !== undefined) options.onCommandFailure(recording.failure);
+      const racer: Racer = {
+        copies: await openCopies(prepared, { serve, reader, watchMs }),
+        getSettings: (state) => omitAbsentTables(settings, state, requests),
+        options,
+        watched: new Set(),
+      };
+      const { races, leftOut, counts } = await raceAll(requests, (pair) =>
+        runRace(racer, pair, options),
+      );
+      return {
+        races,
+        leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
+        counts: { recorded: requests.length + recording.leftOut.length, ...counts },
+        commandFailure: recording.failure,
+        notes: [...prepared.notes, ...filled.notes],
+      };
+    } finally {
+      await reader.disconnect();
+    }
+  });
+}
+
+/** Runs one race, and reports its progress and its result. */
+async function runRace(
+  racer: Racer,
+  pair: RequestPair,
+  { onStage, onRace }: ScanOptions,
+): Promise<ScannedRace | undefined> {
+  const stage = `racing ${formatRequests(pair)}`;
+  const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
+  onStage?.(stage);
+  const options = { ...racer.options, onStage: undefined, onRun };
+  const race = await raceRequests({ ...racer, options }, pair);
+  if (race !== undefined) onRace(race);
+  return race;
+}
+
+function createNoWriteError({ requests, leftOut, failure }: Recording): RaceProblem {
+  const rejected = requests.find(({ status }) => status >= 400);
+  const isSilent = requests.every(({ statements }) => statements.length === 0);
+  const causes = [
+    requests.length + leftOut.length === 0 &&
+      `The scan command sent no request to $${urlVariable}. Make it use that URL instead of a server of its own.${getUnreachableHint()}`,
+    leftOut[0] &&
+      `Request ${leftOut[0].number} (${leftOut[0].label}) was left out: ${leftOut[0].reason}.`,
+    rejected &&
+      `Request ${rejected.number} (${rejected.label}) got ${formatStatus(rejected.status)}.`,
+    isSilent &&
+      "The application sent no statement. Make it read DATABASE_URL or the PG* variables.",
+    "Scan a command whose requests change data.",
+  ];
+  return new RaceProblem(
+    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${failure}`}`,
+  );
+}
+
+/** Throws if a rule or a log table is wrong. If the schema has changed, only each race can tell. */
+async function assertValidSettings(
+  reader: StateReader,
+  requests: readonly ScannedRequest[],
+  { rules, logs }: ApplicationSettings,
+): Promise<void> {
+  const { schema } = await reader.read();
+  if (requests.some(({ before }) => before.schema !== schema)) return;
+  await readLogTables(reader.getLive().client, logs);
+  await findFalseRules(reader.getLive().client, rules);
+}
+
+/** Removes the names of the tables that exist only in other states. */
+function omitAbsentTables(
+  settings: ApplicationSettings,
+  state: SavedState,
+  requests: readonly ScannedRequest[],
+): ApplicationSettings {
+  const has = ({ schema: { definition } }: SavedState, name: string) =>
+    definition.tables.some((table) => [table.name, getSqlName(definition, table)].includes(name));
+  const applies = (name: string) =>
+    has(state, name) || !requests.some(({ after }) => has(after, name));
+  return { ...settings, logs: settings.logs.filter(applies) };
+}

@@ -1,0 +1,65 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import type { RaceResult } from "../../result/race-result.ts";
+import { hasStrictFailure, isPassingRace, judgePass } from "../../result/verdict.ts";
+import type { LeftOutRequest, SentRequest } from "./record.ts";
+import type { SavedState } from "./saved-states.ts";
+
+/** The result of a whole scan. */
+export type ScanResult = {
+  readonly races: readonly ScannedRace[];
+  /** The requests that may have written, and were neither raced nor repeats of one that was. */
+  readonly leftOut: readonly LeftOutRequest[];
+  readonly counts: ScanCounts;
+  /** How the scan command failed, with the end of its output. */
+  readonly commandFailure: string | undefined;
+  readonly notes: readonly string[];
+};
+
+/** `recorded` is the sum of `raced`, `repeated`, `readOnly` and the number of left-out requests. */
+export type ScanCounts = {
+  readonly recorded: number;
+  readonly raced: number;
+  /** The requests that repeat the route and the statements of a raced one. */
+  readonly repeated: number;
+  readonly readOnly: number;
+  /** The pairs that were not raced, because the later request does not work before the earlier one. */
+  readonly skippedPairs: number;
+};
+
+export type ScanVerdict = "broken" | "differs" | "bounded" | "good" | "undecided";
+
+export type ScannedRace = {
+  /** The requests of the calls A and B. They are the same if a request was raced against itself. */
+  readonly requests: readonly [RacedRequest, RacedRequest];
+  /** The state from which the race started. */
+  readonly state: SavedState;
+  readonly verdict: ScanVerdict;
+  /** Why the race is undecided, and what to do. */
+  readonly reason: string | undefined;
+  readonly runs: number;
+  /** Absent if the race is undecided. */
+  readonly result: RaceResult | undefined;
+  /** The scan's notes on the race, apart from those in `result`. */
+  readonly notes: readonly string[];
+};
+
+export type RacedRequest = SentRequest & { readonly route: string };
+
+/** Returns the verdict of a race in which something was tested. */
+export function judgeRace(race: RaceResult): ScanVerdict {
+  const verdicts = race.levels.flatMap(getPasses).map(judgePass);
+  if (verdicts.includes("broken")) return judgeFailure(race);
+  if (!isPassingRace(race)) return "undecided";
+  return verdicts.every((verdict) => verdict === "holds") ? "good" : "bounded";
+}
+
+/** Returns the verdict of a race in which an interleaving fails. */
+function judgeFailure(_race: RaceResult): "broken" | "differs" {
+  return "broken";
+}
+
+/** Returns whether a race makes the scan exit with 1. */
+export function failsScan({ verdict, result }: ScannedRace, isStrict: boolean): boolean {
+  if (verdict === "broken" || verdict === "undecided") return true;
+  return isStrict && (verdict !== "good" || (result !== undefined && hasStrictFailure(result)));
+}

@@ -1,0 +1,97 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { getRaceNotes } from "../../result/text/notes.ts";
+import { type ReportOptions, renderNotes, renderRaceText } from "../../result/text/text.ts";
+import { formatRequests } from "./race-requests.ts";
+import { failsScan, type ScannedRace, type ScanResult, type ScanVerdict } from "./scan-result.ts";
+
+export type ScanTextOptions = ReportOptions & {
+  readonly width: number;
+  readonly isStrict: boolean;
+};
+
+/** The verdicts as printed, the most serious first. */
+const verdictLabels: Readonly<Record<ScanVerdict, string>> = {
+  broken: "BROKEN",
+  differs: "differs",
+  undecided: "not decided",
+  bounded: "bounded",
+  good: "good",
+};
+
+const labelWidth = verdictLabels.undecided.length + 2;
+
+/** Renders the line of a race that has ended, followed by the reason if it is not decided. */
+export function renderRaceLine({ verdict, requests, runs, reason }: ScannedRace): string {
+  const line = `${verdictLabels[verdict].padEnd(labelWidth)}${formatRequests(requests)}, ${formatCount(runs, "run")}\n`;
+  return reason === undefined ? line : `${line}${reason.replace(/^/gm, " ".repeat(labelWidth))}\n`;
+}
+
+/** Renders what follows the lines of the races: the findings, the notes, the left-out requests and the counts. */
+export function renderScanText(scan: ScanResult, options: ScanTextOptions): string {
+  const { width, isStrict } = options;
+  // With --strict, a database error fails a race that has no finding.
+  const findings = (["broken", "differs", "good"] as const).flatMap((verdict) =>
+    scan.races.filter(
+      (race) => race.verdict === verdict && (verdict !== "good" || failsScan(race, isStrict)),
+    ),
+  );
+  const findingTexts = findings.flatMap(({ result }) =>
+    result === undefined
+      ? []
+      : `\n${"-".repeat(width)}\n${renderRaceText(result, width, isStrict, options)}`,
+  );
+  return [
+    ...findingTexts,
+    findings.length === 0 ? "" : `\n${"-".repeat(width)}\n`,
+    renderNotes([...scan.notes, ...groupNotes(scan.races, findings)]),
+    renderLeftOut(scan),
+    renderCounts(scan),
+  ].join("");
+}
+
+/** Returns each note once, with the requests whose races have it. A finding's own text has the notes of its result. */
+function groupNotes(
+  races: readonly ScannedRace[],
+  findings: readonly ScannedRace[],
+): readonly string[] {
+  const racesByNote = new Map<string, ScannedRace[]>();
+  const passing = races.filter((race) => race.result !== undefined && !findings.includes(race));
+  for (const race of races) {
+    const resultNotes = race.result && passing.includes(race) ? getRaceNotes(race.result) : [];
+    for (const note of [...race.notes, ...resultNotes])
+      racesByNote.set(note, [...(racesByNote.get(note) ?? []), race]);
+  }
+  const name = ({ requests }: ScannedRace) =>
+    [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
+  return [...racesByNote].map(([note, noted]) =>
+    passing.length > 1 && passing.every((race) => noted.includes(race))
+      ? note
+      : `${noted.map(name).join(", ")}: ${note}`,
+  );
+}
+
+function renderLeftOut({ leftOut }: ScanResult): string {
+  const lines = leftOut.map(({ number, label, reason }) => `  #${number} ${label}: ${reason}\n`);
+  return lines.length === 0 ? "" : `\nLeft out:\n${lines.join("")}`;
+}
+
+function renderCounts({ races, leftOut, counts, commandFailure }: ScanResult): string {
+  const { recorded, raced, repeated, readOnly, skippedPairs } = counts;
+  const verdicts = Object.entries(verdictLabels).flatMap(([verdict, label]) => {
+    const count = races.filter((race) => race.verdict === verdict).length;
+    return count === 0 ? [] : `${count} ${label}`;
+  });
+  const lines = [
+    `${formatCount(recorded, "request")} recorded: ${raced} raced, ${leftOut.length} left out, ${repeated} repeated an earlier one, ${readOnly} wrote nothing.`,
+    `${formatCount(races.length, "race")}: ${verdicts.join(", ")}.`,
+    ...(skippedPairs === 0
+      ? []
+      : [
+          `${formatCount(skippedPairs, "pair")} skipped: the later request does not work before the earlier one.`,
+        ]),
+    ...(commandFailure === undefined
+      ? []
+      : ["The scan command failed, so some of its requests may be missing."]),
+  ];
+  return `\n${lines.join("\n")}\n`;
+}
