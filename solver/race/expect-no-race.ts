@@ -1,4 +1,4 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem } from "./common/problem.ts";
 import { type RaceServer, startServer } from "./database/start-server.ts";
@@ -19,10 +19,10 @@ import { openRaceDatabase } from "./front-ends/functions/race-database.ts";
 import type { RaceDatabase, RaceOptions, RaceSummary } from "./front-ends/functions/types.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
 import { countBoundedInterleavings } from "./result/outcomes.ts";
-import { formatSqlState } from "./result/text/format.ts";
-import { getRaceNotes } from "./result/text/notes.ts";
-import { formatPassingVerdict, renderFailureText, renderNotes } from "./result/text/text.ts";
-import { formatUndecided, overlapLabel } from "./result/text/undecided-text.ts";
+import type { RaceResult } from "./result/race-result.ts";
+import { getRaceNotes, renderNotes } from "./result/text/notes.ts";
+import { renderFailureText } from "./result/text/text.ts";
+import { formatLevelVerdict } from "./result/text/verdict-text.ts";
 import { countErrors, isBoundedPass, isPassingRace } from "./result/verdict.ts";
 
 const reportWidth = 110;
@@ -107,7 +107,7 @@ async function replayCalls(options: RaceOptions, rerunOptions: RerunOptions): Pr
 
 /** Prints and returns the database errors and notes of a race that passed, if there are any. */
 function reportPassingRace(
-  race: Race,
+  race: RaceResult,
   level: RaceLevel,
   notes: readonly string[],
 ): Partial<RaceSummary> {
@@ -118,8 +118,7 @@ function reportPassingRace(
   const errors = errorPass.orders === null ? [] : countErrors(errorPass);
   const preemptions = getPasses(level).find(isBoundedPass)?.preemptions;
   if (preemptions !== undefined || errors.length > 0 || notes.length > 0) {
-    const overlapText = overlapPass === undefined ? "" : formatOverlapPass(race, overlapPass);
-    const verdict = `${race.transactions.join(" and ")}: ${formatPassingVerdict(race, level)}${overlapText}`;
+    const verdict = `${race.transactions.join(" and ")}: ${formatLevelVerdict(race, level)}`;
     warn(`yichus: ${verdict}${renderNotes(notes)}`.trimEnd());
   }
   return {
@@ -130,14 +129,7 @@ function reportPassingRace(
   };
 }
 
-function formatOverlapPass(race: Race, pass: RaceLevel): string {
-  if (pass.orders !== null || isBoundedPass(pass))
-    return `; ${overlapLabel}: ${formatPassingVerdict(race, pass)}`;
-  const errors = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
-  return `: ${formatUndecided(pass)}${errors.join("")}`;
-}
-
-function renderReplayOption(race: Race, { strict }: RaceOptions, isReversed = false): string {
+function renderReplayOption(race: RaceResult, { strict }: RaceOptions, isReversed = false): string {
   const schedule = findFailingSchedule(race, { isStrict: strict, isReversed });
   return schedule === undefined
     ? ""

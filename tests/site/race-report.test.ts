@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
@@ -14,6 +13,7 @@ import {
   ruleName,
   sampleResults,
 } from "../../solver/race/result/page/sample-results.testing.ts";
+import type { RaceResult } from "../../solver/race/result/race-result.ts";
 import { nightly } from "../support/nightly.ts";
 import { type SiteFixture, setUpSite } from "./support/site-fixture.ts";
 
@@ -44,7 +44,7 @@ async function openWatchedTab({ browser }: SiteFixture): Promise<Page> {
   return tab;
 }
 
-async function open(race: Race, { isStrict = false, tab = page } = {}): Promise<void> {
+async function open(race: RaceResult, { isStrict = false, tab = page } = {}): Promise<void> {
   writeFileSync(file, renderRacePage(race, isStrict));
   await tab.goto(file.href);
 }

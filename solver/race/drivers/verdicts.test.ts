@@ -1,5 +1,4 @@
 import { once } from "node:events";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { nightly } from "../../../tests/support/nightly.ts";
 import { createEmptyDatabase } from "../database/create-database.ts";
@@ -8,6 +7,7 @@ import { type RaceServer, startServer } from "../database/start-server.ts";
 import { parseRaceFile } from "../front-ends/files/parse-file.ts";
 import { raceFile } from "../front-ends/files/race-transactions.ts";
 import { renderRacePage } from "../result/page/race-page.ts";
+import type { RaceResult } from "../result/race-result.ts";
 import { renderRaceText } from "../result/text/text.ts";
 import { isPassingRace } from "../result/verdict.ts";
 
@@ -19,7 +19,10 @@ afterAll(() => server.stop());
 
 type RaceFileParts = { setup: string; ana: string; ben?: string; rule?: string };
 
-function runRace({ setup, ana, ben = ana, rule }: RaceFileParts, runsMax = 200): Promise<Race> {
+function runRace(
+  { setup, ana, ben = ana, rule }: RaceFileParts,
+  runsMax = 200,
+): Promise<RaceResult> {
   const rules = rule === undefined ? "" : `-- rule: it is right\n${rule}`;
   const text = `-- setup\n${setup}\n-- transaction ana\n${ana}\n-- transaction ben\n${ben}\n${rules}`;
   const parsed = parseRaceFile(text);

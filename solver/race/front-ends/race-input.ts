@@ -5,6 +5,7 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
+import type { RaceResult } from "../result/race-result.ts";
 import { decodeResult } from "../result/stored-result.ts";
 import {
   type ApplicationFlags,
@@ -79,7 +80,7 @@ const missingInputMessage =
   "yichus race: missing argument <file>: give a SQL file, a settings file, two --call options or --scan. Run `yichus race --help` for usage.";
 
 /** Reads the stored race result whose path is given with `--expect`. */
-export function readExpectedRace(path: string, context: InputContext): Race {
+export function readExpectedRace(path: string, context: InputContext): RaceResult {
   const { text } = readText(path, context);
   try {
     return decodeResult(text);

@@ -21,8 +21,8 @@ export type ResultPass = Omit<RaceLevel, "overlap"> & {
   readonly overlap?: Omit<ResultPass, "level" | "overlap" | "notes" | "codedNotes"> | undefined;
 };
 
-/** `primaryKey` has the indexes of the key's columns. */
-type ResultTable = Race["tables"][number] & { readonly primaryKey?: readonly number[] };
+/** `primaryKey` has the indexes of the key's columns. It is empty if there is none, or if it is unknown. */
+type ResultTable = Race["tables"][number] & { readonly primaryKey: readonly number[] };
 
 /** `builtIn` is absent from the user's rules. */
 export type ResultRule = Race["rules"][number] & { readonly builtIn?: "serial" | "error" };

@@ -37,7 +37,7 @@ export function decodeResult(text: string): RaceResult {
     ...withCode(level),
     ...(overlap && { overlap: withCode(overlap) }),
   }));
-  return { ...race, levels };
+  return { ...race, levels, tables: race.tables.map((table) => ({ ...table, primaryKey: [] })) };
 }
 
 type StoredStop = Pick<ResultPass, "undecided" | "preemptions">;

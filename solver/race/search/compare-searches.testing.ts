@@ -1,18 +1,18 @@
 import { createHash } from "node:crypto";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { getOutgoingSteps, getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { expect } from "vitest";
 import { connect, isServerError, textTypeParsers } from "../database/session.ts";
 import type { RaceServer } from "../database/start-server.ts";
 import { withTemporaryDatabase } from "../database/temporary-database.ts";
 import { buildRaceResult } from "../result/build-result.ts";
+import type { RaceResult } from "../result/race-result.ts";
 import { openDatabaseState } from "../scheduler/database-state.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { LevelOptions } from "./options.ts";
 import { programRule, programSchema, type RaceProgram } from "./programs.testing.ts";
 import { raceLevel } from "./race-level.ts";
 
-type Search = (options: Partial<LevelOptions>) => Promise<{ race: Race; runs: number }>;
+type Search = (options: Partial<LevelOptions>) => Promise<{ race: RaceResult; runs: number }>;
 
 /**
  * Expects the reduction to find the same tree of interleavings as running all of them. With `countsTableRuns`, returns
@@ -121,7 +121,7 @@ function createCall(
  * Returns the counts of each exploration pass, and a digest of every statement, response and committed row in its
  * tree.
  */
-function summarizeRace(race: Race) {
+function summarizeRace(race: RaceResult) {
   const digests = new Map<number, string>();
   const getDigest = (node: number): string => {
     const cachedDigest = digests.get(node);

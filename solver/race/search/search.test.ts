@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
@@ -9,6 +8,7 @@ import { parseRaceFile } from "../front-ends/files/parse-file.ts";
 import { type RaceFileOptions, raceFile } from "../front-ends/files/race-transactions.ts";
 import { raceCalls } from "../front-ends/functions/race-calls.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
+import type { RaceResult } from "../result/race-result.ts";
 import { compareRaces } from "../result/text/compare.ts";
 import { renderRaceText } from "../result/text/text.ts";
 import { isPassingRace } from "../result/verdict.ts";
@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
-function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
+function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Promise<RaceResult> {
   const parsed = parseRaceFile(
     readFileSync(new URL(`../front-ends/files/cases/${name}.sql`, import.meta.url), "utf8"),
   );
@@ -33,7 +33,7 @@ function raceCaseFile(name: string, options: Partial<RaceFileOptions> = {}): Pro
 const runRace = (options: RaceOptions) => raceCalls(server.directory, options);
 
 /** Returns "<broken> of <total>" interleavings for each pass, or the reason why the pass is undecided. */
-const getCounts = ({ levels }: Race) =>
+const getCounts = ({ levels }: RaceResult) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
 type ClientCallback = (db: pg.PoolClient) => Promise<unknown>;
@@ -315,8 +315,8 @@ test("a lost update is found within five runs with the `first` option, and a sea
 });
 
 test("onViolation is called once while a long race is still running", async () => {
-  const earlyResults: Race[] = [];
-  const onViolation = (result: Race) => void earlyResults.push(result);
+  const earlyResults: RaceResult[] = [];
+  const onViolation = (result: RaceResult) => void earlyResults.push(result);
   const options = {
     ...createTenStatementRace((readValue) => `${readValue + 1}`),
     runs: 22,

@@ -4,8 +4,9 @@ import { RaceProblem } from "../../common/problem.ts";
 import { findNote, type RaceResult } from "../../result/race-result.ts";
 import { listSteps } from "../../result/text/collapse-steps.ts";
 import { renderLanes } from "../../result/text/lanes.ts";
+import { renderNotes } from "../../result/text/notes.ts";
 import { renderFinalState } from "../../result/text/state.ts";
-import { formatOutcomeSummary, renderNotes } from "../../result/text/text.ts";
+import { formatOutcomeSummary } from "../../result/text/text.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import type { ReplayRequest } from "../../scheduler/race-mode.ts";
 import {

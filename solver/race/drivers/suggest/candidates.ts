@@ -1,7 +1,8 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { diagnoseRace } from "../../result/diagnosis/diagnose.ts";
 import type { TracedStatement } from "../../result/diagnosis/types.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import type { RerunOptions } from "../backend.ts";
@@ -63,7 +64,7 @@ async function runTrial(
   level: RaceLevel["level"],
   { interceptor, getObstacle, isApplied }: Trial,
   { rerun, isStrict }: RerunOptions,
-): Promise<{ readonly verdict: FixVerdict; readonly race?: Race }> {
+): Promise<{ readonly verdict: FixVerdict; readonly race?: RaceResult }> {
   const result = await rerun(level, { interceptor }).catch((error: unknown) => {
     if (error instanceof RaceProblem) return error;
     throw error;

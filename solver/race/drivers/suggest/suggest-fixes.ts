@@ -1,7 +1,7 @@
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { analyzeFailure } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { formatBriefStatement } from "../../sql/brief-statement.ts";
@@ -19,7 +19,7 @@ export type SuggestOptions = RerunOptions & {
 const labelWidth = "repeatable read".length + 2;
 
 /** Races the calls of a failed race again with each candidate fix, and prints the verdicts. */
-export async function suggestFixes(race: Race, options: SuggestOptions): Promise<void> {
+export async function suggestFixes(race: RaceResult, options: SuggestOptions): Promise<void> {
   const { print, isStrict } = options;
   const failure = findFirstFailure(race, isStrict);
   if (failure === undefined) return print("\nNo fix was tried, because no interleaving failed.\n");

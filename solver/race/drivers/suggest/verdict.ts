@@ -1,9 +1,9 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findNote, type RaceResult } from "../../result/race-result.ts";
 import { formatErrorCount } from "../../result/text/format.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
-import { formatUndecided, overlapLabel } from "../../result/text/undecided-text.ts";
+import { formatUndecided, overlapLabel } from "../../result/text/verdict-text.ts";
 import { countErrors, judgePass } from "../../result/verdict.ts";
 
 export type FixVerdict = {
@@ -62,7 +62,10 @@ function explainMissingRetry(passes: readonly RaceLevel[]): string | undefined {
     : undefined;
 }
 
-function explainFailingCall({ transactions }: Race, { outcomes }: RaceLevel): string | undefined {
+function explainFailingCall(
+  { transactions }: RaceResult,
+  { outcomes }: RaceLevel,
+): string | undefined {
   const name = transactions.find((_, index) => outcomes.every(({ ends }) => ends[index] !== "ok"));
   return name === undefined ? undefined : `${name} fails in every interleaving`;
 }

@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { renderRaceText } from "../../result/text/text.ts";
 import { isPassingRace } from "../../result/verdict.ts";
@@ -30,7 +30,7 @@ type RaceOverrides = Partial<ApplicationFlags & ApplicationOptions> & {
 function raceRoute(
   route: string,
   { restart = false, ...overrides }: RaceOverrides = {},
-): Promise<Race> {
+): Promise<RaceResult> {
   const callFlags = ["ana", "ben"].map((name) => `${name}: POST /${route}`);
   const flags = {
     serve: `exec ${nodeCommand} shop.mjs`,
@@ -53,7 +53,7 @@ function raceRoute(
   );
 }
 
-const getCounts = ({ levels }: Race) =>
+const getCounts = ({ levels }: RaceResult) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
 test("each isolation level under test also applies to connections that the application opened earlier", async () => {

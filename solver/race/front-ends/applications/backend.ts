@@ -3,7 +3,7 @@ import { getNoteText, type Note } from "../../common/note.ts";
 import type { RaceBackend } from "../../drivers/backend.ts";
 import type { CallCoverage } from "../../drivers/coverage.ts";
 import { createSqlRules } from "../../drivers/sql-rules.ts";
-import { renderNotes } from "../../result/text/text.ts";
+import { renderNotes } from "../../result/text/notes.ts";
 import type { CallOutcome } from "../../scheduler/participant.ts";
 import type { ProxiedRace } from "../proxy/proxied-race.ts";
 import { type ApplicationCall, getCallStatus } from "./calls.ts";

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
-import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { renderRaceText } from "../../result/text/text.ts";
 import { isPassingRace } from "../../result/verdict.ts";
 import { raceApplication } from "./race-application.ts";
@@ -26,7 +26,7 @@ const send = (user: string, ...paths: string[]) =>
 const sendAsBoth = (...paths: string[]) =>
   ["ana", "ben"].map((user) => `${user}: $ ${send(user, ...paths)}`);
 
-function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<Race> {
+function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<RaceResult> {
   const settings = parseSettingsFlags({
     serve: `exec '${process.execPath}' store.mjs`,
     prepare: logIn,
@@ -45,7 +45,7 @@ function raceStore(flags: Partial<ApplicationFlags>, runsMax = 2000): Promise<Ra
   });
 }
 
-const render = (race: Race) => renderRaceText(race, 1000);
+const render = (race: RaceResult) => renderRaceText(race, 1000);
 
 test("a request and a command beside it use the tokens that the prepare command obtained, which sees the values of the setup", async () => {
   const race = await raceStore({

@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
+import type { RaceResult } from "../../result/race-result.ts";
 import { encodeResult } from "../../result/stored-result.ts";
 import { parseRaceFile } from "./parse-file.ts";
 import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
@@ -27,7 +28,7 @@ function raceSql(
   text: string,
   options: Partial<Pick<RaceFileOptions, "levels" | "isExhaustive" | "runsMax">> = {},
   { directory }: Pick<RaceServer, "directory"> = server,
-): Promise<Race> {
+): Promise<RaceResult> {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
@@ -39,10 +40,10 @@ function raceSql(
   });
 }
 
-const demoResults = new Map<string, Promise<Race>>();
+const demoResults = new Map<string, Promise<RaceResult>>();
 
 /** Runs a demo race file at all isolation levels. The result is cached, because several tests compare against it. */
-function raceDemo(name: string): Promise<Race> {
+function raceDemo(name: string): Promise<RaceResult> {
   const result = demoResults.get(name) ?? raceSql(readDemo(name));
   demoResults.set(name, result);
   return result;

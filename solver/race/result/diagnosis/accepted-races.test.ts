@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
-import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { expect, test } from "vitest";
+import type { RaceResult } from "../race-result.ts";
+import { decodeResult } from "../stored-result.ts";
 import { renderDiagnosis } from "../text/diagnosis-text.ts";
 import { hasError } from "../verdict.ts";
 import { analyzeFailure } from "./analysis.ts";
@@ -10,7 +11,8 @@ import type { Anomaly } from "./types.ts";
 
 const readRepositoryFile = (path: string) =>
   readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
-const loadRace = (run: string) => decodeRace(readRepositoryFile(`accepted/race/${run}/race.json`));
+const loadRace = (run: string) =>
+  decodeResult(readRepositoryFile(`accepted/race/${run}/race.json`));
 
 /** The textbook name of each case on the anomalies page, if it is one that a diagnosis can have. */
 const pageAnomalies: Readonly<Record<string, Anomaly | undefined>> = {
@@ -43,7 +45,7 @@ const otherAnomalies: typeof pageAnomalies = {
 };
 
 /** Diagnoses every outcome that fails in strict mode, at every isolation level. */
-function diagnoseAll(race: Race) {
+function diagnoseAll(race: RaceResult) {
   return race.levels.flatMap((pass) =>
     pass.outcomes
       .filter((outcome) => isBroken(outcome) || hasError(outcome))

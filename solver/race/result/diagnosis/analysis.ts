@@ -45,7 +45,7 @@ export function analyzeFailure(race: RaceResult, failure: RaceFailure): FailureA
 /** Returns the primary keys. One that a statement assigns does not identify a row across its versions. */
 function getRowKeys({ tables }: RaceResult, exchanges: readonly TracedExchange[]) {
   const references = exchanges.flatMap(({ access }) => access.references);
-  return tables.map(({ primaryKey = [] }, table) => {
+  return tables.map(({ primaryKey }, table) => {
     const assigned = references.flatMap((use) => (use.table === table ? use.assignedColumns : []));
     return assigned.some((column) => primaryKey.includes(column)) ? [] : primaryKey;
   });

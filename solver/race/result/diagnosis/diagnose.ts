@@ -82,10 +82,9 @@ function findConflict(analysis: FailureAnalysis): Finding {
 
 /** Selects the dependency that is closest to the cause, if no stale read opens the window. */
 function selectDependency({ dependencies, window }: FailureAnalysis): Dependency | undefined {
-  const isAtEdge = ({ step }: TracedExchange) => step === window?.first || step === window?.last;
   return (
-    dependencies.find(({ writes }) => writes.some(({ exchange }) => isAtEdge(exchange))) ??
-    dependencies.find(({ read }) => isAtEdge(read)) ??
+    dependencies.find(({ writes }) => writes.some(({ exchange }) => isAtEdge(exchange, window))) ??
+    dependencies.find(({ read }) => isAtEdge(read, window)) ??
     dependencies.find(({ kind }) => kind === "stale read") ??
     dependencies[0]
   );
@@ -138,12 +137,14 @@ function findWriteConflict({ writes, window }: FailureAnalysis): Finding | undef
       .filter((other) => mayShareRow(one, other))
       .map((other) => [one, other]),
   );
-  const atEdges = pairs.filter((pair) =>
-    pair.some(({ exchange: { step } }) => step === window?.first || step === window?.last),
-  );
+  const atEdges = pairs.filter((pair) => pair.some(({ exchange }) => isAtEdge(exchange, window)));
   const shown = (window === undefined ? pairs : atEdges).flat().slice(0, statementsMax);
   if (shown.length === 0) return undefined;
   return { tables: shown.map(({ table }) => table), parts: shown.map(toWritePart) };
+}
+
+function isAtEdge({ step }: TracedExchange, window: FailureAnalysis["window"]): boolean {
+  return step === window?.first || step === window?.last;
 }
 
 /** Lists the statements at the known ends of the window. */

@@ -95,7 +95,7 @@ export function toTracedStatement(
       other.call === call && other.step < step && toShapeKey(other.statement.text) === shape,
   ).length;
   const name = race.transactions[call] ?? "";
-  return { call: name, callIndex: call, step: step + 1, text, parameters, occurrence, response };
+  return { call: name, step: step + 1, text, parameters, occurrence, response };
 }
 
 /** Returns the number of rows in a command tag such as `UPDATE 1`, or undefined for any other response. */

@@ -55,6 +55,12 @@ function mayLockSameObject(holder: TracedExchange, wait: TracedExchange): boolea
     const toText = ({ statement }: TracedExchange) => [statement.text, statement.parameters].join();
     return toText(holder) === toText(wait) && [...words].some((word) => word.includes("lock"));
   }
+  return mayLockRowOf(holder, wait);
+}
+
+/** Returns whether a statement may write or lock a row that another one selects. */
+export function mayLockRowOf({ access }: TracedExchange, wait: TracedExchange): boolean {
+  const { references, words } = access;
   const locksReadRows = words.has("for") && (words.has("update") || words.has("share"));
   return references.some(
     ({ table, action, conditions }) =>

@@ -1,9 +1,9 @@
-import { mayIntersect } from "../../sql/conditions.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { isPlainSelect } from "../../sql/row-effects.ts";
 import type { FailureAnalysis } from "./analysis.ts";
 import { indexExchanges } from "./dependencies.ts";
 import { getErrorCode, type TracedExchange } from "./exchanges.ts";
+import { mayLockRowOf } from "./lock-waits.ts";
 import { differsInSerialOrder } from "./serial-response.ts";
 import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
@@ -75,13 +75,8 @@ function createConstancyCheck({
 }
 
 function mayBlock(holder: TracedExchange, wait: TracedExchange): boolean {
-  const { call, step, endStep, access } = holder;
-  if (call === wait.call || step > wait.step || endStep < wait.step) return false;
-  return access.references.some(
-    ({ table, action, conditions }) =>
-      (action !== "read" || access.words.has("for")) &&
-      wait.access.references.some(
-        (use) => use.table === table && mayIntersect(use.conditions, conditions),
-      ),
+  const { call, step, endStep } = holder;
+  return (
+    call !== wait.call && step <= wait.step && endStep >= wait.step && mayLockRowOf(holder, wait)
   );
 }

@@ -6,7 +6,6 @@ export type Anomaly = "lost update" | "write skew" | "check-then-insert" | "read
 export type TracedStatement = {
   /** The name of the call that sent it. */
   readonly call: string;
-  readonly callIndex: number;
   /** The one-based number of its step, as in the printed trace. */
   readonly step: number;
   /** The SQL as the result stores it, with `(varies)` for a literal that differs between runs. */

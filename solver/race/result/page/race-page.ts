@@ -1,22 +1,30 @@
 import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
+import { toPortablePath } from "../../common/portable-path.ts";
 import { diagnoseRace } from "../diagnosis/diagnose.ts";
 import type { RaceResult } from "../race-result.ts";
 import { renderDiagnosis } from "../text/diagnosis-text.ts";
 import { getRaceNotes } from "../text/notes.ts";
-import { partialOverlapLabel, type ReportOptions, renderRaceText } from "../text/text.ts";
+import { type ReportOptions, renderRaceText } from "../text/text.ts";
+import { partialOverlapLabel } from "../text/verdict-text.ts";
 import { hasPartialOverlap, isBoundedPass, isPassingRace } from "../verdict.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
-import { type ApplicationCall, formatCall } from "./requests.ts";
 
 /** The line width of the text report, in characters. */
 const textWidth = 110;
 
 /** The page's headline for each CSS class of the verdict badge. */
 const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
+
+/** The parts of a command or a request that the report shows. */
+type ApplicationCall = { readonly name: string } & (
+  | { readonly command: string }
+  | { readonly method: string; readonly path: string; readonly body: string }
+);
 
 export type PageOptions = ReportOptions & {
   /** The requests and commands of an application race. */
@@ -103,6 +111,23 @@ function renderSummary(
     renderEntry("Notes", notes.map(escapeHtmlContent)),
   ];
   return `<dl class="summary">\n${entries.join("")}</dl>`;
+}
+
+/**
+ * Formats an application's call for the report, as the user wrote it. Headers are left out, and references such as
+ * `{{TOKEN}}` are not filled in, because they often hold credentials.
+ */
+function formatCall(call: ApplicationCall): string {
+  if ("command" in call) return `$ ${call.command.replace(pathPattern, shortenPath)}`;
+  return `${call.method} ${call.path} ${call.body}`.trimEnd();
+}
+
+const pathPattern = /(?<![^\s'"=<>])\/(?!dev\/)[^\s'";|&<>]+/g;
+
+/** Shortens a word that starts with a slash, unless it is no file and may be the path of a URL. */
+function shortenPath(word: string): string {
+  const [, top = ""] = word.split("/");
+  return existsSync(`/${top}`) ? toPortablePath(word) : word;
 }
 
 function renderDiagnosisSection(

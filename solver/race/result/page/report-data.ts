@@ -5,8 +5,8 @@ import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { RaceResult, ResultPass } from "../race-result.ts";
 import { encodeResult } from "../stored-result.ts";
-import { formatVerdict, getRuleName } from "../text/text.ts";
-import { overlapLabel } from "../text/undecided-text.ts";
+import { getRuleName } from "../text/text.ts";
+import { formatVerdict, overlapLabel } from "../text/verdict-text.ts";
 import { failsStrictly, hasError, judgePass } from "../verdict.ts";
 
 const strictRule = "no database error occurs (--strict)";

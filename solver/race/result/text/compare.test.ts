@@ -1,5 +1,6 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
+import type { RaceResult } from "../race-result.ts";
 import { compareRaces } from "./compare.ts";
 
 function createPass(isCounted: boolean, isViolated: boolean) {
@@ -29,7 +30,7 @@ function createLevel(
   return { level, ...passes[first], ...(second && { overlap: passes[second] }) };
 }
 
-function createRace(...levels: RaceLevel[]): Race {
+function createRace(...levels: RaceLevel[]): RaceResult {
   return {
     schema: "yichus.race/1",
     source: { path: "race.sql", sha256: "0".repeat(64) },

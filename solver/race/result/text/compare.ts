@@ -1,7 +1,7 @@
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceResult, ResultPass } from "../race-result.ts";
 import { isBoundedPass, judgePass } from "../verdict.ts";
-import { overlapLabel } from "./undecided-text.ts";
+import { overlapLabel } from "./verdict-text.ts";
 
 /**
  * Compares a race result with an earlier one, and returns a message for each verdict or count that differs. An

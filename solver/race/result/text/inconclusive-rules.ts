@@ -1,7 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { ExplorationResult, StepGraph } from "../../search/graph.ts";
 import type { ExploredLevel } from "../../search/race-level.ts";
-import { overlapLabel } from "./undecided-text.ts";
+import { overlapLabel } from "./verdict-text.ts";
 
 /** The indexes of the rules that returned no row or null, for each outcome in a graph. */
 export type InconclusiveRules = WeakMap<RaceEnd, readonly number[]>;

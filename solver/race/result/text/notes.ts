@@ -1,3 +1,4 @@
+import { getNoteText, type Note } from "../../common/note.ts";
 import { isSqlState } from "../../database/sql-state.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import type { RaceResult } from "../race-result.ts";
@@ -35,4 +36,10 @@ export function getRaceNotes({
     );
   }
   return [...new Set([...levelNotes, ...notes])];
+}
+
+export function renderNotes(notes: readonly Note[]): string {
+  return notes.length === 0
+    ? ""
+    : `\n${notes.map((note) => `Note: ${getNoteText(note)}\n`).join("")}`;
 }

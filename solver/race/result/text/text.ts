@@ -1,37 +1,22 @@
 import type { RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { getCommittedTables, getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { formatCount } from "@receipts/formats/text/plural.ts";
-import { formatAssumptions } from "../../common/ignored-orders.ts";
-import { getNoteText, type Note } from "../../common/note.ts";
 import { isSqlState } from "../../database/sql-state.ts";
 import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
-import { countBoundedInterleavings } from "../outcomes.ts";
 import type { RaceResult, ResultPass, ResultRule } from "../race-result.ts";
 import type { RaceFailure } from "../verdict.ts";
-import {
-  countErrors,
-  failsStrictly,
-  findFirstFailure,
-  hasError,
-  hasPartialOverlap,
-  isBoundedPass,
-  judgePass,
-  sumInterleavings,
-} from "../verdict.ts";
+import { findFirstFailure, hasError, judgePass, sumInterleavings } from "../verdict.ts";
 import { collapseSteps, listSteps } from "./collapse-steps.ts";
 import { renderDiagnosis } from "./diagnosis-text.ts";
-import { formatErrorCount, formatSqlState } from "./format.ts";
+import { formatSqlState } from "./format.ts";
 import { renderLanes } from "./lanes.ts";
-import { getRaceNotes } from "./notes.ts";
+import { getRaceNotes, renderNotes } from "./notes.ts";
 import { renderFinalState } from "./state.ts";
-import { formatUndecided, overlapLabel } from "./undecided-text.ts";
+import { formatUndecided, formatVerdict, overlapLabel } from "./verdict-text.ts";
 
 /** The display name of the default rule, serializability. */
 const serialLabel = "the outcome matches a serial order";
-
-export const partialOverlapLabel = "overlapping writes were not fully checked";
 
 export type ReportOptions = {
   readonly sources?: StatementSources | undefined;
@@ -88,48 +73,6 @@ export function renderFailureText(
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
-/** Formats the verdict of a pass, with its counts or the reason why it has none. */
-export function formatVerdict(race: RaceResult, pass: ResultPass, isStrict: boolean): string {
-  const verdict = judgePass(pass);
-  if (verdict === "undecided") return `NOT DECIDED: ${formatUndecided(pass)}`;
-  if (verdict !== "broken") return formatPassingVerdict(race, pass, isStrict);
-  return pass.orders === null
-    ? `BROKEN, not counted: ${formatUndecided(pass)}`
-    : `BROKEN in ${pass.broken} of ${pass.orders} interleavings`;
-}
-
-/** Formats the verdict for a pass that was explored completely or up to its bound, and in which no interleaving breaks a rule. */
-export function formatPassingVerdict(race: RaceResult, pass: ResultPass, isStrict = false): string {
-  const prefix = isStrict && failsStrictly(pass) ? "FAILED (--strict): " : "";
-  const suffix = hasPartialOverlap(pass) ? `; ${partialOverlapLabel}` : "";
-  const counts = isBoundedPass(pass)
-    ? formatBoundedCounts(race, pass)
-    : formatPassingCounts(race, pass);
-  return `${prefix}${counts}${formatAssumptions(pass.codedNotes)}${suffix}`;
-}
-
-function formatPassingCounts({ rules }: RaceResult, level: ResultPass): string {
-  const errors = countErrors(level).map(formatErrorCount);
-  const scopeClause = `in all ${level.orders} interleavings`;
-  if (errors.length === 0) return `good ${scopeClause}`;
-  return [
-    `${rules.length > 1 ? "the rules hold" : "the rule holds"} ${scopeClause}`,
-    ...errors,
-  ].join("; ");
-}
-
-function formatBoundedCounts(race: RaceResult, pass: ResultPass): string {
-  const codes = countErrors(pass).map(({ code }) => `; a call ${formatSqlState(code)}`);
-  const bound = formatCount(pass.preemptions ?? 0, "preemption");
-  return `BOUNDED: no violation in the ${countBoundedInterleavings(race, pass)} interleavings with at most ${bound}; the others were not checked${codes.join("")}`;
-}
-
-export function renderNotes(notes: readonly Note[]): string {
-  return notes.length === 0
-    ? ""
-    : `\n${notes.map((note) => `Note: ${getNoteText(note)}\n`).join("")}`;
-}
-
 function renderLevel(race: RaceResult, pass: ResultPass, isStrict: boolean): string {
   const { level, outcomes } = pass;
   const heading = race.levels.includes(pass)
@@ -149,8 +92,7 @@ export function formatOutcomeSummary(
   { transactions, rules }: RaceResult,
   { broken, ends, statuses }: RaceOutcome,
 ): string {
-  const namedRules = broken.filter((rule) => rules[rule]?.builtIn !== "error");
-  const rulesBroken = namedRules.map((rule) => `rule failed: ${getRuleName(rules[rule])}`);
+  const rulesBroken = formatFailedRules(rules, broken);
   const participantFailures = ends.flatMap((end, participantIndex) => {
     if (end === "ok") return [];
     const name = transactions[participantIndex];
@@ -160,7 +102,7 @@ export function formatOutcomeSummary(
     return [`${name} failed${broken.length === 0 ? ", as in a serial order" : ""}`];
   });
   const unexpectedErrorNote =
-    namedRules.length < broken.length ? ["no serial order has this error"] : [];
+    rulesBroken.length < broken.length ? ["no serial order has this error"] : [];
   const summary = [...rulesBroken, ...participantFailures, ...unexpectedErrorNote].join("; ");
   const statusList = statuses
     ?.map((status, participantIndex) => `${transactions[participantIndex]}: ${status}`)
@@ -200,10 +142,19 @@ function describeFailure(
   { broken, ends }: RaceOutcome,
   level: string,
 ): string {
-  const namedRules = broken.map((rule) => rules[rule]).filter((rule) => rule?.builtIn !== "error");
-  const failures = namedRules.map((rule) => `rule failed: ${getRuleName(rule)}`);
+  const failures = formatFailedRules(rules, broken);
   if (failures.length > 0) return `fails at ${level} (${failures.join("; ")})`;
   return `${ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error"} at ${level}`;
+}
+
+/** Names the broken rules. An error that no serial order has is reported with its call instead. */
+function formatFailedRules(
+  rules: readonly ResultRule[],
+  broken: readonly number[],
+): readonly string[] {
+  return broken.flatMap((index) =>
+    rules[index]?.builtIn === "error" ? [] : `rule failed: ${getRuleName(rules[index])}`,
+  );
 }
 
 /**
