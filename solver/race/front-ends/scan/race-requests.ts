@@ -5,7 +5,7 @@ import { isServerError } from "../../database/session.ts";
 import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
 import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
 import type { ResultPass } from "../../result/race-result.ts";
-import { formatUndecided } from "../../result/text/undecided-text.ts";
+import { formatUndecided } from "../../result/text/verdict-text.ts";
 import { judgePass } from "../../result/verdict.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import { createRequestCall } from "../applications/calls.ts";

@@ -1,6 +1,6 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { getRaceNotes } from "../../result/text/notes.ts";
-import { type ReportOptions, renderNotes, renderRaceText } from "../../result/text/text.ts";
+import { getRaceNotes, renderNotes } from "../../result/text/notes.ts";
+import { type ReportOptions, renderRaceText } from "../../result/text/text.ts";
 import { formatRequests } from "./race-requests.ts";
 import { failsScan, type ScannedRace, type ScanResult, type ScanVerdict } from "./scan-result.ts";
 
