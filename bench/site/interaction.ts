@@ -61,15 +61,15 @@ async function openDemo(browser: Browser, origin: string): Promise<Page> {
   const context = await browser.newContext();
   const page = await context.newPage();
   await page.goto(`${origin}/en/demos/admission/`);
-  await page.locator('admission-workbench button[data-does="run"]').waitFor();
+  await page.locator('admission-workbench button[data-does="reset"]').waitFor();
   return page;
 }
 
-/** Clicks the run button once, and returns the milliseconds until the verdict is shown. */
+/** Clicks the reset button, which decides the sample, and returns the milliseconds until the verdict is shown. */
 function measureClick(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const button = document.querySelector<HTMLElement>(
-      'admission-workbench button[data-does="run"]',
+      'admission-workbench button[data-does="reset"]',
     );
     const status = document.querySelector("admission-workbench [role=status]");
     if (button === null || status === null) throw new Error("there is no workbench");

@@ -74,6 +74,7 @@ export type BandLayout = {
   readonly height: number;
   readonly left: number;
   readonly right: number;
+  readonly scale: Scale;
   readonly rows: readonly BandRow[];
 };
 
@@ -95,11 +96,17 @@ const limitLabelWidths = { wide: 62, compact: 40 };
 /** The fields of a batch admission result that the chart needs. */
 type BandData = Pick<Admission, "keys" | "operations">;
 
-export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLayout {
+/** Lays out the chart. Its scale also covers `markedBalances`, which the caller draws itself. */
+export function layOutEscrowBands(
+  admission: BandData,
+  frame: BandFrame,
+  markedBalances: readonly bigint[] = [],
+): BandLayout {
   const deferrals = groupDeferralsByKey(admission);
   const rightMargin = 8;
   const axis = { left: frame.gutter, width: frame.width - frame.gutter - rightMargin };
-  const scale = createScale(admission, deferrals, axis);
+  const { low, high } = findRange([0n, ...listBalances(admission, deferrals), ...markedBalances]);
+  const scale = createLinearScale(low, high, axis);
   const rows: BandRow[] = [];
   let y = 0;
   for (const key of admission.keys) {
@@ -107,7 +114,14 @@ export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLa
     rows.push(row);
     y = row.y + getRowHeight(row, frame) + rowGap;
   }
-  return { width: frame.width, height: y, left: axis.left, right: axis.left + axis.width, rows };
+  return {
+    width: frame.width,
+    height: y,
+    left: axis.left,
+    right: axis.left + axis.width,
+    scale,
+    rows,
+  };
 }
 
 /** A deferred operation, with the details of the bound that it would have violated. */
@@ -123,7 +137,10 @@ function groupDeferralsByKey(admission: BandData): ReadonlyMap<string, readonly 
 }
 
 /** Returns the balances at which a deferred operation would start and end. */
-function getExtent({ trace }: Deferral): { readonly from: bigint; readonly to: bigint } {
+export function getExtent({ trace }: Pick<Deferral, "trace">): {
+  readonly from: bigint;
+  readonly to: bigint;
+} {
   const limit = BigInt(trace.limit);
   const direction = trace.heldBy.side === "debits" ? 1n : -1n;
   return {
@@ -132,11 +149,10 @@ function getExtent({ trace }: Deferral): { readonly from: bigint; readonly to: b
   };
 }
 
-function createScale(
+function listBalances(
   admission: BandData,
   deferrals: ReadonlyMap<string, readonly Deferral[]>,
-  axis: { readonly left: number; readonly width: number },
-): Scale {
+): readonly bigint[] {
   const drawnDeferrals = [...deferrals.values()].flatMap((list) => list.slice(0, overshootsMax));
   const endpoints = drawnDeferrals.flatMap((deferral) => {
     const { from, to } = getExtent(deferral);
@@ -145,8 +161,7 @@ function createScale(
   const balances = admission.keys.flatMap(({ interval, initial, bounds }) =>
     [interval.low, interval.high, initial, ...bounds.map(({ limit }) => limit)].map(BigInt),
   );
-  const { low, high } = findRange([0n, ...balances, ...endpoints]);
-  return createLinearScale(low, high, axis);
+  return [...balances, ...endpoints];
 }
 
 type RowContext = { readonly y: number; readonly scale: Scale; readonly frame: BandFrame };
@@ -173,23 +188,27 @@ function layOutRow(
       const x = scale(BigInt(limit));
       return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
     }),
-    overshoots: drawnDeferrals.map((deferral, index) => {
-      const { from, to } = getExtent(deferral);
-      return {
-        id: deferral.id,
-        kind: deferral.trace.heldBy.side === "debits" ? "short" : "over",
-        shortfall: deferral.trace.shortfall,
-        from: scale(from),
-        to: scale(to),
-        limit: scale(BigInt(deferral.trace.limit)),
-        y: bandBottom + 10 + index * overshootHeight,
-      };
-    }),
+    overshoots: drawnDeferrals.map((deferral, index) =>
+      layOutOvershoot(deferral, scale, bandBottom + 10 + index * overshootHeight),
+    ),
     hiddenOvershoots:
       hiddenCount > 0
         ? { count: hiddenCount, y: bandBottom + 14 + drawnDeferrals.length * overshootHeight }
         : undefined,
     listY: bandBottom + lines * overshootHeight + (frame.compact ? listLineHeight : 0),
+  };
+}
+
+export function layOutOvershoot(deferral: Deferral, scale: Scale, y: number): BandOvershoot {
+  const { from, to } = getExtent(deferral);
+  return {
+    id: deferral.id,
+    kind: deferral.trace.heldBy.side === "debits" ? "short" : "over",
+    shortfall: deferral.trace.shortfall,
+    from: scale(from),
+    to: scale(to),
+    limit: scale(BigInt(deferral.trace.limit)),
+    y,
   };
 }
 

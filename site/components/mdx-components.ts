@@ -34,7 +34,6 @@ import Transcript from "./transcript.astro";
 import Verdicts from "./verdicts.astro";
 import VerifyReport from "./verify-report.astro";
 import Witness from "./witness.astro";
-import Workbench from "./workbench.astro";
 import WriteOff from "./write-off.astro";
 import WriteRounds from "./write-rounds.astro";
 
@@ -80,6 +79,5 @@ export const mdxComponents = {
   Verdicts,
   VerifyReport,
   Witness,
-  Workbench,
   WriteOff,
 };

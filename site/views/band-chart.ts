@@ -20,9 +20,11 @@ type ChartOptions = {
   readonly messages: BandMessages;
   /** The prefix of the chart's ids, unique on the page. */
   readonly name: string;
+  /** Returns a further class for a segment that stands out. */
+  readonly getEmphasis?: (segment: BandRow["segments"][number]) => string | undefined;
 };
 
-const bandCenterY = bandTop + bandHeight / 2;
+export const bandCenterY = bandTop + bandHeight / 2;
 
 /**
  * Renders the escrow chart as SVG. Each key has a band that spans the lowest to the highest value that it can reach.
@@ -32,8 +34,17 @@ export function renderBandChart(
   admission: Pick<Admission, "keys" | "operations">,
   options: ChartOptions,
 ): MarkupElement {
-  const { frame, messages, name } = options;
-  const layout = layOutEscrowBands(admission, frame);
+  const layout = layOutEscrowBands(admission, options.frame);
+  const rows = layout.rows.map((row) => renderBandRow(row, layout, options));
+  return renderChartFrame(layout, options, rows);
+}
+
+/** Wraps the rows of a chart in an SVG element, with a description of each interval. */
+export function renderChartFrame(
+  layout: BandLayout,
+  { messages, name }: ChartOptions,
+  rows: Markup,
+): MarkupElement {
   const descriptions = layout.rows.map(({ key: { key, initial, interval } }) =>
     messages.describe(key, interval.low, interval.high, initial),
   );
@@ -47,25 +58,44 @@ export function renderBandChart(
     },
     element("title", { id: `${name}-title` }, messages.title),
     element("desc", { id: `${name}-description` }, descriptions.join(" ")),
-    layout.rows.map((row) => renderBandRow(row, layout, options)),
+    rows,
   );
 }
 
-function renderBandRow(
-  row: BandRow,
-  { left, right }: BandLayout,
-  { frame, messages }: ChartOptions,
-): Markup {
-  const { key, y, start, segments, limits, overshoots, hiddenOvershoots } = row;
-  const anchor = start.x > right - 20 ? "end" : "middle";
+function renderBandRow(row: BandRow, layout: BandLayout, options: ChartOptions): Markup {
+  const { y, overshoots, hiddenOvershoots } = row;
+  const { frame, messages } = options;
   return element(
     "g",
     { transform: `translate(0 ${y})` },
+    renderBand(row, layout, options),
+    overshoots.map((excess) =>
+      renderExcess(excess, messages[excess.kind](excess.id, excess.shortfall)),
+    ),
+    hiddenOvershoots === undefined
+      ? undefined
+      : renderLabel(
+          "soft",
+          { x: layout.left, y: hiddenOvershoots.y },
+          messages.more(hiddenOvershoots.count),
+        ),
+    frame.compact ? renderOperationLists(row, layout.left, messages) : undefined,
+  );
+}
+
+/** Draws a key's name, admitted operations, limits and initial balance. */
+export function renderBand(
+  { key, start, segments, limits }: BandRow,
+  { left, right }: BandLayout,
+  { frame, messages, getEmphasis }: ChartOptions,
+): Markup {
+  const anchor = start.x > right - 20 ? "end" : "middle";
+  return [
     element("text", { class: "name", x: 0, y: bandCenterY + 5 }, key.key),
     element("line", { class: "base", x1: left, x2: right, y1: bandCenterY, y2: bandCenterY }),
     segments.map((piece) => [
       element("rect", {
-        class: piece.side,
+        class: `${piece.side} ${getEmphasis?.(piece) ?? ""}`.trim(),
         x: piece.x,
         y: bandTop,
         width: piece.width,
@@ -85,23 +115,11 @@ function renderBandRow(
     ]),
     renderTick("start", start.x),
     renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
-    overshoots.map((excess) => renderExcess(excess, messages)),
-    hiddenOvershoots === undefined
-      ? undefined
-      : renderLabel(
-          "soft",
-          { x: left, y: hiddenOvershoots.y },
-          messages.more(hiddenOvershoots.count),
-        ),
-    frame.compact ? renderOperationLists(row, left, messages) : undefined,
-  );
+  ];
 }
 
 /** Draws how far a deferred operation would push the value past a limit. */
-function renderExcess(
-  { id, kind, shortfall, from, to, limit, y }: BandOvershoot,
-  messages: BandMessages,
-): Markup {
+export function renderExcess({ kind, from, to, limit, y }: BandOvershoot, label: string): Markup {
   const position =
     kind === "over"
       ? { x: from - 8, y: y + 4, anchor: "end" }
@@ -110,7 +128,7 @@ function renderExcess(
     element("line", { class: "excess within", x1: from, x2: limit, y1: y, y2: y }),
     element("line", { class: "excess beyond", x1: limit, x2: to, y1: y, y2: y }),
     element("line", { class: "limit", x1: limit, x2: limit, y1: y - 6, y2: y + 6 }),
-    renderLabel("refusal", position, messages[kind](id, shortfall)),
+    renderLabel("refusal", position, label),
   ];
 }
 
@@ -148,7 +166,11 @@ function getLimitLabelPosition({ x, labelSide: side }: BandLimit): LabelPosition
 
 type LabelPosition = { readonly x: number; readonly y: number; readonly anchor?: string };
 
-function renderLabel(name: string, { x, y, anchor }: LabelPosition, text: string): MarkupElement {
+export function renderLabel(
+  name: string,
+  { x, y, anchor }: LabelPosition,
+  text: string,
+): MarkupElement {
   return element("text", { class: name, x, y, "text-anchor": anchor }, text);
 }
 

@@ -35,12 +35,12 @@ export function renderBands(
       "details",
       { class: "file" },
       element("summary", {}, messages.asTable),
-      scrollable(messages.title, renderBandTable(admission, messages)),
+      renderBandTable(admission, messages),
     ),
   );
 }
 
-function renderBandTable(
+export function renderBandTable(
   { keys }: Pick<Admission, "keys">,
   messages: AdmissionMessages["bands"],
 ): Markup {
@@ -53,5 +53,5 @@ function renderBandTable(
     const amounts = [initial, interval.low, interval.high, final].map(numberCell);
     return row(rowHead(element("code", {}, key)), amounts, cell(limits.join("; ")));
   });
-  return table({ head, rows });
+  return scrollable(messages.title, table({ class: "intervals", head, rows }));
 }

@@ -16,6 +16,8 @@ export type AdmissionView = {
   readonly counts: BatchCounts;
   /** The totals for each key if the list of operations is truncated. Otherwise an empty list. */
   readonly accounts: readonly AccountCounts[];
+  /** The number of operations that each key defers, in the complete result. */
+  readonly deferralsByKey: ReadonlyMap<string, number>;
   /** Values from the complete result, by JSON pointer. */
   readonly figures: ReadonlyMap<string, string>;
 };
@@ -36,8 +38,6 @@ type AccountCounts = {
   readonly deferred: number;
   readonly inconclusive: number;
   readonly refused: number;
-  /** The number of operations that were deferred because of a bound on this key. */
-  readonly deferredByAccount: number;
 };
 
 /** Reduces an admission to what the page shows. */
@@ -61,8 +61,33 @@ export function toAdmissionView(admission: Admission): AdmissionView {
     },
     counts: { operations: operations.length, keys: keys.length, ...counts },
     accounts: isComplete ? [] : countByAccount(admission).slice(0, keysMax),
+    deferralsByKey: countDeferralsByKey(admission),
     figures: collectFigures(admission),
   };
+}
+
+/** Lists the keys that defer an operation: those of the bounds and of the other invariants that it would violate. */
+export function listDeferringKeys(
+  { components }: Pick<Admission, "components">,
+  operation: AdmissionOperation,
+): ReadonlySet<string> {
+  const traces = operation.verdict === "deferred" ? operation.why : [];
+  return new Set(
+    traces.flatMap((trace) =>
+      "bound" in trace
+        ? [trace.key]
+        : operation.footprint.filter((key) => components[trace.component]?.keys.includes(key)),
+    ),
+  );
+}
+
+function countDeferralsByKey(admission: Admission): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const operation of admission.operations) {
+    for (const key of listDeferringKeys(admission, operation))
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return counts;
 }
 
 function truncateIds(ids: readonly string[]): string[] {
@@ -71,7 +96,7 @@ function truncateIds(ids: readonly string[]): string[] {
 
 function countByAccount({ keys, operations }: Admission): readonly AccountCounts[] {
   const verdicts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
-  const zeroCounts = { operations: 0, ...verdicts, deferredByAccount: 0 };
+  const zeroCounts = { operations: 0, ...verdicts };
   const sums = new Map(keys.map(({ key }) => [key, { key, ...zeroCounts }]));
   for (const operation of operations) {
     for (const key of new Set(operation.footprint)) {
@@ -79,15 +104,9 @@ function countByAccount({ keys, operations }: Admission): readonly AccountCounts
       if (sum === undefined) continue;
       sum.operations += 1;
       sum[operation.verdict] += 1;
-      if (isDeferredByKey(key, operation)) sum.deferredByAccount += 1;
     }
   }
   return [...sums.values()];
-}
-
-function isDeferredByKey(key: string, operation: AdmissionOperation): boolean {
-  if (operation.verdict !== "deferred") return false;
-  return operation.why.some((reason) => "bound" in reason && reason.key === key);
 }
 
 /** Returns the values that the views need, by pointer. */

@@ -4,18 +4,17 @@ import type { AdmissionView } from "./admission-view.ts";
 /** A file's text, with the path that diagnostics and results show. */
 export type SourceText = { readonly path: string; readonly text: string };
 
-type AdmitInputs = {
-  readonly sources: readonly SourceText[];
-  readonly batch: SourceText;
-};
-
 /** The requests that a page with an editor sends to the worker. */
 export type EditorCall =
-  | ({ readonly tag: "admit"; readonly searchBound: number } & AdmitInputs)
+  | {
+      readonly tag: "admit";
+      readonly searchBound: number;
+      readonly sources: readonly SourceText[];
+      readonly batch: SourceText;
+    }
   /** Checks the certificate of the last result. */
   | { readonly tag: "certify" }
   /** Returns the problems in the texts, without verdicts. */
-  | ({ readonly tag: "check" } & AdmitInputs)
   | {
       readonly tag: "check scenario";
       readonly sources: readonly SourceText[];
@@ -136,7 +135,6 @@ export type EditorProtocol = {
   readonly responses: {
     readonly admit: AdmitResponse;
     readonly certify: CertificateCheck;
-    readonly check: CheckDiagnostics;
     readonly "check scenario": CheckDiagnostics;
     readonly type: TypeAtOffset | undefined;
     readonly definition: DefinitionLocation | undefined;

@@ -30,8 +30,6 @@ async function handleCall(
       return runAdmission(call, onStage);
     case "certify":
       return verifyCertificate(lastResult);
-    case "check":
-      return checkBatch(call);
     case "check scenario":
       return checkScenario(call);
     case "type":
@@ -76,25 +74,6 @@ function toDiagnostics({
 
 /** The last result document, kept in the worker for `certify` because it is too large for the page to send back. */
 let lastResult = "";
-
-/**
- * Checks the sources by running a full admission, because a specification can compile and still be invalid. Uses an
- * empty batch if the real one is too large to process between keystrokes.
- */
-async function checkBatch({
-  sources,
-  batch,
-}: Extract<EditorCall, { tag: "check" }>): Promise<CheckDiagnostics> {
-  const checkedBatch = {
-    ...batch,
-    text: batch.text.length <= checkedBatchLengthMax ? batch.text : "[]",
-  };
-  const limits = { searchBound: 0, replay: "witness", explain: false } as const;
-  return toDiagnostics(await admit({ sources, batch: checkedBatch, ...limits }));
-}
-
-/** The longest batch to check between keystrokes, in UTF-16 code units. It is about two hundred transfers. */
-const checkedBatchLengthMax = 20_000;
 
 /** Checks a scenario by exploring one step, which unfolds the programs and evaluates every property. */
 async function checkScenario({

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
+import { tabThroughElement } from "./support/keyboard-walk.ts";
 import { recordRequests } from "./support/requests.ts";
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
@@ -14,7 +15,7 @@ let page: Page;
 let pageErrors: string[] = [];
 
 beforeEach(async () => {
-  page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
+  page = await openFreshTab({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
   pageErrors = [];
   page.on("console", (message) => {
     if (message.type() === "error") pageErrors.push(message.text());
@@ -36,9 +37,9 @@ async function openDemo(fragment = "", language = "en"): Promise<void> {
   await page.goto(site.url(`${language}/demos/admission/${fragment}`));
 }
 
-/** Waits for a verdict with this mark, and returns the status text. */
+/** Waits until the solver has answered the current inputs with this mark, and returns the status text. */
 async function waitForStatus(mark: string): Promise<string> {
-  const status = workbench().locator("[role=status]");
+  const status = page.locator("admission-workbench:not([data-outdated=running]) [role=status]");
   await status.locator(`.mark.${mark}`).waitFor();
   return (await status.textContent()) ?? "";
 }
@@ -47,94 +48,82 @@ async function waitForStatus(mark: string): Promise<string> {
 const waitForLanguageFeatures = () =>
   workbench().locator(".cm-content[aria-autocomplete]").waitFor();
 
-const selectGeneratedBatch = () =>
-  workbench().locator("input[name=batch][value=generated]").check();
+const readText = (selector: string) => workbench().locator(selector).first().textContent();
+const openFolds = async () => {
+  for (const summary of await workbench().locator("> details > summary:visible").all())
+    await summary.press("Enter");
+};
+const chartRow = (account: string) => workbench().locator(`.only-wide [data-key=${account}]`);
 
-async function submitBatch(settings: Readonly<Record<string, string>> = {}): Promise<void> {
-  if ("count" in settings) await selectGeneratedBatch();
-  for (const [name, value] of Object.entries(settings)) await control(name).fill(value);
-  await button("run").press("Enter");
+/** Returns the drawn width of an account's band. */
+const measureBand = (account: string) =>
+  chartRow(account)
+    .locator("rect")
+    .evaluateAll((parts) => parts.reduce((sum, it) => sum + it.getBoundingClientRect().width, 0));
+
+async function expectInWindow(...selectors: readonly string[]): Promise<void> {
+  for (const selector of selectors) {
+    const box = await workbench().locator(selector).boundingBox();
+    expect(box?.y, selector).toBeGreaterThanOrEqual(0);
+    expect(Math.floor((box?.y ?? 0) + (box?.height ?? 0)), selector).toBeLessThanOrEqual(800);
+  }
 }
 
-/** Returns an account's row of the interval table: start, lowest, highest, end. */
-async function readInterval(account: string): Promise<readonly number[]> {
-  const row = results().locator(".bands tr", {
-    has: page.locator(`th code:text-is("${account}")`),
-  });
-  return (await row.locator("td.number").allTextContents()).map(Number);
-}
-
-describe("the experiments that the admission demo suggests", () => {
-  test("the solver loads when its controls scroll into view, and the sample batch is reported as reproduced until a setting changes", async () => {
+describe("the admission workbench", () => {
+  test("shows the recorded run until the reader approaches, then reproduces it, and redraws a band when an amount changes", async () => {
     const workerRequests = recordRequests(page, /\/editor\.worker/);
     await openDemo();
     await page.waitForLoadState("networkidle");
     expect(workerRequests).toEqual([]);
-    await workbench().scrollIntoViewIfNeeded();
-    await expect.poll(() => workerRequests).not.toEqual([]);
-
-    await submitBatch();
+    const readPicture = () =>
+      workbench().locator(".chart, .tile, .explanation p").allTextContents();
+    const recorded = await readPicture();
+    await workbench().hover();
     expect(await waitForStatus("good")).toContain("reproduced");
-    expect(await button("run").evaluate(isFocused)).toBe(true);
-    await results().getByText("claims hold").waitFor();
+    expect(await readPicture()).toEqual(recorded);
+    await results().getByText("claims hold").waitFor({ state: "attached" });
     const publishedTable = page.locator("article > .scroll .verdicts").first();
     const rows = (table: Locator) => table.locator("tbody tr").allTextContents();
     expect(await rows(results().locator(".verdicts"))).toEqual(await rows(publishedTable));
 
-    await selectGeneratedBatch();
-    expect(await waitForStatus("unknown")).not.toContain("reproduced");
-    expect(await page.getByRole("slider", { name: "hot-account share (D)" }).count()).toBe(1);
+    expect(await readText(".tiles label:has(:checked)")).toContain("t4 A→C 80 deferred");
+    const width = await measureBand("A");
+    await control("amount").fill("70");
+    expect(await waitForStatus("edited")).toContain("the batch");
+    expect(await readText(".tiles label:has(:checked)")).toContain("t4 A→C 70 admitted");
+    expect(await measureBand("A")).toBeGreaterThan(width);
+    await control("amount").fill("80");
+    expect(await waitForStatus("good")).toContain("reproduced");
   });
 
-  test("changing an amount in the opening figure replaces its caption with a link that decides the same batch", async () => {
+  test("the hot-account slider moves the bands, a selected deferral highlights the holders of its headroom, and an exhausted search is inconclusive", async () => {
     await openDemo();
-    const caption = page.locator("figure:has(no-lock) figcaption");
-    const amount = page.locator('no-lock input[data-id="t4"]');
-    const readCaption = () => caption.locator("> span:visible").textContent();
-    const link = caption.locator('a[href*="#w1:batch="]');
-    expect(await readCaption()).not.toContain("You changed");
-    await amount.fill("70");
-    expect(await readCaption()).toContain("You changed an amount");
-    await link.click();
-    expect(await waitForStatus("edited")).toContain("6 admitted, 2 deferred");
-    await amount.fill("80");
-    expect(await readCaption()).not.toContain("You changed");
-  });
+    await button("hot").press("Enter");
+    await waitForStatus("edited");
+    expect(await button("hot").getAttribute("aria-current")).toBe("true");
+    await expectInWindow(".presets", ".stage");
+    await workbench().locator(".tiles :checked").press("ArrowRight");
+    expect(await readText(".explanation p")).toMatch(/^t8 is deferred.* t2, t3, t4, t5 and t6\.$/);
+    const holders = workbench().locator(".tile.holder > b");
+    expect(await holders.allTextContents()).toEqual(["t2", "t3", "t4", "t5", "t6"]);
+    // t24 also pays into D, but it was admitted after t8 was deferred.
+    expect(await chartRow("D").locator("rect").count()).toBe(6);
+    expect(await workbench().locator(".only-wide .holder").count()).toBe(5);
+    expect(await chartRow("D").locator(".holder").count()).toBe(5);
 
-  test("a batch generated while the editor is closed appears when the editor reopens", async () => {
-    await openDemo();
-    await button("editor").click();
-    await editorContent().waitFor();
-    await button("editor").click();
-    expect(await control("count").isDisabled()).toBe(true);
-    await selectGeneratedBatch();
-    await control("count").fill("2");
-    await button("editor").click();
-    await editorContent().waitFor();
-    await expect
-      .poll(async () => (await editorContent().textContent())?.match(/"id"/g)?.length)
-      .toBe(2);
-  });
-
-  test("concentrating operations on one account reduces its headroom, defers more operations, names those that reserve the headroom, and makes a bounded search inconclusive", async () => {
-    await openDemo();
-    await submitBatch({ count: "24", hotShare: "10" });
-    const deferred = async () => Number(/(\d+) deferred/.exec(await waitForStatus("edited"))?.[1]);
-    const baseline = { deferred: await deferred(), interval: await readInterval("D") };
-    await submitBatch({ hotShare: "100" });
-    await expect.poll(deferred).toBeGreaterThan(baseline.deferred);
-    const headroom = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
-    expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.interval));
-    const reason = results().locator(".why p", { hasText: "credit-cap (D at most 200)" }).first();
-    expect(await reason.textContent()).toMatch(/is reserved by t\d+/);
+    expect(await measureBand("D")).toBeGreaterThan(0);
+    await control("hotShare").press("Home");
+    await expect.poll(() => measureBand("D")).toBe(0);
+    await control("hotShare").press("End");
+    await expect.poll(() => readText(".counts")).toContain("5 admitted, 19 deferred");
 
     // The search exceeds its bound, which is shown by text, shape and colour.
-    await control("parity").check();
-    await submitBatch();
-    expect(await waitForStatus("inconclusive")).toContain(
-      "search bound exhausted. t1 is inconclusive: 24",
-    );
-    const mark = results().locator(".verdicts .mark").first();
+    await openFolds();
+    await control("parity").press("Space");
+    await expect
+      .poll(() => readText(".explanation p"))
+      .toContain("search bound exhausted. t1 is inconclusive: 24");
+    const mark = workbench().locator(".tile .mark").first();
     expect(await mark.textContent()).toBe("inconclusive");
     const style = await mark.evaluate((element) => [
       getComputedStyle(element, "::before").content,
@@ -143,81 +132,111 @@ describe("the experiments that the admission demo suggests", () => {
     expect(style).toEqual([expect.stringContaining("○"), false]);
   });
 
-  test.each([
-    ["credit-twice", "t1 (transfer): D should be 180 and is 210"],
-    ...nightly(["drop-the-debit", "t1 (transfer): A should be 170 and is 200"]),
-  ] as const)(
-    "the edit %s reports model drift and marks its line in the editor, all within a 1280 by 800 window",
-    async (edit, driftMessage) => {
-      await openDemo();
-      await button(edit).press("Enter");
-      expect(await waitForStatus("inconclusive")).toContain(driftMessage);
-      for (const element of [
-        button("run"),
-        workbench().locator(".said"),
-        workbench().locator(".cm-editor"),
-      ]) {
-        const { top, bottom } = await element.evaluate((element) =>
-          element.getBoundingClientRect().toJSON(),
-        );
-        expect(top).toBeGreaterThanOrEqual(0);
-        expect(bottom).toBeLessThanOrEqual(800);
-      }
-      expect(await waitForStatus("edited")).toContain("the handlers");
-      expect(await workbench().locator(".mark.bad").count()).toBe(0);
-      expect(await workbench().locator(".marked-line").textContent()).toContain(
-        "accounts.write(credited)",
-      );
-      await button("show-line").press("Enter");
-      expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
-      // The cursor is at the write, so typed text appears there.
-      await page.keyboard.type("§");
-      expect(await workbench().locator(".marked-line").textContent()).toContain(
-        "<- §accounts.write",
-      );
-      await button("reset").press("Enter");
-      expect(await waitForStatus("good")).toContain("reproduced");
-      expect(await editorContent().textContent()).not.toContain("§");
-    },
-  );
+  test("Parity reproduces its published run, and Break the handler marks the first diverging transfer and its line", async () => {
+    await openDemo();
+    await button("parity").press("Enter");
+    await expect.poll(() => waitForStatus("good")).toContain("admission-parity.json");
+    expect(await chartRow("D").textContent()).toContain("t5: no safe order");
 
-  // `prepared-edits.test.ts` checks the same edit without a browser.
+    await button("break").press("Enter");
+    expect(await waitForStatus("edited")).toContain("the handlers");
+    expect(await readText(".tiles label:has(.mark.bad)")).toContain("t1 A→D 30 diverges");
+    expect(await chartRow("D").locator(".drift").textContent()).toBe("t1: 210, not 180");
+    expect(await readText(".explanation p")).toContain("t1 (transfer): D should be 180 and is 210");
+    await expectInWindow(".presets", ".stage");
+    await button("show-line").press("Enter");
+    await expect.poll(() => editorContent().evaluate(hasFocusInShadow)).toBe(true);
+    expect(await readText(".marked-line")).toContain("accounts.write(credited)");
+    await expectInWindow(".picture", ".cm-editor");
+    // The cursor is at the write, so typed text appears there.
+    await page.keyboard.type("§");
+    expect(await editorContent().textContent()).toContain("<- §accounts.write");
+    await button("reset").press("Enter");
+    expect(await waitForStatus("good")).toContain("reproduced");
+    expect(await editorContent().textContent()).not.toContain("§");
+  });
+
+  test("says that the picture is outdated from the moment of a change until its result, and while an input is invalid", async () => {
+    await openDemo();
+    const notice = workbench().locator(".outdated:visible");
+    // Reads the notice in the same task as the change, before any result can arrive.
+    const changeCount = (count: string) =>
+      control("count").evaluate((field: HTMLInputElement, value) => {
+        field.value = value;
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+        return document.querySelector(".outdated[data-reason=running]")?.checkVisibility();
+      }, count);
+    // The first change arrives before the workbench's code has loaded.
+    expect(await changeCount("3")).toBe(true);
+    await waitForStatus("edited");
+    expect(await notice.count()).toBe(0);
+    expect(await changeCount("0")).toBe(true);
+    await workbench().getByText("operations: enter an integer from 1 to 8190.").waitFor();
+    expect(await notice.textContent()).toContain("The current inputs have no result.");
+    await changeCount("200");
+    await changeCount("101");
+    await waitForStatus("edited");
+    expect(await notice.count()).toBe(0);
+    expect(await readText(".truncation")).toBe("The first 100 of 101 operations:");
+    const sums = results().locator(".accounts tbody tr").last().locator("td");
+    const [operations, admitted = 0, deferred = 0] = (await sums.allTextContents()).map(Number);
+    expect(operations).toBe(admitted + deferred);
+    expect(deferred).toBeGreaterThan(0);
+  });
+
+  test("Tab reaches every control in order, and the editor shows a batch that was generated while it was closed", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    await editorContent().waitFor();
+    await button("editor").press("Enter");
+    await waitForStatus("good");
+    await openFolds();
+    await control("count").fill("2");
+    await waitForStatus("edited");
+    await results().getByText("claims hold").waitFor();
+    await button("editor").press("Enter");
+    await expect
+      .poll(async () => (await editorContent().textContent())?.match(/"id"/g)?.length)
+      .toBe(2);
+    const { stops, ...rest } = await tabThroughElement(page, "admission-workbench");
+    expect(rest).toEqual({
+      unreachedControls: [],
+      outOfOrderStops: [],
+      stopsWithoutVisibleFocus: [],
+      canLeaveAndReturn: true,
+    });
+    const names = [
+      "Hot account",
+      "hotShare",
+      "selected",
+      "amount",
+      "Credit twice",
+      "seed",
+      "Download",
+    ];
+    for (const name of names) expect(stops.join("\n")).toContain(name);
+  });
+
+  // `prepared-edits.test.ts` checks the same edits without a browser.
   if (includesNightly) {
-    test("deleting the handler's guard changes no verdict", async () => {
+    test("dropping the handler's debit marks its line, and deleting its guard changes no verdict", async () => {
       await openDemo();
+      await button("editor").press("Enter");
+      await editorContent().waitFor();
+      await button("drop-the-debit").press("Enter");
+      expect(await readText(".marked-line")).toContain("accounts.write(credited)");
+      expect(await chartRow("A").locator(".drift").textContent()).toBe("t1: 200, not 170");
       await button("delete-the-guard").press("Enter");
       expect(await waitForStatus("edited")).toContain("only the input digests differ");
-      expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+      expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+    });
+
+    test("decides a batch of 8190 operations", async () => {
+      await openDemo("#w1:n=8190");
+      await waitForStatus("edited");
+      expect(await readText(".truncation")).toBe("The first 100 of 8190 operations:");
     });
   }
-
-  test("a batch of 8190 operations can be cancelled, and its result is summarized by account", async () => {
-    await openDemo();
-    // Press the cancel button from inside the page as soon as it appears. On a slow machine, the result could arrive
-    // before the test presses it.
-    await workbench().evaluate((host) => {
-      new MutationObserver((_, observer) => {
-        const cancel = host.querySelector<HTMLElement>('button[data-does="cancel"]');
-        if (cancel?.checkVisibility() !== true) return;
-        observer.disconnect();
-        cancel.focus();
-        cancel.click();
-      }).observe(host, { attributes: true, childList: true, subtree: true });
-    });
-    await submitBatch({ count: "8190" });
-    expect(await waitForStatus("unknown")).toContain("Stopped before the solver finished");
-    expect(await button("run").evaluate(isFocused)).toBe(true);
-    await submitBatch();
-    await results().getByText("The first 100 of 8190 operations:").waitFor();
-    const sums = await results()
-      .locator(".accounts tbody tr")
-      .first()
-      .locator("td")
-      .allTextContents();
-    const [operations, admitted, deferred] = sums.map(Number);
-    expect(operations).toBe((admitted ?? 0) + (deferred ?? 0));
-    expect(operations).toBeGreaterThan(1000);
-  });
 });
 
 describe("the admission demo's editor", () => {
@@ -270,16 +289,15 @@ describe("the admission demo's editor", () => {
     const focused = await workbench().evaluateHandle((host) => {
       const diagnostic = host.querySelector<HTMLElement>(".flaws button");
       diagnostic?.focus();
-      // A changed setting starts another check, which replaces the list.
-      host.dispatchEvent(new Event("change"));
+      // A changed setting starts another run, which replaces the list.
+      host.querySelector("[name=searchBound]")?.dispatchEvent(new Event("input"));
       return diagnostic;
     });
     await expect.poll(() => focused.evaluate((element) => element?.isConnected)).toBe(false);
     await page.keyboard.press("Enter");
     expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
-    await submitBatch();
-    expect(await waitForStatus("fail")).toContain("could not run");
-    expect(await results().textContent()).toContain("batch-sample.json:");
+    expect(await waitForStatus("fail")).toMatch(/^could not run.*batch-sample\.json:/s);
+    expect(await workbench().locator(".outdated:visible").count()).toBe(1);
   });
 
   test("reports a misspelled name, goes to a definition, and renames it in three files", async () => {
@@ -312,8 +330,8 @@ describe("the admission demo's editor", () => {
       await expect.poll(() => editorContent().textContent()).toContain("Payment");
       expect(await editorContent().textContent()).not.toMatch(/\bTransfer\b/);
     }
-    await submitBatch();
-    expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+    await waitForStatus("edited");
+    expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
   // The compiler's tests cover completion and formatting, and the previous test loads the language features.
@@ -350,8 +368,10 @@ describe("the admission demo's editor", () => {
   if (includesNightly) {
     test("has no axe violations in either colour scheme", async () => {
       await openDemo("", "ja");
-      await button("credit-twice").press("Enter");
-      await waitForStatus("inconclusive");
+      await button("break").press("Enter");
+      await waitForStatus("edited");
+      await openFolds();
+      await button("show-line").press("Enter");
       await workbench().locator(".marked-line").waitFor();
       expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
         [],
@@ -363,10 +383,13 @@ describe("the admission demo's editor", () => {
 describe("a share link of the admission demo", () => {
   test("restores the settings and edits in a new page", async () => {
     await openDemo();
-    await button("drop-the-debit").press("Enter");
-    await waitForStatus("inconclusive");
+    await button("break").press("Enter");
+    await waitForStatus("edited");
+    await openFolds();
     await control("parity").check();
-    await submitBatch({ count: "12", hotShare: "80", seed: "5", searchBound: "10" });
+    const settings = { count: "12", hotShare: "80", seed: "5", searchBound: "10" };
+    for (const [name, value] of Object.entries(settings)) await control(name).fill(value);
+    await waitForStatus("edited");
     await expect.poll(() => page.url()).toContain("bound=10");
     await button("copy").press("Enter");
     await workbench().getByText("Link copied").waitFor();
@@ -380,8 +403,19 @@ describe("a share link of the admission demo", () => {
     expect(await control("hotShare").inputValue()).toBe("80");
     expect(await control("parity").isChecked()).toBe(true);
     expect(new URL(link).hash).toBe(
-      "#w1:n=12&hot=80&seed=5&traffic=payments&parity=1&bound=10&edit=drop-the-debit",
+      "#w1:n=12&hot=80&seed=5&traffic=payments&parity=1&bound=10&edit=credit-twice",
     );
+  });
+
+  test("from the article's opening figure decides the amounts that the reader set there", async () => {
+    await page.goto(site.url("en/blog/admission-without-locks/"));
+    const caption = page.locator("figure:has(no-lock) figcaption > span:visible");
+    expect(await caption.textContent()).not.toContain("You changed");
+    await page.locator('no-lock input[data-id="t4"]').fill("70");
+    expect(await caption.textContent()).toContain("You changed an amount");
+    await caption.locator('a[href*="#w1:batch="]').click();
+    await waitForStatus("edited");
+    expect(await readText(".counts")).toContain("6 admitted, 2 deferred");
   });
 
   const markup = "<img src=x onerror=alert(1)>";
@@ -395,7 +429,7 @@ describe("a share link of the admission demo", () => {
       texts: new Map([["batch", JSON.stringify(batch)]]),
     });
     await openDemo(`#${fragment}`);
-    await results().getByText(markup).first().waitFor();
+    await workbench().locator(".tile").getByText(markup).waitFor();
     expect(await page.locator("img[src=x], [onerror]").count()).toBe(0);
   });
 

@@ -92,7 +92,7 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
 
   test("the workbench gives the published result, and its editor reports an error", async () => {
     await open("en/demos/admission/");
-    await click("admission-workbench button[data-does=run]");
+    await click("admission-workbench button[data-does=reset]");
     await waitForElement("admission-workbench [role=status] .mark.good");
     await click("admission-workbench button[data-does=editor]");
     await click("admission-workbench >>> .cm-content");

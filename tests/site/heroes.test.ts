@@ -37,7 +37,7 @@ const heroes = [
     ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
     ["blog/admission-without-locks/", "no-lock input", "no-lock .says"],
   ),
-  ["demos/admission/", "no-lock input", "no-lock .says"],
+  ["demos/admission/", ".workbench [name=hotShare]", ".workbench .counts"],
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
 
@@ -153,7 +153,7 @@ describe("the widget that demonstrates ledger tampering", () => {
 });
 
 test("in the admission hero, a deferred transfer can be forced and its amount changed by keyboard", async () => {
-  const page = await open("en/demos/admission/");
+  const page = await open("en/blog/admission-without-locks/");
   const status = page.locator("no-lock [data-part=says]");
   expect(await status.textContent()).toContain("5 of 8 need no lock.");
   const force = page.locator('no-lock [data-force="t4"]');

@@ -5,17 +5,16 @@ import { type KeyboardWalk, tabThroughElement } from "./support/keyboard-walk.ts
 import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
-// Tabs through each demo from its first control to its last. The live ledger and the interleavings demo are covered in
-// their own test files, which already have them open.
+// Tabs through each demo from its first control to its last. The workbench, the live ledger and the interleavings demo
+// are covered in their own test files, which already have them open.
 
-const site = setUpSite();
-const unrenderedSite = setUpSite({ rendersFrames: false });
+const site = setUpSite({ rendersFrames: false });
 let page: Page;
 
-async function open(path: string, fixture = unrenderedSite): Promise<void> {
+async function open(path: string): Promise<void> {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
-  page = await createSharedTab(fixture)({ reducedMotion: "reduce" });
-  await page.goto(fixture.url(path));
+  page = await createSharedTab(site)({ reducedMotion: "reduce" });
+  await page.goto(site.url(path));
 }
 
 const expectedWalk: Omit<KeyboardWalk, "stops"> = {
@@ -59,48 +58,6 @@ describe("with only a keyboard", () => {
       expect(stops.length).toBeGreaterThan(0);
     },
   );
-
-  // `interleavings.test.ts` also tabs through an open editor.
-  if (includesNightly) {
-    test("the admission demo: Tab reaches every control with the editor open, and leaves the editor again", async () => {
-      await open("en/demos/admission/", site);
-      await page.locator("admission-workbench input[value=generated]").press("Space");
-      await page.locator("admission-workbench button[data-does=editor]").press("Enter");
-      await page.locator("admission-workbench .cm-content").waitFor();
-      const { stops, ...rest } = await tabThroughElement(page, "admission-workbench");
-      expect(rest).toEqual(expectedWalk);
-      for (const part of [
-        "input hotShare",
-        "input parity",
-        "Decide",
-        "Copy link",
-        "batch-sample",
-      ]) {
-        expect(stops.join("\n")).toContain(part);
-      }
-    });
-  }
-
-  // `demo.test.ts` decides batches with the same settings.
-  if (includesNightly) {
-    test("the admission demo: the settings can be changed and a batch decided", async () => {
-      await open("en/demos/admission/#run-it-here");
-      await tabTo("admission-workbench input[type=radio]");
-      await page.keyboard.press("ArrowRight");
-      await tabTo("admission-workbench input[name=count]");
-      await page.keyboard.press("Control+a");
-      await page.keyboard.type("12");
-      await tabTo("admission-workbench input[name=hotShare]");
-      await page.keyboard.press("End");
-      await tabTo("admission-workbench input[name=parity]");
-      await page.keyboard.press("Space");
-      await tabTo("admission-workbench button[data-does=run]");
-      await page.keyboard.press("Enter");
-      await page.locator("admission-workbench .results .verdicts").waitFor();
-      await expect.poll(() => page.url()).toContain("n=12&hot=100");
-      expect(page.url()).toContain("parity=1");
-    });
-  }
 
   // `rerun.test.ts` starts the same widget by keyboard.
   if (includesNightly) {

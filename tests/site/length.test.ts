@@ -17,7 +17,7 @@ const articles = listContentPages()
   .filter((path) => /^\w+\/(blog|demos)\/./.test(path));
 
 /** The page that explains a whole system may be longer. */
-const getHeightMax = (path: string) => (/\/demos\/admission\//.test(path) ? 14_000 : 9000);
+const getHeightMax = (path: string) => (/\/demos\/admission\//.test(path) ? 10_000 : 9000);
 
 test("there are articles and demos in both languages", () => {
   expect(articles).toEqual(expect.arrayContaining(["en/demos/races/", "ja/demos/races/"]));

@@ -14,14 +14,62 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
 };
 
 export const messages = {
-  settings: "Settings",
+  presetGroup: "Presets",
+  presets: { hot: "Hot account", parity: "Parity", break: "Break the handler" },
+  reset: "Reset",
+  // What to do next, in each preset.
+  hints: {
+    none: "Select a transfer to see why it is admitted or deferred. Then drag a slider, or try a preset.",
+    hot: "Transfers to D compete for the headroom below its cap. Drag the share down and up.",
+    parity: "D must also stay even, so the solver searches for a safe order. Try an even amount.",
+    break: "The handler now credits twice. The replay finds where it first diverges from the spec.",
+  },
+  transfers: "Transfers in arrival order",
+  amount: (id: string) => `Amount of ${id}`,
+  sampleBatch: "drag to generate a batch",
+  editedBatch: "drag to replace your batch",
+  chartTitle: "Bands show how far each balance can move.",
+  legend: {
+    start: "initial balance",
+    limit: "bound",
+    debits: "admitted debit",
+    credits: "admitted credit",
+    excess: "deferred transfer",
+    holder: "took its headroom",
+    expected: "the spec’s balance",
+    actual: "the handler’s balance",
+  },
+  // Notes below a band.
+  deferredCount: (count: number) => `${count} deferred`,
+  withOthers: (note: string, count: number) => `${note} (+${count} more)`,
+  noSafeOrder: (id: string) => `${id}: no safe order`,
+  driftLabel: (id: string | null, expected: string | null, actual: string | null) =>
+    `${id ?? "start"}: ${actual ?? "missing"}, not ${expected ?? "missing"}`,
+  diverges: "diverges",
+  // The explanation of the selected transfer. Each sentence after the first starts with its separator.
+  admitted: (id: string, order: string | undefined) =>
+    order === undefined
+      ? `${id} is admitted: every balance stays within its bounds in any order.`
+      : `${id} is admitted, in the safe order ${order}.`,
+  deferred: (id: string) => `${id} is deferred.`,
+  needs: {
+    debits: (key: string, need: string, headroom: string) =>
+      ` It takes ${need} from ${key}, which has a headroom of ${headroom} above its floor.`,
+    credits: (key: string, need: string, headroom: string) =>
+      ` It adds ${need} to ${key}, which has a headroom of ${headroom} below its cap.`,
+  },
+  takenBy: (holders: string, total: string) => ` The other ${total} went to ${holders}.`,
+  holderCount: (count: number) => `${count} admitted transfers`,
+  violates: (invariant: string) =>
+    ` With the admitted transfers, it would violate ${invariant} in every order.`,
+  recorded: "The solver computed this result when the site was built.",
+  settings: "Settings: batch size, seed, traffic and search bound",
+  details: "Details: verdicts, intervals and certificate",
   batch: "Batch",
   sample: "sample",
   generated: "generated",
-  customBatch: "edited",
-  generatorSettings: "Generator settings",
   count: "operations",
-  hotShare: "hot-account share (D)",
+  hotShare: "Hot-account share (D)",
   seed: "seed",
   traffic: "traffic",
   trafficPatterns: { payments: "payments to D", random: "both directions" },
@@ -33,11 +81,9 @@ export const messages = {
     "drop-the-debit": "Drop the debit",
     "delete-the-guard": "Delete the guard",
   },
-  reset: "Reset edits",
   downloadSizes: (solverKilobytes: number, editorKilobytes: number) =>
-    `Downloads, compressed: the solver (up to ${solverKilobytes} kB) when you scroll here, and the editor (up to ${editorKilobytes} kB) when you open it or choose a handler edit.`,
-  run: "Decide",
-  openEditor: "Open the editor",
+    `Downloads, compressed: the solver (up to ${solverKilobytes} kB) when you point at the workbench or use it, and the editor (up to ${editorKilobytes} kB) when you open it.`,
+  openEditor: "Edit the rules",
   closeEditor: "Close the editor",
   tabs: {
     batch: "Batch",
@@ -45,14 +91,6 @@ export const messages = {
     policy: "Spec",
     handlers: "Handlers",
     ledger: "Ledger",
-  },
-  fetching: "Fetching the published files…",
-  stages: {
-    compile: "Compiling the sources…",
-    read: "Reading the batch…",
-    decide: "Deciding…",
-    replay: "Replaying the admitted operations…",
-    result: "Writing the result…",
   },
   stopped: "Stopped before the solver finished, so there is no verdict.",
   // Shown if the solver itself fails to run.
@@ -72,7 +110,7 @@ export const messages = {
   differsText: (name: string) =>
     `The inputs are unchanged, but the output differs from the published ${name}.`,
   outdatedBadge: "outdated",
-  outdatedText: "You have changed the inputs since this result. Select Decide to update it.",
+  outdatedText: { running: "Deciding your change…", failed: "The current inputs have no result." },
   edited: "edited",
   changedInputs: (changes: readonly InputChange[]) =>
     `You changed: ${[...new Set(changes.map((it) => changeLabels[it]))].join(", ")}.`,

@@ -12,12 +12,56 @@ const changeLabels: Readonly<Record<InputChange, string>> = {
 };
 
 export const messages: WorkbenchMessages = {
-  settings: "設定",
+  presetGroup: "プリセット",
+  presets: { hot: "ホット口座", parity: "偶数", break: "ハンドラーを壊す" },
+  reset: "リセット",
+  hints: {
+    none: "振替を選ぶと、判定の理由が分かります。スライダーやプリセットも試してください。",
+    hot: "Dへの振替が、上限までの余裕を取り合います。割合を上下に動かしてください。",
+    parity: "Dは常に偶数という条件が加わり、安全な順序を探索します。金額を偶数にしてください。",
+    break: "ハンドラーが2回入金します。仕様と最初にずれる操作を、リプレイが見つけます。",
+  },
+  transfers: "届いた順の振替",
+  amount: (id) => `${id}の金額`,
+  sampleBatch: "動かすとバッチを生成",
+  editedBatch: "動かすとバッチを置換",
+  chartTitle: "帯は、各口座の残高が動きうる範囲です。",
+  legend: {
+    start: "初期残高",
+    limit: "境界",
+    debits: "受理した出金",
+    credits: "受理した入金",
+    excess: "見送った振替",
+    holder: "その余裕を使った振替",
+    expected: "仕様の残高",
+    actual: "ハンドラーの残高",
+  },
+  deferredCount: (count) => `${count}件を見送り`,
+  withOthers: (note, count) => `${note}（ほか${count}件）`,
+  noSafeOrder: (id) => `${id}：安全な順序なし`,
+  driftLabel: (id, expected, actual) =>
+    `${id ?? "開始時"}：${expected ?? "なし"}のはずが${actual ?? "なし"}`,
+  diverges: "ずれ",
+  admitted: (id, order) =>
+    order === undefined
+      ? `${id}は受理されます。どの順序でも、残高は境界を越えません。`
+      : `${id}は受理されます。安全な順序は${order}です。`,
+  deferred: (id) => `${id}は見送りです。`,
+  needs: {
+    debits: (key, need, headroom) =>
+      `${key}から${need}を出金しますが、下限までの余裕は${headroom}です。`,
+    credits: (key, need, headroom) =>
+      `${key}に${need}を入金しますが、上限までの余裕は${headroom}です。`,
+  },
+  takenBy: (holders, total) => `${holders}が、すでに${total}を使っています。`,
+  holderCount: (count) => `受理済みの振替${count}件`,
+  violates: (invariant) => `受理済みの振替と合わせると、どの順序でも「${invariant}」に違反します。`,
+  recorded: "サイトのビルド時に、ソルバーが計算した結果です。",
+  settings: "設定：操作の数、シード、振替の向き、探索の上限",
+  details: "詳細：判定、区間、証明書",
   batch: "バッチ",
   sample: "サンプル",
   generated: "生成する",
-  customBatch: "編集済み",
-  generatorSettings: "生成の設定",
   count: "操作の数",
   hotShare: "ホット口座（D）の割合",
   seed: "シード",
@@ -31,11 +75,9 @@ export const messages: WorkbenchMessages = {
     "drop-the-debit": "出金を忘れる",
     "delete-the-guard": "ガードを外す",
   },
-  reset: "編集をすべて戻す",
   downloadSizes: (solverKilobytes, editorKilobytes) =>
-    `ダウンロード量（圧縮後）：ここまでスクロールするとソルバー（最大${solverKilobytes} kB）、エディターを開くかハンドラーの編集を選ぶとエディター（最大${editorKilobytes} kB）を読み込みます。`,
-  run: "判定する",
-  openEditor: "エディターを開く",
+    `ダウンロード量（圧縮後）：ワークベンチにポインターを合わせるか操作するとソルバー（最大${solverKilobytes} kB）、エディターを開くとエディター（最大${editorKilobytes} kB）を読み込みます。`,
+  openEditor: "ルールを編集",
   closeEditor: "エディターを閉じる",
   tabs: {
     batch: "バッチ",
@@ -43,14 +85,6 @@ export const messages: WorkbenchMessages = {
     policy: "仕様",
     handlers: "ハンドラー",
     ledger: "台帳",
-  },
-  fetching: "公開中のファイルを取得しています…",
-  stages: {
-    compile: "ソースをコンパイルしています…",
-    read: "バッチを読んでいます…",
-    decide: "判定しています…",
-    replay: "受理した操作をリプレイしています…",
-    result: "結果を書いています…",
   },
   stopped: "判定の途中で停止しました。",
   broken: (reason) => `このブラウザーでは実行できなかったので、判定できません：${reason}`,
@@ -65,7 +99,7 @@ export const messages: WorkbenchMessages = {
   differsBadge: "不一致",
   differsText: (name) => `入力は同じですが、出力が公開中の${name}と一致しません。`,
   outdatedBadge: "変更前の結果",
-  outdatedText: "判定の後で入力が変更されました。「判定する」を押すと更新します。",
+  outdatedText: { running: "判定しています…", failed: "現在の入力の結果はありません。" },
   edited: "編集あり",
   changedInputs: (changes) =>
     `変更した入力：${[...new Set(changes.map((it) => changeLabels[it]))].join("、")}。`,

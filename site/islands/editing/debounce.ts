@@ -5,7 +5,10 @@ const debounceMilliseconds = 50;
  * Returns a debounced version of `callback`. Requests that arrive while the callback is running are merged into one
  * further call.
  */
-export function debounce(callback: () => Promise<void>): () => void {
+export function debounce(
+  callback: () => Promise<void>,
+  milliseconds = debounceMilliseconds,
+): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isRunning = false;
   let isPending = false;
@@ -19,6 +22,6 @@ export function debounce(callback: () => Promise<void>): () => void {
   };
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(() => void run(), debounceMilliseconds);
+    timer = setTimeout(() => void run(), milliseconds);
   };
 }

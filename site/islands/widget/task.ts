@@ -21,15 +21,6 @@ export function createTask(label: string, work: Work): Task {
     { type: "button", class: "stop" },
     taskMessages[pageLanguage].stop,
   );
-  return bindTask(startButton, stopButton, work);
-}
-
-/** Connects two buttons to `work`. While it runs, the start button is disabled and the stop button is visible. */
-export function bindTask(
-  startButton: HTMLButtonElement,
-  stopButton: HTMLButtonElement,
-  work: Work,
-): Task {
   let running: AbortController | undefined;
   const run = async (): Promise<void> => {
     if (running !== undefined) return;

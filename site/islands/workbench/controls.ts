@@ -2,36 +2,49 @@ import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { setContent } from "../widget/elements.ts";
 import { parseTrafficPattern } from "./generate-batch.ts";
-import { updateGeneratorFields } from "./generator-fields.ts";
-import { parseIntegerInRange, settingRanges, type WorkbenchSettings } from "./settings.ts";
+import {
+  defaultGeneratorParams,
+  parseIntegerInRange,
+  settingRanges,
+  type WorkbenchSettings,
+} from "./settings.ts";
 
-/** Reads and writes the workbench's settings form. The form's inputs are the only place where the settings are stored. */
+/** Reads and writes the workbench's inputs, which are the only place where the settings are stored. */
 export type WorkbenchControls = {
   /** Returns the settings, or undefined while a number is out of range. */
   readonly read: () => WorkbenchSettings | undefined;
-  /** Focuses the first number that is out of range, and returns the message for the reader. */
+  /** Returns the message for the first number that is out of range. */
   readonly explainInvalid: () => string;
   readonly write: (settings: WorkbenchSettings) => void;
-  /** Shows or hides the note that the reader has edited the batch. */
-  readonly showBatchEditedNote: (isEdited: boolean) => void;
-  readonly onBatchChange: (listener: () => void) => void;
+  /** Shows the hot-account share if it describes the batch, and otherwise where the batch comes from. */
+  readonly showBatchSource: (isEdited: boolean) => void;
+  /** Attaches the amount slider to a transfer. Hides the slider if there is no amount. */
+  readonly showAmount: (id: string, amount: number | undefined) => void;
+  readonly listen: (listeners: ControlListeners) => void;
 };
 
+type ControlListeners = {
+  readonly onSelect: (id: string) => void;
+  readonly onAmount: (id: string, amount: string) => void;
+  /** Called when the reader selects the sample or changes the generated batch. */
+  readonly onBatch: () => void;
+  readonly onSetting: () => void;
+};
+
+const messages = workbenchMessages[pageLanguage];
 const generatorFieldNames = ["count", "hotShare", "seed"] as const;
-const numericFieldNames = [...generatorFieldNames, "searchBound"] as const;
 
 export function bindControls(host: HTMLElement): WorkbenchControls {
   const input = (name: string): HTMLInputElement => queryRequired(host, `input[name="${name}"]`);
-  const parityCheckbox = input("parity");
   const trafficSelect = queryRequired<HTMLSelectElement>(host, 'select[name="traffic"]');
   const batchRadio = (value: string) =>
     queryRequired<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
-  const updateGeneratorDisplay = () => {
-    updateGeneratorFields(host);
-    setContent(queryRequired(host, "output"), `${input("hotShare").value} %`);
-  };
-  const findInvalidField = () => numericFieldNames.find((name) => isInvalid(input(name), name));
-  updateGeneratorDisplay();
+  const isGenerated = () => batchRadio("generated").checked;
+  const findInvalidField = () =>
+    [...(isGenerated() ? generatorFieldNames : []), "searchBound" as const].find(
+      (name) => parseIntegerInRange(input(name).value, settingRanges[name]) === undefined,
+    );
+  const amountSlider = input("amount");
   return {
     read: () => {
       const traffic = parseTrafficPattern(trafficSelect.value);
@@ -44,47 +57,54 @@ export function bindControls(host: HTMLElement): WorkbenchControls {
         traffic,
       };
       return {
-        generatorParams: batchRadio("generated").checked ? generatorParams : undefined,
-        parity: parityCheckbox.checked,
+        generatorParams: isGenerated() ? generatorParams : undefined,
+        parity: input("parity").checked,
         searchBound: value("searchBound"),
       };
     },
     explainInvalid: () => {
       const name = findInvalidField();
       if (name === undefined) return "";
-      input(name).focus();
-      const messages = workbenchMessages[pageLanguage];
       return messages.outOfRange(messages[name], settingRanges[name].min, settingRanges[name].max);
     },
-    write: ({ generatorParams, parity: usesParityPolicy, searchBound }) => {
+    write: ({ generatorParams, parity, searchBound }) => {
       batchRadio(generatorParams === undefined ? "sample" : "generated").checked = true;
-      for (const name of generatorFieldNames) {
-        if (generatorParams !== undefined) input(name).value = String(generatorParams[name]);
-      }
-      if (generatorParams !== undefined) trafficSelect.value = generatorParams.traffic;
-      parityCheckbox.checked = usesParityPolicy;
+      const params = generatorParams ?? defaultGeneratorParams;
+      for (const name of generatorFieldNames) input(name).value = String(params[name]);
+      trafficSelect.value = params.traffic;
+      input("parity").checked = parity;
       input("searchBound").value = String(searchBound);
-      updateGeneratorDisplay();
     },
-    showBatchEditedNote: (isEdited) => {
-      queryRequired(host, ".own-batch").hidden = !isEdited;
+    showBatchSource: (isEdited) => {
+      const source = isGenerated() ? `${input("hotShare").value} %` : messages.sampleBatch;
+      setContent(queryRequired(host, ".share output"), isEdited ? messages.editedBatch : source);
+      queryRequired(host, ".share").classList.toggle("idle", isEdited || !isGenerated());
     },
-    onBatchChange: (listener) => {
-      const onChange = () => {
-        updateGeneratorDisplay();
-        listener();
-      };
-      for (const name of generatorFieldNames) input(name).addEventListener("input", onChange);
-      trafficSelect.addEventListener("input", onChange);
-      for (const value of ["sample", "generated"]) {
-        batchRadio(value).addEventListener("change", onChange);
+    showAmount: (id, amount) => {
+      queryRequired(host, ".amount").hidden = amount === undefined;
+      setContent(queryRequired(host, ".amount label"), messages.amount(id));
+      setContent(queryRequired(host, ".amount output"), `${amount}`);
+      amountSlider.dataset["id"] = id;
+      amountSlider.value = `${amount}`;
+    },
+    listen: ({ onSelect, onAmount, onBatch, onSetting }) => {
+      queryRequired(host, ".tiles").addEventListener("input", ({ target }) => {
+        if (target instanceof HTMLInputElement) onSelect(target.value);
+      });
+      amountSlider.addEventListener("input", () => {
+        setContent(queryRequired(host, ".amount output"), amountSlider.value);
+        onAmount(amountSlider.dataset["id"] ?? "", amountSlider.value);
+      });
+      for (const field of [...generatorFieldNames.map(input), trafficSelect]) {
+        field.addEventListener("input", () => {
+          batchRadio("generated").checked = true;
+          onBatch();
+        });
       }
+      for (const name of ["sample", "generated"])
+        batchRadio(name).addEventListener("input", onBatch);
+      for (const name of ["parity", "searchBound"])
+        input(name).addEventListener("input", onSetting);
     },
   };
-}
-
-function isInvalid(field: HTMLInputElement, name: keyof typeof settingRanges): boolean {
-  return (
-    field.matches(":enabled") && parseIntegerInRange(field.value, settingRanges[name]) === undefined
-  );
 }

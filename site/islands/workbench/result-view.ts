@@ -7,7 +7,7 @@ import {
   renderWitnesses,
   renderWriteRounds,
 } from "../../views/admission-figures.ts";
-import { renderBands } from "../../views/bands.ts";
+import { renderBandTable } from "../../views/bands.ts";
 import { renderRichText } from "../../views/rich-text.ts";
 import {
   columnHead,
@@ -28,12 +28,12 @@ const admissionText = admissionMessages[pageLanguage];
 
 type AdmitDecision = NonNullable<AdmitResponse["decision"]>;
 
-/** Renders a result with the same views as the published one. */
+/** Renders the details of a result, with the same views as the published one. */
 export function renderResult({ view }: AdmitDecision): Markup {
   const { admission, figures } = view;
   const renderFigure: FigureRenderer = (pointer) => figures.get(pointer) ?? "";
   const section = (title: string, ...content: readonly Markup[]) => [
-    element("h3", {}, title),
+    element("h2", {}, title),
     content,
   ];
   return [
@@ -46,7 +46,7 @@ export function renderResult({ view }: AdmitDecision): Markup {
       renderVerdictTable(admission, admissionText, () => undefined),
       view.accounts.length > 0 ? undefined : renderIndependenceHints(admission, admissionText),
     ),
-    section(messages.headings.bands, renderBands(admission, admissionText, "live-bands")),
+    section(messages.headings.bands, renderBandTable(admission, admissionText.bands)),
     section(
       messages.headings.cost,
       renderWriteRounds(admissionText.rounds, renderFigure),
@@ -85,12 +85,13 @@ export function renderCertificate(certificate: CertificateCheck): Markup {
   ];
 }
 
-function renderAccountTable({ accounts, admission }: AdmissionView): Markup {
+function renderAccountTable({ accounts, admission, deferralsByKey }: AdmissionView): Markup {
   const { key, ...columns } = messages.accountColumns;
   const rows = accounts.map((account) => {
     const interval = admission.keys.find((entry) => entry.key === account.key)?.interval;
     const intervalText = interval === undefined ? "" : `${interval.low}–${interval.high}`;
-    const { operations, admitted, deferred, deferredByAccount, inconclusive } = account;
+    const { operations, admitted, deferred, inconclusive } = account;
+    const deferredByAccount = deferralsByKey.get(account.key) ?? 0;
     const cells = [operations, admitted, deferred, deferredByAccount, inconclusive].map(String);
     return row(rowHead(element("code", {}, account.key)), [...cells, intervalText].map(numberCell));
   });

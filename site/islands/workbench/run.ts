@@ -1,11 +1,8 @@
-import { admissionMessages } from "../../i18n/messages/admission.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { createVerdictBadge } from "../../markup/markup.ts";
-import { renderInconclusiveReason } from "../../views/admission-outcome.ts";
-import type { AdmissionView } from "../../workers/admission-view.ts";
+import type { AdmitResponse } from "../../workers/editor-messages.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import {
-  button,
   type Content,
   downloadLink,
   element,
@@ -13,111 +10,71 @@ import {
   setContent,
   showStatus,
 } from "../widget/elements.ts";
-import { formatFailure, type TaskFailure, toTaskFailure } from "../widget/failure.ts";
+import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { renderComparison } from "./comparison.ts";
+import { drawPicture } from "./draw.ts";
+import type { RunTicket } from "./latest-run.ts";
 import { renderCertificate, renderResult } from "./result-view.ts";
-import type { WorkbenchSettings } from "./settings.ts";
 import type { WorkbenchState } from "./state.ts";
-import { buildInputs, findTabForPath } from "./texts.ts";
+import { buildInputs } from "./texts.ts";
 
 const messages = workbenchMessages[pageLanguage];
-const admissionText = admissionMessages[pageLanguage];
 
-/** Runs batch admission in the worker, and shows the result or the failure. Returns whether the solver responded. */
-export async function runAdmission(
-  state: WorkbenchState,
-  settings: WorkbenchSettings,
-  signal: AbortSignal,
-) {
-  const { status, results, panel, runner, plan, editedTexts } = state;
-  state.lastRun.inputs = snapshotInputs(state);
+/**
+ * Runs batch admission in the worker, and shows the result or the failure. The picture stays marked as outdated unless
+ * it shows the result of the current inputs.
+ */
+export async function runAdmission(state: WorkbenchState, ticket: RunTicket): Promise<void> {
+  const { host, status, controls, panel, runner, plan, editedTexts } = state;
+  const fail = (...lines: readonly Content[]): void => {
+    if (!ticket.isLatest()) return;
+    host.dataset["outdated"] = "failed";
+    showStatus(status, ...lines);
+    setContent(state.results);
+  };
   try {
-    showStatus(status, messages.fetching);
     const texts = await state.loadPublishedTexts();
+    const settings = controls.read();
+    const badge = createVerdictBadge("fail", messages.couldNotRun);
+    if (settings === undefined) return fail([badge, " ", controls.explainInvalid()]);
     const { sources, batch, changes } = buildInputs(plan, texts, settings, editedTexts);
-    panel.unmark();
-    signal.throwIfAborted();
-    signal.addEventListener("abort", runner.end);
     const { diagnostics, decision, milliseconds } = await runner.send<"admit">(
       { tag: "admit", sources, batch, searchBound: settings.searchBound },
-      { onStage: (stage) => showStatus(status, messages.stages[stage]) },
+      { onStage: ticket.onProgress },
     );
-    panel.showDiagnostics(diagnostics);
+    // The positions of an outdated diagnostic refer to an older text.
+    if (ticket.isLatest()) panel.showDiagnostics(diagnostics);
+    state.diagnostics = diagnostics;
     if (decision === undefined) {
-      showStatus(status, createVerdictBadge("fail", messages.couldNotRun));
-      setContent(
-        results,
-        element("pre", { class: "typed", lang: "en", tabindex: 0 }, diagnostics.printed),
-      );
-      return true;
+      const printed = element("samp", { lang: "en", tabindex: 0 }, diagnostics.printed);
+      return fail(badge, printed);
     }
-    const { view, bytes } = decision;
     const published = settings.parity ? plan.parity : plan.limits;
-    showStatus(
-      status,
-      `${messages.counts(view.counts)} ${messages.elapsed(milliseconds.toFixed(0))}`,
-      element("span", "comparison", await renderComparison(bytes, changes, published)),
-      renderInconclusiveReason(view.admission, admissionText),
-    );
-    markOutdatedResult(state);
-    const file = new Blob([bytes], { type: "application/json" });
-    const downloadLine = line(downloadLink(messages.save, "admission.json", file));
-    setContent(results, createDriftButton(state, view), renderResult(decision), downloadLine);
-    void showCertificate(state);
-    return true;
+    const comparison = await renderComparison(decision.bytes, changes, published);
+    state.shown = { view: decision.view, batch: batch.text };
+    if (ticket.isLatest()) delete host.dataset["outdated"];
+    // An outdated result is drawn too, so that the bands follow a slider while it moves.
+    drawPicture(state);
+    if (!ticket.isLatest()) return;
+    showStatus(status, comparison);
+    await showDetails(state, decision, milliseconds);
   } catch (error) {
-    const failure: TaskFailure = signal.aborted ? { tag: "stopped" } : toTaskFailure(error);
-    setContent(results);
-    showStatus(status, [createVerdictBadge("unknown", ""), formatFailure(failure, messages)]);
-    return false;
+    fail([createVerdictBadge("unknown", ""), formatFailure(toTaskFailure(error), messages)]);
   }
 }
 
-/**
- * Adds the certificate check to the displayed result. Has no visible effect if a newer result has replaced it in the
- * meantime.
- */
-async function showCertificate({ runner, results }: WorkbenchState): Promise<void> {
-  const container = queryRequired(results, ".certificate");
+/** Shows the folded details of a result, and then the check of its certificate. */
+async function showDetails(
+  { runner, results }: WorkbenchState,
+  decision: NonNullable<AdmitResponse["decision"]>,
+  milliseconds: number,
+): Promise<void> {
+  // Every change makes a new file, so release the previous one.
+  URL.revokeObjectURL(results.querySelector<HTMLAnchorElement>("a[download]")?.href ?? "");
+  const file = new Blob([decision.bytes], { type: "application/json" });
+  const download = downloadLink(messages.save, "admission.json", file);
+  const elapsed = messages.elapsed(milliseconds.toFixed(0));
+  setContent(results, line([elapsed, " ", download]), renderResult(decision));
   const certificate = await runner.send<"certify">({ tag: "certify" }).catch(() => undefined);
-  setContent(container, certificate && renderCertificate(certificate));
-}
-
-/** Returns a value that changes whenever the reader changes a setting or a text. */
-function snapshotInputs({ controls, editedTexts }: WorkbenchState): string {
-  return JSON.stringify([controls.read(), [...editedTexts]]);
-}
-
-/** Replaces the comparison with the published result by a notice, if the inputs have changed since the last run. */
-export function markOutdatedResult(state: WorkbenchState): void {
-  const comparison = state.status.querySelector(".comparison");
-  if (comparison === null || snapshotInputs(state) === state.lastRun.inputs) return;
-  comparison.replaceWith(
-    element(
-      "span",
-      "",
-      createVerdictBadge("unknown", messages.outdatedBadge),
-      ` ${messages.outdatedText}`,
-    ),
-  );
-}
-
-/**
- * Returns a button that jumps to the handler line where model drift was found. Also highlights that line if the editor
- * is open.
- */
-function createDriftButton({ panel, plan }: WorkbenchState, { admission }: AdmissionView): Content {
-  const position = admission.replay.drift?.position;
-  const tab = position == null ? undefined : findTabForPath(position.path, plan);
-  if (position == null || tab === undefined) return undefined;
-  if (panel.isOpen()) panel.mark(tab, position);
-  const label = [
-    `${messages.showLine}: `,
-    element("code", "", `${position.path}:${position.line}`),
-  ];
-  return button(label, { "data-does": "show-line" }, async () => {
-    if (!panel.isOpen()) await panel.open();
-    panel.mark(tab, position);
-    panel.focus();
-  });
+  setContent(queryRequired(results, ".certificate"), certificate && renderCertificate(certificate));
 }

@@ -1,4 +1,7 @@
+import type { ModelDrift } from "@receipts/formats/solver/admission.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
+import type { AdmissionView } from "../../workers/admission-view.ts";
+import type { CheckDiagnostics } from "../../workers/editor-messages.ts";
 import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
@@ -15,6 +18,7 @@ import {
 } from "./texts.ts";
 
 export type WorkbenchState = {
+  readonly host: HTMLElement;
   readonly plan: WorkbenchPlan;
   readonly controls: WorkbenchControls;
   readonly panel: EditorPanel<WorkbenchTab>;
@@ -22,13 +26,25 @@ export type WorkbenchState = {
   readonly results: HTMLElement;
   /** The worker that runs batch admission. Stopping a run terminates it. */
   readonly runner: EditorWorker;
-  /** The worker that checks what the reader types. */
-  readonly checker: EditorWorker;
   readonly editedTexts: Map<WorkbenchTab, string>;
-  /** A snapshot of the settings and edits with which the last run started. */
-  readonly lastRun: { inputs: string };
+  /** The result that the picture shows, with the text of its batch. Undefined while it shows the recorded run. */
+  shown: { readonly view: AdmissionView; readonly batch: string } | undefined;
+  /** The diagnostics of the last run, for an editor that opens later. */
+  diagnostics: CheckDiagnostics | undefined;
+  /** The id of the operation that the reader selected, if any. */
+  chosenId: string | undefined;
+  /** Returns a tab's current text. The published texts must have loaded. */
+  readonly getText: (tab: WorkbenchTab) => string;
+  readonly setText: (tab: WorkbenchTab, text: string) => void;
+  /** Returns the handler line at which the shown result found model drift. */
+  readonly findDriftLine: () => DriftLine | undefined;
   readonly loadPublishedTexts: () => Promise<TabTexts>;
   readonly getButton: (name: string) => HTMLButtonElement;
+};
+
+type DriftLine = {
+  readonly tab: WorkbenchTab;
+  readonly position: NonNullable<ModelDrift["position"]>;
 };
 
 /** Creates the state of the workbench in `host`. Calls `onEdit` when the reader types in the editor. */
@@ -37,12 +53,16 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
   const titles = workbenchMessages[pageLanguage].tabs;
   const controls = bindControls(host);
   const editedTexts = new Map<WorkbenchTab, string>();
-  const checker = createEditorWorker();
   let texts: TabTexts | undefined;
   const readSettings = () =>
     controls.read() ?? { generatorParams: undefined, parity: false, searchBound: 0 };
   const getUneditedText = (tab: WorkbenchTab) =>
     texts && getOriginalText(tab, readSettings(), texts);
+  const getText = (tab: WorkbenchTab) => editedTexts.get(tab) ?? getUneditedText(tab) ?? "";
+  const setText = (tab: WorkbenchTab, text: string): void => {
+    if (text === getUneditedText(tab)) editedTexts.delete(tab);
+    else editedTexts.set(tab, text);
+  };
   /**
    * Returns the source files of two programs: first the one with the selected specification, then the one with the
    * other specification.
@@ -59,30 +79,40 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
       path: plan.files[name].path,
       title: titles[name],
     })),
-    getText: (tab) => editedTexts.get(tab) ?? getUneditedText(tab) ?? "",
+    getText,
     onEdit: (tab, text) => {
-      if (text === getUneditedText(tab)) editedTexts.delete(tab);
-      else editedTexts.set(tab, text);
-      controls.showBatchEditedNote(editedTexts.has("batch"));
+      setText(tab, text);
+      controls.showBatchSource(editedTexts.has("batch"));
       onEdit();
     },
-    sources: { worker: checker, getPrograms },
+    // The editor has its own worker, so that a long run does not delay completion.
+    sources: { worker: createEditorWorker(), getPrograms },
     findFile: (path) => findTabForPath(path, plan),
   });
-  return {
+  const state: WorkbenchState = {
+    host,
     plan,
     controls,
     panel,
     status: queryRequired(host, ".said"),
     results: queryRequired(host, ".results"),
     runner: createEditorWorker(),
-    checker,
     editedTexts,
-    lastRun: { inputs: "" },
+    shown: undefined,
+    diagnostics: undefined,
+    chosenId: undefined,
+    getText,
+    setText,
+    findDriftLine: () => {
+      const position = state.shown?.view.admission.replay.drift?.position ?? undefined;
+      const tab = position && findTabForPath(position.path, plan);
+      return position && tab && { tab, position };
+    },
     loadPublishedTexts: lazy(async () => {
       texts = await fetchTexts(plan);
       return texts;
     }),
     getButton: (name) => queryRequired(host, `button[data-does="${name}"]`),
   };
+  return state;
 }

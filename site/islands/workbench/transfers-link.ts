@@ -1,13 +1,9 @@
 import type { Transfer } from "../../views/escrow/decide.ts";
 import { encodeFragment } from "./fragment.ts";
 import { formatBatch } from "./generate-batch.ts";
-import { defaultSearchBound } from "./settings.ts";
+import { sampleState } from "./presets.ts";
 
 /** Returns the URL fragment that makes the workbench decide these transfers under the published rules. */
 export function encodeTransfers(transfers: readonly Transfer[]): Promise<string | undefined> {
-  return encodeFragment({
-    settings: { generatorParams: undefined, parity: false, searchBound: defaultSearchBound },
-    edit: undefined,
-    texts: new Map([["batch", formatBatch(transfers)]]),
-  });
+  return encodeFragment({ ...sampleState, texts: new Map([["batch", formatBatch(transfers)]]) });
 }

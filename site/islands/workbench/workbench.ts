@@ -1,136 +1,171 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { debounce } from "../editing/debounce.ts";
-import type { EditorWorker } from "../editing/editor-worker.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
-import { pageLanguage } from "../widget/define.ts";
-import { showStatus } from "../widget/elements.ts";
+import { pageLanguage, queryRequired } from "../widget/define.ts";
+import { setContent, showStatus } from "../widget/elements.ts";
 import { formatFailure, toTaskFailure } from "../widget/failure.ts";
-import { bindTask } from "../widget/task.ts";
+import { replaceAmount } from "./amounts.ts";
+import { drawPicture } from "./draw.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
+import { createLatestRunner } from "./latest-run.ts";
 import { applyPreparedEdit, preparedEdits } from "./prepared-edits.ts";
-import { markOutdatedResult, runAdmission } from "./run.ts";
+import { findPreset, presetNames, presets, sampleState } from "./presets.ts";
+import { runAdmission } from "./run.ts";
 import type { SharedWorkbenchState, WorkbenchTab } from "./settings.ts";
 import { createWorkbenchState, type WorkbenchState } from "./state.ts";
-import { buildInputs, findPreparedEdit } from "./texts.ts";
+import { findPreparedEdit } from "./texts.ts";
 
 const messages = workbenchMessages[pageLanguage];
 
-/** How many times the solver runs in advance, so that the browser's JIT has optimised it before the reader's first run. */
-const warmUpRuns = 4;
+/** How long the inputs must stay the same before the URL changes. Browsers limit how often a page may change it. */
+const saveDelayMilliseconds = 400;
 
-/** Connects the controls of the admission workbench, then restores the state from the URL. */
+/** Applies a change to the inputs, and decides them again. Resolves when the result is shown. */
+type Update = (change?: () => Promise<void>) => Promise<void>;
+
+/** Connects the controls of the admission workbench, then decides the state in the URL, or else the sample. */
 export function mountWorkbench(host: HTMLElement): void {
-  const check = debounce(async () => {
-    const findings = panel.isOpen() ? await checkInputs(state, state.checker) : undefined;
-    if (findings !== undefined) panel.showDiagnostics(findings);
-  });
-  const onEdit = (): void => {
-    markOutdatedResult(state);
-    check();
+  const state = createWorkbenchState(host, () => void update());
+  const run = createLatestRunner((ticket) => runAdmission(state, ticket), state.runner.end);
+  const save = debounce(async () => saveToUrl(await encodeLink(state)), saveDelayMilliseconds);
+  const update: Update = async (change) => {
+    host.dataset["outdated"] = "running";
+    state.panel.unmark();
+    try {
+      if (change !== undefined) await change();
+      // A run may have finished while the change waited for the published texts.
+      host.dataset["outdated"] = "running";
+      save();
+      await Promise.all([run(), showPreset(state)]);
+    } catch (error) {
+      host.dataset["outdated"] = "failed";
+      showStatus(state.status, formatFailure(toTaskFailure(error), messages));
+    }
   };
-  const state = createWorkbenchState(host, onEdit);
-  const { controls, panel, status, getButton, editedTexts } = state;
-  const reportFailure = (error: unknown) =>
-    showStatus(status, formatFailure(toTaskFailure(error), messages));
+  bindInputs(state, update);
+  bindButtons(state, update);
+  const followLink = async (): Promise<void> => {
+    const decoded = await decodeFragment(location.hash.slice(1));
+    if (decoded.tag === "shared") {
+      host.scrollIntoView({ block: "nearest" });
+      return update(() => restore(state, decoded.shared));
+    }
+    if (state.shown === undefined) await run();
+    if (decoded.tag === "rejected")
+      showStatus(state.status, messages.shareLinkErrors[decoded.error]);
+  };
+  addEventListener("hashchange", () => void followLink());
+  refresh(state, []);
+  void followLink();
+}
+
+function bindInputs(state: WorkbenchState, update: Update): void {
+  const { controls, editedTexts } = state;
+  controls.listen({
+    onSelect: (id) => {
+      state.chosenId = id;
+      // Until the first result arrives, the recorded picture cannot follow the selection.
+      if (state.shown === undefined) void update();
+      else drawPicture(state);
+    },
+    onAmount: (id, amount) => {
+      state.chosenId = id;
+      void update(async () => {
+        await state.loadPublishedTexts();
+        // There is no batch while a number is out of range.
+        if (controls.read() === undefined) return;
+        state.setText("batch", replaceAmount(state.getText("batch"), id, amount));
+        refresh(state, ["batch"]);
+      });
+    },
+    onBatch: () => {
+      state.chosenId = undefined;
+      editedTexts.delete("batch");
+      refresh(state, ["batch"]);
+      void update();
+    },
+    onSetting: () => {
+      refresh(state, []);
+      void update();
+    },
+  });
+}
+
+function bindButtons(state: WorkbenchState, update: Update): void {
+  const { controls, panel, status } = state;
   const onPress = (name: string, work: () => Promise<void>) =>
-    getButton(name).addEventListener("click", () => void work().catch(reportFailure));
-  const { run } = bindTask(getButton("run"), getButton("cancel"), async (signal) => {
-    const settings = controls.read();
-    if (settings === undefined) showStatus(status, controls.explainInvalid());
-    else if (await runAdmission(state, settings, signal)) void encodeLink(state).then(saveToUrl);
-  });
-  controls.onBatchChange(() => {
-    editedTexts.delete("batch");
-    refresh(state, ["batch"]);
-  });
-  for (const type of ["input", "change"]) host.addEventListener(type, onEdit);
-  host.addEventListener("change", () => refresh(state, []));
-  onPress("editor", () => showEditor(state, !panel.isOpen()).then(check));
-  onPress("copy", async () => {
-    showStatus(
-      status,
-      controls.read() ? await copyShareLink(await encodeLink(state)) : controls.explainInvalid(),
-    );
-  });
+    state.getButton(name).addEventListener("click", () => void work());
+  const markDriftLine = (): void => {
+    const driftLine = state.findDriftLine();
+    if (driftLine !== undefined) panel.mark(driftLine.tab, driftLine.position);
+  };
+  for (const name of presetNames) onPress(name, () => update(() => restore(state, presets[name])));
+  onPress("reset", () => update(() => restore(state, sampleState)));
   for (const edit of preparedEdits) {
     onPress(edit, async () => {
-      editedTexts.set(
-        "handlers",
-        applyPreparedEdit((await state.loadPublishedTexts()).handlers, edit),
-      );
-      refresh(state, ["handlers"]);
-      await showEditor(state, true);
-      panel.select("handlers");
-      await run();
+      await update(async () => {
+        const { handlers } = await state.loadPublishedTexts();
+        state.setText("handlers", applyPreparedEdit(handlers, edit));
+        refresh(state, ["handlers"]);
+        panel.select("handlers");
+      });
+      markDriftLine();
     });
   }
-  onPress("reset", async () => {
-    const changedTabs = [...editedTexts.keys()];
-    editedTexts.clear();
-    panel.unmark();
-    refresh(state, changedTabs);
-    await run();
+  onPress("editor", () => showEditor(state, !panel.isOpen()));
+  onPress("show-line", async () => {
+    await showEditor(state, true);
+    markDriftLine();
+    panel.focus();
   });
-  const handleHashChange = () => followLink(state, host, run).catch(reportFailure);
-  addEventListener("hashchange", handleHashChange);
-  refresh(state, []);
-  // Ignore warm-up errors. The same error recurs in the first real run, which reports it.
-  void handleHashChange().then(() => warmUp(state).catch(() => undefined));
+  onPress("copy", async () => {
+    const message =
+      controls.read() === undefined
+        ? controls.explainInvalid()
+        : await encodeLink(state).then(copyShareLink, (error) =>
+            formatFailure(toTaskFailure(error), messages),
+          );
+    showStatus(status, message);
+  });
 }
 
-/** Restores and runs the state in the URL, if it has one. */
-async function followLink(state: WorkbenchState, host: HTMLElement, run: () => Promise<unknown>) {
-  const decoded = await decodeFragment(location.hash.slice(1));
-  if (decoded.tag === "none") return;
-  if (decoded.tag === "rejected")
-    return showStatus(state.status, messages.shareLinkErrors[decoded.error]);
-  await restore(state, decoded.shared);
-  host.scrollIntoView({ block: "start" });
-  await run();
-}
-
-/** Warms up the solver. A run that the reader starts in the meantime waits for at most one warm-up call. */
-async function warmUp(state: WorkbenchState): Promise<void> {
+/** Returns the state that a share link carries, or undefined while a number is out of range. */
+async function readSharedState(state: WorkbenchState): Promise<SharedWorkbenchState | undefined> {
+  const publishedTexts = await state.loadPublishedTexts();
   const settings = state.controls.read();
-  for (let round = 0; round < warmUpRuns; round += 1)
-    await checkInputs(state, state.runner, settings);
-}
-
-async function checkInputs(
-  state: WorkbenchState,
-  worker: EditorWorker,
-  settings = state.controls.read(),
-) {
-  if (settings === undefined) return undefined;
-  const { sources, batch } = buildInputs(
-    state.plan,
-    await state.loadPublishedTexts(),
-    settings,
-    state.editedTexts,
-  );
-  return worker.send<"check">({ tag: "check", sources, batch });
-}
-
-async function encodeLink({ controls, editedTexts, loadPublishedTexts }: WorkbenchState) {
-  const settings = controls.read();
-  const texts = new Map(editedTexts);
-  const edit = findPreparedEdit(texts.get("handlers"), await loadPublishedTexts());
+  const texts = new Map(state.editedTexts);
+  const edit = findPreparedEdit(texts.get("handlers"), publishedTexts);
   if (edit !== undefined) texts.delete("handlers");
-  return settings && encodeFragment({ settings, edit, texts });
+  return settings && { settings, edit, texts };
+}
+
+async function encodeLink(state: WorkbenchState): Promise<string | undefined> {
+  const shared = await readSharedState(state);
+  return shared && encodeFragment(shared);
+}
+
+/** Marks the preset that describes the current state, and shows its hint. */
+async function showPreset(state: WorkbenchState): Promise<void> {
+  const shared = await readSharedState(state);
+  const preset = shared && findPreset(shared);
+  for (const name of presetNames)
+    state.getButton(name).setAttribute("aria-current", String(name === preset));
+  setContent(queryRequired(state.host, ".hint"), messages.hints[preset ?? "none"]);
 }
 
 async function restore(
   state: WorkbenchState,
   { settings, edit, texts }: SharedWorkbenchState,
 ): Promise<void> {
-  const { controls, editedTexts, loadPublishedTexts } = state;
+  const { controls, editedTexts } = state;
+  const { handlers } = await state.loadPublishedTexts();
   const previouslyEdited = [...editedTexts.keys()];
+  state.chosenId = undefined;
   controls.write(settings);
   editedTexts.clear();
   for (const [tab, text] of texts) editedTexts.set(tab, text);
-  if (edit !== undefined)
-    editedTexts.set("handlers", applyPreparedEdit((await loadPublishedTexts()).handlers, edit));
+  if (edit !== undefined) editedTexts.set("handlers", applyPreparedEdit(handlers, edit));
   refresh(state, ["batch", ...previouslyEdited, ...editedTexts.keys()]);
 }
 
@@ -140,7 +175,7 @@ function refresh(
   changedTabs: readonly WorkbenchTab[],
 ): void {
   const settings = controls.read();
-  controls.showBatchEditedNote(editedTexts.has("batch"));
+  controls.showBatchSource(editedTexts.has("batch"));
   // Skip the batch tab while a number field is invalid, because the batch cannot be generated then.
   panel.refresh(new Set(changedTabs.filter((tab) => tab !== "batch" || settings !== undefined)));
   if (settings === undefined) return;
@@ -148,17 +183,16 @@ function refresh(
   else panel.swap("spec", "policy");
 }
 
-async function showEditor(
-  { panel, status, getButton, loadPublishedTexts }: WorkbenchState,
-  isShown: boolean,
-) {
+async function showEditor(state: WorkbenchState, isShown: boolean): Promise<void> {
+  const { host, panel, status, getButton } = state;
   try {
-    if (isShown) await loadPublishedTexts().then(panel.open);
+    if (isShown) await state.loadPublishedTexts().then(panel.open);
     else panel.close();
+    if (state.diagnostics !== undefined) panel.showDiagnostics(state.diagnostics);
     getButton("editor").setAttribute("aria-expanded", String(isShown));
     getButton("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
-    // Scroll to the container of the buttons, the verdict and the editor, which fit on one screen together.
-    if (isShown) status.parentElement?.scrollIntoView({ block: "start" });
+    // On a wide screen, the picture stays in view above the editor.
+    if (isShown) queryRequired(host, ".editor-place").scrollIntoView({ block: "nearest" });
   } catch (error) {
     showStatus(status, messages.editorLoadFailed(getErrorMessage(error)));
   }
