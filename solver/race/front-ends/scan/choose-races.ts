@@ -23,7 +23,7 @@ export type ScannedRequest = RecordedRequest & {
 const lookaheadMax = 20;
 
 /** A number, or a long word with a digit, such as a UUID or a token. */
-const idPattern = /^\d+$|^(?=.*\d).{8,}$/;
+const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
 
 export function describeRequest(request: RecordedRequest): ScannedRequest {
   const accesses = readAccesses(request);

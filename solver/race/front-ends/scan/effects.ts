@@ -64,7 +64,7 @@ export async function waitUntilSettled(proxy: ProxyState, server: ServerCopy): P
 }
 
 /**
- * Waits for `work`, and returns whether it ended. Gives up once the server has neither computed nor sent a statement
+ * Waits for `work`, and returns whether it ended. Gives up once the server has neither computed nor used the database
  * for `getIdleMsMax()` milliseconds, or has been busy for ten times as long.
  */
 export async function waitWhileActive(
@@ -76,7 +76,9 @@ export async function waitWhileActive(
   for (let [idleMs, totalMs] = [0, 0]; ; ) {
     const traffic = proxy.requestCount;
     if (await Promise.race([ended, sleep(silenceMs, false)])) return true;
-    idleMs = server.isComputing() || proxy.requestCount !== traffic ? 0 : idleMs + silenceMs;
+    const usesDatabase =
+      proxy.requestCount !== traffic || [...proxy.links].some((link) => link.isAwaitingServer());
+    idleMs = usesDatabase || server.isComputing() ? 0 : idleMs + silenceMs;
     totalMs += silenceMs;
     if (idleMs > getIdleMsMax() || totalMs > Math.min(10 * getIdleMsMax(), computingMsMax))
       return false;

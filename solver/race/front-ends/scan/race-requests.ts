@@ -62,20 +62,24 @@ async function attemptRace(
   requests: RequestPair,
   watch: "shared" | "own",
 ): Promise<Attempt> {
+  const [request] = requests;
+  const { copies, getSettings } = racer;
+  const clearMemory = () => (getSettings(request.before).restart ? stopCopies(copies) : undefined);
   try {
+    await clearMemory();
     const { mismatch, falseRules } = await checkRequests(racer, requests);
     if (mismatch !== undefined) return createUndecided(mismatch, "check");
     const run = await runRequests(racer, requests, falseRules, watch);
     // A token may have expired during the race, or a rate limit may have been reached.
-    const [request] = requests;
-    const last = await tryAlone(racer.copies, racer.copies.pair[0], request, request.before);
+    await clearMemory();
+    const last = await tryAlone(copies, copies.pair[0], request, request.before);
     if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
     const notes = [...falseRules.map(formatRuleNote), ...getCacheNotes(request, last.effect)];
     return judgeRun(run, notes);
   } catch (error) {
     if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
       throw error;
-    racer.copies.isUsed = true;
+    copies.isUsed = true;
     return createUndecided(error.message, "race");
   }
 }

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import { blockedMsMin } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { isReadOnlyQuery } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
@@ -32,7 +33,7 @@ export type RecordedRequest = SentRequest &
   RequestEffect & {
     readonly status: number;
     /** A write that the application sent after the response, while no request was running. */
-    lateWrite?: string;
+    readonly lateWrite?: string | undefined;
   };
 
 export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
@@ -47,8 +48,8 @@ export type Recording = {
 
 export type RecordOptions = CommandContext & {
   readonly reader: StateReader;
-  /** How long an idle request may delay another one, and how long to watch after the last, in milliseconds. */
-  readonly waitMs: number;
+  /** How long to watch for work after the last response, in milliseconds. */
+  readonly watchMs: number;
   readonly onRequest: (count: number) => void;
 };
 
@@ -59,6 +60,12 @@ type Recorder = RecordOptions & {
   readonly leftOut: LeftOutRequest[];
   /** The shapes of the queries that the application has sent while no request was running. */
   readonly backgroundShapes: Set<string>;
+  /** For the number of a request, the first write that followed its response. */
+  readonly lateWrites: Map<number, string>;
+  /** The number of the request that was forwarded last. */
+  lastNumber: number;
+  /** How many requests are still running, although later ones have been forwarded. */
+  overdueCount: number;
   /** Whether a request or the end of the command is waiting for the request with this number. */
   readonly isAwaited: (number: number) => boolean;
 };
@@ -76,6 +83,9 @@ export async function recordRequests(
     requests: [],
     leftOut: [],
     backgroundShapes: new Set(),
+    lateWrites: new Map(),
+    lastNumber: 0,
+    overdueCount: 0,
     isAwaited: (number) => hasExited || count > number,
   };
   const hold = (held: HeldRequest, server: ServerCopy) => {
@@ -85,12 +95,14 @@ export async function recordRequests(
   };
   const failure = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
     const run = async () => {
+      // The first state takes longest, and the command may have short timeouts.
+      await options.reader.read();
       const child = start(command);
       const exitStatus = await child.exited;
       hasExited = true;
       await child.stop();
       await queue;
-      await sleep(options.waitMs);
+      await sleep(options.watchMs);
       return exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
     };
     return runOutsideCalls(proxy, run, (text) => recordBackgroundStatement(recorder, text));
@@ -99,15 +111,17 @@ export async function recordRequests(
   const requests = recorder.requests.map((request) => ({
     ...request,
     statements: request.statements.filter(isOwn),
+    lateWrite: recorder.lateWrites.get(request.number),
   }));
   return { requests, leftOut: recorder.leftOut, failure };
 }
 
-function recordBackgroundStatement({ requests, backgroundShapes }: Recorder, text: string): void {
-  const last = requests.at(-1);
-  const functions = last?.after.schema.definition.code.functions ?? new Map();
+function recordBackgroundStatement(recorder: Recorder, text: string): void {
+  const { requests, backgroundShapes, lateWrites, lastNumber, overdueCount } = recorder;
+  if (overdueCount > 0) return;
+  const functions = requests.at(-1)?.after.schema.definition.code.functions ?? new Map();
   if (isReadOnlyQuery(text, functions)) backgroundShapes.add(toStatementShape(text));
-  else if (last !== undefined) last.lateWrite ??= toStatementShape(text);
+  else if (!lateWrites.has(lastNumber)) lateWrites.set(lastNumber, toStatementShape(text));
 }
 
 type QueuedRequest = HeldRequest & { readonly number: number; readonly headers: HeaderList };
@@ -134,24 +148,28 @@ async function recordRequest(
 }
 
 async function observeRequest(
-  { proxy, reader, waitMs, isAwaited }: Recorder,
+  recorder: Recorder,
   server: ServerCopy,
   { number, headers, incoming, relayed, forward }: QueuedRequest,
 ): Promise<RecordedRequest> {
+  const { proxy, reader, isAwaited } = recorder;
   const before = await reader.read();
   if (incoming.destroyed) throw new RaceProblem("the command gave up before it was forwarded");
   const chunks: Buffer[] = [];
   const statements: SeenStatement[] = [];
+  // The command may be waiting for the start of a stream, and the application for its own request to the relay.
+  const getIdleMsMax = () =>
+    isAwaited(number) || relayed.response.status !== undefined ? blockedMsMin : Infinity;
   const exchange = async () => {
+    recorder.lastNumber = number;
     incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
-    // The command may be waiting for the start of a stream, and the application for its own request to the relay.
-    const getIdleMsMax = () =>
-      isAwaited(number) || relayed.response.status !== undefined ? waitMs : Infinity;
-    if (!(await waitWhileActive(forward(), { proxy, server }, getIdleMsMax)))
-      throw new RaceProblem(
-        "it did not end in time, like a stream or a request that waits for another",
-      );
-    await waitUntilSettled(proxy, server);
+    if (await waitWhileActive(forward(), { proxy, server }, getIdleMsMax))
+      return waitUntilSettled(proxy, server);
+    recorder.overdueCount += 1;
+    void forward().then(() => recorder.overdueCount--);
+    throw new RaceProblem(
+      "it did not end in time, like a stream or a request that waits for another",
+    );
   };
   await collectStatements(proxy, statements, exchange);
   const { status } = relayed.response;

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type pg from "pg";
-import { idleMsMax } from "../../common/limits.ts";
+import { blockedMsMin } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { Rows } from "../../common/row-diff.ts";
 import { dumpDatabase } from "../../database/dump-database.ts";
@@ -80,7 +80,7 @@ export function createStateReader(address: DatabaseAddress): StateReader {
     client = undefined;
   };
   const read = async () => {
-    for (const deadline = performance.now() + idleMsMax; ; await sleep(retryMs)) {
+    for (const deadline = performance.now() + blockedMsMin; ; await sleep(retryMs)) {
       try {
         client ??= await connect(address);
         last = await readChanges(client, last, saveSchema);

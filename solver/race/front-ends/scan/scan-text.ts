@@ -64,7 +64,7 @@ function groupNotes(
   const name = ({ requests }: ScannedRace) =>
     [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
   return [...racesByNote].map(([note, noted]) =>
-    passing.length > 1 && passing.every((race) => noted.includes(race))
+    passing.length > 0 && passing.every((race) => noted.includes(race))
       ? note
       : `${noted.map(name).join(", ")}: ${note}`,
   );

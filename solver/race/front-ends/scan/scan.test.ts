@@ -1,0 +1,178 @@
+import { fileURLToPath } from "node:url";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { runsMaxDefault } from "../../common/limits.ts";
+import { type RaceServer, startServer } from "../../database/start-server.ts";
+import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import { noSandboxVariable } from "../applications/sandbox.ts";
+
+let server: RaceServer;
+beforeAll(async () => {
+  server = await startServer();
+});
+afterAll(() => server.stop());
+afterEach(() => void vi.unstubAllEnvs());
+
+const runFixture = (name: string) =>
+  `'${process.execPath}' '${fileURLToPath(new URL(`fixture/${name}`, import.meta.url))}'`;
+
+const addAccounts = "insert into accounts values ('kim', 100), ('lee', 100)";
+
+/** Returns a scan command that adds two accounts, and then takes the given steps. */
+const runSteps = (...steps: string[]) =>
+  [runFixture("client.mjs"), ...[addAccounts, ...steps].map((step) => `"${step}"`)].join(" ");
+
+async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, watchMs = 20) {
+  vi.stubEnv(noSandboxVariable, "1");
+  const [outTexts, errorTexts]: [string[], string[]] = [[], []];
+  const status = await runRaceCommand(
+    undefined,
+    {
+      ...{ serve: `exec ${runFixture("bank.mjs")}`, scan: command, call: [], header: [], rule: [] },
+      ...{ levels: undefined, runs: runsMaxDefault, restart: false, noSandbox: false },
+      format: "text",
+      ...flags,
+    },
+    {
+      read: () => ({ ok: false, error: "no such file" }),
+      write: () => undefined,
+      out: (text) => outTexts.push(text),
+      error: (text) => errorTexts.push(text),
+      progress: () => undefined,
+      width: 100,
+      withServer: (work) => work(server.directory),
+      watchMs,
+    },
+  );
+  const output = { out: outTexts.join(""), error: errorTexts.join("") };
+  const lines = [...output.out.matchAll(/^(\w[\w ]*?) +(#.*), \d+ runs?$/gm)];
+  return {
+    status,
+    ...output,
+    races: lines.map(([, verdict, requests]) => `${verdict} ${requests}`),
+  };
+}
+
+test("a scan races each distinct request that wrote from the state before it, although the command then drops the schema and fails", async () => {
+  const steps = runSteps(
+    ...["/upload", "/deposit/kim", "/deposit/lee", "/interest/kim", "/balance/nobody"],
+    ...["truncate accounts", "/note", "drop schema public cascade"],
+  );
+  const { status, races, out, error } = await scan(`${steps}; exit 3`, {
+    header: ["X-Key: secret"],
+    rule: ["select count(*) > 0 from files", "select sum(balance) > 0 from accounts"],
+  });
+  expect(races).toEqual([
+    "bounded #1 POST /upload twice",
+    "good #2 GET /deposit/kim twice",
+    "BROKEN #2 GET /deposit/kim and #4 GET /interest/kim",
+    "bounded #4 GET /interest/kim twice",
+  ]);
+  expect(out).toContain("Result: accounts.balance = 101. Every serial order gives 111.");
+  expect(out).toContain('#1: The rule "select count(*) > 0 from files" was not checked');
+  expect(out).toContain("#6 GET /note: it changes the schema");
+  expect(out).toContain(
+    "6 requests recorded: 3 raced, 1 left out, 1 repeated an earlier one, 1 wrote nothing.",
+  );
+  expect(error).toContain("the scan command failed with exit code 3");
+  expect(status).toBe(1);
+});
+
+test("a request that needs a session in another process's memory is not decided, and the scan goes on", async () => {
+  const { status, races, out } = await scan(runSteps("/login", "/private/kim", "/deposit/kim"));
+  expect(races).toEqual([
+    "not decided #2 GET /private/kim twice",
+    "good #3 GET /deposit/kim twice",
+  ]);
+  expect(out).toMatch(
+    /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
+  );
+  expect(status).toBe(1);
+});
+
+test.for<[Partial<RaceCommandOptions>, string]>([
+  [{ first: true }, "--first applies to a single race"],
+  [{ suggest: true }, "--suggest applies to a single race"],
+  [{ replay: "" }, "--replay applies to a single race"],
+  [{ call: ["ana: GET /"] }, "--call cannot be combined with --scan"],
+  [{ serve: "" }, "--serve must give the command"],
+  [{ rule: ["select /*A.status*/0 = 200"] }, "A.status is not the status of a call"],
+  ...nightly<[Partial<RaceCommandOptions>, string]>(
+    [{ scan: "true" }, "The scan command sent no request to $YICHUS_URL"],
+    [{ scan: "curl -s $YICHUS_URL/upload" }, "Request 1 (GET /upload) got HTTP 403"],
+    [{ rule: ["select x from accounts"] }, 'column "x" does not exist'],
+    [{ logs: "audit" }, 'The log table "audit" is not an ordinary table'],
+  ),
+])("a scan with %j exits with 2 and prints no race", async ([flags, message]) => {
+  expect(await scan(runSteps("/deposit/kim"), flags)).toMatchObject({
+    status: 2,
+    out: "",
+    error: expect.stringContaining(message),
+  });
+});
+
+if (includesNightly) {
+  test("concurrent requests are recorded one at a time, and those that cannot be repeated are left out with the reason", async () => {
+    const { status, races, out } = await scan(
+      runSteps(
+        "/balance/x /deposit/kim /balance/y",
+        "/forward/lee",
+        "/socket",
+        "/crash/kim",
+        "/stream",
+      ),
+    );
+    expect(races[0]).toMatch(/^good #\d GET \/deposit\/kim twice$/);
+    expect(races).toHaveLength(1);
+    expect(out).toContain("#4 GET /forward/lee: it did not end in time");
+    expect(out).toContain("#6 GET /socket: it asks for a WebSocket");
+    expect(out).toContain("#7 GET /crash/kim: it got HTTP 500");
+    expect(out).toContain("#8 GET /stream: it did not end in time");
+    expect(out).toContain("1 raced, 4 left out, 1 repeated an earlier one, 2 wrote nothing.");
+    expect(status).toBe(0);
+  });
+
+  test("a write long after the response leaves its own race undecided, and does not reach the next", async () => {
+    const command = runSteps("/late/kim", "select pg_sleep(2)", "/deposit/lee");
+    const { races, out } = await scan(command, {}, 500);
+    expect(races).toEqual(["not decided #1 GET /late/kim twice", "good #2 GET /deposit/lee twice"]);
+    expect(out).toMatch(/background jobs/);
+  });
+
+  test("a race that uses up a rate limit is not decided, unless --restart clears the limit", async () => {
+    expect((await scan(runSteps("/limited/kim"))).out).toMatch(/not decided.*\n.*429/);
+    const { races } = await scan(runSteps("/limited/kim"), { restart: true });
+    expect(races).toEqual(["good #1 GET /limited/kim twice"]);
+  });
+
+  test("a race has a note if a cache has replaced a query of the table that it writes", async () => {
+    expect((await scan(runSteps("/cached/kim"))).out).toContain("as with a cache");
+  });
+
+  test("a rule that holds after one request and fails after two makes the race BROKEN", async () => {
+    const rule = ["select sum(balance) <= 210 from accounts"];
+    const { races, out } = await scan(runSteps("/deposit/kim"), { rule });
+    expect(races).toEqual(["BROKEN #1 GET /deposit/kim twice"]);
+    expect(out).toContain(`rule failed: ${rule[0]}`);
+  });
+
+  test("a log table applies in the states that have it, and a request that created it is raced when it recurs", async () => {
+    const { races } = await scan(runSteps("/deposit/kim", "/note", "/note"), { logs: "notes" });
+    expect(races).toEqual(["good #1 GET /deposit/kim twice", "bounded #3 GET /note twice"]);
+  });
+
+  test.for<[Partial<RaceCommandOptions>, string, number]>([
+    [{}, "bounded", 0],
+    [{ strict: true }, "bounded", 1],
+    [{ strict: true, preemptions: 5 }, "good", 0],
+    [{ runs: 1 }, "not decided", 1],
+  ])(
+    "with %j, a correct request is %s, and the exit code is %i",
+    async ([flags, verdict, status]) => {
+      expect(await scan(runSteps("/interest/kim"), flags)).toMatchObject({
+        races: [`${verdict} #1 GET /interest/kim twice`],
+        status,
+      });
+    },
+  );
+}
