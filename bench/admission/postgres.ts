@@ -51,14 +51,17 @@ const workloads: readonly Workload[] = [
     ...bosatsuSettings,
     name: "hot",
     hotShare: 0.9,
-    title: { en: "90% to one account", ja: "90% が1つの口座宛て" },
+    title: {
+      en: "Bosatsu handlers, 90% to one account",
+      ja: "Bosatsu ハンドラー、90% が1つの口座宛て",
+    },
     targets: { 100: 5, 1000: 15 },
   },
   {
     ...bosatsuSettings,
     name: "uniform",
     hotShare: 0,
-    title: { en: "uniform accounts", ja: "口座は一様" },
+    title: { en: "Bosatsu handlers, uniform accounts", ja: "Bosatsu ハンドラー、口座は一様" },
     targets: { 100: 1.5, 1000: 4 },
   },
   {
@@ -108,8 +111,8 @@ function createFigurePlans(workload: Workload, inFlight: number): readonly Figur
   const createLatencyPlan = (percentile: Percentile): FigurePlan => ({
     id: toFigureId(workload, inFlight, percentile),
     title: {
-      en: `${percentile} latency of submit, ${en}`,
-      ja: `submit の ${percentile} レイテンシ${ja}`,
+      en: `\`yichus/postgres\`: ${percentile} latency, ${en}`,
+      ja: `\`yichus/postgres\`：${percentile} レイテンシー${ja}`,
     },
     unit: "ms",
     better: "less",
@@ -120,8 +123,8 @@ function createFigurePlans(workload: Workload, inFlight: number): readonly Figur
     {
       id: toFigureId(workload, inFlight, "rate"),
       title: {
-        en: `transfers committed to PostgreSQL, ${en}`,
-        ja: `PostgreSQL への振替のコミット${ja}`,
+        en: `\`yichus/postgres\`: transfers, ${en}`,
+        ja: `\`yichus/postgres\`：振替${ja}`,
       },
       unit: "per second",
       better: "more",

@@ -3,6 +3,7 @@ import {
   formatRatio,
   formatTarget,
   formatWithUnit,
+  isCountUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
 
 /** Formats the figures (measured quantities) as a table for a terminal. A figure's `reference` is its baseline. */
@@ -43,7 +44,7 @@ function formatCells({ unit, outcome, better, target }: BenchmarkFigure): readon
   return [
     formatWithUnit(unit, value.median),
     formatWithUnit(unit, reference.median),
-    spread,
+    isCountUnit(unit) ? "" : spread,
     targetText,
     verdict,
   ];

@@ -33,7 +33,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
       id: "interleaving/outbox-five",
       title: {
         en: "`yichus interleave`: an outbox with 5 writers and a relay",
-        ja: "書き手 5 件とリレーのアウトボックス",
+        ja: "`yichus interleave`：書き手 5 件とリレーのアウトボックス",
       },
       ...spinComparison,
       target: { of: "ratio", limit: 10 },
@@ -42,7 +42,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
       id: "interleaving/outbox-six",
       title: {
         en: "`yichus interleave`: an outbox with 6 writers and a relay",
-        ja: "書き手 6 件とリレーのアウトボックス",
+        ja: "`yichus interleave`：書き手 6 件とリレーのアウトボックス",
       },
       ...spinComparison,
       target: { of: "value", limit: 5000 },
@@ -51,7 +51,7 @@ export const explorationBenchmark: BenchmarkDefinition = {
       id: "interleaving/seven-different",
       title: {
         en: "`yichus interleave`: 7 distinct operations of 3 steps",
-        ja: "3 ステップの操作 7 件（すべて違う）",
+        ja: "`yichus interleave`：3 ステップの操作 7 件（すべて違う）",
       },
       ...spinComparison,
       target: { of: "ratio", limit: 1 },

@@ -47,8 +47,8 @@ export const raceFileBenchmark: BenchmarkDefinition = {
     {
       id: "interleaving/race-outbox",
       title: {
-        en: "`yichus race`: three transactions, 420 interleavings",
-        ja: "トランザクション3つ、420 通りの順序",
+        en: "`yichus race`: three transactions, 420 interleavings, on a running server",
+        ja: "`yichus race`：トランザクション3つ、420 通りの順序（サーバーは起動済み）",
       },
       unit: "ms",
       better: "less",
@@ -58,8 +58,8 @@ export const raceFileBenchmark: BenchmarkDefinition = {
     {
       id: "interleaving/race-three",
       title: {
-        en: "`yichus race`: three transactions of 5 statements",
-        ja: "5 文のトランザクション3つ",
+        en: "`yichus race`: three transactions of 5 statements, on a running server",
+        ja: "`yichus race`：5 文のトランザクション3つ（サーバーは起動済み）",
       },
       unit: "ms",
       better: "less",

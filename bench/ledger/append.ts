@@ -58,7 +58,7 @@ export const appendBenchmark: BenchmarkDefinition = {
 function createTitle(clients: number): FigurePlan["title"] {
   return {
     en: `evenly: appending journals, ${formatCount(clients, "client")}`,
-    ja: `仕訳の追記（クライアント ${clients}）`,
+    ja: `evenly：仕訳の追記（クライアント ${clients}）`,
   };
 }
 

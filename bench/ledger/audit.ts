@@ -2,6 +2,7 @@ import { rebuildBalances } from "../../ledger/audit/rebuild.ts";
 import { verifyLedger, verifySums } from "../../ledger/audit/verify.ts";
 import type { Database } from "../../ledger/store/database.ts";
 import { countFindings } from "../../lib/formats/ledger/verification.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import {
   type BenchmarkDefinition,
   type BilingualText,
@@ -9,6 +10,7 @@ import {
   type Measurements,
   pairSamples,
 } from "../harness/definition.ts";
+import { measurePeakMemory } from "../harness/memory.ts";
 import { measureWallTime } from "../harness/timing.ts";
 import { type BenchServer, withLedgerServer } from "./server.ts";
 
@@ -143,8 +145,8 @@ export const auditBenchmark: BenchmarkDefinition = {
     {
       id: "ledger/memory-client",
       title: {
-        en: "peak client memory during verification",
-        ja: "検証の最大メモリ（クライアント）",
+        en: "`evenly verify-ledger`: peak memory, 3 million postings",
+        ja: "`evenly verify-ledger`：最大メモリ（明細 300 万件）",
       },
       unit: "MB",
       better: "less",
@@ -165,19 +167,20 @@ export const auditBenchmark: BenchmarkDefinition = {
   measure: (rounds) => withLedgerServer((server) => measureAudit(server, rounds)),
 };
 
-async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Measurements> {
-  const peakMemory: number[] = [];
+async function measureAudit({ ledger, url }: BenchServer, rounds: number): Promise<Measurements> {
+  const bundle = (await bundlePrograms(["evenly"])).get("evenly");
+  if (bundle === undefined) throw new Error("there is no bundle of evenly");
+  const measureCommand = () => measurePeakMemory([bundle, "verify-ledger", "--database", url]);
+  const peaks: (readonly number[])[] = [];
   const timings: TaskTimes[] = [];
   let journalsPerGroup = 0;
   for (const targetSize of ledgerSizes) {
     await growLedger(ledger, journalsPerGroup, targetSize);
     journalsPerGroup = targetSize;
-    peakMemory.push(await measurePeakMemory(ledger));
+    peaks.push(Array.from({ length: rounds }, measureCommand));
     timings.push(await timeTasks(ledger, rounds));
   }
   const largestLedgerTimes = timings.at(-1);
-  const [smallestPeak, largestPeak] = [peakMemory[0], peakMemory.at(-1)];
-  if (smallestPeak === undefined || largestPeak === undefined) throw new Error("there is no level");
   const toSeries = (task: TaskName) =>
     timings.map((times, index) => ({
       // `at` is the x-coordinate of a point: the number of postings.
@@ -192,7 +195,7 @@ async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Me
           pairSamples(largestLedgerTimes?.[name], largestLedgerTimes?.scan),
         ]),
       ),
-      "ledger/memory-client": [{ value: largestPeak / 1e6, reference: smallestPeak / 1e6 }],
+      "ledger/memory-client": pairSamples(peaks.at(-1), peaks[0]),
     },
     curves: { "ledger/postings": [toSeries("sums"), toSeries("rebuild"), toSeries("scan")] },
   };
@@ -219,17 +222,6 @@ async function timeTasks(ledger: Database, rounds: number): Promise<TaskTimes> {
     }
   }
   return times;
-}
-
-/** Returns this process's peak memory while it verifies the ledger, in bytes. */
-async function measurePeakMemory(ledger: Database): Promise<number> {
-  let peak = 0;
-  const sampler = setInterval(() => {
-    peak = Math.max(peak, process.memoryUsage().rss);
-  }, 20);
-  await assertLedgerVerifies(ledger);
-  clearInterval(sampler);
-  return peak;
 }
 
 async function assertLedgerVerifies(ledger: Database): Promise<void> {

@@ -11,6 +11,7 @@ import {
   pairSamples,
   type Sample,
 } from "../harness/definition.ts";
+import { measurePeakMemory } from "../harness/memory.ts";
 import { timeAlternatingWallClock } from "../harness/timing.ts";
 
 // Benchmarks the packaged `receipts` command in projects of a realistic size.
@@ -31,7 +32,10 @@ export const stepsBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/no-change",
-      title: { en: `${stepCount} runs, no change`, ja: `${stepCount} 件の実行、変更なし` },
+      title: {
+        en: `\`receipts rerun\`: ${stepCount} runs, no change`,
+        ja: `\`receipts rerun\`：${stepCount} 件の実行、変更なし`,
+      },
       unit: "ms",
       better: "less",
       reference: dvcReproTitle,
@@ -40,8 +44,8 @@ export const stepsBenchmark: BenchmarkDefinition = {
     {
       id: "manifest/one-change",
       title: {
-        en: `${stepCount} runs, one changed input`,
-        ja: `${stepCount} 件の実行、入力を1つ変更`,
+        en: `\`receipts rerun\`: ${stepCount} runs, one changed input`,
+        ja: `\`receipts rerun\`：${stepCount} 件の実行、入力を1つ変更`,
       },
       unit: "ms",
       better: "less",
@@ -104,7 +108,10 @@ export const largeInputBenchmark: BenchmarkDefinition = {
   figures: [
     {
       id: "manifest/large-input",
-      title: { en: "peak memory with a 2 GB input", ja: "2 GB の入力での最大メモリ" },
+      title: {
+        en: "`receipts rerun`: peak memory with a 2 GB input",
+        ja: "`receipts rerun`：2 GB の入力での最大メモリ",
+      },
       unit: "MB",
       better: "less",
       reference: { en: "the same run with an empty input", ja: "入力が空の同じ実行" },
@@ -114,24 +121,22 @@ export const largeInputBenchmark: BenchmarkDefinition = {
   async measure(rounds): Promise<Measurements> {
     return withTempDirectory(async (root) => {
       const program = await writeReceiptsBundle(root);
-      const peakMemoryHook =
-        "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))";
       const measurePeak = (bytes: number) => {
         fs.writeFileSync(path.join(root, "large.bin"), "");
         fs.truncateSync(path.join(root, "large.bin"), bytes);
         // The command exits with code 1 because no expected result was recorded for the run. The run is executed in
         // the same way regardless.
-        const output = runCommand(
-          [process.execPath, `--import=${peakMemoryHook}`, program, "rerun", "--all"],
-          root,
-          1,
-        );
+        const peak = measurePeakMemory([program, "rerun", "--all"], {
+          cwd: root,
+          env: createEnvironment(root),
+          exitCode: 1,
+        });
         const size = fs.readFileSync(
           path.join(root, ".receipts/artifacts/large/size/stdout.txt"),
           "utf8",
         );
         if (Number(size) !== bytes) throw new Error(`the run saw ${size} bytes, not ${bytes}`);
-        return Number(output.trim().split("\n").at(-1)) / 1000;
+        return peak;
       };
       writeProject(root, [createRun("large/size", "wc -c < large.bin", "large.bin")]);
       const samples = Array.from(
@@ -203,18 +208,21 @@ function runCommand(
   cwd: string,
   expectedExitCode: number,
 ): string {
+  const result = spawnSync(file, args, { cwd, env: createEnvironment(cwd), encoding: "utf8" });
+  if (result.status === expectedExitCode) return result.stdout;
+  throw new Error(
+    `${args.join(" ")} exited with code ${result.status}: ${result.stdout}${result.stderr}`,
+  );
+}
+
+function createEnvironment(cwd: string): NodeJS.ProcessEnv {
   const { CI: _ci, GITHUB_ACTIONS: _actions, RECEIPTS_DEPLOY: _deploy, ...inherited } = process.env;
-  const env = {
+  return {
     ...inherited,
     DVC_NO_ANALYTICS: "1",
     DVC_TEST: "1",
     DVC_SITE_CACHE_DIR: path.join(cwd, "../dvc-cache"),
   };
-  const result = spawnSync(file, args, { cwd, env, encoding: "utf8" });
-  if (result.status === expectedExitCode) return result.stdout;
-  throw new Error(
-    `${args.join(" ")} exited with code ${result.status}: ${result.stdout}${result.stderr}`,
-  );
 }
 
 /** Writes the bundled `receipts` command, as shipped in its npm package, and returns its path. */

@@ -4,13 +4,14 @@ import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/bench
 import { expect, test } from "vitest";
 import { loadBenchmarks } from "../harness/subjects.ts";
 
+const file = path.join(import.meta.dirname, "published.json");
+const { figures, curves } = decodeBenchmark(readFileSync(file, "utf8"));
+
 /**
  * The published results may omit whole benchmarks, but must not contain figures (measured quantities) that have since
  * been removed.
  */
 test("published.json lists exactly the measurements that its benchmarks currently define", async () => {
-  const file = path.join(import.meta.dirname, "published.json");
-  const { figures, curves } = decodeBenchmark(readFileSync(file, "utf8"));
   const publishedIds = new Set(figures.map(({ id }) => id));
   const benchmarks = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
   const publishedBenchmarks = benchmarks.filter((benchmark) =>
@@ -24,4 +25,18 @@ test("published.json lists exactly the measurements that its benchmarks currentl
     .flatMap((benchmark) => benchmark.curves ?? [])
     .map(({ id }) => id);
   expect(plannedCurveIds).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
+});
+
+test("the README quotes the published results", () => {
+  const getMeasurement = (id: string) => {
+    const outcome = figures.find((figure) => figure.id === id)?.outcome;
+    if (outcome?.status !== "measured") throw new Error(`${id} was not measured`);
+    return outcome;
+  };
+  const race = getMeasurement("interleaving/race-doctors");
+  const [own, baseline] = [race.value, race.reference].map((ms) => (ms.median / 1000).toFixed(1));
+  const gain = getMeasurement("admission/postgres-hot-100").ratio.median.toFixed(1);
+  const readme = readFileSync("README.md", "utf8").replaceAll("\n", " ");
+  expect(readme).toContain(`in ${own} s; PostgreSQL's \`isolationtester\` takes ${baseline} s.`);
+  expect(readme).toContain(`commits ${gain} times as many`);
 });

@@ -1,7 +1,25 @@
 import type { BenchmarkFigure, BenchmarkTarget } from "./benchmark.ts";
 
-/** Formats a measurement to three significant digits, without an exponent and independent of locale. */
+const countUnits: ReadonlySet<BenchmarkFigure["unit"]> = new Set([
+  "operations",
+  "runs",
+  "transactions",
+]);
+
+/** Returns whether a unit counts things. A count is not a speed, so it is shown without a ratio. */
+export function isCountUnit(unit: BenchmarkFigure["unit"]): boolean {
+  return countUnits.has(unit);
+}
+
+/**
+ * Formats a measurement to three significant digits, independent of locale. Only an amount that is too large to be
+ * exact gets an exponent, as in `3.37 × 10²⁴`.
+ */
 export function formatMeasurement(amount: number): string {
+  if (amount > Number.MAX_SAFE_INTEGER) {
+    const [mantissa, exponent = ""] = amount.toExponential(2).split("e+");
+    return `${mantissa} × 10${exponent.replaceAll(/\d/g, (digit) => "⁰¹²³⁴⁵⁶⁷⁸⁹".charAt(Number(digit)))}`;
+  }
   const [integerPart = "", fraction] = roundToSignificant(amount).split(".");
   const grouped = integerPart.replaceAll(/\B(?=(\d{3})+$)/g, ",");
   return fraction === undefined ? grouped : `${grouped}.${fraction}`;
@@ -9,7 +27,7 @@ export function formatMeasurement(amount: number): string {
 
 /** Formats an amount as in `128 ms`. */
 export function formatWithUnit(unit: string, amount: number): string {
-  return `${formatMeasurement(amount)} ${unit}`;
+  return unit === "×" ? formatRatio(amount) : `${formatMeasurement(amount)} ${unit}`;
 }
 
 /** Formats a ratio as in `0.57×`. */

@@ -148,6 +148,7 @@ test.each([
   [1143, "1,143"],
   [119_000.4, "119,000"],
   [1_234_567, "1,234,567"],
+  [3.366e24, "3.37 × 10²⁴"],
 ])("formats the measurement %d as %s", (amount, text) => {
   expect(formatMeasurement(amount)).toBe(text);
 });
