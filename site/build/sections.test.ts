@@ -10,8 +10,14 @@ test.each([
   [
     "a caption and a cell",
     "<table><caption>2026</caption><tr><th>Member</th></tr></table>",
-    "2026 Member",
+    "2026\nMember",
   ],
+  [
+    "two table rows",
+    "<table><tr><td>a</td><td></td><td>b c</td></tr> <tr><td>d</td><td>e</td></tr></table>",
+    "a · b c\nd · e",
+  ],
+  ["a flag", '<code>[<span class="flag">--runs</span>=2]</code>', "[--runs=2]"],
   ["text before a block", "time<div>beside</div>", "time beside"],
   ["inline markup", "<p>re<em>run</em> <code>it</code>.</p>", "rerun it."],
   [
@@ -36,4 +42,13 @@ test("an h3 heading starts a new section only on documentation pages", () => {
     extractSections(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), url).map((it) => it.address);
   expect(extractUrls("docs/x/")).toEqual(["docs/x/", "docs/x/#b", "docs/x/#c"]);
   expect(extractUrls("blog/x/")).toEqual(["blog/x/", "blog/x/#b"]);
+});
+
+test("a section has the last breadcrumb as its group, and an h3 has its h2 as its parent", () => {
+  const crumbs = '<nav class="crumbs"><ol><li>Home</li><li>Docs</li><li>Project</li></ol></nav>';
+  const body = '<h2 id="a">A</h2><h3 id="b">B</h3><h3 id="c">C</h3><h2 id="d">D</h2>';
+  const sections = extractSections(page(crumbs + body), "docs/x/");
+  expect(
+    sections.map(({ group, parent = "", heading }) => `${group}/${parent}/${heading}`),
+  ).toEqual(["Project//A", "Project/A/B", "Project/A/C", "Project//D"]);
 });

@@ -1,6 +1,6 @@
 import { defaultLanguage } from "@receipts/formats/site/languages.ts";
 import { ELEMENT_NODE, type ElementNode, type Node, parse, TEXT_NODE } from "ultrahtml";
-import { querySelector } from "ultrahtml/selector";
+import { querySelector, querySelectorAll } from "ultrahtml/selector";
 import type { SearchSection } from "../search/search.ts";
 import { decodeEntities } from "./entities.ts";
 
@@ -33,8 +33,15 @@ const inlineElements = new Set([
   "wbr",
 ]);
 
+/** Control characters that mark the edges of table rows and cells, until the white space has been normalized. */
+const rowMark = "\u001e";
+const cellMark = "\u001f";
+const tableMarks: Readonly<Record<string, string>> = { tr: rowMark, th: cellMark, td: cellMark };
+
 type SectionDraft = {
   readonly anchor: string;
+  /** For an `h3` section, the heading of its `h2` section. */
+  readonly parent?: string | undefined;
   readonly heading: string;
   text: string;
   /** Extra search terms for the section, which are not displayed. */
@@ -67,21 +74,30 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const slug = /^(?:blog|demos|notes|docs)\/(.+)\/$/.exec(url)?.[1];
   const label = /class="docs-sidebar".*?aria-current="page">([^<]*)/s.exec(page)?.[1];
   const also = normalizeText(`${slug?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
-  const sections = [{ anchor: "", heading: "", text: "", also }];
+  const group = findGroup(main);
+  const sections: SectionDraft[] = [{ anchor: "", heading: "", text: "", also }];
   const isUntranslated =
     title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
   const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
   collectSections(main, { title, headings, sections }, false);
   return sections
-    .map(({ anchor, heading, text, also }) => ({
+    .map(({ anchor, parent, heading, text, also }) => ({
       address: `${url}${anchor}`,
+      group,
       title: getText(title),
+      parent,
       heading,
-      text: normalizeText(text),
-      ...(also === undefined ? {} : { also }),
+      text: formatRows(text),
+      also,
       ...(isUntranslated ? { lang: defaultLanguage } : {}),
     }))
     .filter(({ text, heading }) => text !== "" || heading !== "");
+}
+
+/** Returns the last item of the page's breadcrumb trail, unless that is the home page. */
+function findGroup(main: Node): string | undefined {
+  const last = querySelectorAll(main, ".crumbs li").slice(1).at(-1);
+  return last && getText(last);
 }
 
 function collectSections(node: Node, collector: SectionCollector, isCode: boolean): void {
@@ -93,6 +109,7 @@ function collectSections(node: Node, collector: SectionCollector, isCode: boolea
   if (headings.includes(node.name) && id !== undefined) {
     sections.push({
       anchor: `#${id}`,
+      parent: node.name === "h3" ? (currentSection?.parent ?? currentSection?.heading) : undefined,
       heading: getText(node),
       text: "",
       also: currentSection?.nextHeadingAliases,
@@ -108,11 +125,11 @@ function collectSections(node: Node, collector: SectionCollector, isCode: boolea
       .filter(Boolean)
       .join(" ");
   }
-  // In a code block, spans only colour the tokens, so they do not separate words.
-  const separator = isCode || inlineElements.has(node.name) ? "" : " ";
+  // In code, spans only style the tokens, so they do not separate words.
+  const separator = isCode || inlineElements.has(node.name) ? "" : (tableMarks[node.name] ?? " ");
   appendText(sections, separator);
   for (const child of node.children)
-    collectSections(child, collector, isCode || node.name === "pre");
+    collectSections(child, collector, isCode || node.name === "pre" || node.name === "code");
   appendText(sections, separator);
 }
 
@@ -135,6 +152,13 @@ function getText(node: Node): string {
     return it.type === ELEMENT_NODE && !inlineElements.has(it.name) ? ` ${text} ` : text;
   };
   return normalizeText(getRawText(node));
+}
+
+/** Puts each table row on its own line, with a dot between its cells. */
+function formatRows(text: string): string {
+  const formatRow = (row: string) =>
+    row.split(cellMark).map(normalizeText).filter(Boolean).join(" · ");
+  return text.split(rowMark).map(formatRow).filter(Boolean).join("\n");
 }
 
 function normalizeText(text: string): string {

@@ -85,3 +85,9 @@ test.for([
   ]);
   expect(find(query).sections[0]?.address).toBe(address);
 });
+
+test("an excerpt omits the table rows above its match", () => {
+  expect(getExcerpt("Command · Purpose\nmigrate · Upgrade a ledger", "upgrade", 180)).toBe(
+    "migrate · Upgrade a ledger",
+  );
+});

@@ -7,13 +7,18 @@ import { isUnspaced, tokenizeQuery, tokenizeText } from "./tokens.ts";
 export type SearchSection = {
   /** The section's URL, relative to the language's home page, including its anchor if it has one. */
   readonly address: string;
+  /** The part of the site that the page belongs to, such as "Race testing" or "Blog". */
+  readonly group?: string | undefined;
   /** The page's title. */
   readonly title: string;
+  /** The heading above a subheading, such as the version in the changelog. */
+  readonly parent?: string | undefined;
   /** Empty for the text above the first heading. */
   readonly heading: string;
+  /** Each table row is a line of its own. */
   readonly text: string;
   /** Extra search terms: former names of the heading, the page's label in the sidebar, and the words of its URL. */
-  readonly also?: string;
+  readonly also?: string | undefined;
   /** The language of the text. It is set only for an untranslated page, whose text is in English. */
   readonly lang?: Language;
 };
@@ -150,7 +155,7 @@ function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string)
   return adjacent.test(`${heading}\n${text}`) ? 3 : 1;
 }
 
-/** Returns the text around the first match of the query, or the start of the text. */
+/** Returns the text around the first match of the query, or the start of the text. It omits the table rows above the match. */
 export function getExcerpt(text: string, query: string, length: number): string {
   const lowerText = text.toLowerCase();
   const phraseIndex = lowerText.indexOf(query.toLowerCase());
@@ -158,8 +163,10 @@ export function getExcerpt(text: string, query: string, length: number): string 
     phraseIndex >= 0 ? [phraseIndex] : tokenizeQuery(query).map((it) => lowerText.indexOf(it))
   ).filter((index) => index >= 0);
   const first = Math.min(...indices);
+  if (indices.length === 0) return truncate(text, 0, length);
   const start = Math.floor(first - length / 3);
-  if (indices.length === 0 || start <= 0) return truncate(text, 0, length);
+  const lineStart = text.lastIndexOf("\n", first) + 1;
+  if (start <= lineStart) return truncate(text, lineStart, length);
   const wordStart = text.indexOf(" ", start) + 1;
   return `…${truncate(text, wordStart > 0 && wordStart <= first ? wordStart : start, length)}`;
 }

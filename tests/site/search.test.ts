@@ -73,20 +73,41 @@ describe.each([
   });
 });
 
-describe("the search page", () => {
+describe("the search form", () => {
   const site = setUpSite({ rendersFrames: false });
   const openFreshTab = createSharedTab(site);
 
-  test.for(["/", ...nightly("Control+k")])(
-    "opens from another page with %s, ready for typing",
+  test.for(["/", ...nightly("Control+k", "Meta+k")])(
+    "opens in a dialog with %s, names each result's section, and works by keyboard",
     async (key) => {
       const page = await openFreshTab();
-      await page.goto(site.url("ja/docs/install/"));
+      await page.goto(site.url("en/docs/install/"));
+      const dialog = page.getByRole("dialog");
+      // A slash is text in a field, even if the field is in a shadow tree, as the code editor is.
+      await page
+        .locator("article p")
+        .first()
+        .evaluate((host) => {
+          host.attachShadow({ mode: "open" }).append(document.createElement("textarea"));
+        });
+      await page.locator("textarea").press("/");
+      expect(await page.locator("textarea").inputValue()).toBe("/");
+      await page.locator("textarea").blur();
       await page.keyboard.press(key);
-      await page.waitForURL(/ja\/search\//);
-      await page.locator("#query:focus").waitFor();
-      await page.keyboard.type("a/b");
-      expect(await page.locator("#query").inputValue()).toBe("a/b");
+      await page.keyboard.type("when you/upgrade");
+      expect(await page.locator("#query").inputValue()).toBe("when you/upgrade");
+      await dialog
+        .getByRole("link", { name: "The project Changelog › 0.4.0 › When you upgrade" })
+        .waitFor();
+      await page.keyboard.press("Escape");
+      expect(await dialog.count()).toBe(0);
+      await page.keyboard.press(key);
+      for (const arrow of ["ArrowDown", "ArrowDown", "ArrowUp"]) await page.keyboard.press(arrow);
+      expect(await dialog.locator("li:first-child a:focus").count()).toBe(1);
+      // Typing returns to the field, where the old query is selected. Enter follows the first result.
+      await page.keyboard.type("expectNoRace");
+      await page.keyboard.press("Enter");
+      await page.waitForURL(/docs\/race\/expect-no-race\/$/);
     },
   );
 

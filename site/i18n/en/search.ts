@@ -11,6 +11,7 @@ export const messages = {
   approximateWords: "No page contains #, so similar words are shown.",
   loadFailed: "The search index could not be loaded. Try again in a moment.",
   results: "Results",
+  close: "Close",
   allPages: "All pages",
   quoteWords: (words: readonly string[]) => words.map((word) => `“${word}”`).join(", "),
 };

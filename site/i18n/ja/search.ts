@@ -12,6 +12,7 @@ export const messages: SearchMessages = {
   approximateWords: "#を含むページがないため、近い語で検索しました。",
   loadFailed: "索引を取得できませんでした。少し待って、もう一度試してください。",
   results: "検索結果",
+  close: "閉じる",
   allPages: "ページの一覧",
   quoteWords: (words) => words.map((word) => `「${word}」`).join(""),
 };
