@@ -78,6 +78,9 @@ describe("the last-ticket race widget", () => {
     expect(await button("again").evaluate((element) => element === document.activeElement)).toBe(
       true,
     );
+    expect(await race.locator(".way:visible").count()).toBe(0);
+    await button("clearest").press("Enter");
+    expect(await race.locator("[data-part=log]").textContent()).toContain("set stock = :stock - 1");
     const { stops, ...rest } = await tabThroughElement(page, "race-here");
     expect(rest).toEqual({
       unreachedControls: [],
@@ -86,7 +89,10 @@ describe("the last-ticket race widget", () => {
       canLeaveAndReturn: true,
     });
     expect(stops.length).toBeGreaterThan(Number(readCommittedResult.orders));
-    expect(await race.locator(".way").count()).toBe(Number(readCommittedResult.orders));
+    // The overview appeared with the first finished interleaving, and stays when the reader tries a fix.
+    await race.getByLabel("serializable").press("Space");
+    await race.locator("[data-part=fact]", { hasText: "None of the" }).waitFor();
+    expect(await race.locator(".way:visible").count()).toBe(Number(readCommittedResult.orders));
   });
 
   test("shows the run's count of failing interleavings at each isolation level", async () => {
@@ -131,7 +137,7 @@ describe("the last-ticket race widget", () => {
   });
 
   test.each(["ja", ...nightly("en")])(
-    "fits on a phone's first screen together with its result summary, in %s",
+    "fits on a phone's first screen together with the three programs and its result summary, in %s",
     async (language) => {
       const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
       const { race, button, status } = getRaceWidget(page, "last-ticket");

@@ -1,28 +1,22 @@
-/** A link to a page. `path` excludes the language prefix. */
-type Link = { readonly path: string; readonly title: string };
-
-/** A link with a one-sentence description of its target. */
-export type LinkCard = Link & { readonly description: string };
-
-export const yichus: Link = { path: "docs/race", title: "yichus" };
-
-export const evenly: Link = { path: "docs/evenly", title: "evenly" };
-
-export const receipts: Link = { path: "docs/receipts", title: "receipts" };
+/** A link with a one-sentence description of its target. `path` excludes the language prefix. */
+export type LinkCard = {
+  readonly path: string;
+  readonly title: string;
+  readonly description: string;
+};
 
 export const messages = {
   title: "race testing for PostgreSQL, a double-entry ledger, and reproducible docs",
   description:
     "Documentation and live demos for yichus, evenly and receipts. Every result on this site is computed at build time, and you can rerun it.",
-  intro: [
-    "Receipts explains concurrency and ledgers on PostgreSQL with results that you can rerun, and documents the programs behind them: ",
-    yichus,
-    ", ",
-    evenly,
-    " and ",
-    receipts,
-    ".",
-  ] as readonly (string | Link)[],
+  intro: "Three programs, with results that you can rerun.",
+  // Each text follows the program's name.
+  programs: {
+    yichus: "finds race conditions on PostgreSQL, and commits safe writes in batches.",
+    evenly: "tracks shared expenses in an append-only, double-entry ledger.",
+    receipts: "reruns the commands behind published numbers, and fails if one changes.",
+  },
+  quickStart: "Quick start",
   raceHeadline: ["Two people buy the last ticket.", "You choose who goes next."],
   moreRaces: "More races, including one that no isolation level prevents",
   features: {
@@ -46,37 +40,10 @@ export const messages = {
     title: "Run this on your own code",
     text: "yichus runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
     remoteFlag:
-      "This needs no root. npm 12 and newer need --allow-remote=root to take a package from a URL; “root” means the package that you name, not its dependencies.",
+      "This needs no root. npm 12 and newer need `--allow-remote=root` to take a package from a URL; “root” means the package that you name, not its dependencies.",
     quickStart: "Race testing quick start",
     install: "Installation",
   },
-  toolsTitle: "Get started",
-  tools: [
-    {
-      path: "docs/race",
-      title: "yichus race",
-      description: "Find lost updates, write skew and deadlocks in SQL or application code.",
-    },
-    {
-      path: "docs/admit",
-      title: "yichus admit",
-      description:
-        "Decide which operations in a batch are safe in any order and can commit in one write.",
-    },
-    {
-      path: "docs/evenly",
-      title: "evenly",
-      description: "Track shared expenses in an append-only ledger, and verify its history.",
-    },
-    {
-      path: "docs/receipts",
-      title: "receipts",
-      description:
-        "Rerun the commands behind your published numbers, and fail the build when one changes.",
-    },
-  ] as readonly LinkCard[],
-  allDocs: "All documentation",
-  glossary: "Glossary",
   demosTitle: "Try it in your browser",
   demos: [
     {

@@ -35,7 +35,6 @@ export const messages = {
   footerRepository: "Source repository",
   footerManifest: "Manifest",
   footerChecksums: "Checksums",
-  latestPosts: "Latest posts",
   previousPost: "Previous",
   nextPost: "Next",
   notFound: "Page not found",

@@ -1,18 +1,16 @@
-import { evenly, type HomeMessages, receipts, yichus } from "../en/home.ts";
+import type { HomeMessages } from "../en/home.ts";
 
 export const messages: HomeMessages = {
   title: "PostgreSQLの競合テスト、複式簿記の台帳、再現できるドキュメント",
   description:
     "yichus、evenly、receiptsのドキュメントとデモです。このサイトの結果はすべてビルド時に計算しており、読者も再実行できます。",
-  intro: [
-    "Receiptsは、PostgreSQLの並行処理と台帳を再実行できる結果で解説するサイトで、",
-    yichus,
-    "、",
-    evenly,
-    "、",
-    receipts,
-    "のドキュメントでもあります。",
-  ],
+  intro: "3つのプログラムと、再実行できる結果。",
+  programs: {
+    yichus: "PostgreSQLの競合状態を見つけ、安全な書き込みをまとめてコミットします。",
+    evenly: "割り勘の支出を、追記専用の複式簿記の台帳に記録します。",
+    receipts: "公開した数字の元のコマンドを再実行し、変われば失敗します。",
+  },
+  quickStart: "使い始める",
   raceHeadline: ["残り1枚のチケットを2人が買います。", "順番はあなたが決めます。"],
   moreRaces: "ほかの競合状態も試す。どの分離レベルでも防げないものもあります",
   features: {
@@ -35,38 +33,10 @@ export const messages: HomeMessages = {
     title: "自分のコードで試す",
     text: "yichusは、トランザクションを実際のPostgreSQLですべての実行順序（インターリービング）で実行し、失敗する順序を表示します。SQLで書くことも、テストから自分の関数を呼ぶこともできます。NodeとPostgreSQL 15以降が必要です。",
     remoteFlag:
-      "root権限は不要です。npm 12以降では、URLからパッケージを取得するのに--allow-remote=rootが必要です。このrootは、指定したパッケージだけを許可し、その依存先は許可しないという意味です。",
+      "root権限は不要です。npm 12以降では、URLからパッケージを取得するのに`--allow-remote=root`が必要です。このrootは、指定したパッケージだけを許可し、その依存先は許可しないという意味です。",
     quickStart: "競合テストのクイックスタート",
     install: "インストール",
   },
-  toolsTitle: "使い始める",
-  tools: [
-    {
-      path: "docs/race",
-      title: "yichus race",
-      description:
-        "SQLやアプリケーションのコードから、ロストアップデート、書き込みスキュー、デッドロックを見つけます。",
-    },
-    {
-      path: "docs/admit",
-      title: "yichus admit",
-      description:
-        "バッチのうち、どの順序でも安全で、1回の書き込みにまとめられる操作を判定します。",
-    },
-    {
-      path: "docs/evenly",
-      title: "evenly",
-      description: "割り勘の支出を追記専用の台帳に記録し、履歴を検証します。",
-    },
-    {
-      path: "docs/receipts",
-      title: "receipts",
-      description:
-        "公開している数字の元になるコマンドを再実行し、結果が変わればビルドを失敗させます。",
-    },
-  ],
-  allDocs: "ドキュメントの一覧",
-  glossary: "用語集",
   demosTitle: "ブラウザーで試す",
   demos: [
     {

@@ -32,7 +32,6 @@ export const messages: LayoutMessages = {
   footerRepository: "ソースのリポジトリ",
   footerManifest: "マニフェスト",
   footerChecksums: "チェックサム",
-  latestPosts: "新しい記事",
   previousPost: "前の記事",
   nextPost: "次の記事",
   notFound: "このURLにページはありません",

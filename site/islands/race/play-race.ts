@@ -24,9 +24,12 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
   const variants = await loadRaceVariants(host, pageLanguage);
   const first = variants.find(({ radio }) => radio.defaultChecked) ?? variants[0];
   if (first === undefined) throw new Error("a race without a level");
-  const player = createPlayer(host, first, (playerState) =>
-    racePartNames.map((part) => [part, renderRacePart(part, playerState, "interactive")]),
-  );
+  const overview = queryRequired(host, "[data-part=ways]");
+  const player = createPlayer(host, first, (playerState) => {
+    // A puzzle starts with its overview hidden. Once shown, the overview stays at every isolation level.
+    if (playerState.state.tried.size > 0) overview.hidden = false;
+    return racePartNames.map((part) => [part, renderRacePart(part, playerState, "interactive")]);
+  });
   let current = first;
   let timer: ReturnType<typeof setTimeout> | undefined;
 

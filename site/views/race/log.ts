@@ -2,11 +2,16 @@ import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/s
 import { element, type Markup } from "../../markup/markup.ts";
 import type { PlayerState } from "./race-view.ts";
 
-/** Renders every statement as sent and every response as received, in step order. */
+/** Renders every statement and every response, in step order. */
 export function renderLog({ view, steps }: PlayerState, placeholder = "…"): Markup {
   const { messages, race } = view;
   if (steps.length === 0) return element("p", {}, messages.nothingSent);
   const name = (participantIndex: number) => race.transactions[participantIndex] ?? "";
+  const format = (statement: RaceStatement) =>
+    formatStatement(
+      { ...statement, text: view.formatSql?.(statement.text) ?? statement.text },
+      placeholder,
+    );
   return element(
     "ol",
     {},
@@ -14,7 +19,7 @@ export function renderLog({ view, steps }: PlayerState, placeholder = "…"): Ma
       element(
         "li",
         {},
-        element("kbd", {}, `${name(participantIndex)}> ${formatStatement(statement, placeholder)}`),
+        element("kbd", {}, `${name(participantIndex)}> ${format(statement)}`),
         isWaiting ? element("i", {}, messages.waits) : undefined,
         responses.map((entry) =>
           element(

@@ -24,7 +24,7 @@ export type RaceView = {
   readonly remainingCounts: readonly InterleavingCounts[];
   /** The URL of the result on the run's page. Append a JSON pointer to link to a value. */
   readonly documentUrl: string;
-  /** Formats a statement for the button that runs it. By default, it is shown as it was sent. */
+  /** Formats a statement for the log and for the button that runs it. By default, it is shown as it was sent. */
   readonly formatSql?: (text: string) => string;
 };
 
