@@ -20,6 +20,7 @@ import { rejectHardCodedNumbers } from "./site/markdown/hard-coded-numbers.ts";
 import { readingTime } from "./site/markdown/reading-time.ts";
 import { checkReceiptPlacement } from "./site/markdown/receipt-placement.ts";
 import { scrollableTables } from "./site/markdown/scrollable-tables.ts";
+import { unbrokenFlags } from "./site/markdown/unbroken-flags.ts";
 
 // The sitemap needs absolute URLs even if the deployment URL is unknown. `.example` is a reserved placeholder domain.
 const site = process.env.RECEIPTS_SITE ?? "https://receipts.example";
@@ -68,7 +69,7 @@ export default defineConfig({
         figureOrigins,
         readingTime,
       ],
-      rehypePlugins: [scrollableTables],
+      rehypePlugins: [scrollableTables, unbrokenFlags],
     }),
     shikiConfig: {
       langs: codeLanguages,

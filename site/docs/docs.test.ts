@@ -106,6 +106,24 @@ test("rendering Markdown drops the title and HTML comments, and leaves digits an
   });
 });
 
+test.for([
+  ["three columns and a sentence", "a | b | A sentence that needs several lines.", true],
+  ["three short columns", "a | b | c", false],
+  ["two columns", "a | A sentence that needs several lines.", false],
+] as const)("a table with %s (%s) is stacked on a phone: %s", async ([, row, isStacked]) => {
+  const lines = [row.replaceAll(/[^|]+/g, " H "), row.replaceAll(/[^|]+/g, " --- "), row];
+  const { html } = await renderMarkdown(lines.map((line) => `|${line}|`).join("\n"));
+  expect(/<table class="stacked">.*<td data-column="H">/s.test(html)).toBe(isStacked);
+});
+
+test("flags are marked as unbreakable in inline code and shell blocks, but not in output", async () => {
+  const { html } = await renderMarkdown(
+    "`a-b [--dry-run=1] -h`\n\n```text\n--all\n```\n\n```sh\na --yes\n```",
+  );
+  const flags = [...html.matchAll(/<span class="flag">(.*?)</g)].map(([, flag]) => flag);
+  expect(flags).toEqual(["--dry-run", "-h", "--yes"]);
+});
+
 test("only a code block that is marked as output is wrapped in an output container", async () => {
   const { html } = await renderMarkdown("# T\n\n```text\na\n```\n\n```text output\nb\n```\n");
   expect(html).toMatch(/^<pre.*>a<.*<\/pre>\n<div class="output"><pre.*>b<.*<\/pre><\/div>$/);

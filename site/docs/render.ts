@@ -2,7 +2,8 @@ import { createMarkdownProcessor, type MarkdownHeading } from "@astrojs/markdown
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
 import { scrollableTables } from "../markdown/scrollable-tables.ts";
-import { type TreeNode, walk } from "../markdown/tree.ts";
+import { getText, type TreeNode, walk } from "../markdown/tree.ts";
+import { unbrokenFlags } from "../markdown/unbroken-flags.ts";
 import { renderHtml } from "../markup/html.ts";
 import { renderFlowchart } from "./flowchart.ts";
 import { diffLines, traceColumns } from "./line-classes.ts";
@@ -24,7 +25,7 @@ const highlightedLanguages = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
 const processor = createMarkdownProcessor({
   smartypants: false,
   remarkPlugins: [remarkCjkFriendly, () => prepareTree],
-  rehypePlugins: [scrollableTables],
+  rehypePlugins: [scrollableTables, unbrokenFlags],
   shikiConfig: {
     langs: codeLanguages,
     theme: codeTheme,
@@ -78,8 +79,4 @@ function drawDiagram(node: TreeNode): TreeNode {
   if (node.type !== "code" || node.lang !== "mermaid") return node;
   const svg = renderHtml(renderFlowchart(parseFlowchart(node.value ?? "")));
   return { type: "html", value: `<div class="scroll" tabindex="0">${svg}</div>` };
-}
-
-function getText(node: TreeNode): string {
-  return node.value ?? (node.children ?? []).map(getText).join("");
 }

@@ -36,6 +36,10 @@ export function walk(node: TreeNode, visit: (node: TreeNode) => boolean | undefi
   for (const child of node.children ?? []) walk(child, visit);
 }
 
+export function getText(node: TreeNode): string {
+  return node.value ?? (node.children ?? []).map(getText).join("");
+}
+
 /** Returns a node's position, such as `content/posts/en/x.mdx:12`. Omits the line if it is unknown. */
 export function formatLocation(file: TreeFile, node: TreeNode): string {
   const path = toRepositoryPath(file.path ?? "a page");

@@ -45,9 +45,15 @@ function readRerunCommand(id: string): string {
   return readNpxCommand(`en/runs/${id}`);
 }
 
+/** Returns a page's HTML with each command as plain text, without the spans around its flags. */
+function readPage(page: string): string {
+  const html = readSiteFile(`${page}/index.html`).toString();
+  return html.replaceAll(/<span class="flag">(.*?)<\/span>/g, "$1");
+}
+
 function readNpxCommand(page: string): string {
   const lines: string[] = [];
-  walkSync(parse(readSiteFile(`${page}/index.html`).toString()), (node) => {
+  walkSync(parse(readPage(page)), (node) => {
     const [child] = node.children ?? [];
     if (node.name === "pre" && child?.value?.startsWith("npx --yes")) lines.push(child.value);
   });
@@ -150,7 +156,7 @@ test("the audit page's command reruns the runs of each program", async () => {
 // `second-opinion.test.ts` runs the same checker on the same results.
 if (includesNightly) {
   test("the audit page's commands download the site and check it", async () => {
-    const html = readSiteFile("en/audit/index.html").toString();
+    const html = readPage("en/audit");
     const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
       (pattern) => pattern.exec(html)?.[0] ?? "false",
     );
