@@ -1,6 +1,15 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 
+/** A measured curve, or lines that the site derives from results. Derived lines have no growth exponent. */
+export type LineChart = Pick<BenchmarkCurve, "id" | "title" | "along"> & {
+  /** `×` means multiples of a baseline. */
+  readonly unit: BenchmarkCurve["unit"] | "×";
+  readonly series: readonly (Omit<BenchmarkCurve["series"][number], "exponent"> & {
+    readonly exponent?: number;
+  })[];
+};
+
 /** The dimensions of a chart, in the units of its view box. */
 export type GrowthFrame = {
   readonly width: number;
@@ -31,6 +40,8 @@ export type GrowthLayout = {
   readonly xTicks: readonly GrowthTick[];
   readonly yTicks: readonly GrowthTick[];
   readonly lines: readonly (readonly GrowthPoint[])[];
+  /** The y coordinate of 1×, in a chart of multiples. */
+  readonly baselineY: number | undefined;
   /** The y coordinate of each legend entry, below the plot area. */
   readonly legendYs: readonly number[];
 };
@@ -47,22 +58,26 @@ export function getAxisTitleY({ plotArea }: Pick<GrowthLayout, "plotArea">): num
 
 /** Lays out a curve on log-log axes, on which a power law is a straight line. */
 export function layOutGrowthChart(
-  { series }: Pick<BenchmarkCurve, "series">,
+  { series, unit }: Pick<LineChart, "series"> & Partial<Pick<LineChart, "unit">>,
   { width, plotHeight, gutter }: GrowthFrame,
 ): GrowthLayout {
   // In the benchmark data, a point's `at` is its input size, which is plotted on the x axis.
   const points = series.flatMap((line) => line.points);
+  const hasBaseline = unit === "×";
   const bottom = topMargin + plotHeight;
   const xScale = createLogScale(
     points.map(({ at }) => at),
     { from: gutter + margin, to: width - margin * 2 },
   );
   const yScale = createLogScale(
-    points.flatMap(({ value }) => [value.low, value.high]),
+    [...points.flatMap(({ value }) => [value.low, value.high]), ...(hasBaseline ? [1] : [])],
     { from: bottom - margin, to: topMargin + margin },
   );
-  const createTicks = ({ toCoordinate, low, high }: LogScale) =>
-    chooseTickValues(low, high).map((amount) => ({
+  const createTicks = (
+    { toCoordinate, low, high }: LogScale,
+    amounts = chooseTickValues(low, high),
+  ) =>
+    amounts.map((amount) => ({
       position: toCoordinate(amount),
       text: formatMeasurement(amount),
     }));
@@ -70,7 +85,7 @@ export function layOutGrowthChart(
     width,
     height: bottom + offsetsBelowPlot.legend + series.length * offsetsBelowPlot.legendLineHeight,
     plotArea: { left: gutter, right: width, bottom },
-    xTicks: createTicks(xScale),
+    xTicks: createTicks(xScale, hasBaseline ? [...new Set(points.map(({ at }) => at))] : undefined),
     yTicks: createTicks(yScale),
     lines: series.map((line) =>
       line.points.map(({ at, value }) => ({
@@ -80,6 +95,7 @@ export function layOutGrowthChart(
         high: yScale.toCoordinate(value.high),
       })),
     ),
+    baselineY: hasBaseline ? yScale.toCoordinate(1) : undefined,
     legendYs: series.map(
       (_, index) => bottom + offsetsBelowPlot.legend + index * offsetsBelowPlot.legendLineHeight,
     ),

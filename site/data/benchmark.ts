@@ -1,6 +1,6 @@
 import {
   type BenchmarkReport,
-  benchmarkSubjects,
+  type BenchmarkSubject,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../i18n/links.ts";
@@ -24,38 +24,38 @@ export function loadBenchmark(): BenchmarkReport {
   return decodeBenchmark(readBenchmarkText());
 }
 
-/**
- * The comparisons with other tools that appear at the top of the benchmarks page, in order. Ids without a result are
- * omitted.
- */
-const headlineIds = [
-  "admission/postgres-rules-hot-1000",
-  "admission/postgres-rules-uniform-1000",
-  "admission/postgres-rules-uniform-1",
-  "admission/postgres-hot-1000",
-  "admission/postgres-uniform-1000",
-  "admission/postgres-uniform-1",
-  "interleaving/race-doctors",
-  "interleaving/seven-different",
-  "interleaving/outbox-five",
-  "interleaving/outbox-six",
-  "ledger/append-transfer-1",
-  "ledger/append-transfer-8",
-  "manifest/no-change",
-  "manifest/one-change",
+/** The sections of the benchmarks page, and the subjects that each contains. */
+const subjectsByProgram = [
+  ["yichus", ["admission", "interleaving", "language"]],
+  ["evenly", ["ledger"]],
+  ["receipts", ["manifest", "site"]],
+] as const satisfies readonly (readonly [string, readonly BenchmarkSubject[]])[];
+
+/** The ids of the comparisons with other tools that each section shows as bars, in order. */
+const headlinePatterns = [
+  /^interleaving\/race-doctors$/,
+  /^interleaving\/.*scan/,
+  /^interleaving\/(seven-different|outbox-)/,
+  /^ledger\/append-transfer-[18]$/,
+  /^manifest\/(no|one)-change$/,
 ];
 
-/** Selects the headline results, and groups all results (`figures`) and the scaling curves by subject. */
+/** Groups the results (`figures`) and the scaling curves by program and subject, and selects each program's headline results. */
 export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
-  const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
-  const subjects = benchmarkSubjects
-    .filter((subject) => figures.some((figure) => figure.subject === subject))
-    .map((subject) => ({
-      subject,
-      figures: figures.filter((it) => it.subject === subject),
-      curves: curves.filter((curve) => curve.subject === subject),
-    }));
-  return { headline, subjects };
+  const headlines = headlinePatterns.flatMap((pattern) =>
+    figures.filter(({ id }) => pattern.test(id)),
+  );
+  return subjectsByProgram.map(([program, subjects]) => ({
+    program,
+    headline: subjects.flatMap((subject) => headlines.filter((it) => it.subject === subject)),
+    subjects: subjects
+      .map((subject) => ({
+        subject,
+        figures: figures.filter((it) => it.subject === subject),
+        curves: curves.filter((curve) => curve.subject === subject),
+      }))
+      .filter((section) => section.figures.length > 0),
+  }));
 }
 
 /**

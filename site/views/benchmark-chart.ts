@@ -16,6 +16,9 @@ type RenderContext = {
 /** `speedup` is how many times as fast as its baseline the program is. It is below one for a loss. */
 type ChartRow = { readonly figure: BenchmarkFigure; readonly speedup: number };
 
+/** Every chart has the same axis, on which 10× falls at the centre of an outer third. A longer bar is cut off. */
+const extent = Math.log(10 ** 1.5);
+
 /** Renders a bar for each measured speed, on a logarithmic axis: wins extend to the right, and losses to the left. */
 export function renderBenchmarkChart(
   figures: readonly BenchmarkFigure[],
@@ -26,18 +29,22 @@ export function renderBenchmarkChart(
     const { median } = figure.outcome.ratio;
     return [{ figure, speedup: figure.better === "more" ? median : 1 / median }];
   });
-  const extent = Math.max(1, ...rows.map(({ speedup }) => Math.abs(Math.log(speedup))));
-  const items = rows.map((row) => renderRow(row, extent, context));
-  return element("ul", { class: "wide benchmark-chart" }, items);
+  const { slower, faster } = context.messages;
+  const ticks = [slower("10×"), "1×", faster("10×")].map((text) => element("span", {}, text));
+  return element(
+    "ul",
+    { class: "wide benchmark-chart" },
+    element("li", { class: "axis", "aria-hidden": "true" }, element("div", {}, ticks)),
+    rows.map((row) => renderRow(row, context)),
+  );
 }
 
 function renderRow(
   { figure, speedup }: ChartRow,
-  extent: number,
   { language, messages, detailsUrl = "" }: RenderContext,
 ): Markup {
   const isWin = speedup >= 1;
-  const length = (50 * Math.abs(Math.log(speedup))) / extent;
+  const length = 50 * Math.min(1, Math.abs(Math.log(speedup)) / extent);
   const bar = {
     x: (isWin ? 50 : 50 - length).toFixed(1),
     y: 2,
@@ -58,6 +65,7 @@ function renderRow(
     element(
       "svg",
       { viewBox: "0 0 100 10", preserveAspectRatio: "none", "aria-hidden": "true" },
+      element("path", { class: "tick", d: "M16.67 0v10M83.33 0v10" }),
       element("rect", bar),
       element("path", { d: "M50 0v10" }),
     ),

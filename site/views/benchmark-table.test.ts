@@ -57,6 +57,12 @@ const cases: readonly (readonly [string, BenchmarkFigure, readonly string[], rea
       ["9× to 12×"],
     ],
     [
+      "that is a count",
+      { ...createFigure(createMeasuredOutcome(null)), unit: "runs" },
+      ["10 runs"],
+      ["×"],
+    ],
+    [
       "that was not measured",
       createFigure(unavailable, 9),
       ["≤ 9 ms", "mark unavailable", "the measurement failed (it &lt;drifts&gt;)"],

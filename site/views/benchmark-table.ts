@@ -3,6 +3,7 @@ import {
   formatRatio,
   formatTarget,
   formatWithUnit,
+  isCountUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
@@ -81,6 +82,7 @@ function renderRow(
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
   const rounds =
     measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
+  const ratio = comparableMeasurement && renderRatio(comparableMeasurement, messages);
   // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
@@ -113,7 +115,7 @@ function renderRow(
       columns.reference,
       comparableMeasurement && formatWithUnit(unit, comparableMeasurement.reference.median),
     ),
-    cell(columns.ratio, comparableMeasurement && renderRatio(comparableMeasurement, messages)),
+    cell(columns.ratio, isCountUnit(figure.unit) ? undefined : ratio),
     element(
       "td",
       { role: "cell", "data-column": columns.target },

@@ -1,4 +1,3 @@
-import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import {
@@ -7,6 +6,7 @@ import {
   type GrowthPoint,
   getAxisTitleY,
   getTickLabelY,
+  type LineChart,
   layOutGrowthChart,
 } from "../charts/growth.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
@@ -20,11 +20,11 @@ type ChartOptions = {
   readonly name: string;
 };
 
-/** Each series has a different marker, so that colour is not the only cue. */
+/** Neighbouring series have different markers, so that colour is not the only cue. */
 const shapes = ["circle", "square", "cross"] as const;
 
 /** Renders the chart as SVG. The style sheet supplies the colours for both themes. */
-export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions): MarkupElement {
+export function renderGrowthChart(curve: LineChart, options: ChartOptions): MarkupElement {
   const { frame, language, name } = options;
   const layout = layOutGrowthChart(curve, frame);
   return element(
@@ -38,6 +38,7 @@ export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions):
     element("title", { id: `${name}-title` }, stripBackticks(localize(curve.title, language))),
     element("desc", { id: `${name}-description` }, describeCurve(curve, options)),
     renderAxes(curve, layout, language),
+    renderBaseline(layout, options.messages),
     layout.lines.map((points, seriesIndex) => renderSeries(points, seriesIndex)),
     curve.series.map(({ title }, seriesIndex) =>
       renderLegendEntry(stripBackticks(localize(title, language)), seriesIndex, layout),
@@ -46,7 +47,7 @@ export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions):
 }
 
 function describeCurve(
-  { along: xAxisLabel, unit, series }: BenchmarkCurve,
+  { along: xAxisLabel, unit, series }: LineChart,
   { language, messages }: ChartOptions,
 ): string {
   const descriptions = series.map(({ title, points }) => {
@@ -62,8 +63,30 @@ function describeCurve(
   return messages.describe(localize(xAxisLabel, language), descriptions);
 }
 
+/** Draws the baseline of a chart of multiples, and shades the losses below it. */
+function renderBaseline(
+  { baselineY: y, plotArea }: GrowthLayout,
+  messages: ChartOptions["messages"],
+): Markup {
+  if (y === undefined) return undefined;
+  const { left, right, bottom } = plotArea;
+  const label = { x: right - 6, "text-anchor": "end" };
+  return [
+    element("rect", {
+      class: "losses",
+      x: left,
+      y,
+      width: right - left,
+      height: (bottom - y).toFixed(2),
+    }),
+    element("path", { class: "baseline", d: `M${left} ${y}H${right}` }),
+    element("text", { ...label, y, dy: -7 }, messages.aboveBaseline),
+    element("text", { ...label, y, dy: 17 }, messages.belowBaseline),
+  ];
+}
+
 function renderAxes(
-  { along: xAxisLabel, unit }: BenchmarkCurve,
+  { along: xAxisLabel, unit }: LineChart,
   layout: GrowthLayout,
   language: Language,
 ): Markup {
@@ -75,7 +98,7 @@ function renderAxes(
       element(
         "text",
         { class: "soft", x: left - 8, y: position + 4, "text-anchor": "end" },
-        `${text} ${unitLabel}`,
+        unit === "×" ? `${text}×` : `${text} ${unitLabel}`,
       ),
     ]),
     element("line", { class: "edge", x1: left, x2: right, y1: bottom, y2: bottom }),

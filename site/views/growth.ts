@@ -1,7 +1,6 @@
-import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
-import { narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
+import { type LineChart, narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
 import { renderGrowthChart } from "./growth-chart.ts";
@@ -14,7 +13,7 @@ type RenderContext = { readonly language: Language; readonly messages: Benchmark
  * Renders a growth curve as a chart and as a table. The chart is rendered in a wide and a narrow size, and the style
  * sheet shows one of them.
  */
-export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext): MarkupElement {
+export function renderGrowthFigure(curve: LineChart, context: RenderContext): MarkupElement {
   const { language, messages } = context;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;
   const renderChart = (frame: typeof wideGrowthFrame, size: string) =>
@@ -42,9 +41,9 @@ export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext
   );
 }
 
-/** Renders a row for each size and a column for each series, with the growth exponents below. */
+/** Renders a row for each size and a column for each series, with any growth exponents below. */
 function renderGrowthTable(
-  { series, along: xAxisLabel, unit }: BenchmarkCurve,
+  { series, along: xAxisLabel, unit }: LineChart,
   { language, messages }: RenderContext,
 ): MarkupElement {
   const sizes = [
@@ -59,8 +58,13 @@ function renderGrowthTable(
       });
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });
-  const exponents = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
+  const exponents = series.flatMap(
+    ({ exponent }) => exponent?.toFixed(2).replace("-", "\u2212") ?? [],
+  );
   const names = series.map(({ title }) => numberHead(renderInlineCode(localize(title, language))));
-  const foot = row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
+  const foot =
+    exponents.length === 0
+      ? undefined
+      : row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
   return table({ head: [columnHead(localize(xAxisLabel, language)), names], rows, foot });
 }

@@ -20,8 +20,11 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
   const html = readSiteFile(`${language}/bench/index.html`).toString();
 
   test.for(figures)("shows $id", ({ id, title, unit, better, target, outcome }) => {
-    const row = findElementHtml(html, "tr", id.replaceAll("/", "-")).replaceAll("<code>", "`");
-    expect(row.replaceAll("</code>", "`")).toContain(escapeHtml(localize(title, language)));
+    const row = findElementHtml(html, "tr", id.replaceAll("/", "-"));
+    expect(row.replaceAll(/<\/?code>/g, "`").replaceAll(/<\/?span.*?>/g, "")).toContain(
+      escapeHtml(localize(title, language)),
+    );
+    expect(row).not.toMatch(/\de\+|>0(\.0000\d+)?×/);
     if (target !== null && language === "en")
       expect(row).toContain(formatTarget(target, { better, unit }));
     if (outcome.status === "unavailable") return expect(row).toContain("mark unavailable");
@@ -34,14 +37,35 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
     return expect(row).toContain(marks[`${outcome.met}`]);
   });
 
-  test("opens with wins and losses, and shows no target before its folded tables", () => {
-    const opening = html.slice(html.indexOf("<main"), html.indexOf('<details class="wide fold'));
-    const getRow = (id: string) => opening.split("<li").find((row) => row.includes(`#${id}"`));
-    // More is better for the first two, and less for the last.
-    expect(getRow("admission-postgres-hot-1000")).toContain('class="win"');
-    expect(getRow("admission-postgres-uniform-1")).toContain('class="loss"');
-    expect(getRow("manifest-no-change")).toContain('class="win"');
-    expect(opening).not.toMatch(/mark (good|bad)/);
+  test("shows each program's wins and losses under its name, and targets only in folds", () => {
+    const unfolded = html.replaceAll(/<details class="wide fold.*?(?=<h2)/gs, "");
+    for (const [program, id, kind] of [
+      ["yichus", "interleaving-race-doctors", "win"],
+      ["yichus", "interleaving-outbox-six", "loss"],
+      ["evenly", "ledger-append-transfer-1", "(win|loss)"],
+      ["receipts", "manifest-no-change", "win"],
+    ]) {
+      const section = unfolded.split("<h2").find((it) => it.startsWith(` id="${program}"`));
+      const row = section?.split("<li").find((it) => it.includes(`#${id}"`));
+      expect(row).toMatch(new RegExp(`^ class="${kind}".*?<a [^>]*>[^/]*${program}`));
+      expect(section).not.toMatch(/mark (good|bad)/);
+    }
+  });
+
+  test("draws every admission throughput, with exactly the losses below the baseline", () => {
+    const chart = /<div class="wide in-flight">.*?<\/svg>/s.exec(html)?.[0] ?? "";
+    const baselineY = Number(/class="baseline" d="M\S+ ([\d.]+)/.exec(chart)?.[1]);
+    const drawnYs = [...chart.matchAll(/<polyline class="line" points="(.*?)"/g)].flatMap(
+      ([, points = ""]) => points.split(" ").filter((_, index) => index % 2 === 1),
+    );
+    const ratios = figures.flatMap(({ subject, unit, outcome }) =>
+      subject === "admission" && unit === "per second" && outcome.status === "measured"
+        ? [outcome.ratio.median]
+        : [],
+    );
+    const isLoss = drawnYs.map((y) => Number(y) > baselineY).sort();
+    expect(isLoss).toEqual(ratios.map((ratio) => ratio < 1).sort());
+    expect(isLoss).toContain(true);
   });
 
   test.for(curves)(

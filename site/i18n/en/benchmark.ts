@@ -8,7 +8,7 @@ export const messages = {
   title: "Benchmarks",
   description:
     "How the solver, the race checker, the ledger and this site compare with other tools and with their own targets.",
-  lede: "Each result is measured next to a baseline in the same rounds, so a slow machine affects both.",
+  lede: "How fast each program is beside another way to do the same job, including where it loses.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",
@@ -30,18 +30,30 @@ export const messages = {
     commit: "Commit",
     commitWithChanges: (sha: string) => `${sha}, with uncommitted changes`,
   },
-  headlineTitle: "Comparisons with other tools",
+  admissionChart: {
+    intro:
+      "`yichus/postgres` commits transfers in batches. The chart shows its throughput as a multiple of one hand-tuned SQL statement per transfer.",
+    title: "Throughput of `yichus/postgres`. A hot account receives 90% of the transfers.",
+    along: "transfers in flight",
+    lines: {
+      "rules-hot": "hot account, JSON rules",
+      hot: "hot account, Bosatsu handlers",
+      "rules-uniform": "uniform accounts, JSON rules",
+      uniform: "uniform accounts, Bosatsu handlers",
+    },
+  },
   models: "The Promela models for SPIN:",
   rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
   methodTitle: "Method",
+  methodDetails: "Rounds, ratios and the machine",
   method: [
-    "Each result states its number of rounds. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
+    "Each result is measured in the same rounds as its baseline, so a slow machine affects both. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
     "The ratio is the measured value divided by the baseline, round by round, so it can differ from the ratio of the two medians. Lower is better for time and size; higher is better for throughput.",
     "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
   rerunTitle: "Run the benchmarks",
   rerunHelp:
-    "Run these commands in a clone of the repository, on an otherwise idle machine. With --compare, the command reports regressions and exits with an error.",
+    "Run these commands in a clone of the repository, on an otherwise idle machine. With `--compare`, the command reports regressions and exits with an error.",
   columns: {
     figure: "Benchmark",
     measured: "Measured",
@@ -72,7 +84,7 @@ export const messages = {
     interleaving: "Races and interleavings",
     ledger: "Ledger",
     manifest: "Reruns",
-    site: "Site",
+    site: "This site",
   } satisfies SubjectLabels,
   notes: {
     language:
@@ -90,14 +102,14 @@ export const messages = {
     describe: (xAxisLabel: string, lines: readonly string[]) =>
       `Both axes are logarithmic. Horizontal axis: ${xAxisLabel}. ${lines.join(" ")}`,
     line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
+    aboveBaseline: "faster",
+    belowBaseline: "slower",
     asTable: "View as a table",
     growthExponent: "growth exponent",
   },
-  headlineNote:
-    "Each bar compares one of the programs with another tool, or with the usual way to do the same job. Wins extend to the right and losses to the left, on a logarithmic scale. Select a title for its measurements, setup and caveats.",
   faster: (ratio: string) => `${ratio} faster`,
   slower: (ratio: string) => `${ratio} slower`,
-  allTitle: "All results, with our targets",
+  allResults: (subject: string) => `${subject}: all results`,
   allNote:
     "A target is a goal that we set for ourselves, so a result can beat its baseline and still miss it.",
   /** Translations of the units in the results. Other units are shown unchanged. */

@@ -3,7 +3,7 @@ import type { BenchmarkMessages } from "../en/benchmark.ts";
 export const messages: BenchmarkMessages = {
   title: "ベンチマーク",
   description: "ソルバー、台帳、このサイトの速度を基準と比べ、達成していない目標も示します。",
-  lede: "このプロジェクトの各部分の速度と、目標を達成したかどうかです。同時に計測した基準と比べるので、マシンが遅いときは両方が遅くなります。",
+  lede: "各プログラムの速度を、同じ処理をするほかの方法と比べます。遅い場合も示します。",
   notAudited:
     "サイトのビルドより前に計測した結果です。時間は毎回変わるため、監査の対象ではありません。",
   auditLink: "監査の対象は、監査ページにあります",
@@ -26,18 +26,30 @@ export const messages: BenchmarkMessages = {
     commit: "コミット",
     commitWithChanges: (sha) => `${sha}（変更あり）`,
   },
-  headlineTitle: "ほかのツールとの比較",
+  admissionChart: {
+    intro:
+      "`yichus/postgres`は、振替をバッチでコミットします。グラフは、振替ごとに手で調整したSQL文を1つ実行する場合に対する、スループットの倍率です。",
+    title: "`yichus/postgres`のスループット。ホット口座には、振替の90%が集中します。",
+    along: "同時に処理する振替の件数",
+    lines: {
+      "rules-hot": "ホット口座、JSONルール",
+      hot: "ホット口座、Bosatsuハンドラー",
+      "rules-uniform": "一様な口座、JSONルール",
+      uniform: "一様な口座、Bosatsuハンドラー",
+    },
+  },
   models: "SPIN に渡すモデル（Promela）：",
   rounds: (count) => `${count} 回計測`,
   methodTitle: "読み方",
+  methodDetails: "計測の回数、比、マシン",
   method: [
-    "計測の回数は数値の下にあります。複数回の場合は中央値で、比の下の範囲は第1四分位数から第3四分位数までです。1回だけの計測には範囲がありません。",
+    "基準と同時に計測するので、マシンが遅いときは両方が遅くなります。複数回の場合は中央値で、比の下の範囲は第1四分位数から第3四分位数までです。1回だけの計測には範囲がありません。",
     "比は、各回の計測値を基準で割った値なので、中央値どうしの比とは異なることがあります。時間とサイズは小さいほど、スループットは大きいほどよい結果です。",
     "1つのスレッドの処理はCPU時間で、複数のプロセスの処理は経過時間で測っています。",
   ],
   rerunTitle: "自分で測る",
   rerunHelp:
-    "クローンしたリポジトリで次のコマンドを実行すると、数分ですべてを計測します。その間は、ほかの処理を実行しないでください。以前のファイルを渡すと、遅くなった項目を示して失敗で終わります。",
+    "クローンしたリポジトリで、次のコマンドを実行します。その間は、ほかの処理を実行しないでください。`--compare`を付けると、遅くなった項目を示して失敗で終わります。",
   columns: {
     figure: "項目",
     measured: "計測値",
@@ -63,12 +75,12 @@ export const messages: BenchmarkMessages = {
     failed: "計測に失敗した",
   },
   subjects: {
-    language: "言語",
-    admission: "受理",
-    interleaving: "インターリービング",
+    language: "Bosatsu",
+    admission: "バッチの受理判定",
+    interleaving: "競合テストとインターリービング",
     ledger: "台帳",
-    manifest: "マニフェスト",
-    site: "サイト",
+    manifest: "再実行",
+    site: "このサイト",
   },
   notes: {
     language:
@@ -85,14 +97,14 @@ export const messages: BenchmarkMessages = {
   curve: {
     describe: (along, lines) => `どちらの軸も対数です。横軸は${along}。${lines.join("")}`,
     line: (name, from, to) => `${name}は ${from} から ${to} まで。`,
+    aboveBaseline: "速い",
+    belowBaseline: "遅い",
     asTable: "表で見る",
     growthExponent: "増加の次数",
   },
-  headlineNote:
-    "各バーは、ほかのツールや一般的な方法との比較です。対数目盛で、速い結果は右に、遅い結果は左に伸びます。項目名を選ぶと、計測値、条件、注意点が表示されます。",
   faster: (ratio) => `${ratio.replace("×", "倍")}速い`,
   slower: (ratio) => `${ratio.replace("×", "倍")}遅い`,
-  allTitle: "すべての結果と目標",
+  allResults: (subject) => `${subject}：すべての結果`,
   allNote: "目標は私たちが自分で決めた値です。基準より速くても、未達になることがあります。",
   unitNames: {
     s: "秒",
