@@ -48,3 +48,35 @@ test("every module of a catalogue is loaded, so a misspelled file name cannot fa
     ),
   ).toEqual([]);
 });
+
+/** Variants that have appeared in Japanese text, each with the term that the manuals use for that concept. */
+const japaneseVariants = [
+  ["既定", "デフォルト"],
+  ["下限と上限|上限[とや]下限", "境界"],
+  ["ヘッドルーム", "余裕"],
+  ["検算", "検証"],
+  ["レイテンシー", "レイテンシ"],
+  ["待避", "退避"],
+  ["貸し?倒れ", "帳消し"],
+  ["打ち消し", "逆仕訳"],
+  ["カラム", "列"],
+  ["一意キー", "一意制約"],
+  ["アドバイザリロック|勧告的ロック", "アドバイザリーロック"],
+  ["ノンリピータブルリード", "反復不能読み取り"],
+  ["コンシューマ(?!ー)", "コンシューマー"],
+] as const;
+
+test("Japanese articles, messages and run titles use the terms of the manuals", () => {
+  // Search synonyms and former anchors keep the variants on purpose.
+  const files = listFiles("content/*/ja/*.mdx", "site/i18n/ja/*.ts", "deploy-manifest.json").filter(
+    (file) => !file.endsWith("search-terms.ts"),
+  );
+  expect(files.length).toBeGreaterThan(1);
+  const problems = files.flatMap((file) => {
+    const text = read(file).replaceAll(/<Formerly [^>]*>/g, "");
+    return japaneseVariants.flatMap(([variant, term]) =>
+      (text.match(new RegExp(variant, "g")) ?? []).map((it) => `${file}: write ${term}, not ${it}`),
+    );
+  });
+  expect(problems).toEqual([]);
+});

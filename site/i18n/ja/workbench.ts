@@ -125,11 +125,11 @@ export const messages: WorkbenchMessages = {
     cost: "書き込みの回数と受理の数",
     search: "順序の探索",
   },
-  certifying: "結果を検算しています…",
+  certifying: "結果を検証しています…",
   certificateHolds: (checked) =>
-    `独立したチェッカーで検算しました。${checked}件の主張は、すべて成り立ちます。`,
+    `独立したチェッカーで検証しました。${checked}件の主張は、すべて成り立ちます。`,
   certificateFails: (pointer, found, expected) =>
-    `検算の結果、${pointer}が誤りでした。値は${found}ですが、正しくは${expected}です。`,
+    `検証の結果、${pointer}が誤りでした。値は${found}ですが、正しくは${expected}です。`,
   rerunOnly: "再実行でのみ確認できる主張",
   save: "結果を保存",
 };
