@@ -21,13 +21,16 @@ const transfer = (id: string, amount: number | bigint | string) => ({
 });
 
 // tests/packages/packages.test.ts type-checks this example against the published types.
-test("the example in docs/admit/library.md prints the documented output", () => {
+test("the example in docs/admit/services.md prints the documented output", () => {
   mkdirSync("build", { recursive: true });
   const directory = mkdtempSync("build/yichus-door-");
   try {
-    const readme = readFileSync("docs/admit/library.md", "utf8");
+    const readme = readFileSync("docs/admit/services.md", "utf8");
     const example = join(directory, "example.ts");
-    writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
+    writeFileSync(
+      example,
+      /## Without a database[\s\S]*?```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "",
+    );
     const { stdout, stderr } = spawnSync(process.execPath, [resolve(example)], {
       cwd: "content/demos/admission",
       encoding: "utf8",

@@ -3,14 +3,25 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { nightly } from "../../tests/support/nightly.ts";
-import { useTestServer } from "./database.testing.ts";
+import { parseCodeBlocks } from "../../tests/packages/code-blocks.ts";
+import { followGuide } from "../../tests/packages/follow-guide.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { collectOutcomes, useTestServer } from "./database.testing.ts";
+import type { Admitter } from "./index.ts";
 
 const { createDatabase } = await useTestServer();
 
-function readCodeBlock(page: string, language: string): string {
+const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
+
+/** Returns the code blocks of a page, from a heading on. */
+function readCodeBlocks(page: string, heading = "# ") {
   const text = readFileSync(`docs/admit/${page}.md`, "utf8");
-  return new RegExp(`\`\`\`${language}.*\n([^]*?)\`\`\``).exec(text)?.[1] ?? "";
+  return parseCodeBlocks(text.slice(text.indexOf(heading)));
+}
+
+function readCodeBlock(page: string, language: string, heading?: string): string {
+  const block = readCodeBlocks(page, heading).find((each) => each.language === language);
+  return block?.text ?? expect.fail(`${page}.md has no ${language} block.`);
 }
 
 /** Creates a directory in which the package is installed. */
@@ -25,44 +36,185 @@ function createProject(): string {
   return cwd;
 }
 
-test("the five-line PostgreSQL quick start in the docs commits a batch, and the docs' service example then runs on the same database", async () => {
+/** Submits each group of operations at once, and returns all their outcomes. */
+async function submitGroups(
+  admitter: Admitter,
+  groups: readonly (readonly (readonly [string, string, object])[])[],
+): Promise<string> {
+  const outcomes: string[] = [];
+  for (const group of groups) {
+    const submitted = group.map(([id, operation, input]) =>
+      admitter.submit({ id, operation, input }),
+    );
+    outcomes.push(...(await collectOutcomes(submitted)));
+  }
+  return outcomes.join(" ");
+}
+
+// tests/packages/quick-starts.test.ts follows the whole quick start, with psql and the packed package.
+test("the quick start commits a batch, and the service example then runs on the same database", async () => {
   const cwd = createProject();
-  const db = await createDatabase(readCodeBlock("postgresql", "sql"));
-  const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
+  const db = await createDatabase(readCodeBlock("quick-start", "sql"));
   const env = { ...process.env, PATH, DATABASE_URL: db.url };
-  const script = readCodeBlock("postgresql", "sh");
-  expect(script.trimEnd().split("\n")).toHaveLength(5);
-  const run = spawnSync("sh", ["-ec", `exec 2>&1\n${script}`], { cwd, env, encoding: "utf8" });
-  const stdout = readCodeBlock("postgresql", "text").replaceAll('"public"', `"${db.role}"`);
-  expect(run).toMatchObject({ status: 0, stdout });
+  const blocks = readCodeBlocks("quick-start", "## Write the rules")
+    .slice(0, 4)
+    .map((block) => ({ ...block, text: block.text.replaceAll('"public"', `"${db.role}"`) }));
+  expect(blocks.at(-1)?.text).toContain("Committed");
+  expect(followGuide(blocks, { directory: cwd, environment: env })).toEqual(blocks);
   writeFileSync(join(cwd, "service.mts"), readCodeBlock("services", "ts"));
   const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
   expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
-  expect(await db.readBalances()).toEqual({ ann: "50", bo: "190", cy: "60" });
+  expect(await db.readBalances()).toEqual({ ann: "100", bo: "140", cy: "60" });
 });
 
-test.for([
-  "Wallet with a version column and history",
-  "Holds: reserve, then capture, release or expire",
-  ...nightly("Inventory with a cart", "Multi-currency ledger with a fee"),
-])("the recipe %s prints the verdicts and leaves the rows that the docs show", async (title) => {
-  const sections = readFileSync("docs/admit/recipes.md", "utf8").split("\n## ");
-  const section = sections.find((each) => each.startsWith(title)) ?? "";
-  const [schema, rules, script, output, query] = Array.from(
-    section.matchAll(/```\w+(?: file=(.*)| output)?\n([\s\S]*?)```/g),
-    ([, name = "", text = ""]) => ({ name, text }),
-  );
-  if (!(schema && rules && script && output && query)) throw new Error("a code block is missing");
+test("the holds recipe prints the verdicts that the docs show, and settles each hold once", async () => {
   const cwd = createProject();
-  const db = await createDatabase(schema.text);
-  for (const { name, text } of [rules, script]) writeFileSync(join(cwd, name), text);
+  const read = (language: string) => readCodeBlock("recipes", language, "## Holds");
+  const db = await createDatabase(read("sql"));
+  writeFileSync(join(cwd, "holds.json"), read("json"));
+  writeFileSync(join(cwd, "holds.mjs"), read("js"));
   const env = { ...process.env, DATABASE_URL: db.url };
-  expect(spawnSync(process.execPath, [script.name], { cwd, env, encoding: "utf8" })).toMatchObject({
+  expect(spawnSync(process.execPath, ["holds.mjs"], { cwd, env, encoding: "utf8" })).toMatchObject({
     status: 0,
-    stdout: output.text,
+    stdout: read("text"),
     stderr: expect.stringMatching(/^yichus: Created the table .*\n$/),
   });
-  const { fields, rows } = await (await db.connect()).query({ text: query.text, rowMode: "array" });
-  const lines = [fields.map(({ name }) => name), ...rows].map((row) => `| ${row.join(" | ")} |`);
-  expect(lines).toEqual(section.match(/^\| .*/gm));
+  expect(
+    await db.sql(`select concat_ws(' ', id, h.held, outcome, used, available)
+      from holds as h join credits using (account) left join settlements on hold = id order by id`),
+  ).toEqual([["h1 80 capture 30 0"], ["h2 50 expire 0 0"], ["h3 70 release 0 0"], ["h4 70 0"]]);
 });
+
+const createCart = (quantities: Record<string, number>) => ({
+  items: Object.entries(quantities).map(([sku, quantity]) => ({ sku, quantity })),
+});
+const [smallCart, largeCart] = [
+  createCart({ tea: 2, jam: 1 }),
+  createCart({ tea: 1, jam: 1, mug: 4 }),
+];
+const payment = { payer: "ann", payee: "bo", currency: "USD", fee: "0.50" };
+
+test.for([
+  {
+    title: "Wallet with a version column and history",
+    seed: "insert into wallets (id, balance, status) values ('ann', 20, 'active'), ('bo', 50, 'frozen')",
+    options: { table: "wallets", keyColumn: "id", scale: 2 },
+    groups: [
+      [
+        ["lunch", "spend", { wallet: "ann", amount: "12.50" }],
+        ["coffee", "spend", { wallet: "ann", amount: "3.20" }],
+        ["taxi", "spend", { wallet: "ann", amount: "9.00" }],
+        ["book", "spend", { wallet: "bo", amount: "8.00" }],
+        ["refund", "top_up", { wallet: "bo", amount: "5.00" }],
+      ],
+    ],
+    outcomes: "admitted admitted deferred refused admitted",
+    query: `select operation_id, wallet, amount, h.balance, lock_version
+      from wallet_history as h join wallets on id = wallet order by position`,
+    rows: ["lunch ann -12.50 7.50 1", "coffee ann -3.20 4.30 1", "refund bo 5.00 55.00 1"],
+  },
+  ...nightly(
+    {
+      title: "Inventory with a cart",
+      seed: "insert into stock values ('tea', 5, 0, false), ('jam', 1, 0, false), ('mug', 0, 0, true)",
+      options: { table: "stock", keyColumn: "sku", balanceColumn: "reserved" },
+      groups: [
+        [["a1", "reserve", smallCart]],
+        [["b1", "reserve", largeCart]],
+        [["release-a1", "release", smallCart]],
+        [["b1", "reserve", largeCart]],
+        [["a2", "reserve", createCart({ tea: 2 })]],
+      ],
+      outcomes: "admitted deferred admitted admitted admitted",
+      query: "select sku, stocked, reserved from stock order by sku",
+      rows: ["jam 1 1", "mug 0 4", "tea 5 3"],
+    } as const,
+    {
+      title: "Multi-currency ledger with a fee",
+      seed: `insert into balances (account, currency, is_external) select account, currency, account = 'bank'
+        from unnest(array['ann', 'bo', 'bank', 'fees']) as account, unnest(array['EUR', 'USD']) as currency`,
+      options: { table: "balances", keyColumn: ["account", "currency"], scale: 2 },
+      groups: [
+        [["j1", "deposit", { account: "ann", currency: "EUR", amount: "100.00" }]],
+        [
+          [
+            "j2",
+            "exchange",
+            { account: "ann", sells: "EUR", sold: "40.00", buys: "USD", bought: "44.00" },
+          ],
+        ],
+        [["j3", "pay", { ...payment, amount: "44.00" }]],
+        [["j4", "pay", { ...payment, amount: "30.00" }]],
+      ],
+      outcomes: "admitted admitted deferred admitted",
+      query: `select account, currency, balance, sum(amount)
+        from balances join postings using (account, currency) group by 1, 2 order by 2, 1`,
+      rows: [
+        ...["ann EUR 60.00 60.00", "bank EUR -60.00 -60.00", "ann USD 13.50 13.50"],
+        ...["bank USD -44.00 -44.00", "bo USD 30.00 30.00", "fees USD 0.50 0.50"],
+      ],
+    } as const,
+  ),
+] as const)(
+  "the recipe $title gives the expected verdicts and rows",
+  async ({ title, seed, options, groups, outcomes, query, rows }) => {
+    const db = await createDatabase(`${readCodeBlock("recipes", "sql", `## ${title}`)} ${seed}`);
+    const sources = [{ path: "rules.json", text: readCodeBlock("recipes", "json", `## ${title}`) }];
+    expect(await submitGroups(await db.open({ ...options, sources }), groups)).toBe(outcomes);
+    expect((await db.sql(query)).map((row) => row.join(" "))).toEqual(rows);
+  },
+);
+
+if (includesNightly) {
+  test("the example of Files and CSV prints the verdicts that the docs show, and its result verifies", () => {
+    const blocks = readCodeBlocks("tables");
+    const shell = { directory: createProject(), environment: { ...process.env, PATH } };
+    expect(followGuide(blocks, shell)).toEqual(blocks);
+  });
+
+  test.for(["available", "on_hold"])(
+    "the holds recipe, adapted as the docs say to money and the balance column %s, keeps every column current",
+    async (balanceColumn) => {
+      const read = (language: string) =>
+        readCodeBlock("recipes", language, "## Holds").replaceAll(/\bint\b(?! \*)/g, "numeric");
+      const db = await createDatabase(
+        `${read("sql")} alter table credits add on_hold numeric default 0, add total numeric default 100`,
+      );
+      const rules = JSON.parse(read("json"));
+      const settle = { takes: ["account"], amount: "held", notes: ["hold", "used"] };
+      const adapted =
+        balanceColumn === "available"
+          ? { writes: [...rules.writes, readCodeBlock("recipes", "sql", "### Holds on your own")] }
+          : {
+              operations: {
+                reserve: { adds: ["account"], amount: "held", notes: ["hold", "seconds"] },
+                capture: settle,
+                release: { ...settle, notes: ["hold"] },
+              },
+              limits: { "enough credits": { atMost: { sql: "total" } } },
+              writes: [
+                ...rules.writes.map((sql: string) => sql.replace(/-?delta/, "-($&)")),
+                `update credits set total = total - used from (select account, sum((input ->> 'used')::numeric) as used
+                  from admitted where operation = 'capture' group by account) as a where a.account = credits.account`,
+              ],
+            };
+      const sources = [{ path: "holds.json", text: JSON.stringify({ ...rules, ...adapted }) }];
+      const admitter = await db.open({ table: "credits", balanceColumn, scale: 2, sources });
+      const hold = (id: string, held: string) => ({ hold: id, account: "ann", held });
+      const outcomes = await submitGroups(admitter, [
+        [["r1", "reserve", { ...hold("h1", "80.50"), seconds: 60 }]],
+        [["s1", "capture", { ...hold("h1", "80.50"), used: "80.51" }]],
+        [["s1", "capture", { ...hold("h1", "80.50"), used: "30.25" }]],
+        [["r2", "reserve", { ...hold("h2", "69.76"), seconds: 60 }]],
+        [["r3", "reserve", { ...hold("h3", "69.75"), seconds: 60 }]],
+        [["s3", "release", hold("h3", "69.75")]],
+        [["r4", "reserve", { ...hold("h4", "9.75"), seconds: 60 }]],
+      ]);
+      expect(outcomes).toBe("admitted operation admitted deferred admitted admitted admitted");
+      const available = balanceColumn === "available" ? "available" : "total - on_hold";
+      expect(await db.sql(`select ${available}, on_hold from credits`)).toEqual([
+        ["60.00", "9.75"],
+      ]);
+    },
+  );
+}

@@ -29,6 +29,7 @@ export function checkQuickStart(
   npmPackage: NpmPackage,
   pagePath: string,
   translations: readonly string[] = [],
+  variables: NodeJS.ProcessEnv = {},
 ): void {
   const readerEnvironment = createReaderEnvironment();
   const archive = path.join(
@@ -46,7 +47,10 @@ export function checkQuickStart(
     ...block,
     text: adaptToMachine(addDownloadCommands(block.text, [pathToFileURL(archive).href])),
   }));
-  const executedBlocks = followGuide(publishedBlocks, readerEnvironment);
+  const executedBlocks = followGuide(publishedBlocks, {
+    ...readerEnvironment,
+    environment: { ...readerEnvironment.environment, ...variables },
+  });
   expect(executedBlocks.some(({ attributes }) => attributes.has("output"))).toBe(true);
   const blocks = sourceBlocks.map((block, index) =>
     block.attributes.has("output") ? (executedBlocks[index] ?? block) : block,

@@ -85,14 +85,14 @@ describe.each(programs)("%s, installed from its package into an empty directory"
 
   // Find the manual's code example that imports the package.
   const manual = readFileSync(
-    program === "yichus" ? "docs/admit/library.md" : "docs/evenly/library.md",
+    program === "yichus" ? "docs/admit/services.md" : "docs/evenly/library.md",
     "utf8",
   );
   const example = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)]
     .map(([, text = ""]) => text)
     .find((text) => text.includes(`from "${program}"`));
   test("compiles and runs the library example from its documentation, with types", () => {
-    if (example === undefined) expect.fail(`library.md has no example that imports "${program}".`);
+    if (example === undefined) expect.fail(`The manual has no example that imports "${program}".`);
     const file = `${program}-example.mts`;
     writeFileSync(path.join(directory, file), example);
     const compiler = path.resolve("node_modules/typescript-native/bin/tsc");

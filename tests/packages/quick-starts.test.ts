@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { psql } from "../../scripts/test-programs.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { checkQuickStart, createReaderEnvironment } from "./check-quick-start.ts";
@@ -8,10 +9,7 @@ import { getPackage } from "./packed.ts";
 
 // `npm test` follows one guide. The `check` workflow follows all of them, on two versions of Node.
 
-test.for([
-  ["receipts", "receipts"],
-  ...nightly(["race", "yichus"], ["evenly", "evenly"], ["admit", "yichus"]),
-] as const)(
+test.for([["receipts", "receipts"], ...nightly(["race", "yichus"], ["evenly", "evenly"])] as const)(
   "the %s quick start works from the packed package and shows the real output in both languages",
   async ([name, packageName]) => {
     checkQuickStart(await getPackage(packageName), `docs/${name}/quick-start.md`, [
@@ -21,6 +19,19 @@ test.for([
 );
 
 if (includesNightly) {
+  test.skipIf(!psql.isInstalled())(
+    "the admit quick start works from the packed package and shows the real output in both languages",
+    async () => {
+      const [installation = expect.fail("This test needs PostgreSQL.")] = await listInstallations();
+      const server = await startServer(installation);
+      onTestFinished(server.stop);
+      const [page, translation] = ["docs/admit/quick-start.md", "docs/ja/admit/quick-start.md"];
+      checkQuickStart(await getPackage("yichus"), page, [translation], {
+        DATABASE_URL: server.url(),
+      });
+    },
+  );
+
   test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
     checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md"));
 
