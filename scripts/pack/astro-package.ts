@@ -70,7 +70,11 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   }
   return createNpmPackage({
     workspace: "integrations/astro",
-    readme: ["docs/receipts/astro.md", "docs/receipts/limitations.md"],
+    readme: [
+      "docs/receipts/markdown.md",
+      "docs/receipts/publishing.md",
+      "docs/receipts/limitations.md",
+    ],
     oldestNode: "22.13",
     modules: {
       ".": { types: "./index.d.ts", default: "./index.mjs" },

@@ -274,7 +274,7 @@ test("a push gets no comment, and pull_request_target is rejected because its to
 });
 
 function readDocumentedWorkflow(): string {
-  const manual = readFileSync(path.join(root, "docs/receipts/pull-requests.md"), "utf8");
+  const manual = readFileSync(path.join(root, "docs/receipts/teams.md"), "utf8");
   return /```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "";
 }
 

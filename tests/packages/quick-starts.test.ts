@@ -32,6 +32,14 @@ if (includesNightly) {
     },
   );
 
+  test.for(["inputs", "publishing"])(
+    "docs/receipts/%s.md works from the packed package and shows the real output in both languages",
+    async (name) =>
+      checkQuickStart(await getPackage("receipts"), `docs/receipts/${name}.md`, [
+        `docs/ja/receipts/${name}.md`,
+      ]),
+  );
+
   test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
     checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md"));
 

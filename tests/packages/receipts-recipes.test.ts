@@ -5,5 +5,8 @@ import { getPackage } from "./packed.ts";
 
 test.skipIf(!mkdocsAndJupyter.isInstalled())(
   "the MkDocs and Jupyter recipes work with the packed package, and the page shows their actual output",
-  async () => checkQuickStart(await getPackage("receipts"), "docs/receipts/recipes.md"),
+  async () =>
+    checkQuickStart(await getPackage("receipts"), "docs/receipts/recipes.md", [
+      "docs/ja/receipts/recipes.md",
+    ]),
 );

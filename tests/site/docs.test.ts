@@ -76,10 +76,11 @@ describe("the built documentation", () => {
     }
   });
 
-  test.each(["race", "admit", "evenly", "receipts", "receipts/astro"])(
-    "the first command on the page %s downloads only packages that the site publishes",
+  test.each(["race", "admit", "evenly", "receipts", "receipts/markdown"])(
+    "the first shell command on the page %s downloads only packages that the site publishes",
     (page) => {
-      const [install] = parseCodeBlocks(readBuiltText(`en/docs/${page}.md`));
+      const blocks = parseCodeBlocks(readBuiltText(`en/docs/${page}.md`));
+      const install = blocks.find(({ language }) => language === "sh");
       expect(install?.text).toMatch(/^curl .* && npm install .*\n$/);
       const urls = install?.text.match(/https?:\S+/g) ?? [];
       const names = urls.map((url) => new URL(url).pathname.slice(base.length));

@@ -36,7 +36,7 @@ const samplePages = [
     ["audit", "ja/audit/"],
     ["bench", "en/bench/"],
     ["source", "en/sources/content/demos/admission/ledger.bosatsu/"],
-    ["untranslated guide", "ja/docs/receipts/commands/"],
+    ["untranslated page", "ja/docs/reference/receipts/"],
     ["generated reference", "en/docs/reference/receipts/"],
   ),
 ] as const;
