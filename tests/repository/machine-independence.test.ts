@@ -57,6 +57,8 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/race/front-ends/proxy/proxied-call.ts",
       "solver/race/front-ends/proxy/silence.ts",
       "solver/race/front-ends/scan/effects.ts",
+      "solver/race/front-ends/scan/postpone-expiry.ts",
+      "solver/race/front-ends/scan/record.ts",
       "solver/race/front-ends/scan/saved-states.ts",
       "solver/race/front-ends/scan/shared-watch.ts",
     ],

@@ -14,6 +14,7 @@ import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
+import { postponeExpiry } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
 import { judgeRace, type ScannedRace } from "./scan-result.ts";
 import { createSharedWatch } from "./shared-watch.ts";
@@ -34,6 +35,9 @@ type Attempt = Omit<ScannedRace, "requests" | "state"> & {
   readonly end?: "check" | "limit" | "race";
 };
 
+const renewalNote =
+  "Expiry times in the starting state were postponed, because they had passed since the recording.";
+
 /**
  * Races two requests from the state before the first. Returns `undefined` if they differ and one of them does not work
  * from that state. A race that is not decided is repeated as a single race would run, on new servers and with all its
@@ -41,11 +45,13 @@ type Attempt = Omit<ScannedRace, "requests" | "state"> & {
  */
 export async function raceRequests(
   racer: Racer,
-  requests: RequestPair,
+  recorded: RequestPair,
 ): Promise<ScannedRace | undefined> {
   const { copies } = racer;
   const wasUsed = copies.isUsed;
-  let attempt = await attemptRace(racer, requests, "shared");
+  let attempt = await attemptRace(racer, recorded, "shared");
+  const requests = attempt.end === "check" || attempt.end === "race" ? renew(recorded) : recorded;
+  if (requests !== recorded) attempt = await attemptRace(racer, requests, "shared");
   if (attempt.end === "check" && requests[0] !== requests[1]) return undefined;
   if (attempt.end === "race" || (attempt.end === "check" && wasUsed)) {
     await stopCopies(copies);
@@ -54,7 +60,18 @@ export async function raceRequests(
   const { end, ...race } = attempt;
   // Work that the race has left behind must not reach the next one.
   if ((end === "race" || end === "check") && copies.isUsed) await stopCopies(copies);
-  return { ...race, requests, state: requests[0].before };
+  const notes =
+    requests === recorded || end !== undefined ? race.notes : [...race.notes, renewalNote];
+  return { ...race, notes, requests, state: requests[0].before };
+}
+
+/** Returns the requests with a starting state in which nothing has expired since the recording. */
+function renew(requests: RequestPair): RequestPair {
+  const [first, second] = requests;
+  const before = postponeExpiry(first.before, first.recordedAt);
+  if (before === undefined) return requests;
+  const renewed = { ...first, before };
+  return [renewed, second === first ? renewed : second];
 }
 
 async function attemptRace(

@@ -32,6 +32,8 @@ export type SentRequest = HttpRequest & {
 export type RecordedRequest = SentRequest &
   RequestEffect & {
     readonly status: number;
+    /** In milliseconds since the epoch. */
+    readonly recordedAt: number;
     /** A write that the application sent after the response, while no request was running. */
     readonly lateWrite?: string | undefined;
   };
@@ -155,6 +157,7 @@ async function observeRequest(
   const { proxy, reader, isAwaited } = recorder;
   const before = await reader.read();
   if (incoming.destroyed) throw new RaceProblem("the command gave up before it was forwarded");
+  const recordedAt = Date.now();
   const chunks: Buffer[] = [];
   const statements: SeenStatement[] = [];
   // The command may be waiting for the start of a stream, and the application for its own request to the relay.
@@ -177,7 +180,7 @@ async function observeRequest(
   if (status === undefined) throw new RaceProblem("its connection broke");
   const { method = "", url: path = "" } = incoming;
   const sent = { method, path, headers: [...listHeaders(incoming), ...headers] };
-  const effect = { before, after: await reader.read(), statements };
+  const effect = { before, after: await reader.read(), statements, recordedAt };
   return { ...sent, ...effect, body: Buffer.concat(chunks), number, label: relayed.label, status };
 }
 

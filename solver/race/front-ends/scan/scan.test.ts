@@ -139,6 +139,13 @@ if (includesNightly) {
     expect(out).toMatch(/background jobs/);
   });
 
+  test("a code that has expired since the recording is raced with a later expiry time", async () => {
+    const addCode = "create table codes as select now() + interval '5 s' as expires";
+    const { races, out } = await scan(runSteps(addCode, "/redeem", "select pg_sleep(5)"));
+    expect(races).toEqual([expect.stringMatching(/^(good|bounded) #1 GET \/redeem twice/)]);
+    expect(out).toContain("Expiry times in the starting state were postponed");
+  });
+
   test("a race that uses up a rate limit is not decided, unless --restart clears the limit", async () => {
     expect((await scan(runSteps("/limited/kim"))).out).toMatch(/not decided.*\n.*429/);
     const { races } = await scan(runSteps("/limited/kim"), { restart: true });
