@@ -35,6 +35,11 @@ const applicationFlags = {
     description:
       "shell command, such as an API test suite, whose requests to $YICHUS_URL are recorded and raced",
   },
+  save: {
+    valueName: "directory",
+    description:
+      "write each finding of --scan as a settings file, with its requests and rows, to this new directory",
+  },
   call: {
     valueName: "call",
     description: "a concurrent call: 'NAME: METHOD /path [BODY]' or 'NAME: $ COMMAND'",
@@ -93,7 +98,8 @@ must match a serial order. Everything runs inside bubblewrap, where no other dat
 --scan finds the calls itself. It runs its command once, and races each request that wrote against a copy of
 itself and against the next requests that touch its rows, with one preemption unless --preemptions is given.
 Rules are checked in addition to the serial orders. A scan exits with 1 if a race is BROKEN or not decided, and
-with 2 if no request wrote.
+with 2 if no request wrote. With --expect, it fails only for a new or worse finding, or an expected race that is
+missing or not decided. To use --suggest or --replay on a finding, race the file that --save writes.
 
 To log in, send requests to $YICHUS_URL in --prepare, and append lines such as TOKEN=abc to the file
 $YICHUS_VALUES. A path, header or body can then contain {{TOKEN}}, and a command gets $TOKEN. A call that is a

@@ -35,6 +35,7 @@ import { deferredSchema, deferredV2Schema, deferredV3Schema } from "./solver/def
 import { interleavingSchema } from "./solver/interleaving.ts";
 import { raceSchema } from "./solver/race.ts";
 import { referenceSchema } from "./solver/reference.ts";
+import { scanSchema } from "./solver/scan.ts";
 import { testsSchema } from "./solver/tests-report.ts";
 
 /** The schema of every document that has a `schema` field, keyed by that field's value. */
@@ -75,6 +76,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   relaySchema,
   rerunReportSchema,
   sandboxesSchema,
+  scanSchema,
   scriptSchema,
   settleUpSchema,
   statusSchema,

@@ -44,7 +44,7 @@ export async function runRaceCommand(
     const schedule = readReplayFlag(options, input);
     assertSuggestFlags(options);
     const expectedRace =
-      options.expect === undefined ? undefined : readExpectedRace(options.expect, context);
+      options.scan === undefined ? readExpectedRace(options.expect, context) : undefined;
     if ("settings" in input && !isSandboxed()) {
       if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");

@@ -146,7 +146,12 @@ export type RaceEnd = z.infer<typeof endSchema>;
 
 /** Encodes a race result as canonical JSON, except that each list of scalars is put on one line. */
 export function encodeRace(race: Race): string {
-  return encodeWith(raceSchema, race).replace(scalarListPattern, (list) =>
+  return joinScalarLists(encodeWith(raceSchema, race));
+}
+
+/** Puts each list of scalars in an indented JSON text on one line. */
+export function joinScalarLists(json: string): string {
+  return json.replace(scalarListPattern, (list) =>
     list.replace(/\n\s*/g, " ").replace("[ ", "[").replace(/ \]$/, "]"),
   );
 }

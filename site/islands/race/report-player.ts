@@ -13,15 +13,15 @@ import { setContent } from "../widget/elements.ts";
 import { listenToControls } from "./control-events.ts";
 import { type CommandHandlers, createPlayer, dispatchCommand } from "./player.ts";
 
-playReport(
-  queryRequired(document, "#player"),
-  JSON.parse(queryRequired(document, "#report").textContent),
-);
+for (const host of document.querySelectorAll<HTMLElement>(".race"))
+  playReport(host, JSON.parse(queryRequired(document, `#${host.id} + script`).textContent));
 
 function playReport(host: HTMLElement, report: RaceReport): void {
   const { race, passes, initialPassIndex: initialLevel } = report;
   const view = createReportRaceView(race);
   setContent(host, renderReportFrame(report));
+  // The page of a scan has several players, whose radio buttons must not share a group.
+  for (const radio of host.querySelectorAll("input")) radio.name = host.id;
   host.hidden = false;
   host.classList.toggle("unwatched", view.watchedColumns.length === 0);
   const board = queryRequired(host, ".board");

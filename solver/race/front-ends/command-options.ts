@@ -23,6 +23,7 @@ export type RaceCommandOptions = InputFlags & {
   readonly logs?: string | undefined;
   readonly result?: string | undefined;
   readonly report?: string | undefined;
+  readonly save?: string | undefined;
   readonly expect?: string | undefined;
   /** Whether a database error or a partial second pass fails the race even if the rules hold. */
   readonly strict?: boolean;

@@ -1,14 +1,17 @@
+import { runsMaxDefault, stepsMaxDefault } from "../common/limits.ts";
 import { useServer } from "../database/use-server.ts";
 import type { RerunOptions } from "../drivers/backend.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { type ReportOptions, renderRaceText } from "../result/text/text.ts";
 import type { RaceMode } from "../scheduler/race-mode.ts";
 import { type ApplicationOptions, raceApplication } from "./applications/race-application.ts";
+import type { SavedRecording } from "./applications/recording.ts";
 import { isSandboxed, sandboxTmpDirectory } from "./applications/sandbox.ts";
 import type { ApplicationSettings } from "./applications/settings.ts";
 import type { IsolationLevel, RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { raceFile } from "./files/race-transactions.ts";
 import type { RaceInput } from "./race-input.ts";
+import { raceSavedFinding } from "./scan/race-saved.ts";
 
 const failureWarning =
   "An interleaving fails. Counting the others; pass --first to stop at this point.\n";
@@ -36,9 +39,26 @@ export function raceInput(
     return withServer((socketDirectory) => raceFile(socketDirectory, input.file, fileOptions));
   }
   const onViolation = warn && (() => warn(failureWarning));
-  return withApplicationInput(input, options, context, (socketDirectory, settings, rest) =>
-    raceApplication(socketDirectory, settings, { ...rest, onViolation }),
+  const { recording } = input.settings;
+  const allOptions = recording === undefined ? options : withSavedOptions(options, recording);
+  return withApplicationInput(input, allOptions, context, (socketDirectory, settings, rest) =>
+    recording === undefined
+      ? raceApplication(socketDirectory, settings, { ...rest, onViolation })
+      : raceSavedFinding(socketDirectory, settings, recording, { ...rest, onViolation }),
   );
+}
+
+/** Adds the options of the scan that saved a finding, where no flag replaces them. */
+function withSavedOptions(options: InputOptions, saved: SavedRecording): InputOptions {
+  const { runs = options.runs, steps = options.steps, preemptions } = saved;
+  return {
+    ...options,
+    levels: options.levels ?? saved.levels,
+    preemptions: options.preemptions ?? (options.mode?.replay ? undefined : preemptions),
+    runs: options.runs === runsMaxDefault ? runs : options.runs,
+    steps: (options.steps ?? stepsMaxDefault) === stepsMaxDefault ? steps : options.steps,
+    ignoreOrder: options.ignoreOrder?.length ? options.ignoreOrder : saved.ignoreOrder,
+  };
 }
 
 /** Starts a server for an application, and passes its settings and options, with those of the flags, to `work`. */

@@ -1,7 +1,10 @@
 import { createHash } from "node:crypto";
-import { dirname } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
+import { type Scan, scanSchema } from "@receipts/formats/solver/scan.ts";
 import { decodeUnicode } from "@receipts/formats/tables/decode-text.ts";
 import { toPortablePath } from "../common/portable-path.ts";
 import { RaceProblem } from "../common/problem.ts";
@@ -66,8 +69,10 @@ export function readInput(
   }
   const { text, sha256 } = readText(path, context);
   const source = { path: toPortablePath(path), sha256 };
-  if (/\.json$/i.test(path))
-    return { source, settings: parseSettingsFile(path, text), directory: dirname(path) };
+  if (/\.json$/i.test(path)) {
+    const settings = parseSettingsFile(path, text);
+    return { source, settings, directory: findDirectory(path, settings.directory) };
+  }
   if (flags.restart || flags.noSandbox) {
     throw new RaceProblem(
       `${flags.restart ? "--restart" : "--no-sandbox"} applies to an application, and ${path} is a SQL file.`,
@@ -76,17 +81,48 @@ export function readInput(
   return { source, file: readSql(path, text, context) };
 }
 
+/** Returns the working directory of a settings file's commands. */
+function findDirectory(path: string, directory: string | undefined): string {
+  if (directory === undefined) return dirname(path);
+  const target = resolve(realpathSync.native(dirname(path)), directory);
+  if (existsSync(`${target}/.`)) return target;
+  throw new RaceProblem(
+    `${path}: /directory: ${directory} is not a directory. Give the path from this file to the directory in which its commands run.`,
+  );
+}
+
 const missingInputMessage =
   "yichus race: missing argument <file>: give a SQL file, a settings file, two --call options or --scan. Run `yichus race --help` for usage.";
 
 /** Reads the stored race result whose path is given with `--expect`. */
-export function readExpectedRace(path: string, context: InputContext): RaceResult {
+export function readExpectedRace(
+  path: string | undefined,
+  context: InputContext,
+): RaceResult | undefined {
+  if (path === undefined) return undefined;
   const { text } = readText(path, context);
+  if (readSchemaName(text) === "yichus.scan/1")
+    throw new RaceProblem(
+      `${path}: this is the result of a scan, not of a single race. Pass --scan, or save this race's result with --result.`,
+    );
   try {
     return decodeResult(text);
   } catch {
     throw new RaceProblem(`${path}: not a yichus race result.`);
   }
+}
+
+/** Reads the stored scan whose path is given with `--expect`. */
+export function readExpectedScan(path: string, context: InputContext): Scan {
+  const { text } = readText(path, context);
+  const schema = readSchemaName(text);
+  const scan = schema === "yichus.scan/1" ? scanSchema.safeParse(JSON.parse(text)).data : undefined;
+  if (scan !== undefined) return scan;
+  const problem =
+    schema === "yichus.race/1"
+      ? "this is the result of a single race, not of a scan"
+      : "not a yichus scan result";
+  throw new RaceProblem(`${path}: ${problem}. Save one with --scan and --result.`);
 }
 
 function readSql(path: string, text: string, { error }: InputContext): RaceFile {

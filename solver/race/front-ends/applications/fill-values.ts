@@ -29,6 +29,7 @@ export function fillValues(
 }
 
 function fillCall(call: CallSettings, values: RaceValues): CallSettings {
+  if ("recorded" in call) return call;
   const headers = fillHeaders(call.headers ?? [], values);
   if ("command" in call) {
     rejectReference("the command", call.command, values, (name) => `Write $${name}.`);
@@ -76,6 +77,7 @@ function rejectReference(
 
 function getUnfilledNotes(calls: readonly CallSettings[]): readonly string[] {
   return calls.flatMap((call) => {
+    if ("recorded" in call) return [];
     const texts = "command" in call ? [] : [call.path, call.body];
     const [reference] =
       [...texts, ...(call.headers ?? []).flat()].join().match(referencePattern) ?? [];

@@ -16,7 +16,8 @@ const excerptCharactersMax = 300;
 
 /** Sends a request on a new connection and reads the whole response. Redirects are not followed. */
 export function sendRequest(address: LoopbackAddress, call: HttpRequest): Promise<HttpResponse> {
-  const { method, path, headers, body } = call;
+  const { method, path, headers } = call;
+  const body = call.recorded?.bytes ?? call.body;
   const allHeaders = {
     // Omit the port from the Host header. It differs between runs, and could otherwise end up in the database inside a
     // URL that the application builds.

@@ -10,6 +10,8 @@ export type RequestSettings = {
   readonly path: string;
   readonly headers: HeaderList;
   readonly body: string;
+  /** The exact body and the status of a request that a scan has saved. */
+  readonly recorded?: { readonly bytes: Buffer; readonly status: number };
 };
 
 export type CommandSettings = {

@@ -30,6 +30,8 @@ export type ApplicationOptions = RaceSettings &
     readonly watchMs?: number | undefined;
     /** Called at the start of each preparation stage, such as running the setup or warming up. */
     readonly onStage?: ((stage: string) => void) | undefined;
+    /** Replaces the start of the servers. */
+    readonly boot?: (proxy: ProxyState, calls: readonly ApplicationCall[]) => Promise<void>;
     readonly adaptBackend?: (backend: RaceBackend) => RaceBackend;
   };
 
@@ -52,11 +54,19 @@ export async function raceApplication(
   options: ApplicationOptions,
 ): Promise<RaceResult> {
   const start = async (prepared: PreparedApplication) => {
-    const { proxy, values, notes } = prepared;
+    const { proxy, notes } = prepared;
+    const values = new Map([
+      ...prepared.values,
+      ...Object.entries(settings.recording?.values ?? {}),
+    ]);
     const filled = fillValues(settings, values);
-    const calls = await openCalls(proxy, filled.calls, { ...prepared, serve: settings.serve });
+    const calls = await openCalls(proxy, filled.calls, {
+      ...prepared,
+      values,
+      serve: settings.serve,
+    });
     options.onStage?.("starting the application");
-    await bootServers(proxy, calls);
+    await (options.boot ?? bootServers)(proxy, calls);
     return { proxy, calls, notes: [...notes, ...filled.notes] };
   };
   const { race, untested } = await withApplication(

@@ -10,6 +10,12 @@ import {
   parseCall,
   parseHeader,
 } from "./parse-call.ts";
+import {
+  parseRecordedCall,
+  recordedCallSchema,
+  recordingSchema,
+  type SavedRecording,
+} from "./recording.ts";
 import "@receipts/formats/json/zod-messages.ts";
 
 /** The application to test and the calls to run concurrently, as given on the command line or in a settings file. */
@@ -26,6 +32,9 @@ export type ApplicationSettings = {
   readonly logs: readonly string[];
   /** Whether to restart the servers for every interleaving. */
   readonly restart: boolean;
+  /** The working directory of the commands, relative to the settings file. */
+  readonly directory?: string | undefined;
+  readonly recording?: SavedRecording | undefined;
 };
 
 /** The flags that describe an application. */
@@ -43,6 +52,7 @@ const stringMapSchema = z.record(z.string(), z.string());
 
 const fileSchema = z.strictObject({
   title: z.optional(z.string()),
+  directory: z.optional(z.string()),
   setup: z.optional(z.string()),
   prepare: z.optional(z.string()),
   serve: z.optional(z.string()),
@@ -51,6 +61,7 @@ const fileSchema = z.strictObject({
   rules: z.optional(stringMapSchema),
   logs: z.optional(z.array(z.string())),
   restart: z.optional(z.boolean()),
+  recording: z.optional(recordingSchema),
 });
 
 const requestSchema = z.strictObject({
@@ -131,6 +142,8 @@ export function parseSettingsFile(path: string, text: string): ApplicationSettin
     } = parseWithSchema(fileSchema, json.value, "");
     const settings = {
       title,
+      directory: commands.directory,
+      recording: commands.recording,
       setup: commands.setup,
       prepare: commands.prepare,
       serve: commands.serve,
@@ -149,16 +162,21 @@ function parseCallEntry(
   commonHeaders: Readonly<Record<string, string>>,
 ): CallSettings {
   const pointer = `/calls/${name}`;
+  const mergeHeaders = (own: Readonly<Record<string, string>> = {}): HeaderList =>
+    [commonHeaders, own]
+      .flatMap(Object.entries)
+      .map(([key, value]) => parseHeader(`${key}: ${value}`));
+  if ("recorded" in Object(entry)) {
+    const call = parseWithSchema(recordedCallSchema, entry, pointer);
+    return withLocation(pointer, () => parseRecordedCall(name, call, mergeHeaders(call.headers)));
+  }
   const { request, headers, body } = parseWithSchema(
     requestSchema,
     typeof entry === "string" ? { request: entry } : entry,
     pointer,
   );
   return withLocation(pointer, () => {
-    const allHeaders: HeaderList = [commonHeaders, headers ?? {}]
-      .flatMap(Object.entries)
-      .map(([key, value]) => parseHeader(`${key}: ${value}`));
-    const call = parseCall(name, request, allHeaders);
+    const call = parseCall(name, request, mergeHeaders(headers));
     if (body === undefined) return call;
     if ("command" in call) throw new RaceProblem("a command has no body.");
     return {

@@ -29,9 +29,7 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   const accesses = readAccesses(request);
   const references = accesses.flatMap((access) => access.references);
   const values = new Set(accesses.flatMap((access) => [...access.values]));
-  const route = request.label.replace(/(?<=\/)[^/]+/g, (segment) =>
-    idPattern.test(segment) || values.has(querystring.unescape(segment)) ? ":id" : segment,
-  );
+  const route = toRoute(request.label, values);
   const written = getWrittenTables(request);
   const named = references.map(({ table }) => request.before.schema.definition.tables[table]?.name);
   const ownTables = written.filter((name) => named.includes(name));
@@ -40,6 +38,13 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   const kind = JSON.stringify([route, request.status, ownTables, shapes]);
   const hasWritten = written.length > 0 || request.lateWrite !== undefined;
   return { ...request, hasWritten, route, kind, ownTables, references };
+}
+
+/** Replaces each segment of a path that looks like an id, or is one of the `values` in the request's statements. */
+export function toRoute(label: string, values: ReadonlySet<string | null> = new Set()): string {
+  return label.replace(/(?<=\/)[^/]+/g, (segment) =>
+    idPattern.test(segment) || values.has(querystring.unescape(segment)) ? ":id" : segment,
+  );
 }
 
 /**

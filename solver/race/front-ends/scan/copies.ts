@@ -91,7 +91,10 @@ export async function enterState(copies: Copies, state: SavedState): Promise<voi
   await loadWhilePaused(copies, state);
 }
 
-async function loadWhilePaused({ proxy, reader }: Copies, state: SavedState): Promise<void> {
+export async function loadWhilePaused(
+  { proxy, reader }: Pick<Copies, "proxy" | "reader">,
+  state: SavedState,
+): Promise<void> {
   try {
     await resetSessions(proxy);
     await loadRows(reader, state);

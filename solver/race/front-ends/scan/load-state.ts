@@ -10,7 +10,10 @@ import { isStatement, readScript } from "../../sql/script.ts";
 import { getSqlName, type SavedSchema, type SavedState, type StateReader } from "./saved-states.ts";
 
 /** Replaces everything in the database by an empty copy of a schema. The application must not be running. */
-export async function loadSchema(address: DatabaseAddress, { dump }: SavedSchema): Promise<void> {
+export async function loadSchema(
+  address: DatabaseAddress,
+  { dump }: Pick<SavedSchema, "dump">,
+): Promise<void> {
   if (!dump.ok) {
     throw new RaceProblem(
       `The schema changed after this request, and restoring it needs pg_dump: ${dump.error}. Install PostgreSQL's client programs, or create all tables in the setup.`,

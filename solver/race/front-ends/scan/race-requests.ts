@@ -147,7 +147,11 @@ async function runRequests(
       ...options,
       source: { ...options.source, path: formatRequests(requests) },
       sharedWatch: watch === "shared" ? createSharedWatch(copies, watched, numbers) : undefined,
-      adaptBackend: (backend) => adaptBackend(backend, requests),
+      adaptBackend: (backend) =>
+        adaptToRecording(
+          backend,
+          requests.map(({ status }) => status),
+        ),
     },
   );
 }
@@ -158,12 +162,13 @@ export function formatRequests([first, second]: ScannedRace["requests"]): string
   return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
 }
 
-function adaptBackend(backend: RaceBackend, requests: RequestPair): RaceBackend {
+/** Judges a race as a scan does. `statuses` are those with which the requests were recorded. */
+export function adaptToRecording(backend: RaceBackend, statuses: readonly number[]): RaceBackend {
   const { rules, coverage, notes } = backend;
   // Some requests answer with an error status when they succeed, and the recording shows which.
   const getStatus = (value: unknown) => {
     const status = coverage.getStatus?.(value) ?? 0;
-    return requests.some((request) => request.status === status) ? 200 : status;
+    return statuses.includes(status) ? 200 : status;
   };
   return {
     ...backend,

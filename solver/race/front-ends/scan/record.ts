@@ -20,7 +20,7 @@ import {
   waitUntilSettled,
   waitWhileActive,
 } from "./effects.ts";
-import type { StateReader } from "./saved-states.ts";
+import type { SavedState, StateReader } from "./saved-states.ts";
 
 /** A request as the application received it. `number` counts from 1, in the order of arrival. */
 export type SentRequest = HttpRequest & {
@@ -41,6 +41,8 @@ export type RecordedRequest = SentRequest &
 export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
 
 export type Recording = {
+  /** The state in which the command started. */
+  readonly initial: SavedState;
   /** The requests that can be sent again. */
   readonly requests: readonly RecordedRequest[];
   readonly leftOut: readonly LeftOutRequest[];
@@ -95,17 +97,18 @@ export async function recordRequests(
     options.onRequest(number);
     queue = queue.then(() => recordRequest(recorder, server, { ...held, number, headers }));
   };
-  const failure = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
+  const ending = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
     const run = async () => {
       // The first state takes longest, and the command may have short timeouts.
-      await options.reader.read();
+      const initial = await options.reader.read();
       const child = start(command);
       const exitStatus = await child.exited;
       hasExited = true;
       await child.stop();
       await queue;
       await sleep(options.watchMs);
-      return exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
+      const failure = exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
+      return { initial, failure };
     };
     return runOutsideCalls(proxy, run, (text) => recordBackgroundStatement(recorder, text));
   });
@@ -115,7 +118,7 @@ export async function recordRequests(
     statements: request.statements.filter(isOwn),
     lateWrite: recorder.lateWrites.get(request.number),
   }));
-  return { requests, leftOut: recorder.leftOut, failure };
+  return { requests, leftOut: recorder.leftOut, ...ending };
 }
 
 function recordBackgroundStatement(recorder: Recorder, text: string): void {

@@ -70,6 +70,11 @@ export function scanApplication(
         counts: { recorded: requests.length + recording.leftOut.length, ...counts },
         commandFailure: recording.failure,
         notes: [...prepared.notes, ...filled.notes],
+        origin: {
+          initial: recording.initial,
+          values: prepared.values,
+          getSettings: racer.getSettings,
+        },
       };
     } finally {
       await reader.disconnect();

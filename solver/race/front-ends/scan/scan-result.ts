@@ -1,6 +1,8 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import { hasStrictFailure, isPassingRace, judgePass } from "../../result/verdict.ts";
+import type { ApplicationSettings } from "../applications/settings.ts";
+import type { RaceValues } from "../applications/values.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
 import type { SavedState } from "./saved-states.ts";
 
@@ -13,6 +15,12 @@ export type ScanResult = {
   /** How the scan command failed, with the end of its output. */
   readonly commandFailure: string | undefined;
   readonly notes: readonly string[];
+  /** What is needed to repeat a race. `initial` is the state in which the scan command started. */
+  readonly origin: {
+    readonly initial: SavedState;
+    readonly values: RaceValues;
+    readonly getSettings: (state: SavedState) => ApplicationSettings;
+  };
 };
 
 /** `recorded` is the sum of `raced`, `repeated`, `readOnly` and the number of left-out requests. */
@@ -43,7 +51,15 @@ export type ScannedRace = {
   readonly notes: readonly string[];
 };
 
-export type RacedRequest = SentRequest & { readonly route: string };
+export type RacedRequest = SentRequest & {
+  readonly route: string;
+  readonly status: number;
+  readonly recordedAt: number;
+};
+
+export function isFinding({ verdict }: ScannedRace): boolean {
+  return verdict === "broken" || verdict === "differs";
+}
 
 /** Returns the verdict of a race in which something was tested. */
 export function judgeRace(race: RaceResult): ScanVerdict {

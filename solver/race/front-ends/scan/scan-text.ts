@@ -10,7 +10,7 @@ export type ScanTextOptions = ReportOptions & {
 };
 
 /** The verdicts as printed, the most serious first. */
-const verdictLabels: Readonly<Record<ScanVerdict, string>> = {
+export const verdictLabels: Readonly<Record<ScanVerdict, string>> = {
   broken: "BROKEN",
   differs: "differs",
   undecided: "not decided",
@@ -29,12 +29,7 @@ export function renderRaceLine({ verdict, requests, runs, reason }: ScannedRace)
 /** Renders what follows the lines of the races: the findings, the notes, the left-out requests and the counts. */
 export function renderScanText(scan: ScanResult, options: ScanTextOptions): string {
   const { width, isStrict } = options;
-  // With --strict, a database error fails a race that has no finding.
-  const findings = (["broken", "differs", "good"] as const).flatMap((verdict) =>
-    scan.races.filter(
-      (race) => race.verdict === verdict && (verdict !== "good" || failsScan(race, isStrict)),
-    ),
-  );
+  const findings = listFindings(scan, isStrict);
   const findingTexts = findings.flatMap(({ result }) =>
     result === undefined
       ? []
@@ -47,6 +42,15 @@ export function renderScanText(scan: ScanResult, options: ScanTextOptions): stri
     renderLeftOut(scan),
     renderCounts(scan),
   ].join("");
+}
+
+/** Returns the races to explain, the most serious first. With --strict, a database error is enough. */
+export function listFindings({ races }: ScanResult, isStrict: boolean): readonly ScannedRace[] {
+  return (["broken", "differs", "good"] as const).flatMap((verdict) =>
+    races.filter(
+      (race) => race.verdict === verdict && (verdict !== "good" || failsScan(race, isStrict)),
+    ),
+  );
 }
 
 /** Returns each note once, with the requests whose races have it. A finding's own text has the notes of its result. */
@@ -75,7 +79,7 @@ function renderLeftOut({ leftOut }: ScanResult): string {
   return lines.length === 0 ? "" : `\nLeft out:\n${lines.join("")}`;
 }
 
-function renderCounts({ races, leftOut, counts, commandFailure }: ScanResult): string {
+export function renderCounts({ races, leftOut, counts, commandFailure }: ScanResult): string {
   const { recorded, raced, repeated, readOnly, skippedPairs } = counts;
   const verdicts = Object.entries(verdictLabels).flatMap(([verdict, label]) => {
     const count = races.filter((race) => race.verdict === verdict).length;

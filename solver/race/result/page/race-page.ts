@@ -38,14 +38,25 @@ export function renderRacePage(
   options: PageOptions = {},
 ): string {
   const report = buildRaceReport(race, isStrict);
-  const [script, style] = [player.script.join("\n"), player.style.join("\n")];
-  const title = escapeHtmlContent(
-    race.title || `the race between ${race.transactions.join(" and ")}`,
-  );
   const badgeClass = getOverallBadgeClass(report);
   const headline =
     (isPassingRace(race, isStrict) ? getQualifiedHeadline(race) : undefined) ??
     headlines[badgeClass];
+  return renderPage({
+    ...{ headline, badgeClass, source: race.source.path },
+    title: race.title || `the race between ${race.transactions.join(" and ")}`,
+    body: `${renderSummary(report, getRaceNotes(race), options)}
+${renderRaceSections(race, isStrict, options)}`,
+  });
+}
+
+/** Renders a page with the player's script and style. `body` must already be escaped HTML. */
+export function renderPage(
+  parts: Readonly<Record<"headline" | "badgeClass" | "title" | "source" | "body", string>>,
+): string {
+  const { headline, badgeClass, source, body } = parts;
+  const [script, style] = [player.script.join("\n"), player.style.join("\n")];
+  const title = escapeHtmlContent(parts.title);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -58,19 +69,29 @@ export function renderRacePage(
 </head>
 <body>
 <main class="page">
-<p class="crumbs">yichus race · ${escapeHtmlContent(race.source.path)}</p>
+<p class="crumbs">yichus race · ${escapeHtmlContent(source)}</p>
 <h1><span class="mark ${badgeClass}">${headline}:</span> ${title}</h1>
-${renderSummary(report, getRaceNotes(race), options)}
-${renderDiagnosisSection(race, isStrict, options)}<section id="player" class="race" hidden></section>
-<h2 id="text">Text report</h2>
-<noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
-<pre role="region" aria-labelledby="text" tabindex="0">
-${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
-</main>
-<script id="report" type="application/json">${toEmbeddedJson(report)}</script>
+${body}</main>
 <script>${script}</script>
 </body>
 </html>
+`;
+}
+
+/** Renders a race's diagnosis, player and text report. `prefix` starts their ids, on a page with several races. */
+export function renderRaceSections(
+  race: RaceResult,
+  isStrict: boolean,
+  options: PageOptions,
+  prefix = "",
+): string {
+  const report = buildRaceReport(race, isStrict);
+  return `${renderDiagnosisSection(race, isStrict, options, prefix)}<section id="${prefix}player" class="race" hidden></section>
+<script id="${prefix}report" type="application/json">${toEmbeddedJson(report)}</script>
+<h2 id="${prefix}text">Text report</h2>
+<noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
+<pre role="region" aria-labelledby="${prefix}text" tabindex="0">
+${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
 `;
 }
 
@@ -134,18 +155,19 @@ function renderDiagnosisSection(
   race: RaceResult,
   isStrict: boolean,
   { sources }: PageOptions,
+  prefix: string,
 ): string {
   const diagnosis = diagnoseRace(race, isStrict);
   const text = diagnosis === undefined ? "" : renderDiagnosis(diagnosis, textWidth, sources);
   if (text === "") return "";
-  return `<h2 id="diagnosis">Diagnosis</h2>
-<pre role="region" aria-labelledby="diagnosis" tabindex="0">
+  return `<h2 id="${prefix}diagnosis">Diagnosis</h2>
+<pre role="region" aria-labelledby="${prefix}diagnosis" tabindex="0">
 ${escapeHtmlContent(text)}</pre>
 `;
 }
 
 /** Renders one entry of a description list. The descriptions must already be escaped HTML. */
-function renderEntry(term: string, descriptions: readonly string[]): string {
+export function renderEntry(term: string, descriptions: readonly string[]): string {
   if (descriptions.length === 0) return "";
   return `<div><dt>${escapeHtmlContent(term)}</dt>${descriptions.map((description) => `<dd>${description}</dd>`).join("")}</div>\n`;
 }

@@ -1,0 +1,54 @@
+import * as z from "zod/mini";
+import { encodeWith } from "../json/encode-with.ts";
+import { joinScalarLists } from "./race.ts";
+
+const countSchema = z.int().check(z.nonnegative());
+
+const requestSchema = z.strictObject({
+  /** The position in the recording, from 1. */
+  number: countSchema,
+  /** The method and the path, without the query, and with `:id` for each segment that identifies a row. */
+  route: z.string(),
+});
+
+const scannedRaceSchema = z.strictObject({
+  /** The two calls. They are equal if a request was raced against a copy of itself. */
+  requests: z.readonly(z.tuple([requestSchema, requestSchema])),
+  verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
+  /** The user's rules that an interleaving breaks. */
+  brokenRules: z.array(z.string()),
+  /** The SQLSTATEs of the database errors that end a call in some interleaving. */
+  errors: z.array(z.string()),
+  /** Why the race is undecided. */
+  reason: z.nullable(z.string()),
+  runs: countSchema,
+  notes: z.array(z.string()),
+});
+
+/** The result of `yichus race --scan`. It has no headers, bodies or rows, which may hold tokens and random values. */
+export const scanSchema = z.strictObject({
+  schema: z.literal("yichus.scan/1"),
+  races: z.array(scannedRaceSchema),
+  /** The requests that may have written, but could not be raced. */
+  leftOut: z.array(z.strictObject({ ...requestSchema.shape, reason: z.string() })),
+  /** Numbers of requests. `recorded` is the sum of `raced`, `repeated`, `readOnly` and the length of `leftOut`. */
+  counts: z.strictObject({
+    recorded: countSchema,
+    raced: countSchema,
+    repeated: countSchema,
+    readOnly: countSchema,
+    /** The pairs that were not raced, because the later request does not work before the earlier one. */
+    skippedPairs: countSchema,
+  }),
+  /** Whether the scan command exited with an error, so that requests may be missing. */
+  commandFailed: z.boolean(),
+  notes: z.array(z.string()),
+});
+
+export type Scan = z.infer<typeof scanSchema>;
+export type ScanEntry = z.infer<typeof scannedRaceSchema>;
+
+/** Encodes a scan as canonical JSON, except that each list of scalars is put on one line. */
+export function encodeScan(scan: Scan): string {
+  return joinScalarLists(encodeWith(scanSchema, scan));
+}

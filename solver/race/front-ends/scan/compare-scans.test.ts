@@ -1,0 +1,56 @@
+import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { expect, test } from "vitest";
+import { compareScans } from "./compare-scans.ts";
+
+/** Builds a scan from races such as `broken a+b rule`, numbering the requests from `first`. */
+function createScan(text: string, first: number): Scan {
+  const races = (text.match(/\w[^,]*/g) ?? []).map((race, index): ScanEntry => {
+    const [verdict, routes = "", ...details] = race.split(" ");
+    const [one = "", other] = routes.split("+");
+    const request = { number: first + 2 * index, route: one };
+    return {
+      requests: [request, other === undefined ? request : { number: 99, route: other }],
+      verdict: verdict as ScanEntry["verdict"],
+      brokenRules: details.filter((word) => word.startsWith("rule")),
+      errors: details.filter((word) => word === "40P01"),
+      ...{ reason: null, runs: first, notes: [] },
+    };
+  });
+  const counts = { recorded: 0, raced: 0, repeated: 0, readOnly: 0, skippedPairs: 0 };
+  return { schema: "yichus.scan/1", races, leftOut: [], counts, commandFailed: false, notes: [] };
+}
+
+test.for([
+  ["broken a, good b", "good b, broken a", "passes", "passes"],
+  ["broken a+b", "broken b+a", "passes", "passes"],
+  ["broken a, good a", "good a, broken a", "passes", "passes"],
+  ["good a", "good a, good b", "passes", "passes"],
+  ["bounded a", "good a", "passes", "passes"],
+  ["undecided a", "good a", "passes", "passes"],
+  ["broken a", "good a", "warns", "warns"],
+  ["undecided a", "undecided a", "warns", "warns"],
+  ["good a", "bounded a", "passes", "fails"],
+  ["good a", "good a 40P01", "passes", "fails"],
+  ["good a", "differs a", "warns", "fails"],
+  ["differs a", "broken a", "fails", "fails"],
+  ["undecided a", "broken a", "fails", "fails"],
+  ["broken a", "broken a, broken b", "fails", "fails"],
+  ["broken a", "broken a, broken a+a", "fails", "fails"],
+  ["broken a, good a", "broken a, broken a", "fails", "fails"],
+  ["broken a rule1", "broken a rule2", "fails", "fails"],
+  ["broken a", "undecided a", "fails", "fails"],
+  ["good a", "good a, undecided b", "fails", "fails"],
+  ["good a, good b", "good a", "fails", "fails"],
+  ["good a, undecided b", "good a", "fails", "fails"],
+  ["good a, good a", "good a", "fails", "fails"],
+] as const)(
+  "expecting `%s`, a scan with `%s` %s, and with --strict %s",
+  ([earlier, now, ...ends]) => {
+    const judge = (isStrict: boolean) => {
+      const differences = compareScans(createScan(earlier, 1), createScan(now, 7), isStrict);
+      if (differences.some(({ fails }) => fails)) return "fails";
+      return differences.length > 0 ? "warns" : "passes";
+    };
+    expect([judge(false), judge(true)]).toEqual(ends);
+  },
+);

@@ -1,0 +1,85 @@
+import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { formatRoutes } from "./scan-document.ts";
+import { verdictLabels } from "./scan-text.ts";
+
+/** A difference from the expected scan. Unless it `fails` the scan, it is a warning. */
+export type ScanDifference = { readonly message: string; readonly fails: boolean };
+
+const severities = { undecided: 0, good: 0, bounded: 1, differs: 2, broken: 3 } as const;
+
+const acceptHint = "To accept that, save a new result with --result";
+
+/**
+ * Compares a scan with an earlier one. A race is identified by its routes, because the ids and the positions of requests
+ * change with the tests.
+ */
+export function compareScans(
+  earlier: Scan,
+  current: Scan,
+  isStrict: boolean,
+): readonly ScanDifference[] {
+  const all = [...current.races, ...earlier.races];
+  return [...new Set(all.map(toKey))].flatMap((key) => {
+    const select = (races: readonly ScanEntry[]) =>
+      races.filter((race) => toKey(race) === key).sort(compareSeverity);
+    return compareRaces(select(earlier.races), select(current.races), isStrict).map(
+      ({ message, fails }) => ({
+        message: `${fails ? "" : "warning: "}${key}: ${message}`,
+        fails,
+      }),
+    );
+  });
+}
+
+function toKey({ requests: [first, second] }: ScanEntry): string {
+  return formatRoutes(first.route <= second.route ? [first, second] : [second, first]);
+}
+
+/** Sorts the worst race first. */
+function compareSeverity(one: ScanEntry, other: ScanEntry): number {
+  return getSeverity(other) - getSeverity(one) || other.brokenRules.length - one.brokenRules.length;
+}
+
+function getSeverity({ verdict }: ScanEntry): number {
+  return severities[verdict];
+}
+
+/** Compares the races of the same routes. There are several if the requests sent different statements. */
+function compareRaces(
+  earlier: readonly ScanEntry[],
+  current: readonly ScanEntry[],
+  isStrict: boolean,
+): readonly ScanDifference[] {
+  const isDecided = ({ verdict }: ScanEntry) => verdict !== "undecided";
+  const [expected, found] = [earlier.filter(isDecided), current.filter(isDecided)];
+  const [expectedOpen, open] = [earlier.length - expected.length, current.length - found.length];
+  const differences = found.flatMap((race, index) => compareRace(expected[index], race, isStrict));
+  if (open > expectedOpen)
+    return [...differences, { message: `not decided. ${acceptHint}`, fails: true }];
+  if (found.length < expected.length || current.length === 0) {
+    const message = `an expected race was not run. Check that the scan command still sends its requests. ${acceptHint}`;
+    return [...differences, { message, fails: true }];
+  }
+  const stillOpen = { message: "still not decided, so a violation may exist", fails: false };
+  return open > 0 ? [...differences, stillOpen] : differences;
+}
+
+function compareRace(
+  expected: ScanEntry | undefined,
+  race: ScanEntry,
+  isStrict: boolean,
+): readonly ScanDifference[] {
+  const was = expected === undefined ? "no finding" : verdictLabels[expected.verdict];
+  const change = `expected ${was}, found ${verdictLabels[race.verdict]}`;
+  const growth = getSeverity(race) - (expected === undefined ? 0 : getSeverity(expected));
+  const fail = (what: string) => [{ message: `${what}. ${acceptHint}`, fails: true }];
+  const newRule = race.brokenRules.find((name) => !expected?.brokenRules.includes(name));
+  const newError = race.errors.find((code) => !expected?.errors.includes(code));
+  if (growth > 0 && (isStrict || race.verdict === "broken")) return fail(change);
+  if (newRule !== undefined) return fail(`the rule "${newRule}" fails, which was not expected`);
+  if (isStrict && newError !== undefined) return fail(`the error ${newError} was not expected`);
+  if (growth > 0 && race.verdict === "differs") return [{ message: change, fails: false }];
+  if (growth >= 0 || expected?.verdict === "bounded") return [];
+  const message = `${change}. Save a new result with --result, or the finding can return unnoticed`;
+  return [{ message, fails: false }];
+}

@@ -1,0 +1,181 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { runsMaxDefault } from "../../common/limits.ts";
+import { type RaceServer, startServer } from "../../database/start-server.ts";
+import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import { noSandboxVariable } from "../applications/sandbox.ts";
+
+const originalDirectory = process.cwd();
+const root = mkdtempSync(join(tmpdir(), "keep-findings-"));
+const project = join(root, "project");
+const tables = `create table clubs (id uuid primary key)
+create table members (club uuid, token text, url text, since timestamptz default now())\n`;
+const scanFlags = { setup: "sh club migrate", serve: "sh club serve", scan: "sh club visit" };
+const rule = "select count(*) < 9 from members";
+const finding = "project/races/found/post-clubs-id-join-twice.json";
+
+let server: RaceServer;
+let first: Awaited<ReturnType<typeof run>>;
+
+beforeAll(async () => {
+  server = await startServer();
+  mkdirSync(project);
+  const fixture = join(import.meta.dirname, "fixture/club.mjs");
+  writeFileSync(join(project, "club"), `exec '${process.execPath}' '${fixture}' "$@"`);
+  const outputs = { save: "races/found", result: "scan.json", report: "scan.html" };
+  first = await run(undefined, { ...scanFlags, ...outputs, rule: [rule], format: "json" });
+});
+
+afterAll(async () => {
+  await server.stop();
+  rmSync(root, { recursive: true });
+});
+
+const read = (path: string) => readFileSync(join(root, path), "utf8");
+
+/** Runs a scan in the project, or races a file from the directory above it. */
+async function run(path: string | undefined, flags: Partial<RaceCommandOptions>, migration = "") {
+  writeFileSync(join(project, "migrations.sql"), `${tables}${migration}`);
+  const printed = { out: "", error: "" };
+  const defaults = { call: [], header: [], rule: [], restart: false, noSandbox: false };
+  vi.stubEnv(noSandboxVariable, "1");
+  process.chdir(path === undefined ? project : root);
+  try {
+    const status = await runRaceCommand(
+      path,
+      { ...defaults, levels: undefined, runs: runsMaxDefault, format: "text", ...flags },
+      {
+        read: (file) => ({ ok: true, value: readFileSync(file) }),
+        write: (files) => {
+          for (const file of files)
+            if (file.path !== undefined) writeFileSync(file.path, file.text);
+        },
+        out: (text) => {
+          printed.out += text;
+        },
+        error: (text) => {
+          printed.error += text;
+        },
+        progress: () => undefined,
+        width: 100,
+        withServer: (work) => work(server.directory),
+        watchMs: 20,
+      },
+    );
+    return { status, ...printed };
+  } finally {
+    process.chdir(originalDirectory);
+    vi.unstubAllEnvs();
+  }
+}
+
+test("a saved finding is private, has no absolute path, and keeps the rules and the bound", () => {
+  expect(first.error).toContain("may include tokens");
+  expect(statSync(join(root, finding)).mode & 0o077).toBe(0);
+  expect(read(finding)).not.toContain(root);
+  expect(JSON.parse(read(finding))).toMatchObject({
+    rules: { [rule]: rule },
+    recording: { preemptions: 1 },
+  });
+});
+
+test("a saved finding fails from another directory, and passes after a migration has fixed it", async () => {
+  const broken = await run(finding, {});
+  expect(broken).toMatchObject({ status: 1, out: expect.stringContaining("BROKEN") });
+  const fix = "alter table members add unique (club, token), add role text default 'guest'";
+  expect(await run(finding, {}, fix)).toMatchObject({ status: 0, error: "" });
+});
+
+test("a second scan with other ids, ports and cookies gives the same result and page, and passes --expect", async () => {
+  const outputs = { result: "again.json", report: "again.html", expect: "scan.json" };
+  const second = await run(undefined, { ...scanFlags, ...outputs, rule: [rule] });
+  expect([first.status, second.status, second.error]).toEqual([1, 0, ""]);
+  expect(JSON.parse(first.out).races).toMatchObject([
+    { verdict: "broken", requests: [{ route: "POST /clubs/:id/join" }, { number: 1 }] },
+  ]);
+  expect(read("project/again.json")).toBe(first.out);
+  expect(read("project/again.html")).toBe(read("project/scan.html"));
+  expect(read("project/scan.html")).toContain("insert into members");
+});
+
+test.for<[string, string | undefined, Partial<RaceCommandOptions>, string]>([
+  ["--save with a used directory", undefined, { save: "races" }, "the directory is not empty"],
+  ["--save with a file", undefined, { save: "club" }, "--save club: cannot be written"],
+  ["--save below a file", undefined, { save: "club/x" }, "not a directory"],
+  ["--save without --scan", finding, { save: "new" }, "Add --scan"],
+  ["a scan that expects other JSON", undefined, { expect: `../${finding}` }, "not a yichus scan"],
+  [
+    "a scan that expects a race",
+    undefined,
+    {
+      expect: join(import.meta.dirname, "../../../../lib/formats/solver/golden/races/outbox.json"),
+    },
+    "the result of a single race, not of a scan",
+  ],
+  ["a race that expects a scan", finding, { expect: "project/scan.json" }, "the result of a scan"],
+])("%s is refused before any command runs", async ([, path, flags, message]) => {
+  const commands = path === undefined && { ...scanFlags, setup: "touch started" };
+  expect(await run(path, { ...commands, ...flags })).toMatchObject({
+    status: 2,
+    out: "",
+    error: expect.stringContaining(message),
+  });
+  expect(existsSync(join(project, "started"))).toBe(false);
+});
+
+if (includesNightly) {
+  test("a saved finding works with --suggest and --replay", async () => {
+    const { out } = await run(finding, { suggest: true });
+    expect(out).toMatch(/serializable/i);
+    const replay = /--replay (\S+)/.exec(out)?.[1];
+    expect(await run(finding, { replay })).toMatchObject({
+      status: 1,
+      out: expect.stringContaining("The replayed interleaving"),
+    });
+  });
+
+  test("a saved finding postpones the expiry times that have passed since its recording", async () => {
+    const file = JSON.parse(read(finding));
+    const expiry = new Date(Date.now() - 60_000).toISOString();
+    for (const row of file.recording.tables.members.rows) row[3] = expiry;
+    file.recording.recordedAt -= 3_600_000;
+    file.rules = { valid: "select bool_and(since > now()) from members where url = ''" };
+    writeFileSync(join(root, `${finding}.json`), JSON.stringify(file));
+    const fix = "alter table members add unique (club, token)";
+    expect(await run(`${finding}.json`, {}, fix)).toMatchObject({ status: 0 });
+  });
+
+  test.for([
+    ["alter table members drop since", 'column "since" of relation "members" does not exist'],
+    ["alter table clubs rename to teams", "the table clubs does not exist"],
+  ])("after `%s`, a saved finding exits with 2", async ([migration, cause]) => {
+    expect(await run(finding, {}, migration)).toMatchObject({
+      status: 2,
+      error: expect.stringContaining(`do not fit the application's schema: ${cause}`),
+    });
+  });
+
+  test.for([
+    ["the server", { serve: "sh club migrate 2>/dev/null; sh club serve" }],
+    ["the scan command", { scan: "sh club migrate 2>/dev/null; sh club visit" }],
+  ] as const)("a finding is reproduced if %s creates the tables", async ([name, flags]) => {
+    const setup = "psql -c '' && echo KEY=abc >> $YICHUS_VALUES";
+    const { out } = await run(undefined, { ...scanFlags, setup, ...flags, save: name });
+    expect(out.includes("so it was saved too")).toBe("scan" in flags);
+    expect(await run(finding.replace("races/found", name), {})).toMatchObject({
+      status: 1,
+      out: expect.stringContaining("BROKEN"),
+    });
+  });
+}

@@ -1,0 +1,100 @@
+// Races a finding that `--save` has written.
+
+import { RaceProblem } from "../../common/problem.ts";
+import { isServerError } from "../../database/session.ts";
+import type { RaceResult } from "../../result/race-result.ts";
+import type { ApplicationCall } from "../applications/calls.ts";
+import {
+  type ApplicationOptions,
+  bootServers,
+  raceApplication,
+} from "../applications/race-application.ts";
+import type { SavedRecording } from "../applications/recording.ts";
+import type { ApplicationSettings } from "../applications/settings.ts";
+import type { ProxyState } from "../proxy/proxy-state.ts";
+import { loadWhilePaused } from "./copies.ts";
+import { loadSchema } from "./load-state.ts";
+import { postponeExpiry } from "./postpone-expiry.ts";
+import { adaptToRecording } from "./race-requests.ts";
+import { createStateReader, type SavedState } from "./saved-states.ts";
+
+export function raceSavedFinding(
+  socketDirectory: string,
+  settings: ApplicationSettings,
+  recording: SavedRecording,
+  options: ApplicationOptions,
+): Promise<RaceResult> {
+  const statuses = settings.calls.flatMap((call) =>
+    "method" in call ? (call.recorded?.status ?? []) : [],
+  );
+  return raceApplication(socketDirectory, settings, {
+    ...options,
+    adaptBackend: (backend) => ({
+      ...adaptToRecording(backend, statuses),
+      notes: { ...backend.notes },
+    }),
+    boot: (proxy, calls) =>
+      bootWithRows(proxy, calls, recording).catch((error: unknown) => {
+        throw isServerError(error) ? createMisfitError(error.message) : error;
+      }),
+  });
+}
+
+/** Starts the servers on the saved rows. The schema is the application's current one, so a migration can be the fix. */
+async function bootWithRows(
+  proxy: ProxyState,
+  calls: readonly ApplicationCall[],
+  recording: SavedRecording,
+): Promise<void> {
+  const reader = createStateReader(proxy.address);
+  const findMissingTable = async () => {
+    const { rows } = await reader.read();
+    return Object.entries(recording.tables).find(
+      ([name, table]) => !rows.has(name) && table.rows.length > 0,
+    )?.[0];
+  };
+  const load = async () =>
+    loadWhilePaused({ proxy, reader }, toState(recording, await reader.read()));
+  try {
+    if (recording.schema !== undefined)
+      await loadSchema(proxy.address, { dump: { ok: true, value: recording.schema } });
+    if ((await findMissingTable()) !== undefined) {
+      // The server may create the tables when it starts.
+      await bootServers(proxy, calls);
+      await Promise.all(calls.map(({ stop }) => stop()));
+      const missing = await findMissingTable();
+      if (missing !== undefined) throw createMisfitError(`the table ${missing} does not exist`);
+    }
+    // A server may both read and write rows when it starts.
+    await load();
+    await bootServers(proxy, calls);
+    await load();
+  } finally {
+    await reader.disconnect();
+  }
+}
+
+/** Returns the saved rows as a state of the current schema. New tables keep their rows, and new columns get defaults. */
+function toState(
+  { tables, sequences, recordedAt }: SavedRecording,
+  current: SavedState,
+): SavedState {
+  const { definition } = current.schema;
+  const saved = new Map(Object.entries(tables));
+  const savedTables = definition.tables.flatMap((table) => {
+    const columns = saved.get(table.name)?.columns;
+    return columns === undefined ? [] : { ...table, columns, generated: [] };
+  });
+  const state = {
+    schema: { ...current.schema, definition: { ...definition, tables: savedTables } },
+    rows: new Map([...saved].map(([name, { rows }]) => [name, rows])),
+    sequences: new Map(Object.entries(sequences).filter(([name]) => current.sequences.has(name))),
+  };
+  return postponeExpiry(state, recordedAt) ?? state;
+}
+
+function createMisfitError(cause: string): RaceProblem {
+  return new RaceProblem(
+    `The saved rows do not fit the application's schema: ${cause}. Edit /recording/tables in the settings file, or scan again with --save.`,
+  );
+}

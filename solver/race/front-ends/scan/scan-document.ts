@@ -1,0 +1,58 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
+import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { getRaceNotes } from "../../result/text/notes.ts";
+import { countErrors } from "../../result/verdict.ts";
+import type { HeaderList } from "../applications/parse-call.ts";
+import { toRoute } from "./choose-races.ts";
+import { createRedactor } from "./redact.ts";
+import type { ScannedRace, ScanResult } from "./scan-result.ts";
+
+/** Returns the document `yichus.scan/1`. */
+export function toScanDocument(scan: ScanResult): Scan {
+  const redact = createRedactor(listHeaders(scan));
+  // Further lines quote the application's output.
+  const toText = (text: string) => redact(text.replace(/\n.*/s, ""));
+  return {
+    schema: "yichus.scan/1",
+    races: scan.races.map((race) => toEntry(race, toText)),
+    leftOut: scan.leftOut.map(({ number, label, reason }) => ({
+      number,
+      route: toRoute(label),
+      reason: toText(reason),
+    })),
+    counts: scan.counts,
+    commandFailed: scan.commandFailure !== undefined,
+    notes: scan.notes.map(toText),
+  };
+}
+
+export function listHeaders({ races }: ScanResult): HeaderList {
+  return races.flatMap(({ requests }) => requests.flatMap(({ headers }) => headers));
+}
+
+/** Names a race by its routes, as in `POST /cart and POST /orders/:id/pay`. */
+export function formatRoutes([first, second]: ScanEntry["requests"]): string {
+  return `${first.route} ${first.number === second.number ? "twice" : `and ${second.route}`}`;
+}
+
+function toEntry(
+  { requests: [first, second], verdict, reason, runs, result, notes }: ScannedRace,
+  toText: (text: string) => string,
+): ScanEntry {
+  const outcomes = result?.levels.flatMap(getPasses).flatMap((pass) => pass.outcomes) ?? [];
+  const brokenRules = result?.rules.filter(
+    ({ builtIn }, index) => !builtIn && outcomes.some(({ broken }) => broken.includes(index)),
+  );
+  return {
+    requests: [
+      { number: first.number, route: first.route },
+      { number: second.number, route: second.route },
+    ],
+    verdict,
+    brokenRules: brokenRules?.map(({ name }) => name) ?? [],
+    errors: countErrors({ outcomes }).map(({ code }) => code),
+    reason: reason === undefined ? null : toText(reason),
+    runs,
+    notes: [...notes, ...(result === undefined ? [] : getRaceNotes(result))].map(toText),
+  };
+}

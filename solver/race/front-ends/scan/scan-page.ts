@@ -1,0 +1,65 @@
+import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { renderEntry, renderPage, renderRaceSections } from "../../result/page/race-page.ts";
+import type { ReportOptions } from "../../result/text/text.ts";
+import { redactRace } from "./redact.ts";
+import { formatRoutes, listHeaders } from "./scan-document.ts";
+import { failsScan, type ScanResult } from "./scan-result.ts";
+import { listFindings, renderCounts, verdictLabels } from "./scan-text.ts";
+
+/** Renders a scan as one self-contained HTML page: a list of the races, and a player for each finding. */
+export function renderScanPage(
+  scan: ScanResult,
+  document: Scan,
+  isStrict: boolean,
+  options: ReportOptions,
+): string {
+  const findings = listFindings(scan, isStrict);
+  const positions = findings.map((race) => scan.races.indexOf(race));
+  const lines = document.races.map((entry, index) => {
+    const position = positions.indexOf(index);
+    return renderRaceEntry(entry, position < 0 ? undefined : `finding-${position + 1}`);
+  });
+  const leftOut = document.leftOut.map(
+    ({ number, route, reason }) => `#${number} ${route}: ${reason}`,
+  );
+  const notes = new Set([...document.notes, ...document.races.flatMap((race) => race.notes)]);
+  const sections = findings.map(({ requests, result }, index) => {
+    if (result === undefined) return "";
+    const [id, title] = [`finding-${index + 1}`, formatRoutes(requests)];
+    // The digest covers the values of --header.
+    const source = { path: title, sha256: "0".repeat(64) };
+    const race = { ...redactRace(result, listHeaders(scan)), source };
+    return `<h2 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}</h2>
+${renderRaceSections(race, isStrict, options, `${id}-`)}`;
+  });
+  return renderPage({
+    ...getHeadline(scan, isStrict),
+    title: `a scan of ${formatCount(document.counts.recorded, "request")}`,
+    source: "--scan",
+    body: `<dl class="summary">
+${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n"))}${renderEntry("Notes", [...notes].map(escapeHtmlContent))}</dl>
+${sections.join("")}`,
+  });
+}
+
+function getHeadline({ races }: ScanResult, isStrict: boolean) {
+  const failing = races.filter((race) => failsScan(race, isStrict));
+  if (failing.some(({ verdict }) => verdict !== "undecided"))
+    return { headline: "Failed", badgeClass: "bad" };
+  if (failing.length > 0) return { headline: "Not decided", badgeClass: "unknown" };
+  return races.every(({ verdict }) => verdict === "good")
+    ? { headline: "Passed", badgeClass: "good" }
+    : { headline: "No wrong data found", badgeClass: "unknown" };
+}
+
+function renderRaceEntry(
+  { verdict, requests, runs, reason }: ScanEntry,
+  id: string | undefined,
+): string {
+  const numbers = [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
+  const name = escapeHtmlContent(`${numbers} ${formatRoutes(requests)}`);
+  const badgeClass = { broken: "bad", good: "good" }[verdict as string] ?? "unknown";
+  return `<div><dt class="mark ${badgeClass}">${verdictLabels[verdict]}</dt><dd>${id === undefined ? name : `<a href="#${id}">${name}</a>`}, ${formatCount(runs, "run")}${reason === null ? "" : `. ${escapeHtmlContent(reason)}`}</dd></div>\n`;
+}
