@@ -7,7 +7,8 @@ import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
 import type { ResultPass } from "../../result/race-result.ts";
 import { formatUndecided } from "../../result/text/verdict-text.ts";
 import { judgePass } from "../../result/verdict.ts";
-import { toReadKey } from "../../sql/literals.ts";
+import { omitSelectLists } from "../../sql/brief-statement.ts";
+import { toReadKey, toStatementShape } from "../../sql/literals.ts";
 import { createRequestCall } from "../applications/calls.ts";
 import { type ApplicationOptions, raceFromCurrentState } from "../applications/race-application.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
@@ -31,8 +32,8 @@ export type Racer = {
 export type RequestPair = readonly [ScannedRequest, ScannedRequest];
 
 type Attempt = Omit<ScannedRace, "requests" | "state"> & {
-  /** Where an undecided attempt ended: in the check of a request before the race, at the run limit, or elsewhere. */
-  readonly end?: "check" | "limit" | "race";
+  /** Where an undecided attempt ended: in the check before the race, for a reason that a repetition cannot change, or elsewhere. */
+  readonly end?: "check" | "final" | "race";
 };
 
 const renewalNote =
@@ -91,7 +92,7 @@ async function attemptRace(
     await clearMemory();
     const last = await tryAlone(copies, copies.pair[0], request, request.before);
     if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
-    const notes = [...falseRules.map(formatRuleNote), ...getCacheNotes(request, last.effect)];
+    const notes = [...falseRules.map(formatRuleNote), ...getMissingStatementNotes(request, last.effect)];
     return judgeRun(run, notes);
   } catch (error) {
     if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
@@ -187,9 +188,8 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   const pass = passes.find((each) => judgePass(each) === "undecided");
   const advice = race.levels.flatMap((level) => level.notes ?? []);
   const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
-  return isRunLimit(pass?.undecidedCode)
-    ? createUndecided(`${reason} Raise --runs.`, "limit", runs)
-    : createUndecided(reason, "race", runs);
+  if (isRunLimit(pass?.undecidedCode)) return createUndecided(`${reason} Raise --runs.`, "final", runs);
+  return createUndecided(reason, pass?.undecidedCode === "background_write" ? "final" : "race", runs);
 }
 
 function createUndecided(reason: string, end: NonNullable<Attempt["end"]>, runs = 0): Attempt {
@@ -200,18 +200,17 @@ function formatRuleNote({ name }: SqlRule): string {
   return `The rule "${name}" was not checked, because it is false before the race or after one request alone.`;
 }
 
-/** Returns a note if a request no longer reads a table that it writes, which may hide a race. */
-function getCacheNotes(request: ScannedRequest, repeated: RequestEffect): readonly string[] {
+/** Returns a note if a request no longer sends a statement on a table that it writes, which may hide a race. */
+function getMissingStatementNotes(request: ScannedRequest, repeated: RequestEffect): readonly string[] {
   const { tables } = request.before.schema.definition;
   const sent = new Set(repeated.statements.map(({ text }) => toReadKey(text)));
-  const isCached = readAccesses(request).some(
+  const missing = readAccesses(request).find(
     ({ text, references }) =>
       !sent.has(toReadKey(text)) &&
       references.some(({ table }) => request.ownTables.includes(tables[table]?.name ?? "")),
   );
-  return isCached
-    ? [
-        "A request sent fewer statements than when it was recorded, as with a cache. Only the later behavior was raced. Turn caches off, or pass --restart.",
-      ]
-    : [];
+  if (missing === undefined) return [];
+  return [
+    `A recorded statement did not recur and was not raced, as with a cache or an earlier request's background job. Turn those off, or pass --restart: ${omitSelectLists(toStatementShape(missing.text))}`,
+  ];
 }
