@@ -7,11 +7,10 @@ import { type ExploredLevel, raceLevel } from "../../search/race-level.ts";
 import { toStatementShape } from "../../sql/literals.ts";
 import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
 import { allowPollers, watchIdle } from "./pollers.ts";
-import type { CallPacing } from "./proxied-call.ts";
 import { getProxyNotes } from "./proxy-notes.ts";
 import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 import type { ProxyRaceState } from "./race-state.ts";
-import { warmUp } from "./warm-up.ts";
+import { chooseSilenceWaitMode, warmUp } from "./warm-up.ts";
 
 const emptyResult: ExploredLevel = {
   graph: { steps: [], end: undefined },
@@ -99,14 +98,6 @@ async function forgetThrownFailure(proxy: ProxyState, error: unknown): Promise<v
   if (!(error instanceof AssumptionError) || error !== proxy.pendingError) return;
   await endInterleaving(proxy);
   proxy.pendingError = undefined;
-}
-
-function chooseSilenceWaitMode({
-  unattributedStatement,
-  pacing,
-}: ProxyRaceState): CallPacing["silenceWaitMode"] {
-  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
-  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }
 
 function canHideConstantQueries({ options, failed }: ProxyRaceState): boolean {

@@ -5,6 +5,7 @@ import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-
 import { compareSteps } from "../../scheduler/varying.ts";
 import type { LevelOptions } from "../../search/options.ts";
 import { throwPendingError } from "./between-interleavings.ts";
+import type { CallPacing } from "./proxied-call.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
 /**
@@ -38,6 +39,8 @@ export async function warmUp(
   const cold = await run(0);
   // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
   if (options.sharedWatch === undefined) await sleep(2 * options.watchMs);
+  // As in the search, an unexpected statement in a later run starts the race again, with waits.
+  else pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
   throwPendingError(proxy);
   const silentCallIndex = findSilentCall(cold);
   if (silentCallIndex !== undefined && !raceState.failed.has("queriesRecur"))
@@ -51,4 +54,13 @@ export async function warmUp(
       break;
   }
   return [cold, warm];
+}
+
+/** Returns when to wait for silence, given what the calls have done so far. */
+export function chooseSilenceWaitMode({
+  unattributedStatement,
+  pacing,
+}: ProxyRaceState): CallPacing["silenceWaitMode"] {
+  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
+  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }

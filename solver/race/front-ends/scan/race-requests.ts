@@ -92,7 +92,10 @@ async function attemptRace(
     await clearMemory();
     const last = await tryAlone(copies, copies.pair[0], request, request.before);
     if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
-    const notes = [...falseRules.map(formatRuleNote), ...getMissingStatementNotes(request, last.effect)];
+    const notes = [
+      ...falseRules.map(formatRuleNote),
+      ...getMissingStatementNotes(request, last.effect),
+    ];
     return judgeRun(run, notes);
   } catch (error) {
     if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
@@ -188,8 +191,13 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   const pass = passes.find((each) => judgePass(each) === "undecided");
   const advice = race.levels.flatMap((level) => level.notes ?? []);
   const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
-  if (isRunLimit(pass?.undecidedCode)) return createUndecided(`${reason} Raise --runs.`, "final", runs);
-  return createUndecided(reason, pass?.undecidedCode === "background_write" ? "final" : "race", runs);
+  if (isRunLimit(pass?.undecidedCode))
+    return createUndecided(`${reason} Raise --runs.`, "final", runs);
+  return createUndecided(
+    reason,
+    pass?.undecidedCode === "background_write" ? "final" : "race",
+    runs,
+  );
 }
 
 function createUndecided(reason: string, end: NonNullable<Attempt["end"]>, runs = 0): Attempt {
@@ -201,7 +209,10 @@ function formatRuleNote({ name }: SqlRule): string {
 }
 
 /** Returns a note if a request no longer sends a statement on a table that it writes, which may hide a race. */
-function getMissingStatementNotes(request: ScannedRequest, repeated: RequestEffect): readonly string[] {
+function getMissingStatementNotes(
+  request: ScannedRequest,
+  repeated: RequestEffect,
+): readonly string[] {
   const { tables } = request.before.schema.definition;
   const sent = new Set(repeated.statements.map(({ text }) => toReadKey(text)));
   const missing = readAccesses(request).find(
