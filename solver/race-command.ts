@@ -4,7 +4,7 @@ import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { countMax, formatFlags, resultFlags } from "./command-line.ts";
 import { ignorableOrders } from "./race/common/ignored-orders.ts";
 import { runsMaxDefault, stepsMaxDefault } from "./race/common/limits.ts";
-import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
+import type { IsolationLevel, RaceCommandContext } from "./race/front-ends/command-options.ts";
 
 const levelsByFlagValue: Readonly<Record<string, readonly IsolationLevel[]>> = {
   "read-committed": ["read committed"],

@@ -5,3 +5,11 @@ export const firstUserOid = 16384;
 export function toColumnKey(table: number, columnNumber: number): string {
   return `${table} ${columnNumber}`;
 }
+
+/** Returns the key of each column of a table. */
+export function getColumnKeys(table: {
+  oid: number;
+  numbers: readonly number[];
+}): readonly string[] {
+  return table.numbers.map((number) => toColumnKey(table.oid, number));
+}

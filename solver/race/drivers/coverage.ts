@@ -2,13 +2,13 @@
 // the setup satisfies, so their race must not pass.
 
 import type { Note } from "../common/note.ts";
-import { diffRows } from "../common/row-diff.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { formatSqlState } from "../result/text/format.ts";
-import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import { changesTable, type ExecutedStep, hasWrittenInStep } from "../scheduler/executed-step.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import { listGraphNodes } from "../search/graph.ts";
 import type { RuleChecker } from "../search/options.ts";
 import { type ExploredLevel, isPassingExploration } from "../search/race-level.ts";
 
@@ -71,7 +71,11 @@ export function trackCoverage(
     if (outcome?.ok === true) call.statuses.add(getStatus?.(outcome.value) ?? 0);
     else call.error ??= outcome?.error;
     call.hasSent ||= steps.some(({ participantIndex }) => participantIndex === call.index);
-    if (formatNoWrite) call.hasWritten ||= steps.some((step) => hasWrittenInStep(step, call.index));
+    const hasWritten = (step: ExecutedStep) =>
+      step.responses.some(
+        ([index, response]) => index === call.index && hasWrittenInStep(step, response),
+      );
+    if (formatNoWrite) call.hasWritten ||= steps.some(hasWritten);
   };
   return {
     calls,
@@ -152,35 +156,8 @@ export function createUntestedNote(reason: string): Note {
   return { code: "untested", message: `POSSIBLY UNTESTED: ${reason}` };
 }
 
-/**
- * Returns whether a call wrote to a table in a step. PostgreSQL's command tag (`done`) reveals a write that changes no
- * value, and comparing the rows reveals a write made inside a function.
- */
-function hasWrittenInStep(step: ExecutedStep, callIndex: number): boolean {
-  const writeTagPattern = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
-  const responses = step.responses.filter(([responderIndex]) => responderIndex === callIndex);
-  if (responses.some(([, response]) => "done" in response && writeTagPattern.test(response.done)))
-    return true;
-  const tables = step.observation?.committed?.after ?? [];
-  return responses.length > 0 && tables.some((_, index) => changesTable(step, index));
-}
-
 /** Returns whether any step of either pass commits a change to a table's rows. */
 function isChanged({ graph, overlap }: ExploredLevel, tableIndex: number): boolean {
-  const nodes = new Set([graph, overlap?.graph ?? graph]);
-  for (const { steps } of nodes) {
-    for (const { step, next } of steps) {
-      if (changesTable(step, tableIndex)) return true;
-      nodes.add(next);
-    }
-  }
-  return false;
-}
-
-function changesTable({ observation }: ExecutedStep, tableIndex: number): boolean {
-  const committed = observation?.committed;
-  const [before, after] = [committed?.before[tableIndex], committed?.after[tableIndex]];
-  if (before === after) return false;
-  const { removed, added } = diffRows(before, after);
-  return removed.length + added.length > 0;
+  const nodes = [graph, overlap?.graph ?? graph].flatMap(listGraphNodes);
+  return nodes.some(({ steps }) => steps.some(({ step }) => changesTable(step, tableIndex)));
 }

@@ -144,16 +144,7 @@ function createSerialRunner(
     });
     const choose = (_: number, enabled: readonly number[]) =>
       participantIndexes.find((index) => enabled.includes(index)) ?? -1;
-    const { level, connectionsMax = Number.POSITIVE_INFINITY } = options;
-    const interleavingOptions = {
-      level,
-      connectionsMax,
-      choose,
-      observedSteps: [],
-      before: options.before,
-      varying,
-    };
-    return finish(await runInterleaving(dbState, selectedCalls, interleavingOptions));
+    return finish(await runInterleaving(dbState, selectedCalls, { ...options, choose }));
   };
   const runAllPermutations = async (
     participantIndexes: readonly number[],

@@ -1,15 +1,8 @@
-import type { Race, RaceLevel, RaceStatement, RaceStep } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceLevel, RaceStep } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getNoteText } from "../common/note.ts";
-import { formatParameter } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
-import type { SentStatement } from "../scheduler/executed-step.ts";
-import {
-  maskStatementText,
-  toPositionKey,
-  toRaceResponse,
-  type VaryingValues,
-} from "../scheduler/varying.ts";
+import { toRaceResponse, toRaceStatement, type VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult, StepGraph } from "../search/graph.ts";
 import type { ExploredLevel } from "../search/race-level.ts";
 import {
@@ -132,21 +125,5 @@ function memoize<Key, Rest extends unknown[]>(
     const index = cache.get(key) ?? compute(key, ...rest);
     cache.set(key, index);
     return index;
-  };
-}
-
-function toRaceStatement(
-  { begin, text, parameters }: SentStatement,
-  varying: VaryingValues,
-): RaceStatement {
-  const values = parameters.map((value, index) =>
-    varying.positions.has(toPositionKey(text, "parameter", index))
-      ? { varies: true as const }
-      : formatParameter(value),
-  );
-  return {
-    ...(begin === undefined ? {} : { begin }),
-    text: maskStatementText(text, varying),
-    ...(values.length === 0 ? {} : { parameters: values }),
   };
 }

@@ -1,6 +1,6 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import { diffRows, subtractRows } from "../common/row-diff.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
@@ -26,11 +26,11 @@ export function toCommittedState(
 }
 
 function maskRows(
-  { oid, numbers }: ResultSchemaTable,
+  table: ResultSchemaTable,
   rows: TableSnapshot[number],
   { columns }: VaryingValues,
 ) {
-  const keys = numbers.map((number) => toColumnKey(oid, number));
+  const keys = getColumnKeys(table);
   return rows
     .map((row) => row.map((value, column) => maskValue(value, columns, keys[column] ?? "")))
     .sort(compareRows);

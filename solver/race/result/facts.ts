@@ -1,27 +1,26 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import type { QueryResponse } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { locateColumn, maskValue, toRaceResponse } from "../scheduler/varying.ts";
+import {
+  type ColumnLocation,
+  locateColumn,
+  maskValue,
+  toRaceResponse,
+} from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { describeStatement } from "../sql/describe.ts";
 import type { MaskingContext } from "./committed.ts";
 
 export type FactContext = MaskingContext & { readonly nameId: IdNamer };
 
-/** The set of `VaryingValues` and the key for each column of a row. */
-type ColumnKeys = readonly (readonly [ReadonlySet<string>, string])[];
-
 /** Returns one fact for each row of the tables. */
 export function getRowFacts(snapshot: TableSnapshot, context: FactContext): readonly Fact[] {
-  return context.tables.flatMap(({ oid, numbers }, table) => {
-    const keys: ColumnKeys = numbers.map((number) => [
-      context.varying.columns,
-      toColumnKey(oid, number),
-    ]);
-    return (snapshot[table] ?? []).map((row) => toFact(table, [row], keys, context.nameId));
+  return context.tables.flatMap((table, index) => {
+    const keys = getColumnKeys(table).map((key): ColumnLocation => [context.varying.columns, key]);
+    return (snapshot[index] ?? []).map((row) => toFact(index, [row], keys, context.nameId));
   });
 }
 
@@ -55,25 +54,20 @@ function toResponseFact(
   position: readonly number[],
   text: string,
   response: QueryResponse,
-  context: FactContext,
+  { varying, nameId }: FactContext,
 ): Fact {
   if ("refused" in response)
-    return toFact(
-      [position, toRaceResponse(text, response, context.varying)],
-      [],
-      [],
-      context.nameId,
-    );
+    return toFact([position, toRaceResponse(text, response, varying)], [], [], nameId);
   const { done, columns, rows } = response;
-  const keys = columns?.map((_, index) => locateColumn(text, response, index, context.varying));
+  const keys = columns?.map((_, index) => locateColumn(text, response, index, varying));
   const head = [position, done, columns?.map(({ name }) => name)];
-  return toFact(head, rows, keys ?? [], context.nameId);
+  return toFact(head, rows, keys ?? [], nameId);
 }
 
 function toFact(
   head: unknown,
   rows: TableSnapshot[number],
-  keys: ColumnKeys,
+  keys: readonly ColumnLocation[],
   nameId: IdNamer,
 ): Fact {
   const ids: string[] = [];

@@ -1,3 +1,4 @@
+import { diffRows } from "../common/row-diff.ts";
 import type { AccessSet } from "../database/footprint.ts";
 import type { TableSnapshot } from "../database/read-tables.ts";
 import type { QueryResponse } from "../database/session.ts";
@@ -65,3 +66,22 @@ export type Loop = {
   /** Whether the call has left the loop without the help of another call. Such a loop is not polling. */
   readonly isFinite: boolean;
 };
+
+/**
+ * Returns whether a statement wrote to a table in a step. Its command tag (`done`) reveals a write that changes no
+ * value, and comparing the committed rows reveals a write made inside a function.
+ */
+export function hasWrittenInStep(step: ExecutedStep, response: QueryResponse): boolean {
+  if ("done" in response && /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/.test(response.done))
+    return true;
+  return step.observation?.committed?.after.some((_, index) => changesTable(step, index)) ?? false;
+}
+
+/** Returns whether a step commits a change to a table's rows. */
+export function changesTable({ observation }: ExecutedStep, tableIndex: number): boolean {
+  const committed = observation?.committed;
+  const [before, after] = [committed?.before[tableIndex], committed?.after[tableIndex]];
+  if (before === after) return false;
+  const { removed, added } = diffRows(before, after);
+  return removed.length + added.length > 0;
+}

@@ -1,6 +1,7 @@
 import { loopsMax, pollRepeatsMax, stepsMaxDefault } from "../common/limits.ts";
 import { UndecidedError } from "../common/problem.ts";
 import { createEmptyAccessSet } from "../database/footprint.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
 import type { ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
 import { getNextRequest, type Participant, type StatementRequest } from "./participant.ts";
 import {
@@ -14,26 +15,15 @@ import {
 } from "./polling.ts";
 import type { VaryingValues } from "./varying.ts";
 
-/** Decides which participants may take the next step of one interleaving, so that every interleaving ends. */
-export type FairScheduler = {
-  /**
-   * Records a step, and adds the participants that may take the next one. Throws `UndecidedError` if the interleaving
-   * does not end.
-   */
-  readonly completeStep: (
-    step: Omit<ExecutedStep, "enabled">,
-    knownStep: ExecutedStep | undefined,
-  ) => ExecutedStep;
-  /** Returns the loops that the finished interleaving has revealed. */
-  readonly getNewLoops: () => readonly Loop[];
-};
-
-/** Creates a scheduler under which a call that yields in a polling loop goes on only when no other call can. */
+/**
+ * Creates the scheduler that decides who may take the next step of one interleaving, so that the interleaving ends. A
+ * call that yields in a polling loop goes on only when no other call can.
+ */
 export function createFairScheduler(
   participants: readonly Participant[],
-  { loops: knownLoops, stepsMax }: { readonly loops: readonly Loop[]; readonly stepsMax: number },
+  { loops: knownLoops, stepsMax }: RaceDatabaseState,
   varying: VaryingValues,
-): FairScheduler {
+) {
   const histories = participants.map(({ index }) => createCallHistory(index, knownLoops, varying));
   const newLoops: (readonly [CallHistory, Loop])[] = [];
   /** The participant of each step. */
@@ -54,11 +44,18 @@ export function createFairScheduler(
       .sort((one, other) => actors.lastIndexOf(one) - actors.lastIndexOf(other))[0];
   };
   return {
-    completeStep: (partialStep, knownStep) => {
+    /**
+     * Records a step, and adds the participants that may take the next one. Throws `UndecidedError` if the interleaving
+     * does not end.
+     */
+    completeStep: (partialStep: Omit<ExecutedStep, "enabled">, knownStep?: ExecutedStep) => {
       const requests = participants.map(getNextRequest);
       const step = { ...partialStep, enabled: requests.map((request) => request !== undefined) };
       if (actors.push(step.participantIndex) >= stepsMax && step.enabled.includes(true))
-        throw createStepLimitError(participants, step, stepsMax);
+        throw new UndecidedError({
+          code: "step_limit",
+          message: `an interleaving reached the limit of ${stepsMax} steps; bound the loop, or raise the limit with --steps or the option steps. ${participants[step.participantIndex]?.name} last sent: ${step.statement.text}`,
+        });
       const yielding = histories.map((history, index) => {
         recordStep(history, { ...step, observation: (knownStep ?? step).observation });
         const loop = discoverLoop(history);
@@ -66,7 +63,11 @@ export function createFairScheduler(
         const request = requests[index];
         return request && getYieldingLoop(history, toSentStatement(request));
       });
-      if (knownLoops.length + newLoops.length > loopsMax) throw createLoopLimitError();
+      if (knownLoops.length + newLoops.length > loopsMax)
+        throw new UndecidedError({
+          code: "step_limit",
+          message: `the calls have more than ${loopsMax} polling loops or results of them; wait with a blocking lock instead`,
+        });
       const loops = yielding.filter((loop) => loop !== undefined);
       const affectsYielding = wasYielding || loops.length > 0;
       wasYielding = loops.length > 0;
@@ -75,6 +76,7 @@ export function createFairScheduler(
       if (wasYielding && !enabled.includes(true)) enabled[chooseYielding(loops) ?? 0] = true;
       return withDependenceOnAll({ ...step, enabled });
     },
+    /** Returns the loops that the finished interleaving has revealed. */
     getNewLoops: () =>
       newLoops.map(([history, loop]) => ({
         ...loop,
@@ -127,23 +129,5 @@ function createLivelockError(
   return new UndecidedError({
     code: "livelock",
     message: `a loop does not end, and no other call can continue; check that every path releases its locks. For a long loop that ends by itself, raise --steps or the option steps. ${repeats.join(". ")}`,
-  });
-}
-
-function createStepLimitError(
-  participants: readonly Participant[],
-  { participantIndex, statement }: ExecutedStep,
-  stepsMax: number,
-): UndecidedError {
-  return new UndecidedError({
-    code: "step_limit",
-    message: `an interleaving reached the limit of ${stepsMax} steps; bound the loop, or raise the limit with --steps or the option steps. ${participants[participantIndex]?.name} last sent: ${statement.text}`,
-  });
-}
-
-function createLoopLimitError(): UndecidedError {
-  return new UndecidedError({
-    code: "step_limit",
-    message: `the calls have more than ${loopsMax} polling loops or results of them; wait with a blocking lock instead`,
   });
 }

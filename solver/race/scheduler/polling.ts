@@ -4,12 +4,22 @@
 // interleaving that has them is equivalent to one that does not.
 
 import { pollAttemptsMax, pollRepeatsMax } from "../common/limits.ts";
-import { diffRows } from "../common/row-diff.ts";
-import { formatParameter, type QueryResponse } from "../database/session.ts";
+import type { QueryResponse } from "../database/session.ts";
 import { toStatementShape } from "../sql/literals.ts";
 import { trimSemicolons } from "../sql/script.ts";
-import type { Exchange, ExecutedStep, Loop, SentStatement } from "./executed-step.ts";
-import { maskStatementText, toPositionKey, toRaceResponse, type VaryingValues } from "./varying.ts";
+import {
+  type Exchange,
+  type ExecutedStep,
+  hasWrittenInStep,
+  type Loop,
+  type SentStatement,
+} from "./executed-step.ts";
+import {
+  maskStatementText,
+  toRaceResponse,
+  toRaceStatement,
+  type VaryingValues,
+} from "./varying.ts";
 
 /** An exchange with keys for comparison, in which the varying values are masked. */
 type Entry = Exchange & {
@@ -67,7 +77,7 @@ export function recordStep(history: CallHistory, step: ExecutedStep): readonly Q
     if (statement === undefined) return [];
     entries.push({
       ...toEntry({ statement, response }, varying),
-      hasWritten: hasWritten(step, response),
+      hasWritten: hasWrittenInStep(step, response),
       otherStepCount: history.otherStepCount,
     });
     const loop = history.loops.find((known) => !known.isFinite && endsWithAttempt(history, known));
@@ -171,21 +181,6 @@ function toEntry(
   return { ...exchange, shape: toStatementShape(statement.text), statementKey, key };
 }
 
-function toStatementKey({ text, parameters }: SentStatement, varying: VaryingValues): string {
-  const values = parameters.map((value, index) =>
-    varying.positions.has(toPositionKey(text, "parameter", index)) ? 0 : formatParameter(value),
-  );
-  return JSON.stringify([maskStatementText(text, varying), values]);
-}
-
-/** Returns whether a response reports written rows, or its step has changed the committed ones. */
-function hasWritten({ observation }: ExecutedStep, response: QueryResponse): boolean {
-  if ("done" in response && /^(?:INSERT|UPDATE|DELETE|MERGE)\b.* [1-9]\d*$/.test(response.done))
-    return true;
-  const { before = [], after = [] } = observation?.committed ?? {};
-  return before.some((rows, index) => {
-    if (rows === after[index]) return false;
-    const { removed, added } = diffRows(rows, after[index]);
-    return removed.length + added.length > 0;
-  });
+function toStatementKey(statement: SentStatement, varying: VaryingValues): string {
+  return JSON.stringify(toRaceStatement({ ...statement, begin: undefined }, varying));
 }

@@ -2,11 +2,9 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { createNotifier } from "../common/notifier.ts";
 import { RaceProblem } from "../common/problem.ts";
 import { resumeProcess } from "../database/pause-process.ts";
-import type { RaceSession } from "../database/session.ts";
 import type { RaceDatabaseState } from "./database-state.ts";
-import { NeedsTemplateError } from "./execute.ts";
+import { createLockTimeoutError, NeedsTemplateError } from "./execute.ts";
 import type { ExecutedStep } from "./executed-step.ts";
-import { explainStuck } from "./explain-stuck.ts";
 import { createFairScheduler, toSentStatement } from "./fairness.ts";
 import {
   type CallOutcome,
@@ -15,11 +13,11 @@ import {
   type Participant,
   type RaceCall,
 } from "./participant.ts";
-import { createPoolSlots } from "./pool-slots.ts";
-import { failInterleaving, type InterleavingState, waitUntilQuiet } from "./run-step.ts";
+import { createPoolSlots, type PoolSlots } from "./pool-slots.ts";
+import { type InterleavingState, waitUntilQuiet } from "./run-step.ts";
 import { startParticipant } from "./start-participant.ts";
 import { createStepWatcher } from "./step-watcher.ts";
-import type { VaryingValues } from "./varying.ts";
+import { createVaryingValues, type VaryingValues } from "./varying.ts";
 
 /** One interleaving, from the setup to its end. */
 export type ExecutedInterleaving = {
@@ -39,9 +37,9 @@ export type InterleavingOptions = {
   /** Chooses the participant that takes the next step. It is called again from step 0 if the interleaving starts over. */
   readonly choose: (stepIndex: number, enabled: readonly number[]) => number;
   /** The leading steps that an earlier run has already observed. */
-  readonly observedSteps: readonly ExecutedStep[];
+  readonly observedSteps?: readonly ExecutedStep[];
   /** How many connections all participants may have at a time. */
-  readonly connectionsMax: number;
+  readonly connectionsMax?: number | undefined;
   /**
    * Whether to record each step's footprint: the relations that it touches. Without footprints, every step depends on
    * every other.
@@ -80,7 +78,12 @@ async function attemptInterleaving(
   calls: readonly RaceCall[],
   options: InterleavingOptions,
 ): Promise<ExecutedInterleaving> {
-  const { level, connectionsMax, splitsAutocommit = false, before } = options;
+  const {
+    level,
+    connectionsMax = Number.POSITIVE_INFINITY,
+    splitsAutocommit = false,
+    before,
+  } = options;
   await before?.();
   await dbState.reset(level);
   dbState.idRanges.reset();
@@ -98,11 +101,9 @@ async function attemptInterleaving(
     running: new Map(),
     failure: undefined,
   };
-  const fail = (error: unknown) => failInterleaving(interleaving, error);
-  const startedParticipants = calls.map((call, index) =>
-    startParticipant(dbState, notifier, { index, call, slots, fail }),
+  participants.push(
+    ...calls.map((call, index) => startParticipant(interleaving, slots, index, call)),
   );
-  participants.push(...startedParticipants.map(({ participant }) => participant));
   try {
     await waitUntilQuiet(interleaving);
     const enabled = participants.map((participant) => getNextRequest(participant) !== undefined);
@@ -115,7 +116,7 @@ async function attemptInterleaving(
     const stuckMessages = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
     return { enabled, steps, ended, stuckMessages, wasPoolFull: slots.wasFull };
   } finally {
-    for (const { abandon } of startedParticipants) abandon();
+    interleaving.sendOptions = { ...interleaving.sendOptions, isOver: true };
     for (const wake of slots.queue.splice(0)) wake();
     await abortInterleaving(interleaving);
   }
@@ -125,15 +126,11 @@ async function attemptInterleaving(
 async function runSteps(
   interleaving: InterleavingState,
   initiallyEnabled: readonly boolean[],
-  { choose, observedSteps, recordsFootprints = false, varying }: InterleavingOptions,
+  { choose, observedSteps = [], recordsFootprints = false, varying }: InterleavingOptions,
 ): Promise<readonly ExecutedStep[]> {
   const { participants, dbState } = interleaving;
   const watcher = createStepWatcher(interleaving, recordsFootprints);
-  const scheduler = createFairScheduler(
-    participants,
-    dbState,
-    varying ?? { columns: new Set(), positions: new Set() },
-  );
+  const scheduler = createFairScheduler(participants, dbState, varying ?? createVaryingValues());
   // The rows of a locked table are known only if the steps before the lock were observed.
   const stepsToSkip = observedSteps.some(({ observation }) => observation?.hasUnreadableTable)
     ? []
@@ -153,16 +150,13 @@ async function runSteps(
     const observation = await (knownStep === undefined
       ? watcher.runObserved(participant, request)
       : watcher.runUnobserved(participant, request, knownStep));
+    // The participant that took the step comes first, and the others follow by index.
+    const getRank = (index: number) => (index === participantIndex ? -1 : index);
+    const responses = interleaving.currentStep.responses.toSorted(
+      ([one], [other]) => getRank(one) - getRank(other),
+    );
     const step = scheduler.completeStep(
-      {
-        participantIndex,
-        statement,
-        responses: interleaving.currentStep.responses.toSorted(
-          ([one], [other]) =>
-            getSortRank(one, participantIndex) - getSortRank(other, participantIndex),
-        ),
-        observation,
-      },
+      { participantIndex, statement, responses, observation },
       knownStep,
     );
     steps.push(step);
@@ -179,15 +173,48 @@ function rethrowRaceProblems(participants: readonly Participant[]): void {
   }
 }
 
-/** Ranks the participant that took the step first, and the others by index. */
-function getSortRank(index: number, participantIndex: number): number {
-  return index === participantIndex ? -1 : index;
+/**
+ * Returns what each stuck participant waits for. These are deadlocks that the server cannot detect. Throws an
+ * `UndecidedError` if `lock_timeout` would end one of the waits.
+ */
+async function explainStuck(
+  { dbState, participants, running }: InterleavingState,
+  { max, queue }: PoolSlots,
+): Promise<readonly string[]> {
+  const messages: string[] = [];
+  for (const { name, requests, ended } of participants) {
+    const timed = requests.find((request) => running.get(request)?.running.hasLockTimeout);
+    if (timed !== undefined) throw createLockTimeoutError(name, timed.query.text);
+    const [waiting] = requests;
+    if (waiting === undefined) {
+      if (ended === undefined) {
+        const poolMessage = `a connection: the pool (size ${max}) is exhausted`;
+        messages.push(`${name} is waiting for ${queue.length > 0 ? poolMessage : "another call"}`);
+      }
+      continue;
+    }
+    const { rows } = await dbState.observer.query<{ pids: readonly number[] }>(
+      "select pg_blocking_pids($1) as pids",
+      [waiting.session.process],
+    );
+    const holders = participants.flatMap((participant) =>
+      [...participant.sessions].some(({ process }) => rows[0]?.pids.includes(process))
+        ? [participant.name]
+        : [],
+    );
+    const holderNames = holders.includes(name)
+      ? `another connection of ${name}`
+      : holders.join(" and ") || "a connection outside the calls";
+    messages.push(
+      `${name} is blocked forever on a lock held by ${holderNames}: ${waiting.query.text}`,
+    );
+  }
+  return messages;
 }
 
 /** Cancels waiting statements and rolls back open transactions, so that the next interleaving can begin. */
 async function abortInterleaving(interleaving: InterleavingState): Promise<void> {
   const { dbState, participants, running } = interleaving;
-  interleaving.sendOptions = { ...interleaving.sendOptions, isOver: true };
   for (const request of participants.flatMap(({ requests }) => [...requests])) {
     if (!running.has(request)) {
       request.settle({ ok: false, error: createAbandonedError() });
@@ -196,12 +223,10 @@ async function abortInterleaving(interleaving: InterleavingState): Promise<void>
     resumeProcess(request.session.process);
     await dbState.observer.query("select pg_cancel_backend($1)", [request.session.process]);
   }
-  const rollBack = (session: RaceSession) =>
-    session.state() === "none" ? undefined : session.send({ text: "rollback" });
   const pendingBySession = new Map([...running].map(([{ session }, { done }]) => [session, done]));
   const rollbacks = dbState.sessions.flat().map(async (session) => {
     await pendingBySession.get(session);
-    await rollBack(session);
+    if (session.state() !== "none") await session.send({ text: "rollback" });
   });
   await Promise.all([...rollbacks, ...pendingBySession.values()]);
 }

@@ -1,9 +1,7 @@
 import type pg from "pg";
-import type { Notifier } from "../common/notifier.ts";
 import type { RaceSession } from "../database/session.ts";
 import { describeStatement } from "../sql/describe.ts";
 import { toStepStatement } from "../sql/step-text.ts";
-import type { RaceDatabaseState } from "./database-state.ts";
 import {
   type CallConnection,
   createAbandonedError,
@@ -13,56 +11,50 @@ import {
   type SchedulerControls,
 } from "./participant.ts";
 import { acquireSlot, type PoolSlots, releaseSlot } from "./pool-slots.ts";
-
-export type StartedParticipant = {
-  readonly participant: Participant;
-  /** Rejects the call's further requests. */
-  readonly abandon: () => void;
-};
-
-type ParticipantOptions = Pick<SchedulerControls, "fail"> & {
-  readonly index: number;
-  readonly call: RaceCall;
-  readonly slots: PoolSlots;
-};
+import { failInterleaving, type InterleavingState } from "./run-step.ts";
 
 type PendingBegin = Pick<ScheduledStatement, "begin" | "openingSql">;
 
-/** Starts a participant's call. Its statements are queued until the scheduler sends them. */
+/** Starts a participant's call. Its statements are queued until the scheduler sends them, and fail once it has ended. */
 export function startParticipant(
-  dbState: Pick<RaceDatabaseState, "sessions" | "openSession" | "mode">,
-  notifier: Notifier,
-  { index, call, slots, fail }: ParticipantOptions,
-): StartedParticipant {
-  const participant = createParticipant(index, call.name);
+  interleaving: InterleavingState,
+  slots: PoolSlots,
+  index: number,
+  call: RaceCall,
+): Participant {
+  const { dbState, notifier } = interleaving;
+  const progress = { isRunning: true, isBusy: false, ended: undefined };
+  const participant: Participant = {
+    index,
+    name: call.name,
+    requests: [],
+    sessions: new Set(),
+    ...progress,
+  };
   const usedSessionNumbers = new Set<number>();
   const pendingBegins = new Map<RaceSession, PendingBegin>();
-  let isOver = false;
+  const isOver = () => interleaving.sendOptions.isOver;
   const refuse = createRefuser();
   const submit = (statement: ScheduledStatement) => {
-    if (isOver) statement.settle({ ok: false, error: createAbandonedError() });
-    else
-      enqueueStatement(
-        participant,
-        notifier,
-        dbState.mode.interceptor?.rewrite(statement) ?? statement,
-      );
+    if (isOver()) return statement.settle({ ok: false, error: createAbandonedError() });
+    enqueueStatement(participant, dbState.mode.interceptor?.rewrite(statement) ?? statement);
+    update({ isRunning: false });
   };
   const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
-    if (isOver) return refuse();
+    if (isOver()) return refuse();
     const isSessionIdle = participant.requests.every((request) => request.session !== session);
     if (isSessionIdle && describeStatement(query.text).onlyBegins)
       return sendBegin(session, query, pendingBegins);
     const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
     pendingBegins.delete(session);
-    return submitAndWait({ ...toSendable(session, query), ...pendingBegin }, submit);
+    return submitAndWait({ session, query, ...pendingBegin }, submit);
   };
   const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
     Object.assign(participant, state);
     notifier.notify();
   };
   const takeSession = async () => {
-    if (isOver) return refuse();
+    if (isOver()) return refuse();
     let sessionNumber = 0;
     while (usedSessionNumbers.has(sessionNumber)) sessionNumber += 1;
     usedSessionNumbers.add(sessionNumber);
@@ -72,7 +64,7 @@ export function startParticipant(
     };
   };
   const connect = async (): Promise<CallConnection> => {
-    if (isOver) return refuse();
+    if (isOver()) return refuse();
     await acquireSlot(slots, (isRunning) => update({ isRunning }));
     const { number, session } = await takeSession();
     return {
@@ -100,18 +92,14 @@ export function startParticipant(
     update({ isRunning });
   };
   const setBusy = (isBusy: boolean) => update({ isBusy });
-  const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver: () => isOver };
+  const fail = (error: unknown) => failInterleaving(interleaving, error);
+  const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver };
   const run = async () => call.run(connect, controls);
   void run().then(
     (returned) => end({ ok: true, value: returned }),
     (thrown: unknown) => end({ ok: false, error: thrown }),
   );
-  return {
-    participant,
-    abandon: () => {
-      isOver = true;
-    },
-  };
+  return participant;
 }
 
 /** How many requests of an abandoned call are rejected, so that it can clean up. */
@@ -131,16 +119,7 @@ function createRefuser(): () => Promise<never> {
   };
 }
 
-function createParticipant(index: number, name: string): Participant {
-  const progress = { isRunning: true, isBusy: false, ended: undefined };
-  return { index, name, requests: [], sessions: new Set(), ...progress };
-}
-
-function enqueueStatement(
-  participant: Participant,
-  notifier: Notifier,
-  statement: ScheduledStatement,
-): void {
+function enqueueStatement(participant: Participant, statement: ScheduledStatement): void {
   participant.requests.push({
     ...statement,
     isImplicit: false,
@@ -149,27 +128,19 @@ function enqueueStatement(
     waitSequenceNumber: 0,
   });
   participant.sessions.add(statement.session);
-  participant.isRunning = false;
-  notifier.notify();
-}
-
-function toSendable(
-  session: RaceSession,
-  query: pg.QueryConfig,
-): Omit<ScheduledStatement, keyof PendingBegin | "settle"> {
-  const sendAs = (text: string) => session.send({ ...query, text });
-  return { session, query, send: () => session.send(query), sendAs };
 }
 
 /** Submits a statement, and resolves with the driver's result. */
 function submitAndWait(
-  statement: Omit<ScheduledStatement, "settle">,
+  statement: Pick<ScheduledStatement, "session" | "query"> & PendingBegin,
   submit: SchedulerControls["submit"],
 ): Promise<unknown> {
+  const { session, query } = statement;
+  const sendAs = (text: string) => session.send({ ...query, text });
   return new Promise((resolve, reject) => {
     const settle: ScheduledStatement["settle"] = (driverResult) =>
       driverResult.ok ? resolve(driverResult.value) : reject(driverResult.error);
-    submit({ ...statement, settle });
+    submit({ ...statement, send: () => session.send(query), sendAs, settle });
   });
 }
 

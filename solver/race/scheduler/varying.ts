@@ -1,11 +1,11 @@
-import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { diffRows, type Rows } from "../common/row-diff.ts";
 import { findVaryingPaths, maskPaths } from "../common/value-paths.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { getColumnKeys, toColumnKey } from "../database/object-ids.ts";
 import type { SchemaTable } from "../database/schema.ts";
 import { formatParameter, type QueryResponse, type SuccessResponse } from "../database/session.ts";
 import { getLiterals, replaceLiterals, toStatementShape } from "../sql/literals.ts";
-import type { ExecutedStep } from "./executed-step.ts";
+import type { ExecutedStep, SentStatement } from "./executed-step.ts";
 
 /**
  * The values that differ between runs, such as timestamps. `columns` holds keys for table columns, and `positions`
@@ -16,6 +16,13 @@ export type VaryingValues = {
   readonly columns: Set<string>;
   readonly positions: Set<string>;
 };
+
+/** The set of `VaryingValues` and the key under which a column is recorded as varying. */
+export type ColumnLocation = readonly [Set<string>, string];
+
+export function createVaryingValues(): VaryingValues {
+  return { columns: new Set(), positions: new Set() };
+}
 
 export const toPositionKey = (
   text: string,
@@ -37,6 +44,23 @@ export function maskStatementText(text: string, { positions }: VaryingValues): s
   return replaceLiterals(text, (value, index) =>
     positions.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
   );
+}
+
+/** Returns a statement with its varying values masked. */
+export function toRaceStatement(
+  { begin, text, parameters }: SentStatement,
+  varying: VaryingValues,
+): RaceStatement {
+  const values = parameters.map((value, index) =>
+    varying.positions.has(toPositionKey(text, "parameter", index))
+      ? { varies: true as const }
+      : formatParameter(value),
+  );
+  return {
+    ...(begin === undefined ? {} : { begin }),
+    text: maskStatementText(text, varying),
+    ...(values.length === 0 ? {} : { parameters: values }),
+  };
 }
 
 /** Returns a response with varying values masked and no error message, which depends on the server's version. */
@@ -61,31 +85,28 @@ export function toRaceResponse(
   };
 }
 
-/** Returns whether `observed` has a varying value that `masked` does not cover. */
-export function hasUnmaskedValues(observed: VaryingValues, masked: VaryingValues): boolean {
-  return (["columns", "positions"] as const).some((kind) =>
-    [...observed[kind]].some(
-      (key) => !masked[kind].has(key) && !masked[kind].has(key.split("\0")[0] ?? ""),
-    ),
-  );
+/**
+ * Returns how two runs of a step differ, ignoring values that are known to vary: in `nothing`, only in `values`, or in
+ * `more` than values.
+ */
+export function findDifference(
+  before: ExecutedStep,
+  current: ExecutedStep,
+  known: VaryingValues,
+  tables: readonly SchemaTable[],
+): "nothing" | "values" | "more" {
+  const observed = createVaryingValues();
+  if (compareSteps(before, current, observed, tables) !== undefined) return "more";
+  const isKnown = (kind: keyof VaryingValues) =>
+    [...observed[kind]].every(
+      (key) => known[kind].has(key) || known[kind].has(key.split("\0")[0] ?? ""),
+    );
+  return isKnown("columns") && isKnown("positions") ? "nothing" : "values";
 }
 
 /** Returns whether only a part of some value varies. */
 export function hasPartiallyVaryingValues({ columns, positions }: VaryingValues): boolean {
   return [...columns, ...positions].some((key) => key.endsWith("\0"));
-}
-
-/** Records the parts in which two values differ. */
-function recordDifference(
-  keys: Set<string>,
-  key: string,
-  one: string | null | undefined,
-  other: string | null | undefined,
-): void {
-  const paths =
-    typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
-  if (!paths) keys.add(key);
-  else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
 }
 
 /**
@@ -123,16 +144,14 @@ export function compareSteps(
   const isSame = tables.every((table, index) => {
     if ([one, other].every((snapshot) => snapshot.before[index] === snapshot.after[index]))
       return true;
-    const changes = [one, other].map((snapshot) =>
-      diffRows(snapshot.before[index], snapshot.after[index]),
-    );
-    return (["removed", "added"] as const).every((kind) =>
-      compareRows(
-        table,
-        changes.map((change) => change[kind]),
-        varying,
-      ),
-    );
+    const first = diffRows(one.before[index], one.after[index]);
+    const second = diffRows(other.before[index], other.after[index]);
+    const keys = getColumnKeys(table);
+    return (["removed", "added"] as const).every((kind) => {
+      // Equivalent interleavings may store the same rows in another order.
+      const { removed, added } = diffRows(first[kind], second[kind]);
+      return compareRows(removed, added, (column) => [varying.columns, keys[column] ?? ""]);
+    });
   });
   if (isSame) return undefined;
   return `it left other rows the next time: ${text}`;
@@ -158,51 +177,38 @@ function compareResponses(
   if ("refused" in one || "refused" in other) {
     return "refused" in one && "refused" in other && one.refused === other.refused;
   }
-  if (one.done !== other.done || one.rows.length !== other.rows.length) return false;
-  for (const [row, values] of one.rows.entries()) {
-    for (const [index, value] of values.entries()) {
-      const otherValue = other.rows[row]?.[index];
-      if (value !== otherValue)
-        recordDifference(...locateColumn(text, one, index, varying), value, otherValue);
-    }
-  }
-  return true;
+  const locate = (column: number) => locateColumn(text, one, column, varying);
+  return one.done === other.done && compareRows(one.rows, other.rows, locate);
 }
 
-/** Returns the set and the key under which a response's column is recorded as varying. */
+/** Returns the location of a response's column. */
 export function locateColumn(
   text: string,
   { columns }: SuccessResponse,
   index: number,
   varying: VaryingValues,
-): readonly [Set<string>, string] {
+): ColumnLocation {
   const column = columns?.[index];
   return column === undefined || column.table === 0
     ? [varying.positions, toPositionKey(text, "column", index)]
     : [varying.columns, toColumnKey(column.table, column.number)];
 }
 
-/** Records the columns that vary. Returns false when the numbers of rows differ. */
-function compareRows(
-  { oid, numbers }: SchemaTable,
-  [before, current]: readonly Rows[],
-  varying: VaryingValues,
-): boolean {
-  // Equivalent interleavings may store the same rows in another order.
-  const { removed: one, added: other } = diffRows(before, current);
+/** Records the parts in which the values of two lists of rows differ. Returns false when the numbers of rows differ. */
+function compareRows(one: Rows, other: Rows, locate: (column: number) => ColumnLocation): boolean {
   if (one.length !== other.length) return false;
-  for (const [index, row] of one.entries()) {
-    for (const [column, value] of row.entries()) {
-      const otherValue = other[index]?.[column];
-      if (value !== otherValue) {
-        recordDifference(
-          varying.columns,
-          toColumnKey(oid, numbers[column] ?? 0),
-          value,
-          otherValue,
-        );
-      }
+  for (const [row, values] of one.entries()) {
+    for (const [column, value] of values.entries()) {
+      const otherValue = other[row]?.[column];
+      if (value !== otherValue) recordDifference(locate(column), value, otherValue);
     }
   }
   return true;
+}
+
+function recordDifference([keys, key]: ColumnLocation, one: unknown, other: unknown): void {
+  const paths =
+    typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
+  if (!paths) keys.add(key);
+  else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
 }

@@ -1,50 +1,41 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { AssumptionError } from "../common/assumptions.ts";
-import { sampleMax } from "../common/limits.ts";
+import { sampleMax, tableRunsMax } from "../common/limits.ts";
 import { UndecidedError } from "../common/problem.ts";
 import {
   createBoundedReason,
   createNondeterminismReason,
   type UndecidedReason,
 } from "../common/undecided.ts";
-import type { AccessSet } from "../database/footprint.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { type DependenceStrictness, isDependent } from "./dependence.ts";
+import { findDifference, hasPartiallyVaryingValues } from "../scheduler/varying.ts";
+import type { DependenceStrictness } from "./dependence.ts";
 import type {
   CheckedInterleaving,
   ExplorationResult,
   InterleavingRunner,
-  StepComparer,
   StepGraph,
 } from "./graph.ts";
+import type { LevelSearch } from "./options.ts";
 import { forgetReliance, learnFindings, learnUnstableColumns } from "./row-dependence.ts";
+import { learnVaryingValues } from "./runner.ts";
 import { sampleInterleavings } from "./sample.ts";
 import { searchByPreemptions } from "./search.ts";
 import {
   createStateSpace,
   type ExplorationState,
+  type StateEdge,
   type StateSpace,
-  type StepEvent,
   toStepGraph,
 } from "./states.ts";
 
-export type ReductionOptions = {
-  readonly runsMax: number;
-  readonly preemptionsMax?: number | undefined;
-  /** The number of loops that are known, during the whole exploration. */
-  readonly loopCount: number;
-  readonly comparer: StepComparer;
-  /** The names of the participants. */
-  readonly names: readonly string[];
+type Exploration = Pick<LevelSearch, "dbState" | "names" | "options"> & {
   /**
    * Called after every interleaving once one of them has violated a rule. It may throw `UndecidedError` to stop the
    * exploration.
    */
   readonly onViolation: (graph: () => StepGraph) => void;
-};
-
-type Exploration = ReductionOptions & {
   readonly run: InterleavingRunner;
   readonly strictness: DependenceStrictness;
   states: StateSpace | undefined;
@@ -57,16 +48,20 @@ type Exploration = ReductionOptions & {
 /**
  * Covers every interleaving by partial-order reduction: it runs one from each equivalence class, whose members differ
  * only by swaps of independent steps. Before it reports that no rule is violated, it also runs a sample of the skipped
- * interleavings. Throws `AssumptionError` if a run contradicts `strictness` or a prediction.
+ * interleavings. Throws `AssumptionError` if a run contradicts an assumption or a prediction.
  */
 export async function exploreClasses(
+  search: LevelSearch,
   run: InterleavingRunner,
-  options: ReductionOptions,
-  strictness: DependenceStrictness,
+  onViolation: Exploration["onViolation"],
 ): Promise<ExplorationResult> {
-  forgetReliance(strictness.rows);
+  const { dbState, options, rows } = search;
+  const loopCount = dbState.loops.length;
+  const strictness = getStrictness(search);
+  forgetReliance(rows);
   const exploration: Exploration = {
-    ...options,
+    ...search,
+    onViolation,
     run,
     strictness,
     states: undefined,
@@ -74,17 +69,17 @@ export async function exploreClasses(
     executedKeys: new Set(),
     hasViolation: false,
   };
-  const runPrefix = async (interleaving: readonly number[], observesAllSteps = false) => {
-    const { rows, tableRuns = Number.POSITIVE_INFINITY } = strictness;
+  const runPrefix = async (interleaving: readonly number[]) => {
+    const { tableRuns = Number.POSITIVE_INFINITY } = strictness;
     if (exploration.runs >= tableRuns && rows.hasHelped)
-      throw new AssumptionError("tablesSuffice", { subject: options.loopCount });
+      throw new AssumptionError("tablesSuffice", { subject: loopCount });
     if (exploration.runs >= options.runsMax) {
       throw new UndecidedError({
         code: "run_limit",
         message: `the bound of ${options.runsMax} orders is reached`,
       });
     }
-    return runAndRecord(exploration, interleaving, observesAllSteps);
+    return runAndRecord(exploration, interleaving, false);
   };
   let undecided: UndecidedReason | undefined;
   let preemptions: number | undefined;
@@ -95,12 +90,9 @@ export async function exploreClasses(
     const onBound = (bound: number) => {
       preemptions = bound;
     };
-    const { preemptionsMax = Number.POSITIVE_INFINITY } = options;
-    const search = { root, predict, onBound };
-    const isComplete = await searchByPreemptions(
-      { ...search, runPrefix: async (interleaving) => void (await runPrefix(interleaving)) },
-      preemptionsMax,
-    );
+    const { preemptionsMax = Number.POSITIVE_INFINITY } = dbState.mode;
+    const context = { root, predict, onBound, runPrefix };
+    const isComplete = await searchByPreemptions(context, preemptionsMax);
     if (!exploration.hasViolation) await runSample(exploration, root, preemptionsMax);
     if (isComplete) preemptions = undefined;
     else undecided = createBoundedReason(preemptionsMax);
@@ -111,6 +103,18 @@ export async function exploreClasses(
   const { states, runs } = exploration;
   const graph = states === undefined ? { steps: [], end: undefined } : toStepGraph(states.root);
   return { graph, undecided, runs, preemptions };
+}
+
+/** Returns the strictness that follows from the assumptions that have failed so far. */
+function getStrictness({ dbState, options, failed, rows }: LevelSearch): DependenceStrictness {
+  const isReduced = !failed.has("tablesIndependent");
+  const triesTables = !options.isSqlOnly && !failed.has(`tablesSuffice ${dbState.loops.length}`);
+  return {
+    areIdsRead: !isReduced || failed.has("idsUnread"),
+    areStartsRead: !isReduced || failed.has("startsUnread"),
+    rows,
+    tableRuns: triesTables ? Math.min(tableRunsMax, options.runsMax) : undefined,
+  };
 }
 
 /** Runs some of the skipped interleavings, to check the predictions. */
@@ -140,25 +144,14 @@ async function runAndRecord(
   interleaving: readonly number[],
   observesAllSteps: boolean,
 ): Promise<StateSpace> {
-  const { strictness, comparer } = exploration;
-  const plannedEvents = getEventsOnPath(exploration.states?.root, interleaving);
-  const knownSteps = observesAllSteps ? [] : plannedEvents.map(({ step }) => step);
+  const { strictness, options, names } = exploration;
+  const knownSteps = observesAllSteps ? [] : getKnownSteps(exploration.states?.root, interleaving);
   exploration.runs += 1;
   const executed = await exploration.run(createChooser(interleaving), knownSteps);
   assertStrictEnough(strictness, executed);
-  const dependence = (one: readonly AccessSet[], other: readonly AccessSet[]) =>
-    isDependent(one, other, strictness);
-  const states = exploration.states ?? createStateSpace(executed.enabled, dependence);
+  const states = exploration.states ?? createStateSpace(executed.enabled, strictness);
   exploration.states = states;
-  if (executed.enabled.join() !== states.root.enabled.join()) {
-    const name =
-      exploration.names[
-        executed.enabled.findIndex((isEnabled, index) => isEnabled !== states.root.enabled[index])
-      ];
-    throw new UndecidedError(
-      createNondeterminismReason(name, "it sends a statement only in some runs"),
-    );
-  }
+  assertSameEnabled(names, states.root, executed, "it sends a statement only in some runs");
   let state = states.root;
   for (const [index, step] of executed.steps.entries()) {
     const edge =
@@ -172,7 +165,7 @@ async function runAndRecord(
   // The rule may have failed only because part of a value differs between runs. If that value occurs in no other
   // interleaving, only a rerun can reveal this.
   const needsRerun =
-    state.end === undefined && isBroken(executed.end) && comparer.hasPartiallyVaryingValues();
+    state.end === undefined && isBroken(executed.end) && hasPartiallyVaryingValues(options.varying);
   const end = needsRerun ? await rerunInterleaving(exploration, executed.steps) : executed.end;
   recordOutcome(exploration, state, { ...executed, end });
   // Wait for the second run, which shows whether the code is deterministic, before reporting a violation.
@@ -196,18 +189,18 @@ function createChooser(interleaving: readonly number[]): Parameters<Interleaving
   };
 }
 
-function getEventsOnPath(
+function getKnownSteps(
   root: ExplorationState | undefined,
   interleaving: readonly number[],
-): readonly StepEvent[] {
-  const events: StepEvent[] = [];
+): readonly ExecutedStep[] {
+  const steps: ExecutedStep[] = [];
   let state = root;
   for (const participantIndex of interleaving) {
     const edge = state?.next[participantIndex];
-    if (edge !== undefined) events.push(edge.event);
+    if (edge !== undefined) steps.push(edge.event.step);
     state = edge?.state;
   }
-  return events;
+  return steps;
 }
 
 /**
@@ -235,32 +228,23 @@ function assertStrictEnough(
  */
 async function verifyPrediction(
   exploration: Exploration,
-  { event, state }: { readonly event: StepEvent; readonly state: ExplorationState },
+  { event, state }: StateEdge,
   steps: readonly ExecutedStep[],
 ): Promise<void> {
-  const { comparer } = exploration;
+  const { dbState, options, names } = exploration;
   const step = steps.at(-1) ?? event.step;
-  if (
-    steps.every(
-      ({ participantIndex }, index) => event.origin[index]?.participantIndex === participantIndex,
-    )
-  ) {
-    recordVaryingValues(exploration, event.step, step);
-    return;
-  }
+  const isSameInterleaving = steps.every(
+    ({ participantIndex }, index) => event.origin[index]?.participantIndex === participantIndex,
+  );
+  if (isSameInterleaving) return recordVaryingValues(exploration, event.step, step);
+  const compare = () => findDifference(event.step, step, options.varying, dbState.schema.tables);
   // A value may differ because it is random, or because of the interleaving. Rerunning the interleaving in which the
   // event was first observed tells the two apart.
-  if (comparer.check(event.step, step) === "values")
-    await rerunInterleaving(exploration, event.origin);
-  if (
-    comparer.check(event.step, step) === "nothing" &&
-    step.enabled.join() === state.enabled.join()
-  )
-    return;
-  const name = exploration.names[step.participantIndex];
+  if (compare() === "values") await rerunInterleaving(exploration, event.origin);
+  if (compare() === "nothing" && step.enabled.join() === state.enabled.join()) return;
   throw createMisprediction(
     exploration,
-    `${name} behaved differently in an equivalent interleaving, at: ${step.statement.text}`,
+    `${names[step.participantIndex]} behaved differently in an equivalent interleaving, at: ${step.statement.text}`,
   );
 }
 
@@ -280,22 +264,24 @@ async function rerunInterleaving(
 }
 
 function recordVaryingValues(
-  { comparer, names }: Exploration,
+  exploration: Exploration,
   before: ExecutedStep,
   current: ExecutedStep,
 ): void {
-  const reason = comparer.learn(before, current);
-  if (reason !== undefined) throw new UndecidedError(reason);
-  const participantIndex = before.enabled.findIndex(
-    (isEnabled, index) => isEnabled !== current.enabled[index],
-  );
-  if (participantIndex < 0) return;
-  throw new UndecidedError(
-    createNondeterminismReason(
-      names[participantIndex],
-      `it sends another statement only in some runs, after: ${current.statement.text}`,
-    ),
-  );
+  learnVaryingValues(exploration, before, current);
+  const difference = `it sends another statement only in some runs, after: ${current.statement.text}`;
+  assertSameEnabled(exploration.names, before, current, difference);
+}
+
+/** Throws unless the same participants can take the next step in two runs. */
+function assertSameEnabled(
+  names: readonly string[],
+  one: Pick<ExecutedStep, "enabled">,
+  other: Pick<ExecutedStep, "enabled">,
+  difference: string,
+): void {
+  const name = names.find((_, index) => one.enabled[index] !== other.enabled[index]);
+  if (name !== undefined) throw new UndecidedError(createNondeterminismReason(name, difference));
 }
 
 function recordOutcome(
@@ -306,13 +292,8 @@ function recordOutcome(
   const interleaving = executed.steps.map(({ participantIndex }) => participantIndex).join();
   const isRepeated = exploration.executedKeys.has(interleaving);
   exploration.executedKeys.add(interleaving);
-  if (
-    state.end !== undefined &&
-    !isRepeated &&
-    toVerdictKey(state.end) !== toVerdictKey(executed.end)
-  ) {
+  if (state.end && !isRepeated && toVerdictKey(state.end) !== toVerdictKey(executed.end))
     throw createMisprediction(exploration, "two equivalent interleavings ended differently");
-  }
   if (state.end === undefined || !isBroken(state.end)) state.end = executed.end;
   exploration.hasViolation ||= isBroken(executed.end);
 }

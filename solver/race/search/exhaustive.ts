@@ -1,8 +1,14 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { UndecidedError } from "../common/problem.ts";
-import type { UndecidedReason } from "../common/undecided.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import type { ExplorationResult, InterleavingRunner, StepComparer, StepGraph } from "./graph.ts";
+import type {
+  CheckedInterleaving,
+  ExplorationResult,
+  InterleavingRunner,
+  StepGraph,
+} from "./graph.ts";
+import type { LevelSearch } from "./options.ts";
+import { learnVaryingValues } from "./runner.ts";
 
 type TreeNode = {
   readonly steps: Map<number, { readonly step: ExecutedStep; readonly next: TreeNode }>;
@@ -14,59 +20,48 @@ type TreeNode = {
  * byte for byte.
  */
 export async function exploreExhaustively(
+  search: LevelSearch,
   run: InterleavingRunner,
-  runsMax: number,
-  compareSteps: StepComparer["learn"],
 ): Promise<ExplorationResult> {
   const root: TreeNode = { steps: new Map(), end: undefined };
   let plan: readonly number[] = [];
   for (let runs = 1; ; runs += 1) {
     const choices: (readonly number[])[] = [];
-    const executed = await run((index, enabled) => {
-      choices[index] = enabled;
-      return plan[index] ?? enabled[0] ?? -1;
-    }, []).catch((error: unknown) => {
-      if (error instanceof UndecidedError) return error;
-      throw error;
-    });
-    if (executed instanceof UndecidedError)
-      return { graph: toGraph(root), undecided: executed.reason, runs };
-    const { steps, end } = executed;
-    const reason = addInterleaving(root, steps, end, compareSteps);
-    if (reason !== undefined) return { graph: toGraph(root), undecided: reason, runs };
-    const chosen = steps.map(({ participantIndex }) => participantIndex);
-    const index = choices.findLastIndex(
-      (enabled, stepIndex) => enabled.at(-1) !== chosen[stepIndex],
-    );
-    if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
-    if (runs >= runsMax) {
-      const message = `${runs} orders were run`;
-      return { graph: toGraph(root), undecided: { code: "exhaustive_run_limit", message }, runs };
+    try {
+      const executed = await run((index, enabled) => {
+        choices[index] = enabled;
+        return plan[index] ?? enabled[0] ?? -1;
+      }, []);
+      addInterleaving(search, root, executed);
+      const chosen = executed.steps.map(({ participantIndex }) => participantIndex);
+      const index = choices.findLastIndex((enabled, step) => enabled.at(-1) !== chosen[step]);
+      if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
+      if (runs >= search.options.runsMax)
+        throw new UndecidedError({
+          code: "exhaustive_run_limit",
+          message: `${runs} orders were run`,
+        });
+      const enabled = choices[index] ?? [];
+      plan = [...chosen.slice(0, index), enabled[enabled.indexOf(chosen[index] ?? -1) + 1] ?? -1];
+    } catch (error) {
+      if (!(error instanceof UndecidedError)) throw error;
+      return { graph: toGraph(root), undecided: error.reason, runs };
     }
-    const enabled = choices[index] ?? [];
-    plan = [...chosen.slice(0, index), enabled[enabled.indexOf(chosen[index] ?? -1) + 1] ?? -1];
   }
 }
 
-function addInterleaving(
-  root: TreeNode,
-  steps: readonly ExecutedStep[],
-  end: RaceEnd,
-  compareSteps: StepComparer["learn"],
-): UndecidedReason | undefined {
+function addInterleaving(search: LevelSearch, root: TreeNode, executed: CheckedInterleaving): void {
   let node = root;
-  for (const step of steps) {
+  for (const step of executed.steps) {
     const edge = node.steps.get(step.participantIndex) ?? {
       step,
       next: { steps: new Map(), end: undefined },
     };
     node.steps.set(step.participantIndex, edge);
-    const reason = edge.step === step ? undefined : compareSteps(edge.step, step);
-    if (reason !== undefined) return reason;
+    if (edge.step !== step) learnVaryingValues(search, edge.step, step);
     node = edge.next;
   }
-  node.end = end;
-  return undefined;
+  node.end = executed.end;
 }
 
 function toGraph({ steps, end }: TreeNode): StepGraph {

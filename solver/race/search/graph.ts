@@ -27,22 +27,6 @@ export type ExplorationResult = {
   readonly preemptions?: number | undefined;
 };
 
-/** Compares a step with an earlier run of it. */
-export type StepComparer = {
-  /**
-   * Records the values that differ between the two runs as varying. If the runs differ in more than values, returns
-   * the reason why the race cannot be decided.
-   */
-  readonly learn: (before: ExecutedStep, current: ExecutedStep) => UndecidedReason | undefined;
-  /**
-   * Returns how the two runs differ, ignoring values that are known to vary: in `nothing`, only in `values`, or in
-   * `more` than values.
-   */
-  readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
-  /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */
-  readonly hasPartiallyVaryingValues: () => boolean;
-};
-
 /** An executed interleaving with its outcome. */
 export type CheckedInterleaving = {
   /** For each participant, whether it can take the first step. */
@@ -65,12 +49,14 @@ export type InterleavingRunner = (
   knownSteps: readonly ExecutedStep[],
 ) => Promise<CheckedInterleaving>;
 
+/** Returns every node of a graph once. */
+export function listGraphNodes(graph: StepGraph): readonly StepGraph[] {
+  const nodes = new Set([graph]);
+  for (const { steps } of nodes) for (const { next } of steps) nodes.add(next);
+  return [...nodes];
+}
+
 /** Returns whether any interleaving in a graph violates a rule. */
 export function hasViolation(graph: StepGraph): boolean {
-  const nodes = new Set([graph]);
-  for (const { steps, end } of nodes) {
-    if (end !== undefined && isBroken(end)) return true;
-    for (const { next } of steps) nodes.add(next);
-  }
-  return false;
+  return listGraphNodes(graph).some(({ end }) => end !== undefined && isBroken(end));
 }

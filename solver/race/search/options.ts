@@ -1,6 +1,7 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { AssumptionError, FailedAssumptions } from "../common/assumptions.ts";
-import type { CallOutcome } from "../scheduler/participant.ts";
+import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult } from "./graph.ts";
@@ -44,8 +45,13 @@ export type LevelOptions = {
   readonly onViolation?: ((partial: ExplorationResult) => void) | undefined;
 };
 
-/** State that is shared by the passes over one isolation level. A pass is one exploration of the interleavings. */
-export type LevelProgress = {
+/** The search of one isolation level, with the state that its passes share. A pass is one exploration of the interleavings. */
+export type LevelSearch = {
+  readonly dbState: RaceDatabaseState;
+  /** The names of the calls. */
+  readonly names: readonly string[];
+  readonly calls: readonly RaceCall[];
+  readonly options: LevelOptions;
   runs: number;
   hasAutocommit: boolean;
   hasSplitAutocommit: boolean;
@@ -62,5 +68,3 @@ export type LevelProgress = {
   readonly notes: Set<string>;
   readonly stuckReasons: Set<string>;
 };
-
-export type PassOptions = LevelOptions & { readonly splitsAutocommit: boolean };

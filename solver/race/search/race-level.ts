@@ -1,13 +1,13 @@
-import { getOrderNotes, type IgnoredOrder } from "../common/ignored-orders.ts";
+import { getOrderNotes } from "../common/ignored-orders.ts";
 import { type Note, sortNotes } from "../common/note.ts";
 import { isFinished, isRunLimit, longPollingReason } from "../common/undecided.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { getPollingNotes } from "../scheduler/fairness.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import { type ExplorationResult, hasViolation } from "./graph.ts";
-import type { LevelOptions, LevelProgress } from "./options.ts";
+import type { LevelOptions, LevelSearch } from "./options.ts";
 import { explorePass } from "./pass.ts";
 import { replayLevel } from "./replay-level.ts";
 import { createRowKnowledge } from "./row-dependence.ts";
@@ -34,54 +34,52 @@ export async function raceLevel(
   options: LevelOptions,
 ): Promise<ExploredLevel> {
   const { replay, ignoredOrders = [] } = dbState.mode;
-  const progress = createProgress(dbState, options);
-  const { stuckReasons } = progress;
+  const search = createSearch(dbState, calls, options);
+  const { stuckReasons, notes, names, rows } = search;
   maskLogTableSerialColumns(dbState, options.varying);
   if (replay !== undefined) {
-    const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
+    const replayed = await replayLevel(search, replay);
     return { ...replayed, stuckReasons, isBroken: hasViolation(replayed.graph) };
   }
-  const firstPass = await explorePass(
-    dbState,
-    calls,
-    { ...options, splitsAutocommit: false },
-    progress,
-  );
+  const firstPass = await explorePass(search, false);
   const needsSecondPass =
-    progress.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
-  const secondPass = needsSecondPass
-    ? await explorePass(dbState, calls, { ...options, splitsAutocommit: true }, progress)
-    : undefined;
+    search.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
+  const secondPass = needsSecondPass ? await explorePass(search, true) : undefined;
   // If the tables that each step accessed were not recorded, only the second pass reveals whether the autocommit
   // statements write anything.
   const overlapPass =
-    progress.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
-  const { runs, notes } = progress;
-  const names = calls.map(({ name }) => name);
+    search.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
   for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
   const isBroken = hasViolation((overlapPass ?? firstPass).graph);
   if (!isBroken && isRunLimit(overlapPass?.undecided?.code)) notes.add(partialOverlapNote);
-  const suggested = isBroken ? [] : getHelpfulOrders([firstPass, overlapPass], progress);
+  // A race that has reached its run limit suggests ignoring the orders that cause its conflicts.
+  const isAtLimit = [firstPass, overlapPass].some((pass) => pass?.undecided?.code === "run_limit");
+  const suggested = isAtLimit && !isBroken && rows.isUsable ? [...rows.obstacles] : [];
   const allNotes = sortNotes([...notes, ...getOrderNotes(ignoredOrders, suggested)]);
-  const hasHiddenViolation = progress.isBrokenByPolling && !isBroken;
+  const hasHiddenViolation = search.isBrokenByPolling && !isBroken;
   const undecided =
     hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
-  const pass = { ...firstPass, undecided };
-  return { ...pass, runs, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
+  const pass = { ...firstPass, undecided, runs: search.runs };
+  return { ...pass, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
 }
 
-function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): LevelProgress {
-  const { replay, ignoredOrders = [] } = mode;
+function createSearch(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: LevelOptions,
+): LevelSearch {
+  const { replay, ignoredOrders = [] } = dbState.mode;
   const mustRunAll = options.isExhaustive || options.sharesMemory || replay !== undefined;
   return {
+    dbState,
+    calls,
+    names: calls.map(({ name }) => name),
+    options,
     runs: 0,
     hasAutocommit: false,
     hasSplitAutocommit: false,
     failed: new Set(mustRunAll ? ["tablesIndependent"] : []),
-    rows: {
-      ...createRowKnowledge(ignoredOrders.includes("rows")),
-      isUsable: options.ignoresRows !== true,
-    },
+    rows: createRowKnowledge(ignoredOrders.includes("rows"), options.ignoresRows !== true),
     hasBrokenRun: false,
     hasReportedViolation: false,
     isBrokenByPolling: false,
@@ -89,15 +87,6 @@ function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): Lev
     notes: new Set(),
     stuckReasons: new Set(),
   };
-}
-
-/** Returns the orders that cause conflicts in a race that has reached its run limit. */
-function getHelpfulOrders(
-  passes: readonly (ExplorationResult | undefined)[],
-  { rows }: LevelProgress,
-): readonly IgnoredOrder[] {
-  const isAtLimit = passes.some((pass) => pass?.undecided?.code === "run_limit");
-  return isAtLimit && rows.isUsable ? [...rows.obstacles] : [];
 }
 
 const partialOverlapNote =
@@ -120,10 +109,6 @@ function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
  * table is one whose row order the user has declared irrelevant.
  */
 function maskLogTableSerialColumns({ schema }: RaceDatabaseState, varying: VaryingValues): void {
-  for (const { oid, numbers: columnNumbers } of schema.tables) {
-    const keys = schema.logs.has(oid)
-      ? columnNumbers.map((columnNumber) => toColumnKey(oid, columnNumber))
-      : [];
-    for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
-  }
+  const keys = schema.tables.filter(({ oid }) => schema.logs.has(oid)).flatMap(getColumnKeys);
+  for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
 }

@@ -9,10 +9,10 @@ import {
 import type { StatementAnalysis } from "../database/rows/analyze-plan.ts";
 import type { RaceSchema } from "../database/schema.ts";
 import type { QueryResponse } from "../database/session.ts";
-import type { RaceDatabaseState } from "../scheduler/database-state.ts";
+import type { ObservedQuery, RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { ExecutedStep, StepObservation } from "../scheduler/executed-step.ts";
 import { describeStatement } from "../sql/describe.ts";
-import { mayHaveLockingClause } from "../sql/row-effects.ts";
+import { mayHaveLockingClause, maySetSequence } from "../sql/row-effects.ts";
 
 /** What an interleaving shows about the limits of row footprints. */
 export type RowFindings = {
@@ -38,19 +38,65 @@ type Refinement = {
 };
 
 /**
+ * Adds row footprints to the steps of the interleaving that has just ended, and checks the rules. There are no findings
+ * if a step may have changed the schema or reset a sequence.
+ */
+export async function checkWithRows(
+  dbState: RaceDatabaseState,
+  steps: readonly ExecutedStep[],
+  knownSteps: readonly ExecutedStep[],
+  checkRules: () => Promise<number[]>,
+): Promise<{ steps: readonly ExecutedStep[]; brokenRules: number[]; rowFindings?: RowFindings }> {
+  // The analyzer keeps what it reads, so it must not see a changed schema.
+  if (steps.some(mayChangeCatalog)) return { steps, brokenRules: await checkRules() };
+  const queries = steps.map(({ statement }) => ({
+    text: statement.text,
+    values: statement.parameters,
+  }));
+  const refined = refineSteps(steps, knownSteps, await dbState.analyzeRows(queries), dbState);
+  const brokenRules = await observeRules(dbState, refined.findings.orderedTables, checkRules);
+  return { steps: refined.steps, brokenRules, rowFindings: refined.findings };
+}
+
+function mayChangeCatalog({ statement, observation }: ExecutedStep): boolean {
+  return observation?.hazards.has("catalog") === true || maySetSequence(statement.text);
+}
+
+/** Checks the rules, and adds the tables whose row order their queries may depend on to `orderedTables`. */
+async function observeRules(
+  { analyzeRows, schema, flags }: RaceDatabaseState,
+  orderedTables: Set<number>,
+  checkRules: () => Promise<number[]>,
+): Promise<number[]> {
+  const queries: ObservedQuery[] = [];
+  flags.observedQueries = queries;
+  const result = await checkRules().finally(() => {
+    flags.observedQueries = undefined;
+  });
+  const analyses = await analyzeRows(queries);
+  for (const [index, { rowCount, ignoresRowOrder }] of queries.entries()) {
+    const analysis = analyses[index];
+    const isOneResult = ignoresRowOrder && analysis?.order.limit === Number.POSITIVE_INFINITY;
+    const oids = analysis
+      ? getOrderedTables(analysis, isOneResult ? 1 : rowCount)
+      : schema.relations.keys();
+    for (const oid of oids) orderedTables.add(oid);
+  }
+  return result;
+}
+
+/**
  * Adds row footprints to the newly observed steps of an interleaving. `knownSteps` supply the observations of the
  * leading steps, and `analyses` has an entry for each step.
  */
-export function refineSteps(
+function refineSteps(
   steps: readonly ExecutedStep[],
   knownSteps: readonly ExecutedStep[],
   analyses: readonly (StatementAnalysis | undefined)[],
-  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
+  dbState: RaceDatabaseState,
 ): { readonly steps: readonly ExecutedStep[]; readonly findings: RowFindings } {
-  const findings: RowFindings = {
-    orderedTables: new Set(),
-    serializableTables: new Set(),
-  };
+  const { schema } = dbState;
+  const findings: RowFindings = { orderedTables: new Set(), serializableTables: new Set() };
   const refinement: Refinement = {
     schema,
     findings,
@@ -63,7 +109,7 @@ export function refineSteps(
     const planned = analyses[index];
     const analysis = explainsLocks(planned, observation, schema) ? planned : undefined;
     recordFindings(refinement, { ...step, observation }, analysis);
-    const rows = analysis && getStatementRows(step, observation, analysis, { schema, idRanges });
+    const rows = analysis && getStatementRows(step, observation, analysis, dbState);
     const accessSets = observation.accessSets.map((access, position) =>
       refineAccess(refinement, access, position === 0 ? rows : undefined),
     );
@@ -81,7 +127,7 @@ export function refineSteps(
  * Returns the tables whose row order may have affected a statement with this many result rows. The count is `undefined`
  * if it waits or fails, which it may do at another row in another order.
  */
-export function getOrderedTables(
+function getOrderedTables(
   { order }: StatementAnalysis,
   rowCount: number | undefined,
 ): readonly number[] {
@@ -153,7 +199,7 @@ function getStatementRows(
   step: ExecutedStep,
   { accessSets: [access], resumesSession }: StepObservation,
   { footprint }: StatementAnalysis,
-  { schema, idRanges }: Pick<RaceDatabaseState, "schema" | "idRanges">,
+  { schema, idRanges }: RaceDatabaseState,
 ): RowFootprint | undefined {
   const response = getOwnResponse(step);
   if (access?.kind !== "statement" || access.mayBeSerializable || access.affectsLockQueue)

@@ -1,12 +1,18 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { retryWithoutFailedAssumptions } from "../common/assumptions.ts";
-import { UndecidedError } from "../common/problem.ts";
+import { RaceProblem, UndecidedError } from "../common/problem.ts";
 import { replayedReason } from "../common/undecided.ts";
-import type { RaceDatabaseState } from "../scheduler/database-state.ts";
-import type { RaceCall } from "../scheduler/participant.ts";
 import type { ReplayRequest } from "../scheduler/race-mode.ts";
+import {
+  computeNamesChecksum,
+  createSchedule,
+  formatSchedule,
+  type Schedule,
+  type ScheduleStep,
+  toLetters,
+} from "../scheduler/schedule.ts";
 import type { CheckedInterleaving, ExplorationResult, StepGraph } from "./graph.ts";
-import type { LevelOptions, LevelProgress } from "./options.ts";
-import { assertSameIds, assertSameSteps, chooseScheduledCall } from "./replay-fit.ts";
+import type { LevelOptions, LevelSearch } from "./options.ts";
 import { createRunner } from "./runner.ts";
 
 /**
@@ -14,14 +20,11 @@ import { createRunner } from "./runner.ts";
  * take it for a race that passed. Throws if the schedule does not fit the calls.
  */
 export async function replayLevel(
-  dbState: RaceDatabaseState,
-  calls: readonly RaceCall[],
-  options: LevelOptions & ReplayRequest,
-  progress: LevelProgress,
+  search: LevelSearch,
+  { schedule, print }: ReplayRequest,
 ): Promise<ExplorationResult> {
-  const { schedule, print } = options;
+  const { dbState, names, options, failed } = search;
   assertSameIds(schedule, dbState.mode.ignoredOrders?.includes("ids") ?? false);
-  const names = calls.map(({ name }) => name);
   const before = async () => {
     await options.before?.();
     print?.("yichus: the replay starts\n");
@@ -33,24 +36,94 @@ export async function replayLevel(
     );
     return options.checkRules(executed);
   };
-  const { splitsAutocommit } = schedule;
-  const passOptions = { ...options, before, checkRules, splitsAutocommit };
-  const attempt = () =>
-    createRunner(
-      dbState,
-      calls,
-      passOptions,
-      progress,
-    )((stepIndex, enabled) => chooseScheduledCall(schedule, names, stepIndex, enabled), []);
+  const replaying = { ...search, options: { ...options, before, checkRules } };
+  const choose = (stepIndex: number, enabled: readonly number[]) =>
+    chooseScheduledCall(schedule, names, stepIndex, enabled);
+  const attempt = () => createRunner(replaying, schedule.splitsAutocommit)(choose, []);
   try {
-    const checked = await retryWithoutFailedAssumptions("pass", progress.failed, attempt);
+    const checked = await retryWithoutFailedAssumptions("pass", failed, attempt);
     // The rules are not checked if a call is blocked forever.
     assertSameSteps(schedule, names, checked.steps);
-    return { graph: toGraph(checked), undecided: replayedReason, runs: progress.runs };
+    return { graph: toGraph(checked), undecided: replayedReason, runs: replaying.runs };
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
     return { graph: { steps: [], end: undefined }, undecided: error.reason, runs: 0 };
   }
+}
+
+/** Throws unless a schedule was printed for calls with these names, in this order. */
+export function assertSameCalls(schedule: Schedule, names: readonly string[]): void {
+  const { steps, statementChecksums, namesChecksum } = schedule;
+  const callList = `this race has ${formatCount(names.length, "call")} (${names.join(", ")})`;
+  const unknownCall = steps.find((index) => index >= names.length);
+  if (unknownCall !== undefined)
+    throw new ScheduleMismatchError(
+      `it has a step for call ${unknownCall + 1} ("${toLetters(unknownCall)}"), and ${callList}`,
+    );
+  if (statementChecksums.length !== names.length)
+    throw new ScheduleMismatchError(
+      `it is for ${statementChecksums.length} calls, and ${callList}`,
+    );
+  if (namesChecksum !== computeNamesChecksum(names))
+    throw new ScheduleMismatchError(
+      `it is for calls with other names or in another order, and ${callList}`,
+    );
+}
+
+/** Thrown when the calls cannot follow a schedule, or send other statements than when it was printed. */
+class ScheduleMismatchError extends RaceProblem {
+  constructor(reason: string, alternative = "") {
+    super(
+      `The schedule does not fit: ${reason}. Run the race without it to check every interleaving${alternative}.`,
+    );
+  }
+}
+
+/** Throws unless the calls draw their ids as they did when a schedule was printed. */
+function assertSameIds(schedule: Schedule, hasIdRanges: boolean): void {
+  if (schedule.hasIdRanges === hasIdRanges) return;
+  throw new ScheduleMismatchError(
+    `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
+    `, or ${hasIdRanges ? "remove" : "add"} that option`,
+  );
+}
+
+/** Returns the call that a schedule names for a step. Throws if there is none, or if it is not among the `enabled`. */
+function chooseScheduledCall(
+  { steps }: Schedule,
+  names: readonly string[],
+  stepIndex: number,
+  enabled: readonly number[],
+): number {
+  const chosen = steps[stepIndex];
+  if (chosen !== undefined && enabled.includes(chosen)) return chosen;
+  const enabledNames = enabled.map((index) => names[index]).join(" and ");
+  throw new ScheduleMismatchError(
+    chosen === undefined
+      ? `it ends after ${formatCount(steps.length, "step")}, when ${enabledNames} can still continue`
+      : `step ${stepIndex + 1} belongs to ${names[chosen]}, which has finished or is waiting, and only ${enabledNames} can continue`,
+  );
+}
+
+/** Throws unless the steps of a finished interleaving use up a schedule, and have the statements that it records. */
+function assertSameSteps(
+  schedule: Schedule,
+  names: readonly string[],
+  steps: readonly ScheduleStep[],
+): void {
+  if (steps.length < schedule.steps.length)
+    throw new ScheduleMismatchError(
+      `it has ${formatCount(schedule.steps.length, "step")}, and no call can continue after step ${steps.length}`,
+    );
+  const current = createSchedule(schedule, names, steps);
+  const changedNames = names.filter(
+    (_, index) => current.statementChecksums[index] !== schedule.statementChecksums[index],
+  );
+  if (changedNames.length === 0) return;
+  throw new ScheduleMismatchError(
+    `the statements of ${changedNames.join(" and ")} have changed`,
+    `, or replay ${formatSchedule(current)} to take the same steps with the new statements`,
+  );
 }
 
 function toGraph({ steps, end }: CheckedInterleaving): StepGraph {

@@ -25,13 +25,13 @@ export type RowKnowledge = {
   readonly obstacles: Set<IgnoredOrder>;
 };
 
-export function createRowKnowledge(ignoresRowOrder: boolean): RowKnowledge {
+export function createRowKnowledge(ignoresRowOrder: boolean, isUsable: boolean): RowKnowledge {
   return {
     ignoresRowOrder,
     orderedTables: new Set(),
     unstableColumns: new Set(),
     relied: { tables: new Set(), columns: new Set() },
-    isUsable: true,
+    isUsable,
     hasHelped: false,
     obstacles: new Set(),
   };

@@ -1,26 +1,23 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { AssumptionError } from "../common/assumptions.ts";
+import { UndecidedError } from "../common/problem.ts";
+import { createNondeterminismReason } from "../common/undecided.ts";
 import { getSqlState } from "../database/sql-state.ts";
-import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import type { RaceCall } from "../scheduler/participant.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
 import { implicitCommitResponse, implicitCommitText } from "../scheduler/run-step.ts";
+import { compareSteps } from "../scheduler/varying.ts";
 import { definesOnlyTemporaryFunctions } from "../sql/hazards.ts";
 import type { InterleavingRunner } from "./graph.ts";
-import { checkWithRows } from "./observe-rows.ts";
-import type { LevelProgress, PassOptions } from "./options.ts";
+import type { LevelSearch } from "./options.ts";
+import { checkWithRows } from "./refine-steps.ts";
 
 /** Returns a function that runs one interleaving and checks the rules on it. */
-export function createRunner(
-  dbState: RaceDatabaseState,
-  calls: readonly RaceCall[],
-  { level, checkRules, splitsAutocommit, before, onRun, formatStatus, ...options }: PassOptions,
-  progress: LevelProgress,
-): InterleavingRunner {
-  const { connectionsMax = Number.POSITIVE_INFINITY } = options;
-  const recordsFootprints = !progress.failed.has("tablesIndependent");
+export function createRunner(search: LevelSearch, splitsAutocommit: boolean): InterleavingRunner {
+  const { dbState, calls, options } = search;
+  const { level, checkRules, formatStatus } = options;
+  const recordsFootprints = !search.failed.has("tablesIndependent");
   const loopCount = dbState.loops.length;
   const getBrokenRules = async (executed: ExecutedInterleaving) =>
     executed.stuckMessages.length > 0
@@ -31,35 +28,24 @@ export function createRunner(
     new AssumptionError("loopsKnown", { subject: dbState.loops.length });
   const onNewLoop = async (executed: ExecutedInterleaving) => {
     const isPolling = dbState.loops.slice(loopCount).every((loop) => !loop.isFinite);
-    if (isPolling && (await getBrokenRules(executed)).length > 0) progress.isBrokenByPolling = true;
+    if (isPolling && (await getBrokenRules(executed)).length > 0) search.isBrokenByPolling = true;
     throw createLoopError();
   };
-  return async (choose, knownSteps) => {
-    const interleavingOptions = {
-      level,
-      choose,
-      observedSteps: knownSteps,
-      connectionsMax,
-      recordsFootprints,
-      splitsAutocommit,
-      before,
-      varying: options.varying,
-      onNewLoop,
-    };
-    const executed = await runInterleaving(dbState, calls, interleavingOptions);
-    progress.runs += 1;
-    onRun?.(progress.runs);
+  return async (choose, observedSteps) => {
+    const pass = { ...options, recordsFootprints, splitsAutocommit, onNewLoop };
+    const executed = await runInterleaving(dbState, calls, { ...pass, choose, observedSteps });
+    search.runs += 1;
+    options.onRun?.(search.runs);
     // The reduction is unsafe in two cases. An exhausted pool serves calls in the order of their requests, and a newly
     // created SQL function may have effects that have not been analyzed.
-    if (recordsFootprints && (executed.wasPoolFull || hasUnknownCode(dbState, executed, progress)))
+    if (recordsFootprints && (executed.wasPoolFull || hasUnknownCode(search, executed)))
       throw new AssumptionError("tablesIndependent");
     const { enabled, steps } = executed;
-    recordProgress(progress, steps, calls);
-    for (const reason of executed.stuckMessages) progress.stuckReasons.add(reason);
-    const usesRows = recordsFootprints && progress.rows.isUsable && level !== "serializable";
+    recordProgress(search, executed);
+    const usesRows = recordsFootprints && search.rows.isUsable && level !== "serializable";
     const check = () => getBrokenRules(executed);
     const checked = usesRows
-      ? await checkWithRows(dbState, steps, knownSteps, check)
+      ? await checkWithRows(dbState, steps, observedSteps, check)
       : { steps, brokenRules: await check() };
     const { brokenRules, ...observed } = checked;
     // A serial order, which the default rule runs, may reveal a loop too.
@@ -76,23 +62,35 @@ export function createRunner(
   };
 }
 
-function recordProgress(
-  progress: LevelProgress,
-  steps: readonly ExecutedStep[],
-  calls: readonly RaceCall[],
+/**
+ * Records the values that differ between two runs of a step as varying. Throws `UndecidedError` if the runs differ in
+ * more than values.
+ */
+export function learnVaryingValues(
+  { dbState, names, options }: Pick<LevelSearch, "dbState" | "names" | "options">,
+  before: ExecutedStep,
+  current: ExecutedStep,
 ): void {
-  progress.hasAutocommit ||= steps.some(({ observation }) => observation?.mayHaveAutocommitted);
-  progress.hasSplitAutocommit ||= steps.some(
+  const difference = compareSteps(before, current, options.varying, dbState.schema.tables);
+  if (difference !== undefined)
+    throw new UndecidedError(
+      createNondeterminismReason(names[before.participantIndex], difference),
+    );
+}
+
+function recordProgress(search: LevelSearch, { steps, stuckMessages }: ExecutedInterleaving): void {
+  search.hasAutocommit ||= steps.some(({ observation }) => observation?.mayHaveAutocommitted);
+  search.hasSplitAutocommit ||= steps.some(
     ({ statement }) => statement.text === implicitCommitText,
   );
-  for (const step of steps) for (const note of getStepNotes(step, calls)) progress.notes.add(note);
+  for (const reason of stuckMessages) search.stuckReasons.add(reason);
+  for (const step of steps) noteUnexplored(search, step);
 }
 
 /** Returns whether the calls have changed code in the database, other than by defining temporary functions. */
 function hasUnknownCode(
-  dbState: RaceDatabaseState,
+  { dbState, definitions }: LevelSearch,
   { steps }: ExecutedInterleaving,
-  { definitions }: LevelProgress,
 ): boolean {
   for (const { statement, observation } of steps) {
     if (observation?.hazards.has("catalog"))
@@ -103,21 +101,18 @@ function hasUnknownCode(
   return dbState.isCodeChanged() && [...definitions].join() !== "temporary function";
 }
 
-/** Returns notes about any behavior in a step that the race does not explore. */
-function getStepNotes(
-  { participantIndex, observation }: ExecutedStep,
-  calls: readonly RaceCall[],
-): readonly string[] {
-  const timeoutNote =
-    "A statement or transaction timeout is set. Interleavings in which it expires were not explored.";
-  const lockTimeoutNote =
-    "A statement waits for a lock with lock_timeout set. Interleavings in which it expires were not explored.";
-  const multiStatementNote = `${calls[participantIndex]?.name} sends a query text that runs several statements as one step. Other calls were not tried between them.`;
-  return [
-    ...(observation?.hazards.has("other timeout") ? [timeoutNote] : []),
-    ...(observation?.hazards.has("timed wait") ? [lockTimeoutNote] : []),
-    ...(observation?.isCompound ? [multiStatementNote] : []),
-  ];
+/** Adds notes about any behavior in a step that the race does not explore. */
+function noteUnexplored({ names, notes }: LevelSearch, step: ExecutedStep): void {
+  const { participantIndex, observation } = step;
+  const expiry = "Interleavings in which it expires were not explored.";
+  if (observation?.hazards.has("other timeout"))
+    notes.add(`A statement or transaction timeout is set. ${expiry}`);
+  if (observation?.hazards.has("timed wait"))
+    notes.add(`A statement waits for a lock with lock_timeout set. ${expiry}`);
+  if (observation?.isCompound)
+    notes.add(
+      `${names[participantIndex]} sends a query text that runs several statements as one step. Other calls were not tried between them.`,
+    );
 }
 
 /** Removes the responses to implicit commits, because the calls never received those responses. */

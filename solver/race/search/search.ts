@@ -1,4 +1,4 @@
-import { type ExplorationState, getEnabledParticipants, type StateEdge } from "./states.ts";
+import { type ExplorationState, getEnabledParticipants, type StateSpace } from "./states.ts";
 
 /** A prefix of an interleaving, as a linked list from its last step back to its first. */
 type Path = {
@@ -14,11 +14,9 @@ type Move = readonly [Path, number];
 type VisitedStates = Map<ExplorationState, Set<number>>;
 
 /** What the search needs from an exploration. */
-export type SearchContext = {
-  readonly root: ExplorationState;
-  readonly predict: (state: ExplorationState, participantIndex: number) => StateEdge | undefined;
+export type SearchContext = Pick<StateSpace, "root" | "predict"> & {
   /** Runs an interleaving that begins with these steps, and records its events and its end. */
-  readonly runPrefix: (interleaving: readonly number[]) => Promise<void>;
+  readonly runPrefix: (interleaving: readonly number[]) => Promise<unknown>;
   /** Called when every interleaving with at most this many preemptions is known. */
   readonly onBound: (preemptions: number) => void;
 };

@@ -1,13 +1,14 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { AccessSet } from "../database/footprint.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
+import { type DependenceStrictness, isDependent } from "./dependence.ts";
 import type { StepGraph } from "./graph.ts";
 
 /**
  * A step, identified by its participant and by its causes: the earlier steps that it depends on. It behaves the same
  * in every interleaving in which it has these causes.
  */
-export type StepEvent = {
+type StepEvent = {
   readonly id: number;
   readonly causes: ReadonlySet<StepEvent>;
   readonly step: ExecutedStep;
@@ -40,13 +41,13 @@ export type StateSpace = {
   readonly add: (
     state: ExplorationState,
     step: ExecutedStep,
-    origin: readonly ExecutedStep[],
+    origin: StepEvent["origin"],
   ) => StateEdge;
 };
 
 export function createStateSpace(
   enabled: readonly boolean[],
-  isDependent: (one: readonly AccessSet[], other: readonly AccessSet[]) => boolean,
+  strictness: DependenceStrictness,
 ): StateSpace {
   const root: ExplorationState = {
     last: undefined,
@@ -68,7 +69,7 @@ export function createStateSpace(
   const dependsOn = (event: StepEvent, other: StepEvent) => {
     const cached = dependence[event.id];
     const isDependentOnOther =
-      cached?.get(other.id) ?? isDependent(event.accessSets, other.accessSets);
+      cached?.get(other.id) ?? isDependent(event.accessSets, other.accessSets, strictness);
     cached?.set(other.id, isDependentOnOther);
     return isDependentOnOther;
   };
@@ -112,7 +113,9 @@ export function createStateSpace(
       if (accessSets === undefined)
         throw new Error(`the turn of ${step.participantIndex} was not observed`);
       const causes = new Set(
-        getPastEvents(state).filter((other) => isDependent(other.accessSets, accessSets)),
+        getPastEvents(state).filter((other) =>
+          isDependent(other.accessSets, accessSets, strictness),
+        ),
       );
       const event = { id: dependence.push(new Map()) - 1, causes, step, accessSets, origin };
       const key = getKey(state, step.participantIndex);

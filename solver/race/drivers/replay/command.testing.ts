@@ -2,7 +2,8 @@ import { fileURLToPath } from "node:url";
 import { afterAll } from "vitest";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import type { RaceCommandOptions } from "../../front-ends/command-options.ts";
+import { runRaceCommand } from "../../race-task.ts";
 
 type CommandRun = { readonly status: number; readonly out: string; readonly error: string };
 

@@ -15,7 +15,7 @@ import {
   parseSchedule,
   type Schedule,
 } from "../../scheduler/schedule.ts";
-import { assertSameCalls } from "../../search/replay-fit.ts";
+import { assertSameCalls } from "../../search/replay-level.ts";
 import type { RerunOptions } from "../backend.ts";
 
 export const oneInterleavingNote =

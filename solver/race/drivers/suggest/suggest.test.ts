@@ -2,8 +2,8 @@ import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
+import type { RaceCommandOptions } from "../../front-ends/command-options.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
-import type { RaceCommandOptions } from "../../race-task.ts";
 import {
   createCommandRunner,
   createCounterFile,

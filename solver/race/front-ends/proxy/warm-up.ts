@@ -21,14 +21,7 @@ export async function warmUp(
   const run = async (firstParticipant: number) => {
     const choose = (_: number, enabled: readonly number[]) =>
       enabled.includes(firstParticipant) ? firstParticipant : (enabled[0] ?? -1);
-    const executed = await runInterleaving(dbState, calls, {
-      level,
-      choose,
-      observedSteps: [],
-      connectionsMax: Number.POSITIVE_INFINITY,
-      before,
-      varying,
-    });
+    const executed = await runInterleaving(dbState, calls, { level, choose, before, varying });
     raceState.constantTables.record(executed);
     options.sharedWatch?.record(executed);
     return executed;

@@ -3,8 +3,9 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import { runRaceCommand } from "../../race-task.ts";
 import { noSandboxVariable } from "../applications/sandbox.ts";
+import type { RaceCommandOptions } from "../command-options.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
