@@ -20,3 +20,9 @@ export function getNoteText(note: Note): string {
 export function sortNotes(notes: readonly Note[]): readonly Note[] {
   return notes.toSorted((one, other) => (getNoteText(one) < getNoteText(other) ? -1 : 1));
 }
+
+/** Returns a note on a behavior of the named calls, if there are any. */
+export function noteCalls(names: Iterable<string>, behavior: string): readonly string[] {
+  const sorted = [...names].sort();
+  return sorted.length === 0 ? [] : [`${sorted.join(" and ")} ${behavior}`];
+}

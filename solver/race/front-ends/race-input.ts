@@ -16,8 +16,7 @@ import {
   parseSettingsFile,
   parseSettingsFlags,
 } from "./applications/settings.ts";
-import { parseRaceFile } from "./files/parse-file.ts";
-import type { RaceFile } from "./files/race-file.ts";
+import { parseRaceFile, type RaceFile } from "./files/parse-file.ts";
 
 /** The file access and error output that `readInput` needs. */
 export type InputContext = {

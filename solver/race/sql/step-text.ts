@@ -17,3 +17,8 @@ export function isExplicitStep(text: string): boolean {
 export function formatExplicitStep(text: string): string {
   return text.replace("-- ", "");
 }
+
+/** Returns the statement that has the effects of a disconnect on other sessions. */
+export function toDisconnectStatement(isInTransaction: boolean): string {
+  return `${isInTransaction ? "rollback; " : ""}select pg_advisory_unlock_all() /* the connection closes */`;
+}

@@ -1,6 +1,7 @@
 import { AssumptionError } from "../../common/assumptions.ts";
+import { openPort } from "../proxy/link.ts";
 import type { ProxyPort } from "../proxy/listen.ts";
-import { failProxy, openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import { failProxy, type ProxyState } from "../proxy/proxy-state.ts";
 import { type ApplicationCall, createRequestCall } from "./calls.ts";
 import { createCommandCall } from "./command-call.ts";
 import { createChildEnv } from "./environment.ts";

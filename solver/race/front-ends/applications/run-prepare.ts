@@ -1,6 +1,7 @@
 import { RaceProblem } from "../../common/problem.ts";
+import { openPort } from "../proxy/link.ts";
 import { listenDirectly } from "../proxy/listen.ts";
-import { openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import type { ProxyState } from "../proxy/proxy-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
 import { createChildEnv, valuesVariable, withApplicationUrl } from "./environment.ts";
 import { describeResponse, formatStatus } from "./http.ts";

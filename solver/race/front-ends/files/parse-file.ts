@@ -1,8 +1,7 @@
 import type { Result } from "@receipts/formats/result.ts";
 import { retriesMax } from "../../common/limits.ts";
 import { findName, findPlaceholders, findUnsupportedPlaceholders } from "../../sql/placeholders.ts";
-import type { FileProblem } from "../../sql/script.ts";
-import type { FileTransaction, RaceFile } from "./race-file.ts";
+import type { FileProblem, FileStatement, ScriptStatement } from "../../sql/script.ts";
 import {
   markerSyntax,
   type Section,
@@ -10,6 +9,22 @@ import {
   splitSections,
   transactionMarkerPattern,
 } from "./sections.ts";
+
+export type FileTransaction = {
+  readonly line: number;
+  readonly name: string;
+  /** How many times the transaction is retried after a serialization failure or a deadlock. */
+  readonly retries: number;
+  readonly statements: readonly ScriptStatement[];
+};
+
+/** A parsed race file, which is a SQL script that marker comments divide into sections. */
+export type RaceFile = {
+  readonly title: string;
+  readonly setup: readonly ScriptStatement[];
+  readonly transactions: readonly FileTransaction[];
+  readonly rules: readonly (FileStatement & { readonly name: string })[];
+};
 
 export type RaceFileParseResult = Result<
   { readonly file: RaceFile; readonly warnings: readonly FileProblem[] },

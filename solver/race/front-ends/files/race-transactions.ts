@@ -13,7 +13,7 @@ import {
 } from "../../scheduler/database-state.ts";
 import { raceLevel } from "../../search/race-level.ts";
 import { controlsTransaction } from "../../sql/command.ts";
-import type { FileTransaction, RaceFile } from "./race-file.ts";
+import type { FileTransaction, RaceFile } from "./parse-file.ts";
 import { createTransactionCall, readTypeNames } from "./transaction-call.ts";
 
 export type RaceFileOptions = RaceSettings &

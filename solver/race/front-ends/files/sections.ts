@@ -82,7 +82,7 @@ export function splitSections(source: string): SplitResult {
       ...getLocalContext(items, index),
     });
     if (classification.endsWith("marker")) sections.push({ ...candidate, statements: [] });
-    const message = getDiagnostic(candidate, classification);
+    const message = getDiagnostics(candidate)[classification];
     if (message === undefined) return;
     (classification === "mistyped" ? problems : warnings).push({ line: candidate.line, message });
   };
@@ -107,13 +107,8 @@ function parseCandidate({ comment, line }: ScriptComment): MarkerCandidate | und
   const [, keyword = "", colon, argument = ""] =
     /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(normalized) ?? [];
   const word = keyword.toLowerCase();
-  const toCandidate = (kind: SectionKind, isExact: boolean) => ({
-    kind,
-    keyword,
-    argument,
-    line,
-    isExact,
-  });
+  const found = { keyword, argument, line };
+  const toCandidate = (kind: SectionKind, isExact: boolean) => ({ ...found, kind, isExact });
   if (word === "setup") return toCandidate(word, argument === "");
   if (word === "race" || word === "rule")
     return toCandidate(word, colon === ":" && argument !== "");
@@ -185,9 +180,8 @@ function classifyTransaction(
   context: CandidateContext,
 ): Classification {
   const { followingStatements, spelling = keyword, hasTooFewMarkers } = context;
-  const precedesNonDdlStatement = followingStatements
-    .slice(0, 1)
-    .some((next) => !isDdlStatement(next));
+  const [next] = followingStatements;
+  const precedesNonDdlStatement = next !== undefined && !isDdlStatement(next);
   if (isExact && keyword === spelling) return "marker";
   if (isExact && mayStartTransaction(context)) return "ambiguous marker";
   if (isExact) return precedesNonDdlStatement ? "ambiguous comment" : "comment";
@@ -227,18 +221,11 @@ function isCapitalized(keyword: string): boolean {
   return /^\p{Lu}\p{Ll}/u.test(keyword);
 }
 
-function getDiagnostic(
-  { kind }: MarkerCandidate,
-  classification: Classification,
-): string | undefined {
-  switch (classification) {
-    case "mistyped":
-      return `expected ${markerSyntax[kind]}; if this is an ordinary comment, write it as /* … */`;
-    case "ambiguous comment":
-      return `this line is read as an ordinary comment; to start a ${kind}, write ${markerSyntax[kind]}`;
-    case "ambiguous marker":
-      return `this line starts a ${kind}; if it is an ordinary comment, write it as /* … */`;
-    default:
-      return undefined;
-  }
+/** Returns the error or the warning for each classification that has one. */
+function getDiagnostics({ kind }: MarkerCandidate): Partial<Record<Classification, string>> {
+  return {
+    mistyped: `expected ${markerSyntax[kind]}; if this is an ordinary comment, write it as /* … */`,
+    "ambiguous comment": `this line is read as an ordinary comment; to start a ${kind}, write ${markerSyntax[kind]}`,
+    "ambiguous marker": `this line starts a ${kind}; if it is an ordinary comment, write it as /* … */`,
+  };
 }

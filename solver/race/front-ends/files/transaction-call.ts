@@ -9,14 +9,10 @@ import {
   getColumnValue,
   type PlaceholderResolver,
 } from "../../sql/placeholders.ts";
-import type { FileStatement } from "../../sql/script.ts";
-import type { FileTransaction } from "./race-file.ts";
+import type { FileTransaction } from "./parse-file.ts";
 
 /** Maps each type's oid to its name, as it is written in a cast. */
 export type TypeNames = ReadonlyMap<number, string>;
-
-/** Receives each statement that one run of a transaction sends, with its line in the race file. */
-type LineRecorder = (sql: string, line: number) => void;
 
 /** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
 const retryableCodes = ["40001", "40P01"];
@@ -33,19 +29,19 @@ export async function readTypeNames(client: ObserverClient): Promise<TypeNames> 
 /**
  * Creates a race participant that sends a transaction's statements with their placeholders filled in. At the first
  * error it rolls back and stops, as psql does with ON_ERROR_STOP, unless the error is retryable and the transaction
- * has retries left.
+ * has retries left. `startRun` returns the function that receives each statement of a run with its line.
  */
 export function createTransactionCall(
   transaction: FileTransaction,
   types: TypeNames,
-  startRun?: () => LineRecorder,
+  startRun: () => (sql: string, line: number) => void,
 ): RaceCall {
   const { name, retries } = transaction;
   return {
     name,
     run: async (connect) => {
       const connection = await connect();
-      const recordLine = startRun?.();
+      const recordLine = startRun();
       for (let attempt = 0; ; attempt += 1) {
         try {
           return await attemptTransaction(transaction, connection, types, recordLine);
@@ -63,17 +59,21 @@ async function attemptTransaction(
   { name, statements }: FileTransaction,
   connection: CallConnection,
   types: TypeNames,
-  recordLine: LineRecorder | undefined,
+  recordLine: (sql: string, line: number) => void,
 ): Promise<ColumnValues> {
   let values: ColumnValues = {};
   try {
     for (const { text, line } of statements) {
       const resolve = createResolver(values, line);
       const sql = fillPlaceholders(text, resolve);
-      recordLine?.(sql, line);
+      recordLine(sql, line);
       const result = await connection
         .query({ text: sql, types: textTypeParsers })
-        .catch((error: unknown) => rethrowQueryError(error, { text, line }, resolve));
+        .catch((error: unknown) => {
+          // An error in SQLSTATE class 42, such as a syntax error, is a mistake in the race file.
+          if (!isServerError(error) || !error.code.startsWith("42")) throw error;
+          throw new RaceProblem(addCastHints(error, text, resolve), line);
+        });
       values = { ...values, ...getFirstRow(result, types) };
     }
     if (!connection.isInTransaction()) return values;
@@ -86,20 +86,6 @@ async function attemptTransaction(
     if (connection.isInTransaction() && !isAborted) await connection.query({ text: "rollback" });
     throw error;
   }
-}
-
-/**
- * Rethrows a query error. An error in SQLSTATE class 42, such as a syntax error, is converted to a `RaceProblem` with
- * the line number, because it is a mistake in the race file.
- */
-function rethrowQueryError(
-  error: unknown,
-  { text, line }: FileStatement,
-  resolve: PlaceholderResolver,
-): never {
-  if (isServerError(error) && error.code.startsWith("42"))
-    throw new RaceProblem(addCastHints(error, text, resolve), line);
-  throw error;
 }
 
 function createResolver(values: ColumnValues, line: number): PlaceholderResolver {

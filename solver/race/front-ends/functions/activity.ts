@@ -2,15 +2,7 @@ import { createHook } from "node:async_hooks";
 import { type CurrentCall, currentCall } from "./current-call.ts";
 
 /** Tracks the timers and I/O operations that are started by the calls (the concurrent functions) of a race. */
-export type ActivityTracker = {
-  /** Returns whether a call has a pending timer or I/O operation that will resume it. */
-  readonly isPending: (call: CurrentCall) => boolean;
-  /** Forgets a call's pending operations, except for timers. It is called whenever the call makes progress. */
-  readonly clearPendingIo: (call: CurrentCall) => void;
-  /** Returns whether a timer, a file or the network has resumed a call. */
-  readonly hasWaited: (call: CurrentCall) => boolean;
-  readonly stop: () => void;
-};
+export type ActivityTracker = ReturnType<typeof createActivityTracker>;
 
 type Resource = { readonly call: CurrentCall; readonly type: string; readonly object: object };
 
@@ -18,7 +10,7 @@ const microtaskTypes = new Set(["PROMISE", "TickObject", "Microtask"]);
 const timerTypes = new Set(["Timeout", "Immediate"]);
 const externalTypePattern = /^(Timeout|FS|FILEHANDLE|TCP|PIPE|UDP|TLS|HTTP|GETADDR|PROCESS)/;
 
-export function createActivityTracker(): ActivityTracker {
+export function createActivityTracker() {
   const pending = new Map<number, Resource>();
   const resumedCalls = new WeakSet<CurrentCall>();
   const hook = createHook({
@@ -34,15 +26,18 @@ export function createActivityTracker(): ActivityTracker {
     },
   }).enable();
   return {
-    isPending: (call) =>
+    /** Returns whether a call has a pending timer or I/O operation that will resume it. */
+    isPending: (call: CurrentCall) =>
       [...pending.values()].some((resource) => resource.call === call && isLive(resource)),
-    clearPendingIo: (call) => {
+    /** Forgets a call's pending operations, except for timers. It is called whenever the call makes progress. */
+    clearPendingIo: (call: CurrentCall) => {
       for (const [id, resource] of pending) {
         if (!isLive(resource) || (resource.call === call && !timerTypes.has(resource.type)))
           pending.delete(id);
       }
     },
-    hasWaited: (call) => resumedCalls.has(call),
+    /** Returns whether a timer, a file or the network has resumed a call. */
+    hasWaited: (call: CurrentCall) => resumedCalls.has(call),
     stop: () => void hook.disable(),
   };
 }

@@ -1,15 +1,8 @@
 import type pg from "pg";
+import { isServerError } from "../../database/session.ts";
 import { traceQuery } from "../../drivers/call-sites.ts";
+import type { CallConnection } from "../../scheduler/participant.ts";
 import type { PgDriver } from "./application-driver.ts";
-import {
-  parseQueryArgs,
-  type QueryCallback,
-  routeEvents,
-  routeQueries,
-  toCallbackOrPromise,
-  unreachableConfig,
-  type WatchedConnection,
-} from "./client.ts";
 
 type OpenConnection = () => Promise<WatchedConnection>;
 
@@ -17,6 +10,30 @@ type OpenConnection = () => Promise<WatchedConnection>;
 type PoolEntry = { readonly client: pg.Client; connection: WatchedConnection };
 
 type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
+
+type QueryCallback = (error: unknown, ...results: readonly unknown[]) => void;
+
+/**
+ * A connection that can monitor a client for `notification` listeners, so that the race can reject a call which
+ * depends on LISTEN.
+ */
+export type WatchedConnection = CallConnection & {
+  readonly watchListeners?: (client: pg.Client) => void;
+};
+
+/**
+ * Connection settings that point to no server. If a library copies them to open its own connection, that connection
+ * fails.
+ */
+const unreachableConfig = {
+  host: "/dev/null/use-the-pool-of-the-race",
+  port: 5432,
+  ssl: false,
+  sslnegotiation: "postgres" as const,
+};
+
+/** The fields that `pg` reads from a query. They may be getters of a class, as in SQL template tags. */
+const queryFields = ["text", "values", "name", "rowMode", "types", "queryMode", "binary"];
 
 /**
  * Returns a `pg.Pool` from the application's copy of `pg` that sends its statements to the race's scheduler.
@@ -38,6 +55,8 @@ export function createRacePool(
   const pool = new driver.Pool(options);
   const poolEntries = new Map<number, PoolEntry>();
   const counts = { used: 0, waiting: 0 };
+  // The race closes its connections itself.
+  const end = (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback);
   const getPoolEntry = (connection: WatchedConnection): PoolEntry => {
     const entry = poolEntries.get(connection.number) ?? {
       client: new driver.Client(unreachableConfig),
@@ -48,9 +67,7 @@ export function createRacePool(
     if (poolEntries.has(connection.number)) return entry;
     poolEntries.set(connection.number, entry);
     routeQueries(driver, entry.client, () => entry.connection);
-    Object.assign(entry.client, {
-      end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),
-    });
+    Object.assign(entry.client, { end });
     pool.emit("connect", entry.client);
     return entry;
   };
@@ -106,8 +123,7 @@ export function createRacePool(
       const result = traceQuery(config, () => queryOnNewConnection(config));
       return toCallbackOrPromise(result, callback);
     },
-    // The race closes its connections itself.
-    end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),
+    end,
   });
 }
 
@@ -137,4 +153,77 @@ function createClientClass(driver: PgDriver, openConnection: OpenConnection): ne
       });
     }
   };
+}
+
+/** Makes a `pg.Client` send its statements to the race, through the connection that `getConnection` returns. */
+function routeQueries(
+  driver: PgDriver,
+  client: pg.Client,
+  getConnection: () => CallConnection | Promise<CallConnection>,
+): void {
+  const types = { getTypeParser: client.getTypeParser.bind(client) };
+  const query = (...args: readonly unknown[]) => {
+    const { config, callback } = parseQueryArgs(args);
+    const send = (connection: CallConnection) => connection.query({ types, ...config });
+    const connection = getConnection();
+    const pending = connection instanceof Promise ? connection.then(send) : send(connection);
+    const result = pending.catch((error: unknown) => {
+      const errorClass = driver.DatabaseError;
+      throw isServerError(error) && errorClass
+        ? Object.setPrototypeOf(error, errorClass.prototype)
+        : error;
+    });
+    return toCallbackOrPromise(result, callback);
+  };
+  Object.assign(client, {
+    query: (...args: readonly unknown[]) => traceQuery(args[0], () => query(...args)),
+  });
+}
+
+/**
+ * Forwards a connection's notices to a client, and registers the client so that the race can detect notification
+ * listeners.
+ */
+function routeEvents(client: pg.Client, connection: WatchedConnection): void {
+  connection.onNotice((notice) => client.emit("notice", notice));
+  connection.watchListeners?.(client);
+}
+
+/**
+ * Parses the arguments of `query`: the SQL text or a config object, followed by optional values and an optional
+ * callback.
+ */
+function parseQueryArgs([first, ...rest]: readonly unknown[]): {
+  readonly config: pg.QueryConfig;
+  readonly callback: QueryCallback | undefined;
+} {
+  if (first === null || first === undefined) {
+    throw new TypeError("Client was passed a null or undefined query");
+  }
+  const queryObject: object = typeof first === "string" ? { text: first } : Object(first);
+  if ("submit" in queryObject)
+    throw new Error("Cursors, streams and COPY are not supported in a race.");
+  const fields = queryFields
+    .map((name) => [name, Reflect.get(queryObject, name)])
+    .filter(([, value]) => value !== undefined);
+  const config: pg.QueryConfig = { text: "", ...Object.fromEntries(fields) };
+  const values = rest.find((arg) => Array.isArray(arg));
+  const callback = [...rest, Reflect.get(queryObject, "callback")].find(
+    (arg): arg is QueryCallback => typeof arg === "function",
+  );
+  return { config: values === undefined ? config : { ...config, values }, callback };
+}
+
+/** Passes a result to the callback if there is one, and otherwise returns the promise. */
+function toCallbackOrPromise<Result>(
+  result: Promise<Result>,
+  callback: QueryCallback | undefined,
+  getExtraArgs: (value: Result) => readonly unknown[] = () => [],
+): Promise<Result> | undefined {
+  if (callback === undefined) return result;
+  result.then(
+    (value) => callback(null, value, ...getExtraArgs(value)),
+    (error: unknown) => callback(error),
+  );
+  return undefined;
 }

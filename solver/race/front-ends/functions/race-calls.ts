@@ -1,9 +1,6 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
-import {
-  AssumptionError,
-  type FailedAssumptions,
-  retryWithoutFailedAssumptions,
-} from "../../common/assumptions.ts";
+import { type FailedAssumptions, retryWithoutFailedAssumptions } from "../../common/assumptions.ts";
+import { noteCalls } from "../../common/note.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { withTemporaryDatabase } from "../../database/temporary-database.ts";
 import { withTracedPrototypes } from "../../drivers/call-sites.ts";
@@ -23,13 +20,7 @@ import {
   runRacePass,
 } from "./race-pass.ts";
 import { raceProxiedCalls } from "./race-proxied-calls.ts";
-import {
-  type CallObservations,
-  type CallOptions,
-  createApplicationCall,
-  createLateRequestError,
-  createListenError,
-} from "./run-call.ts";
+import { assertExplorable, type CallObservations, createApplicationCall } from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
 import { createWaitDetector } from "./wait-detector.ts";
 
@@ -84,19 +75,24 @@ async function raceInDatabase(
     usedListen: new Set(),
     sentLateRequests: new Set(),
   };
-  const options = {
-    driver: request.driver,
-    max: request.max ?? defaultPoolSize,
-    activity,
-    waitDetector,
-    observations,
+  const { driver, max = defaultPoolSize } = request;
+  const options = { driver, max, activity, waitDetector, observations };
+  const before = () => {
+    assertExplorable(options);
+    waitDetector.clear();
+    return request.before?.();
   };
-  const runPass = (isReversed: boolean) =>
-    runRacePass(createPoolTransport(dbState, request, { ...options, isReversed }), request);
+  const runPass = (isReversed: boolean) => {
+    const calls = Object.entries(request.calls).map(([name, work]) =>
+      createApplicationCall(name, work, { ...options, isReversed }),
+    );
+    const explore: CallTransport["explore"] = (level) => raceLevel(dbState, calls, level);
+    return runRacePass({ dbState, calls, before, explore, connectionsMax: max }, request);
+  };
   const runBothPasses = async () => {
     const { replay } = dbState.mode;
     if (replay !== undefined) {
-      await openReplaySessions(dbState, replay.schedule, options.max);
+      await openReplaySessions(dbState, replay.schedule, max);
       return runPass(replay.schedule.isReversed);
     }
     const forward = await runPass(false);
@@ -114,8 +110,7 @@ async function raceInDatabase(
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
   waitDetector.clear();
-  assertExplorable(observations);
-  if (waitDetector.hasFalsePositive()) throw new AssumptionError("idleCallsBlocked");
+  assertExplorable(options);
   if (settled.status === "rejected") throw settled.reason;
   return {
     ...settled.value,
@@ -123,55 +118,25 @@ async function raceInDatabase(
   };
 }
 
-/** Throws if a call has done something that leaves the race undecided. */
-function assertExplorable({ usedListen, sentLateRequests }: CallObservations): void {
-  const [listeningCall] = usedListen;
-  if (listeningCall !== undefined) throw createListenError(listeningCall);
-  const [lateCall] = sentLateRequests;
-  if (lateCall !== undefined) throw createLateRequestError(lateCall);
-}
-
-function createPoolTransport(
-  dbState: RaceDatabaseState,
-  request: RaceRequest,
-  options: CallOptions,
-): CallTransport {
-  const { waitDetector, max } = options;
-  const calls = Object.entries(request.calls).map(([name, work]) =>
-    createApplicationCall(name, work, options),
-  );
-  const before = () => {
-    assertExplorable(options.observations);
-    if (waitDetector.hasFalsePositive()) throw new AssumptionError("idleCallsBlocked");
-    waitDetector.clear();
-    return request.before?.();
-  };
-  const explore: CallTransport["explore"] = (levelOptions) =>
-    raceLevel(dbState, calls, levelOptions);
-  return { dbState, calls, before, explore, connectionsMax: max };
-}
-
 /** Returns a note for each behavior of the calls that the race does not fully explore. */
 function getUnexploredNotes(
   { sentParallelQueries, waitedForIo, leakedTransaction }: CallObservations,
   blockedCalls: ReadonlySet<string>,
 ): readonly string[] {
-  const createNote = (names: ReadonlySet<string>, behavior: string) =>
-    names.size === 0 ? [] : [`${[...names].sort().join(" and ")} ${behavior}`];
   return [
-    ...createNote(
+    ...noteCalls(
       sentParallelQueries,
       "sent parallel queries. They are tried in the order of sending and in reverse; other orders within a call are not explored.",
     ),
-    ...createNote(
+    ...noteCalls(
       waitedForIo,
       "waited for a timer, a file or the network. State outside the database is not explored unless its fake awaits step().",
     ),
-    ...createNote(
+    ...noteCalls(
       blockedCalls,
       "waited for another call in this process, as behind a mutex. Such a lock does not protect several processes, and the order in which calls take it is not explored unless they await step() first.",
     ),
-    ...createNote(
+    ...noteCalls(
       leakedTransaction,
       "threw without rolling back, which leaves a transaction open in the pool.",
     ),

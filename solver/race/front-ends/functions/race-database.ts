@@ -6,15 +6,14 @@ import {
   withPersistentDatabase,
 } from "../../database/temporary-database.ts";
 import { endInterleaving, pauseLinks, resumeLinks } from "../proxy/between-interleavings.ts";
-import type { ProxyLink } from "../proxy/link.ts";
+import { openPort } from "../proxy/link.ts";
 import { type ProxyPort, toConnectionUrl } from "../proxy/listen.ts";
-import { createProxyState, openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import { createProxyState, type ProxyLink, type ProxyState } from "../proxy/proxy-state.ts";
 import type { RaceDatabase } from "./types.ts";
 
 /** The proxy behind a `RaceDatabase`. */
 export type DatabaseProxy = {
   readonly proxy: ProxyState;
-  readonly urlFor: RaceDatabase["urlFor"];
   /** How long to watch the idle clients for background queries, in milliseconds. Tests use a shorter time. */
   readonly watchMs: number;
 };
@@ -35,7 +34,7 @@ export async function openRaceDatabase(
     return toConnectionUrl(await port, address.database);
   };
   const database = { url: toConnectionUrl(await openPort(proxy), address.database), urlFor };
-  proxies.set(database, { proxy, urlFor, watchMs });
+  proxies.set(database, { proxy, watchMs });
   return database;
 }
 

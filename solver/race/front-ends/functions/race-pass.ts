@@ -51,17 +51,15 @@ export async function runRacePass(
   transport: CallTransport,
   request: RaceRequest,
 ): Promise<RaceRun> {
-  const { labels, rule, driver, isolation = "read committed" } = request;
+  const { labels, rule, isolation = "read committed" } = request;
   const callNames = Object.keys(request.calls);
-  const failureMessage = labels?.rule ?? "the rule";
   const backend: RaceBackend = {
     ...transport,
     title: labels?.title ?? "",
     isExpectedError: createExpectedErrorMatcher(request.expectedErrors),
     rules: rule && {
       listed: [],
-      createCheck: () =>
-        createRuleCheck(transport.dbState, { callNames, rule, failureMessage, driver }),
+      createCheck: () => createRuleCheck(transport.dbState, rule, request, labels?.rule),
     },
     coverage,
   };

@@ -1,14 +1,13 @@
 import type pg from "pg";
 import { UndecidedError } from "../../common/problem.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
-import type { ExecutedInterleaving } from "../../scheduler/run-interleaving.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { findHazards, isReadOnlyQuery } from "../../sql/hazards.ts";
 import { runOutsideCalls } from "../proxy/between-interleavings.ts";
 import type { ProxiedWork } from "../proxy/proxied-call.ts";
 import { raceThroughProxy } from "../proxy/proxied-race.ts";
 import { failProxy, type ProxyState, UnattributedStatementError } from "../proxy/proxy-state.ts";
-import type { BeforeHookContext } from "../proxy/race-state.ts";
+import type { ProxiedOptions } from "../proxy/race-state.ts";
 import { currentCall } from "./current-call.ts";
 import { withRaceDatabase } from "./race-database.ts";
 import {
@@ -31,26 +30,30 @@ export function raceProxiedCalls(
   database: RaceDatabase,
   request: RaceRequest,
 ): Promise<CallsRaceResult> {
-  return withRaceDatabase(database, async ({ proxy, urlFor, watchMs }) => {
+  return withRaceDatabase(database, async ({ proxy, watchMs }) => {
     const { rule, logs, driver, max = defaultPoolSize } = request;
     await loadSchema(proxy.address, request.schema, driver);
     const pools: pg.Pool[] = [];
     const proxiedCalls: ProxiedWork[] = [];
     for (const [name, call] of Object.entries(request.calls)) {
-      const pool = new driver.Pool({ connectionString: await urlFor(name), ssl: false, max });
+      const pool = new driver.Pool({
+        connectionString: await database.urlFor(name),
+        ssl: false,
+        max,
+      });
       pools.push(pool.on("error", () => undefined));
       const start: ProxiedWork["start"] = async ({ step }) =>
         currentCall.run({ step }, () => call(pool));
       proxiedCalls.push({ name, start, isComputing: () => false, waitsForDisconnect: false });
     }
-    const options = {
+    const options: ProxiedOptions = {
       proxiedCalls,
       logs,
       stepsMax: request.steps,
       mode: request.mode,
       watchMs,
       hasSeparateMemory: false,
-      before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {
+      before: ({ unfinished: [unfinished], dbState }) => {
         if (unfinished === undefined)
           return runReadOnlyHook(proxy, dbState, () => request.before?.());
         throw new UndecidedError({
@@ -58,8 +61,10 @@ export function raceProxiedCalls(
           message: `${unfinished} did not finish after its interleaving had ended`,
         });
       },
-      formatSilentCallError: (participantIndex: number, { ended }: ExecutedInterleaving) =>
-        formatSilentCallError(proxiedCalls[participantIndex]?.name, ended[participantIndex]),
+      formatSilentCallError: (index, { ended }) => {
+        const thrown = ended[index]?.ok === false ? ` It threw: ${ended[index].error}` : "";
+        return `"${proxiedCalls[index]?.name}" sent no statement to the race's database, so nothing was tested. Check that its client uses the connection string from raceDatabase(), and that it returns its promise.${thrown}`;
+      },
       resetHint: "Reset it in the option before.",
     };
     try {
@@ -95,12 +100,4 @@ function runReadOnlyHook(
     if (!isReadOnlyQuery(text, schema.code.functions) && describeStatement(text).kind !== "end")
       failProxy(proxy, new UnattributedStatementError("the application", text));
   });
-}
-
-function formatSilentCallError(
-  name: string | undefined,
-  outcome: ExecutedInterleaving["ended"][number],
-): string {
-  const thrown = outcome?.ok === false ? ` It threw: ${outcome.error}` : "";
-  return `"${name}" sent no statement to the race's database, so nothing was tested. Check that its client uses the connection string from raceDatabase(), and that it returns its promise.${thrown}`;
 }

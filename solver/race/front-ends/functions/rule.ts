@@ -14,24 +14,21 @@ import type { PgDriver } from "./application-driver.ts";
 import { createRacePool } from "./pool.ts";
 import type { RaceOptions } from "./types.ts";
 
-export type RuleCheckOptions = {
-  readonly callNames: readonly string[];
-  readonly rule: NonNullable<RaceOptions["rule"]>;
-  /** The failure message for a rule that returns false. */
-  readonly failureMessage: string;
-  readonly driver: PgDriver;
-};
-
 const untestedAdvice = "Check that the calls do their work, and do not return early.";
 
 const dataNote = createUntestedNote(
   "the rule returned data instead of true or false, such as a row or a count. Only false or an exception breaks it, so return a comparison, or use an assertion.",
 );
 
-/** Creates the check for a test's rule. Each distinct failure message counts as a separate rule. */
+/**
+ * Creates the check for a test's rule. Each distinct failure message counts as a separate rule. `ruleName` is the
+ * message for a rule that returns false.
+ */
 export function createRuleCheck(
   { observer, schema }: RaceDatabaseState,
-  { callNames, rule, failureMessage, driver }: RuleCheckOptions,
+  rule: NonNullable<RaceOptions["rule"]>,
+  { calls, driver }: Pick<RaceOptions, "calls"> & { readonly driver: PgDriver },
+  ruleName = "the rule",
 ): RuleCheck {
   const reads = trackReads(observer);
   const valuesByOutcome = new WeakMap<RaceEnd, unknown>();
@@ -47,7 +44,7 @@ export function createRuleCheck(
     release: () => undefined,
   });
   const check: RuleCheck["check"] = async ({ ended: callOutcomes }) => {
-    const results = callNames.map((name, index) => {
+    const results = Object.keys(calls).map((name, index) => {
       const outcome = callOutcomes[index];
       return [name, outcome?.ok === true ? outcome.value : undefined] as const;
     });
@@ -56,7 +53,7 @@ export function createRuleCheck(
       lastValue = await reads.observe(() => rule(db, Object.fromEntries(results)));
       hasReturnedTrue ||= lastValue === true;
       hasReturnedData ||= isData(lastValue);
-      return lastValue === false ? [{ name: failureMessage, sql: null }] : [];
+      return lastValue === false ? [{ name: ruleName, sql: null }] : [];
     } catch (error) {
       // A database error means that the rule's own SQL is wrong, so rethrow it instead of reporting a violation.
       if (isServerError(error)) throw error;

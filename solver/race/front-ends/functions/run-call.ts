@@ -1,13 +1,14 @@
 import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
+import { AssumptionError } from "../../common/assumptions.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { CallConnection, RaceCall, SchedulerControls } from "../../scheduler/participant.ts";
 import { describeStatement } from "../../sql/describe.ts";
+import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { ActivityTracker } from "./activity.ts";
 import type { PgDriver } from "./application-driver.ts";
-import type { WatchedConnection } from "./client.ts";
 import { currentCall } from "./current-call.ts";
-import { createRacePool } from "./pool.ts";
+import { createRacePool, type WatchedConnection } from "./pool.ts";
 import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
 /**
@@ -66,15 +67,24 @@ export function createApplicationCall(
   };
 }
 
+/** Throws if a call has done something that leaves the race undecided, or was wrongly assumed to be blocked. */
+export function assertExplorable(options: Omit<CallOptions, "isReversed">): void {
+  const [listeningCall] = options.observations.usedListen;
+  if (listeningCall !== undefined) throw createListenError(listeningCall);
+  const [lateCall] = options.observations.sentLateRequests;
+  if (lateCall !== undefined) throw createLateRequestError(lateCall);
+  if (options.waitDetector.hasFalsePositive()) throw new AssumptionError("idleCallsBlocked");
+}
+
 /** Creates the error for a call that waits for LISTEN notifications. */
-export function createListenError(name: string): RaceProblem {
+function createListenError(name: string): RaceProblem {
   return new RaceProblem(
     `The race is not decided: "${name}" waits for notifications, and LISTEN is not explored. Race the code that handles a notification as a call of its own.`,
   );
 }
 
 /** Creates the error for a call that made a request after it had ended. */
-export function createLateRequestError(name: string): RaceProblem {
+function createLateRequestError(name: string): RaceProblem {
   return new RaceProblem(
     `The race is not decided: "${name}" sent a query or awaited step() after it had ended, as from a timer or through a client that was kept from an earlier interleaving. Await that work inside the call, race it as a call of its own, or turn it off for the test. Create clients inside the call.`,
   );
@@ -97,8 +107,13 @@ function startCall(
       return requests.send(Symbol(label), () => controls.step(label));
     },
   };
-  const lateRequests = watchLateRequests(name, controls, options.observations);
-  const requests = createRequestQueue(runningCall, options, lateRequests.onRequest);
+  let hasEndedByItself = false;
+  const requests = createRequestQueue(runningCall, options, () => {
+    // The scheduler cannot interleave a request that a call makes after it has ended, so that stops the race.
+    if (!hasEndedByItself) return;
+    options.observations.sentLateRequests.add(name);
+    if (!controls.isOver()) controls.fail(createLateRequestError(name));
+  });
   /** The most recently checked-out connection of each open session, by session number. */
   const sessions = new Map<number, CallConnection>();
   let abortCall: (problem: RaceProblem) => void = () => undefined;
@@ -136,7 +151,7 @@ function startCall(
   const finish = async () => {
     await requests.drain();
     runningCall.isEnded = true;
-    lateRequests.onEnd();
+    hasEndedByItself = !controls.isOver();
     options.waitDetector.onProgress(runningCall);
     return {
       hasStepped,
@@ -148,32 +163,12 @@ function startCall(
   return { runningCall, open, abortPromise, finish };
 }
 
-/** Stops the race if a call makes a request after it has ended, because the scheduler cannot interleave that request. */
-function watchLateRequests(
-  name: string,
-  controls: SchedulerControls,
-  { sentLateRequests }: CallObservations,
-) {
-  let hasEndedByItself = false;
-  return {
-    onEnd: () => {
-      hasEndedByItself = !controls.isOver();
-    },
-    onRequest: () => {
-      if (!hasEndedByItself) return;
-      sentLateRequests.add(name);
-      if (!controls.isOver()) controls.fail(createLateRequestError(name));
-    },
-  };
-}
-
 /**
  * Simulates a disconnect by rolling back and releasing advisory locks, as the server would. This can unblock other
  * calls, so it is scheduled as a step.
  */
 async function simulateDisconnect(connection: CallConnection): Promise<void> {
-  const rollback = connection.isInTransaction() ? "rollback; " : "";
-  const text = `${rollback}select pg_advisory_unlock_all() /* the connection closes */`;
+  const text = toDisconnectStatement(connection.isInTransaction());
   await connection.query({ text }).finally(() => connection.release(true));
 }
 
@@ -205,9 +200,7 @@ function createRequestQueue(
     currentCall.run(undefined, () => {
       onRequest();
       adjustCount(1);
-      const deferredResults = deferredRequests
-        .splice(0)
-        .map((deferredRequest) => deferredRequest());
+      const deferredResults = deferredRequests.splice(0).map((start) => start());
       const result =
         deferredResults.length === 0 ? request() : Promise.all(deferredResults).then(request);
       const trackedResult = result.finally(() => adjustCount(-1));

@@ -13,27 +13,14 @@ export type RunningCall = CurrentCall & {
 };
 
 /** Detects calls that are waiting for another call in the same process, for example on a mutex. */
-export type WaitDetector = {
-  readonly add: (call: RunningCall) => void;
-  /** Reports that a call has started, made a request, received a response or ended. */
-  readonly onProgress: (call: RunningCall) => void;
-  /** The names of the calls that were assumed to be waiting for another call. */
-  readonly blockedCallNames: ReadonlySet<string>;
-  /**
-   * Returns whether a call that was assumed to be waiting continued by itself, which makes the interleavings so far
-   * unreliable.
-   */
-  readonly hasFalsePositive: () => boolean;
-  /** Forgets the calls of the previous interleaving. */
-  readonly clear: () => void;
-};
+export type WaitDetector = ReturnType<typeof createWaitDetector>;
 
 /**
  * Creates the detector. A call with no pending request, timer or I/O can be resumed only by another call or by a
  * shared socket. To rule out the socket, the detector waits `blockedMsMin` before it first treats a call as blocked.
  * The scheduler then continues without that call, and the detector checks again whenever any call makes progress.
  */
-export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean): WaitDetector {
+export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean) {
   const calls = new Set<RunningCall>();
   const suspendedCalls = new Set<RunningCall>();
   const blockedCallNames = new Set<string>();
@@ -62,8 +49,9 @@ export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean
     timer.unref();
   };
   return {
-    add: (call) => void calls.add(call),
-    onProgress: (call) => {
+    add: (call: RunningCall) => void calls.add(call),
+    /** Reports that a call has started, made a request, received a response or ended. */
+    onProgress: (call: RunningCall) => {
       activity.clearPendingIo(call);
       if (!isEnabled || !calls.has(call)) return;
       hasFalsePositive ||= suspendedCalls.has(call);
@@ -72,8 +60,14 @@ export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean
       clearTimeout(timer);
       scheduleCheck();
     },
+    /** The names of the calls that were assumed to be waiting for another call. */
     blockedCallNames,
+    /**
+     * Returns whether a call that was assumed to be waiting continued by itself, which makes the interleavings so far
+     * unreliable.
+     */
     hasFalsePositive: () => hasFalsePositive,
+    /** Forgets the calls of the previous interleaving. */
     clear: () => {
       clearTimeout(timer);
       calls.clear();

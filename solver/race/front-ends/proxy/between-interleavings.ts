@@ -3,9 +3,7 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { idleMsMax } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
-import { noTransaction } from "./channel.ts";
-import type { ProxyLink } from "./link.ts";
-import { isDraining, type ProxyState } from "./proxy-state.ts";
+import { isDraining, noTransaction, type ProxyLink, type ProxyState } from "./proxy-state.ts";
 import { resetSession } from "./session-state.ts";
 
 /**

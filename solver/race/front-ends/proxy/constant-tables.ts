@@ -9,26 +9,9 @@ import { createClassifier, type VisibilityClassifier } from "../../sql/visibilit
  * such write would occur in an interleaving that is explored. It lets a race proceed even if the application reloads
  * its settings through a timed cache.
  */
-export type ConstantTables = {
-  /** Returns a classifier that treats queries of the currently constant tables as invisible to other calls. */
-  readonly createClassifier: () => VisibilityClassifier;
-  /** Returns whether a table that the most recent classifier assumed to be constant has since been written or locked. */
-  readonly isOutdated: () => boolean;
-  readonly count: () => number;
-  readonly record: (executed: ExecutedInterleaving) => void;
-  /**
-   * Returns whether queries of constant tables explain why the last run was unexpected: it matches earlier runs if
-   * those queries are ignored, and differs from them otherwise.
-   */
-  readonly explainsLastRun: () => boolean;
-  /** Returns the shapes (texts without literals) of a call's statements, except queries of constant tables. */
-  readonly getNonConstantShapes: (
-    executed: ExecutedInterleaving,
-    participantIndex: number,
-  ) => string;
-};
+export type ConstantTables = Awaited<ReturnType<typeof watchConstantTables>>;
 
-export async function watchConstantTables(dbState: RaceDatabaseState): Promise<ConstantTables> {
+export async function watchConstantTables(dbState: RaceDatabaseState) {
   const { schema, observer, everWritten } = dbState;
   // Through policies and inheritance, a query reads tables that it does not name.
   const { rows } = await observer.query<{ oid: number }>(
@@ -47,18 +30,22 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
       .map(toStatementShape)
       .join("\0");
   return {
+    /** Returns a classifier that treats queries of the currently constant tables as invisible to other calls. */
     createClassifier: () => {
       assumedCount = getConstantTables().size;
       return createClassifier(schema, getConstantTables());
     },
+    /** Returns whether a table that the most recent classifier assumed to be constant has since been written or locked. */
     isOutdated: () => getConstantTables().size < assumedCount,
     count: () => getConstantTables().size,
-    record: (executed) => {
+    record: (executed: ExecutedInterleaving) => {
       isLocked ||= executed.steps.some(({ observation }) => observation?.hasUnreadableTable);
-      runs.push(
-        executed.ended.map((_, participantIndex) => getStatementTexts(executed, participantIndex)),
-      );
+      runs.push(executed.ended.map((_, index) => getStatementTexts(executed, index)));
     },
+    /**
+     * Returns whether queries of constant tables explain why the last run was unexpected: it matches earlier runs if
+     * those queries are ignored, and differs from them otherwise.
+     */
     explainsLastRun: () => {
       const classify = createClassifier(schema, getConstantTables());
       const calls = (runs.at(-1) ?? []).map((_, participantIndex) => {
@@ -77,11 +64,9 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
         calls.some(({ differs }) => differs)
       );
     },
-    getNonConstantShapes: (executed, participantIndex) =>
-      joinShapes(
-        getStatementTexts(executed, participantIndex),
-        createClassifier(schema, getConstantTables()),
-      ),
+    /** Returns the shapes (texts without literals) of a call's statements, except queries of constant tables. */
+    getNonConstantShapes: (executed: ExecutedInterleaving, index: number) =>
+      joinShapes(getStatementTexts(executed, index), createClassifier(schema, getConstantTables())),
   };
 }
 

@@ -78,12 +78,8 @@ export async function exploreProxied(
  * running call accounts for) was tolerated only because of that assumption, throws that statement's error. Otherwise
  * throws `AssumptionError`.
  */
-export function assertConstantTablesUnchanged({
-  proxy,
-  constantTables,
-  failed,
-  toleratedStatement,
-}: ProxyRaceState): void {
+export function assertConstantTablesUnchanged(raceState: ProxyRaceState): void {
+  const { proxy, constantTables, failed, toleratedStatement } = raceState;
   if (!failed.has("queriesRecur") || !constantTables.isOutdated()) return;
   proxy.classify = constantTables.createClassifier();
   const isStillTolerated =
@@ -141,15 +137,10 @@ async function assertIdleAndUnchanged(raceState: ProxyRaceState): Promise<void> 
   throwPendingError(proxy);
   await resetDatabase(proxy, dbState);
   assertConstantTablesUnchanged(raceState);
+  if (unattributedStatement === undefined) return;
   // The race was restarted with waits for the proxy's traffic to stop. If the unattributed statement still could not
   // be attributed to a call, no call sent it.
   const hasParallelOrLateWork = pacing.parallelCallNames.size + pacing.lateCallNames.size > 0;
-  if (
-    unattributedStatement !== undefined &&
-    !(
-      hasParallelOrLateWork &&
-      pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text))
-    )
-  )
-    throw unattributedStatement;
+  const wasScheduled = pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text));
+  if (!hasParallelOrLateWork || !wasScheduled) throw unattributedStatement;
 }

@@ -1,84 +1,96 @@
 import type { Socket } from "node:net";
 import { serialize } from "pg-protocol";
 import { addLogListener, parseAwaitedLock } from "../../database/server-log.ts";
-import { type ChannelRouter, createChannel, type ProxyChannel } from "./channel.ts";
-import type { AuthenticatedClient } from "./listen.ts";
+import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
 import { type MessageUnit, parseAction, takeUnit } from "./message-units.ts";
 import {
   createBodyReader,
   createMessageSplitter,
+  encodeErrorResponse,
   encodeReadyForQuery,
   getMessageType,
   isError,
   parseErrorFields,
 } from "./messages.ts";
 import { disconnect, endPipeline, performAction } from "./perform-action.ts";
+import {
+  noTransaction,
+  type ProxyChannel,
+  type ProxyLink,
+  type ProxyState,
+} from "./proxy-state.ts";
+import { reportUndecided } from "./routing.ts";
 import { recordSettings } from "./session-state.ts";
-import { openUpstream } from "./upstream.ts";
+import { openUpstream, type UpstreamConnection } from "./upstream.ts";
 
-/** A client's connection through the proxy. */
-export type ProxyLink = {
-  readonly channel: ProxyChannel;
-  /** Returns whether the client is waiting for the server. It is false while the client waits for the scheduler. */
-  readonly isAwaitingServer: () => boolean;
-  /** Returns whether no request is in progress. */
-  readonly isIdle: () => boolean;
-  /** Disconnects both ends. */
-  readonly drop: () => Promise<void>;
-};
-
-export type LinkOptions = {
-  readonly directory: string;
-  readonly owner: string | undefined;
-  readonly router: ChannelRouter;
-};
+/** Opens a port whose statements belong to one call. Without `owner`, they belong to the call that is running. */
+export function openPort(proxy: ProxyState, owner?: string, isServer = false): Promise<ProxyPort> {
+  const { database } = proxy.address;
+  const accept = (client: AuthenticatedClient) => {
+    const requested = client.parameters.get("database") ?? client.parameters.get("user");
+    if (requested !== database) {
+      const reason = `yichus race serves only the database in DATABASE_URL and PGDATABASE, not "${requested}"`;
+      client.socket.end(encodeErrorResponse("FATAL", "3D000", reason));
+      return;
+    }
+    proxy.requestCount += 1;
+    const link = openLink(proxy, owner, client);
+    proxy.links.add(link);
+    if (isServer) proxy.serverLinks.add(link);
+  };
+  const cancel = () =>
+    reportUndecided({ proxy, owner }, "cancelled a statement, and timeouts are not explored");
+  return listen(accept, cancel);
+}
 
 /** Connects a client to the server, and serves its requests until either end closes. */
-export function openLink(
-  { socket, startup, parameters }: AuthenticatedClient,
-  { directory, owner, router }: LinkOptions,
+function openLink(
+  proxy: ProxyState,
+  owner: string | undefined,
+  client: AuthenticatedClient,
 ): ProxyLink {
+  const { socket, startup, parameters } = client;
   const inbox: Buffer[] = [];
   let [isServing, isPaused] = [true, false];
   let stopReading: () => void = () => undefined;
-  const upstream = openUpstream(directory, {
+  const onActivity = () => {
+    proxy.requestCount += 1;
+    if (upstream.isClosed()) proxy.links.delete(link);
+    for (const { notifier } of proxy.callers) notifier.notify();
+  };
+  const upstream = openUpstream(proxy.address.host, {
     onUnsolicited: (message) => void socket.write(message),
     onClose: () => {
       stopReading();
       // Defer closing, so that the last error is written first.
       setImmediate(() => socket.end());
-      router.onActivity(channel);
+      onActivity();
     },
   });
-  const channel = createChannel(owner, upstream, router);
+  const channel = createChannel(owner, upstream, proxy);
   const serve = createUnitHandler(channel, socket);
   const pause = async () => {
     isPaused = true;
-    await router.waitUntilResumed();
+    await new Promise<void>((resolve) => proxy.resumeCallbacks?.push(resolve));
     isPaused = false;
   };
   const processInbox = async () => {
-    for (
-      let unit = takeUnit(inbox);
-      unit !== undefined && !upstream.isClosed();
-      unit = takeUnit(inbox)
-    ) {
-      while (!channel.transaction.isUsed && router.isPaused()) await pause();
+    for (let unit = takeUnit(inbox); unit && !upstream.isClosed(); unit = takeUnit(inbox)) {
+      while (!channel.transaction.isUsed && proxy.resumeCallbacks !== undefined) await pause();
       await serve(unit);
     }
   };
   const runTask = (task: () => Promise<void>) => {
     isServing = true;
     const fail = (error: unknown) => {
-      router.reportUndecided(channel, `sent a message that the proxy cannot read: ${error}`);
-      socket.destroy();
-      return upstream.close();
+      reportUndecided(channel, `sent a message that the proxy cannot read: ${error}`);
+      return drop();
     };
     void task()
       .catch(fail)
       .then(() => {
         isServing = false;
-        router.onActivity(channel);
+        onActivity();
       });
   };
   const receive = (messages: readonly Buffer[]) => {
@@ -105,11 +117,36 @@ export function openLink(
     return upstream.close();
   };
   const isIdle = () => !isServing || isPaused;
+  const isAwaitingServer = () => !isIdle() && !channel.isHandedToScheduler;
+  const link = { channel, isAwaitingServer, isIdle, drop };
+  return link;
+}
+
+/** Returns the state of a new connection, whose process id is not known yet. */
+function createChannel(
+  owner: string | undefined,
+  upstream: UpstreamConnection,
+  proxy: ProxyState,
+): ProxyChannel {
+  const session: ProxyChannel["session"] = {
+    process: 0,
+    send: ({ text }) => upstream.run(text),
+    state: upstream.state,
+    onWait: () => undefined,
+    timeouts: new Set(),
+  };
   return {
-    channel,
-    isAwaitingServer: () => !isIdle() && !channel.isHandedToScheduler,
-    isIdle,
-    drop,
+    owner,
+    upstream,
+    session,
+    prepared: { statements: new Map(), portals: new Map() },
+    proxy,
+    transaction: noTransaction,
+    level: undefined,
+    isUsed: false,
+    hasTakenSteps: false,
+    unscheduledText: undefined,
+    isHandedToScheduler: false,
   };
 }
 
@@ -121,7 +158,7 @@ function createUnitHandler(
   channel: ProxyChannel,
   socket: Socket,
 ): (unit: MessageUnit) => Promise<void> {
-  const { upstream, prepared, router } = channel;
+  const { upstream, prepared } = channel;
   let replies: (readonly Buffer[])[] = [];
   /** After an error, the server ignores the rest of a pipeline. */
   let isSkipping = false;
@@ -129,7 +166,7 @@ function createUnitHandler(
     const serverMessages = await performAction(channel, parseAction(unit, prepared), unit.end);
     const error = serverMessages.find(isError);
     if (error !== undefined && upstream.isClosed()) {
-      router.reportUndecided(channel, `lost its connection: ${parseErrorFields(error).get("M")}`);
+      reportUndecided(channel, `lost its connection: ${parseErrorFields(error).get("M")}`);
     }
     replies.push(serverMessages);
     isSkipping = error !== undefined && unit.end !== "query";
@@ -151,12 +188,12 @@ function createUnitHandler(
 }
 
 function reportWait(channel: ProxyChannel, message: string): void {
-  const { session, unscheduledText, isHandedToScheduler, router } = channel;
+  const { session, unscheduledText, isHandedToScheduler } = channel;
   const lock = parseAwaitedLock(message);
   if (lock === undefined) return;
   if (unscheduledText === undefined) session.onWait(lock);
   else if (!isHandedToScheduler) {
-    router.reportUndecided(
+    reportUndecided(
       channel,
       `waits for a lock outside a step, while it prepares or inspects: ${unscheduledText}`,
     );

@@ -1,12 +1,14 @@
-import type { DriverResult, StatementReply } from "../../database/session.ts";
+import type { DriverResult } from "../../database/session.ts";
 import { implicitCommitText } from "../../scheduler/run-step.ts";
 import { runsStoredCode } from "../../sql/command.ts";
 import { describeStatement } from "../../sql/describe.ts";
-import { noTransaction, type ProxyChannel } from "./channel.ts";
+import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { MessageUnit, UnitAction } from "./message-units.ts";
 import { encodeErrorResponse, getMessageType, isError } from "./messages.ts";
+import { noTransaction, type ProxyChannel } from "./proxy-state.ts";
 import { WireError } from "./replies.ts";
 import { exchangeRewritten } from "./rewrite-request.ts";
+import { reportUndecided, scheduleStatement } from "./routing.ts";
 import {
   applyLevel,
   holdsAdvisoryLock,
@@ -63,7 +65,7 @@ export async function performAction(
   const reason =
     (isImplicit ? explainRejectedCommit(action, serverMessages) : undefined) ??
     explainUnreadableText(upstream.encoding(), action, serverMessages);
-  if (reason !== undefined) channel.router.reportUndecided(channel, reason);
+  if (reason !== undefined) reportUndecided(channel, reason);
   recordSettings(channel, text, values);
   return serverMessages;
 }
@@ -83,12 +85,7 @@ export async function disconnect(channel: ProxyChannel): Promise<void> {
   const isOpen = upstream.state() !== "none";
   if (isOpen && !transaction.hasTakenSteps) await runForClient(channel, "rollback", false);
   if (transaction.hasTakenSteps || (await holdsAdvisoryLock(channel))) {
-    const rollback = transaction.hasTakenSteps ? "rollback; " : "";
-    await runForClient(
-      channel,
-      `${rollback}select pg_advisory_unlock_all() /* the connection closes */`,
-      true,
-    );
+    await runForClient(channel, toDisconnectStatement(transaction.hasTakenSteps), true);
   }
   await upstream.close();
 }
@@ -105,10 +102,10 @@ async function isVisibleToOthers(
   channel: ProxyChannel,
   { text, leavesPortal }: UnitAction,
 ): Promise<boolean> {
-  const { transaction, upstream, router } = channel;
+  const { transaction, upstream, proxy } = channel;
   const { kind, mayBegin } = describeStatement(text);
   if (kind === "end") return transaction.hasTakenSteps;
-  const visibilities = router.classify(text);
+  const visibilities = proxy.classify(text);
   const isOpen = upstream.state() !== "none";
   // In a text of several statements, a query may follow BEGIN.
   const mayBeOpen = isOpen || (visibilities.length > 1 && mayBegin);
@@ -116,23 +113,18 @@ async function isVisibleToOthers(
     return true;
   // The scheduler rolls back and reopens a transaction at its first step, which would lose a setting or a cursor.
   if (mayBeOpen && visibilities.includes("setting")) return true;
-  if (mayBeOpen && leavesPortal && visibilities.includes("catalog")) return true;
-  if (
-    visibilities.includes("catalog") &&
-    mayBeOpen &&
-    (visibilities.length > 1 || (await wouldTakeTransactionSnapshot(channel)))
-  ) {
-    return true;
-  }
+  const readsCatalog = mayBeOpen && visibilities.includes("catalog");
+  if (readsCatalog && (leavesPortal || visibilities.length > 1)) return true;
+  if (readsCatalog && (await wouldTakeTransactionSnapshot(channel))) return true;
   return visibilities.includes("unlock") && holdsAdvisoryLock(channel);
 }
 
 async function runInvisible(channel: ProxyChannel, action: UnitAction): Promise<ServerMessages> {
-  const { upstream, transaction, router } = channel;
+  const { upstream, transaction } = channel;
   const wasOpen = upstream.state() === "open";
   const serverMessages = await passThrough(channel, action);
   if (wasOpen && transaction.hasTakenSteps && serverMessages.some(isError)) {
-    router.reportUndecided(
+    reportUndecided(
       channel,
       `aborts its transaction with a statement that takes no step: ${action.text}`,
     );
@@ -154,27 +146,22 @@ async function passThrough(
 }
 
 async function runVisible(channel: ProxyChannel, action: UnitAction): Promise<ServerMessages> {
-  const { session, upstream, transaction, router } = channel;
+  const { session, upstream, transaction } = channel;
   const text = cursorLabels[action.step]?.(action.text) ?? action.text;
   let serverMessages: ServerMessages = [];
-  const send = async () => {
-    serverMessages = await upstream.exchange(action.request);
+  const receive = async (replies: Promise<ServerMessages>) => {
+    serverMessages = await replies;
     return action.read(serverMessages);
   };
-  const sendAs = async (otherText: string) => {
-    serverMessages = await exchangeRewritten(upstream, action, otherText);
-    return action.read(serverMessages);
-  };
+  const send = () => receive(upstream.exchange(action.request));
+  const sendAs = (otherText: string) => receive(exchangeRewritten(upstream, action, otherText));
   const { begin, openingSql } = transaction;
   const query = { text, values: [...action.values] };
-  const scheduled = router.schedule(channel, {
-    session,
-    query,
-    send,
-    begin,
-    openingSql,
-    ...(action.step === "execute" && { sendAs }),
-  });
+  const statement = { session, query, send, begin, openingSql };
+  const scheduled = scheduleStatement(
+    channel,
+    action.step === "execute" ? { ...statement, sendAs } : statement,
+  );
   if (scheduled === undefined) {
     serverMessages = await passThrough(channel, action);
     recordTransactionState(channel, text, "unscheduled");
@@ -197,10 +184,10 @@ async function runForClient(
   text: string,
   needsStep: boolean,
 ): Promise<DriverResult> {
-  const { session, upstream, router } = channel;
-  const send = (): Promise<StatementReply> => upstream.run(text);
+  const { session, upstream } = channel;
+  const send = () => upstream.run(text);
   const statement = { session, query: { text }, send, begin: undefined, openingSql: undefined };
-  const scheduled = needsStep ? router.schedule(channel, statement) : undefined;
+  const scheduled = needsStep ? scheduleStatement(channel, statement) : undefined;
   const driverResult =
     scheduled === undefined ? (await send())[1] : await awaitScheduledResult(channel, scheduled);
   recordTransactionState(channel, text, scheduled === undefined ? "invisible" : "scheduled");

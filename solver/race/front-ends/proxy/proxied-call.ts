@@ -1,6 +1,7 @@
 import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers/promises";
 import { computingMsMax, idleMsMax } from "../../common/limits.ts";
+import { createNotifier } from "../../common/notifier.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import type { DriverResult } from "../../database/session.ts";
 import type { RaceCall } from "../../scheduler/participant.ts";
@@ -10,14 +11,13 @@ import { toStepStatement } from "../../sql/step-text.ts";
 import { resumeLinks } from "./between-interleavings.ts";
 import {
   type ActiveCall,
-  createActiveCall,
-  deliverRequest,
   failProxy,
   isDraining,
   type ProxyState,
   UnattributedStatementError,
 } from "./proxy-state.ts";
 import { WireError } from "./replies.ts";
+import { deliverRequest } from "./routing.ts";
 import { waitUntilSilent } from "./silence.ts";
 
 /** Code whose statements arrive at the proxy: a request, a command or a function. */
@@ -56,28 +56,18 @@ export type CallPacing = {
 };
 
 /** The progress of a call in one interleaving. */
-type CallProgress = {
+type CallProgress = ActiveCall & {
   readonly proxy: ProxyState;
   readonly pacing: CallPacing;
   readonly work: ProxiedWork;
-  readonly caller: ActiveCall;
   /** The number of submitted statements that the scheduler has not answered. */
   unansweredCount: number;
-  result: PromiseSettledResult<unknown> | undefined;
-  lastError: WireError | undefined;
+  result?: PromiseSettledResult<unknown>;
+  lastError?: WireError | undefined;
 };
 
 /** The interval at which a waiting call checks its time limits. It is also the longest wait for silence. */
 const tickMs = 1000;
-
-export function createCallPacing(hasTimeLimits: boolean): CallPacing {
-  const observations = {
-    parallelCallNames: new Set<string>(),
-    lateCallNames: new Set<string>(),
-    scheduledShapes: new Set<string>(),
-  };
-  return { silenceWaitMode: "always", started: Promise.resolve(), hasTimeLimits, ...observations };
-}
 
 /**
  * Creates a call for the scheduler. Only one call runs at a time: it runs from its start, or from a response, until it
@@ -91,15 +81,18 @@ export function createProxiedCall(
   return {
     name: work.name,
     run: async (_, controls) => {
-      const caller = createActiveCall(work.name, controls);
-      const progress: CallProgress = {
+      const caller: CallProgress = {
+        name: work.name,
         proxy,
         pacing,
         work,
-        caller,
+        controls,
+        notifier: createNotifier(),
+        pendingRequests: [],
+        channels: new Set(),
+        isRunning: false,
+        isFinished: false,
         unansweredCount: 0,
-        result: undefined,
-        lastError: undefined,
       };
       proxy.callers = [...proxy.callers, caller];
       const previous = Promise.all([pacing.started, resumeLinks(proxy)]);
@@ -112,7 +105,7 @@ export function createProxiedCall(
       await previous;
       clearInterval(timer);
       try {
-        if (!controls.isOver()) await driveCall(progress, onIdle);
+        if (!controls.isOver()) await driveCall(caller, onIdle);
       } catch (error) {
         controls.fail(error);
         return undefined;
@@ -121,36 +114,35 @@ export function createProxiedCall(
         onIdle();
       }
       caller.isFinished = true;
-      if (progress.result?.status === "rejected") throw progress.result.reason;
-      return progress.result?.value;
+      if (caller.result?.status === "rejected") throw caller.result.reason;
+      return caller.result?.value;
     },
   };
 }
 
 /** Starts a call, and passes its statements to the scheduler until it is over. */
-async function driveCall(progress: CallProgress, onIdle: () => void): Promise<void> {
-  const { proxy, work, caller } = progress;
-  const { controls, notifier } = caller;
+async function driveCall(caller: CallProgress, onIdle: () => void): Promise<void> {
+  const { work, controls, notifier } = caller;
   caller.isRunning = true;
   controls.setBusy(true);
   const context = {
-    step: (name: string) => submitExplicitStep(proxy, caller, name),
-    lastError: () => progress.lastError,
+    step: (name: string) => submitExplicitStep(caller, name),
+    lastError: () => caller.lastError,
   };
   void Promise.allSettled([work.start(context)]).then(([result]) => {
-    progress.result = result;
+    caller.result = result;
     notifier.notify();
   });
   for (;;) {
-    await waitUntilIdle(progress);
+    await waitUntilIdle(caller);
     const requests = caller.pendingRequests
       .splice(0)
       .sort((one, other) => (one.sortKey < other.sortKey ? -1 : 1));
-    if (requests.length + progress.unansweredCount === 0) return;
+    if (requests.length + caller.unansweredCount === 0) return;
     caller.isRunning = false;
-    progress.unansweredCount += requests.length;
+    caller.unansweredCount += requests.length;
     for (const { text, submit } of requests)
-      submit((driverResult) => resume(progress, text, driverResult));
+      submit((driverResult) => resume(caller, text, driverResult));
     // An explicit step reaches the scheduler a moment later.
     if (requests.some(({ sortKey }) => sortKey === "")) await setImmediate();
     if (!caller.isRunning) controls.setBusy(false);
@@ -159,21 +151,21 @@ async function driveCall(progress: CallProgress, onIdle: () => void): Promise<vo
   }
 }
 
-function resume(progress: CallProgress, text: string, driverResult: DriverResult): void {
-  const { caller } = progress;
+function resume(caller: CallProgress, text: string, driverResult: DriverResult): void {
   const error =
     !driverResult.ok && driverResult.error instanceof WireError ? driverResult.error : undefined;
   // 25P02 only repeats that the transaction has failed.
   const isCleanup =
     error === undefined ? describeStatement(text).isCleanup : error.code === "25P02";
-  if (!isCleanup) progress.lastError = error;
-  progress.unansweredCount -= 1;
+  if (!isCleanup) caller.lastError = error;
+  caller.unansweredCount -= 1;
   caller.isRunning = true;
   caller.controls.setBusy(true);
   caller.notifier.notify();
 }
 
-function submitExplicitStep(proxy: ProxyState, caller: ActiveCall, name: string): Promise<void> {
+function submitExplicitStep(caller: CallProgress, name: string): Promise<void> {
+  const { proxy } = caller;
   const text = toStepStatement(name);
   return new Promise((resolve, reject) => {
     const submit = (onAnswer: (driverResult: DriverResult) => void) =>
@@ -188,16 +180,16 @@ function submitExplicitStep(proxy: ProxyState, caller: ActiveCall, name: string)
 }
 
 /** Waits until a call has reached its next statements, or is over. */
-async function waitUntilIdle(progress: CallProgress): Promise<void> {
-  const { proxy, pacing, work, caller } = progress;
-  const countPending = () => caller.pendingRequests.length + progress.unansweredCount;
-  const isIdle = () => countPending() > 0 || isOver(progress);
+async function waitUntilIdle(caller: CallProgress): Promise<void> {
+  const { proxy, pacing, work } = caller;
+  const countPending = () => caller.pendingRequests.length + caller.unansweredCount;
+  const isIdle = () => countPending() > 0 || isOver(caller);
   let waitsForSilence: boolean;
   do {
-    await waitUntil(progress, isIdle);
+    await waitUntil(caller, isIdle);
     waitsForSilence =
       pacing.silenceWaitMode === "always" ||
-      (pacing.silenceWaitMode !== "never" && progress.result !== undefined);
+      (pacing.silenceWaitMode !== "never" && caller.result !== undefined);
     if (waitsForSilence && !isDraining(proxy))
       await waitUntilSilent(proxy, work.isComputing, tickMs);
   } while (!isIdle());
@@ -209,14 +201,14 @@ async function waitUntilIdle(progress: CallProgress): Promise<void> {
   }
   for (const { text } of caller.pendingRequests) pacing.scheduledShapes.add(toStatementShape(text));
   if (countPending() > 1) pacing.parallelCallNames.add(work.name);
-  if (first !== undefined && isOver(progress)) pacing.lateCallNames.add(work.name);
+  if (first !== undefined && isOver(caller)) pacing.lateCallNames.add(work.name);
 }
 
 /**
  * Returns whether a call has finished. A server may commit after it has responded, so its transactions must have ended
  * too.
  */
-function isOver({ proxy, work, caller, result }: CallProgress): boolean {
+function isOver({ proxy, work, channels, result }: CallProgress): boolean {
   if (result === undefined) return false;
   if (isDraining(proxy)) return true;
   return ![...proxy.links].some(
@@ -224,12 +216,12 @@ function isOver({ proxy, work, caller, result }: CallProgress): boolean {
       (work.waitsForDisconnect &&
         link.channel.owner === work.name &&
         !proxy.serverLinks.has(link)) ||
-      (caller.channels.has(link.channel) && link.channel.transaction.hasTakenSteps),
+      (channels.has(link.channel) && link.channel.transaction.hasTakenSteps),
   );
 }
 
-async function waitUntil(progress: CallProgress, isDone: () => boolean): Promise<void> {
-  const { work, caller } = progress;
+async function waitUntil(caller: CallProgress, isDone: () => boolean): Promise<void> {
+  const { work } = caller;
   const startTime = performance.now();
   for (let [lastActiveTime, lastTickTime] = [startTime, startTime]; !isDone(); ) {
     await caller.notifier.wait(tickMs);
@@ -237,10 +229,10 @@ async function waitUntil(progress: CallProgress, isDone: () => boolean): Promise
     if (isDone() || now - lastTickTime < tickMs / 2) continue;
     lastTickTime = now;
     caller.controls.setBusy(true);
-    if (!progress.pacing.hasTimeLimits) continue;
+    if (!caller.pacing.hasTimeLimits) continue;
     if (work.isComputing()) lastActiveTime = now;
-    if (now - lastActiveTime > idleMsMax) throw createStalledError(progress, idleMsMax);
-    if (now - startTime > computingMsMax) throw createStalledError(progress, computingMsMax);
+    if (now - lastActiveTime > idleMsMax) throw createStalledError(caller, idleMsMax);
+    if (now - startTime > computingMsMax) throw createStalledError(caller, computingMsMax);
   }
 }
 

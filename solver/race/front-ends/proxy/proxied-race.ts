@@ -14,7 +14,7 @@ import {
 import { watchConstantTables } from "./constant-tables.ts";
 import { assertConstantTablesUnchanged, exploreProxied } from "./explore-proxied.ts";
 import { watchIdle } from "./pollers.ts";
-import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
+import { type CallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
 import type { ProxiedOptions, ProxyRaceState } from "./race-state.ts";
 
@@ -28,16 +28,14 @@ export async function raceThroughProxy<Result>(
   options: ProxiedOptions,
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
-  const { proxiedCalls, watchMs, sharedWatch, logs, stepsMax, mode } = options;
+  const { proxiedCalls, watchMs, sharedWatch } = options;
   const hasBackgroundTraffic =
     sharedWatch === undefined && (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
   const dbState = await openDatabaseState(proxy.address, {
+    ...options,
     participantCount: proxiedCalls.length,
-    logs,
-    stepsMax,
-    mode,
     applicationPids,
   });
   try {
@@ -47,11 +45,9 @@ export async function raceThroughProxy<Result>(
         "The race's database has no tables after the setup, so there is nothing to race. Check that the migrations ran on it.",
       );
     }
-    Object.assign(proxy, {
-      classify: createClassifier(dbState.schema),
-      isShared: false,
-      pendingError: undefined,
-    });
+    proxy.classify = createClassifier(dbState.schema);
+    proxy.isShared = false;
+    proxy.pendingError = undefined;
     // The first statements may have belonged to the application's startup, so watch again.
     const idleStatements = hasBackgroundTraffic
       ? await watchIdle(proxy, 2 * watchMs)
@@ -61,10 +57,8 @@ export async function raceThroughProxy<Result>(
     const explore: RaceBackend["explore"] = (level) => exploreProxied(raceState, level);
     return await race({ dbState, calls, before, explore, failed });
   } finally {
-    Object.assign(proxy, {
-      classify: createClassifier(),
-      onStatementOutsideCalls: () => undefined,
-    });
+    proxy.classify = createClassifier();
+    proxy.onStatementOutsideCalls = () => undefined;
     await endInterleaving(proxy, watchMs);
     for (const collected of [proxy.pollingShapes, proxy.clientLevels]) collected.clear();
     await dbState.close();
@@ -77,7 +71,14 @@ async function createRaceState(
   options: ProxiedOptions,
   idleStatements: readonly string[],
 ): Promise<ProxyRaceState> {
-  const pacing = createCallPacing(dbState.mode.replay === undefined);
+  const pacing: CallPacing = {
+    silenceWaitMode: "always",
+    parallelCallNames: new Set(),
+    lateCallNames: new Set(),
+    scheduledShapes: new Set(),
+    hasTimeLimits: dbState.mode.replay === undefined,
+    started: Promise.resolve(),
+  };
   const reset = () => resetDatabase(proxy, dbState);
   const before = async () => {
     if (options.restartsApplication === true && proxy.callers.length > 0)
@@ -94,9 +95,6 @@ async function createRaceState(
     calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
     constantTables: await watchConstantTables(dbState),
     failed: new Set(),
-    toleratedStatement: undefined,
-    unattributedStatement: undefined,
-    warmUpRuns: undefined,
   };
   return raceState;
 }

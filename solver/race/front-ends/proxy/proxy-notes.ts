@@ -1,4 +1,4 @@
-import type { Note } from "../../common/note.ts";
+import { type Note, noteCalls } from "../../common/note.ts";
 import type { UndecidedCode } from "../../common/undecided.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
@@ -16,10 +16,6 @@ export function getProxyNotes(
   const { proxy, pacing, options } = raceState;
   const levels = [...proxy.clientLevels].filter((level) => level !== proxy.level).sort();
   const createNoteIf = (condition: boolean, note: Note) => (condition ? [note] : []);
-  const createNoteForCalls = (names: Iterable<string>, behavior: string) => {
-    const sorted = [...names].sort();
-    return createNoteIf(sorted.length > 0, `${sorted.join(" and ")} ${behavior}`);
-  };
   const pollingNote =
     "The application polls the database. This query takes no step, even when a call sends it:";
   return [
@@ -27,15 +23,15 @@ export function getProxyNotes(
       levels.length > 0,
       `The application sets its own isolation level (${levels.join(", ")}), which overrides ${proxy.level}.`,
     ),
-    ...createNoteForCalls(
+    ...noteCalls(
       pacing.parallelCallNames,
       "sent parallel queries. They run in one fixed order; other orders within a call are not explored.",
     ),
-    ...createNoteForCalls(
+    ...noteCalls(
       pacing.lateCallNames,
       "sent statements after responding. They were raced if they followed at once; later work may have been missed.",
     ),
-    ...createNoteForCalls(
+    ...noteCalls(
       findChangedCalls(raceState),
       `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
     ),
@@ -60,16 +56,10 @@ export function getProxyNotes(
  * Returns the calls that behaved differently in the first (cold) and the last (warm) warm-up run. Ignores tables that
  * no call writes, since caching those cannot hide a race.
  */
-function findChangedCalls({
-  calls,
-  constantTables,
-  warmUpRuns,
-}: ProxyRaceState): readonly string[] {
-  const differs = (participantIndex: number) =>
-    new Set(
-      warmUpRuns?.map((executed) =>
-        constantTables.getNonConstantShapes(executed, participantIndex),
-      ),
-    ).size > 1;
-  return calls.flatMap(({ name }, participantIndex) => (differs(participantIndex) ? name : []));
+function findChangedCalls(raceState: ProxyRaceState): readonly string[] {
+  const { calls, constantTables, warmUpRuns = [] } = raceState;
+  return calls.flatMap(({ name }, index) => {
+    const [cold, warm] = warmUpRuns.map((run) => constantTables.getNonConstantShapes(run, index));
+    return cold === warm ? [] : name;
+  });
 }

@@ -1,20 +1,13 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
-import { createNotifier, type Notifier } from "../../common/notifier.ts";
+import type { Notifier } from "../../common/notifier.ts";
 import { UndecidedError } from "../../common/problem.ts";
-import type { DatabaseAddress, DriverResult } from "../../database/session.ts";
-import {
-  createAbandonedError,
-  type ScheduledStatement,
-  type SchedulerControls,
-} from "../../scheduler/participant.ts";
-import { describeStatement } from "../../sql/describe.ts";
-import { definesOnlyTemporaryFunctions, findStatementHazards } from "../../sql/hazards.ts";
+import type { DatabaseAddress, DriverResult, RaceSession } from "../../database/session.ts";
+import type { ScheduledStatement, SchedulerControls } from "../../scheduler/participant.ts";
+import type { Hazard } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
 import { createClassifier, type VisibilityClassifier } from "../../sql/visibility.ts";
-import type { ChannelRouter, ProxyChannel } from "./channel.ts";
-import { openLink, type ProxyLink } from "./link.ts";
-import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
-import { encodeErrorResponse } from "./messages.ts";
+import type { PreparedObjects } from "./message-units.ts";
+import type { UpstreamConnection } from "./upstream.ts";
 
 /** A statement or an explicit step that a call has requested and that must be scheduled. */
 export type PendingRequest = {
@@ -71,6 +64,60 @@ export type ProxyState = {
   pendingError: Error | undefined;
 };
 
+/** A client's connection through the proxy. */
+export type ProxyLink = {
+  readonly channel: ProxyChannel;
+  /** Returns whether the client is waiting for the server. It is false while the client waits for the scheduler. */
+  readonly isAwaitingServer: () => boolean;
+  /** Returns whether no request is in progress. */
+  readonly isIdle: () => boolean;
+  /** Disconnects both ends. */
+  readonly drop: () => Promise<void>;
+};
+
+/** The state of one proxied connection. */
+export type ProxyChannel = {
+  /** The name of the call that owns this connection's port, or `undefined` on the port that all calls share. */
+  readonly owner: string | undefined;
+  readonly upstream: UpstreamConnection;
+  readonly session: RaceSession & { readonly timeouts: Set<Hazard> };
+  readonly prepared: PreparedObjects;
+  readonly proxy: ProxyState;
+  transaction: TransactionState;
+  /** The default isolation level that the proxy has set, or `client-defined` if the client has chosen one itself. */
+  level: RaceLevel["level"] | "client-defined" | undefined;
+  /** Whether the connection has run a visible statement (one that other calls can notice) since the last reset. */
+  isUsed: boolean;
+  // Whether it has run such a statement as a scheduled step since the last reset.
+  hasTakenSteps: boolean;
+  /** The text of the statement that is currently running without being scheduled, if any. */
+  unscheduledText: string | undefined;
+  /**
+   * True from the moment the current statement is passed to `scheduleStatement` until it has been answered. That
+   * includes a statement that is let through immediately because it belongs to no call.
+   */
+  isHandedToScheduler: boolean;
+};
+
+/** The transaction block of a connection. */
+export type TransactionState = Pick<ScheduledStatement, "begin" | "openingSql"> & {
+  /** Whether the proxy opened it for a pipeline, whose statements commit together at the Sync. */
+  readonly isImplicit: boolean;
+  /** Whether the transaction has run a visible statement, whether or not that statement was scheduled. */
+  readonly isUsed: boolean;
+  readonly hasTakenSteps: boolean;
+  readonly hasSnapshot: boolean;
+};
+
+export const noTransaction: TransactionState = {
+  begin: undefined,
+  openingSql: undefined,
+  isImplicit: false,
+  isUsed: false,
+  hasTakenSteps: false,
+  hasSnapshot: false,
+};
+
 /** A statement that arrived while its call was not expected to send one. */
 export class UnattributedStatementError extends UndecidedError {
   readonly text: string;
@@ -103,49 +150,10 @@ export function createProxyState(address: DatabaseAddress): ProxyState {
   };
 }
 
-export function createActiveCall(name: string, controls: SchedulerControls): ActiveCall {
-  const state = {
-    pendingRequests: [],
-    channels: new Set<ProxyChannel>(),
-    isRunning: false,
-    isFinished: false,
-  };
-  return { name, controls, notifier: createNotifier(), ...state };
-}
-
-/** Opens a port whose statements belong to one call. Without `owner`, they belong to the call that is running. */
-export function openPort(proxy: ProxyState, owner?: string, isServer = false): Promise<ProxyPort> {
-  const { host, database } = proxy.address;
-  const router = createRouter(proxy);
-  const accept = (client: AuthenticatedClient) => {
-    const requested = client.parameters.get("database") ?? client.parameters.get("user");
-    if (requested !== database) {
-      const reason = `yichus race serves only the database in DATABASE_URL and PGDATABASE, not "${requested}"`;
-      client.socket.end(encodeErrorResponse("FATAL", "3D000", reason));
-      return;
-    }
-    proxy.requestCount += 1;
-    const link = openLink(client, { directory: host, owner, router });
-    proxy.links.add(link);
-    if (isServer) proxy.serverLinks.add(link);
-  };
-  const cancel = () =>
-    reportUndecided(proxy, owner, "cancelled a statement, and timeouts are not explored");
-  return listen(accept, cancel);
-}
-
 /** Ends the current interleaving with an error, or the next one if none is running. */
 export function failProxy(proxy: ProxyState, error: Error): void {
   proxy.pendingError ??= error;
   proxy.callers[0]?.controls.fail(proxy.pendingError);
-}
-
-/** Passes a request to a call. Returns false if the call is not expected to send anything. */
-export function deliverRequest(caller: ActiveCall | undefined, request: PendingRequest): boolean {
-  if (caller?.isRunning !== true) return false;
-  caller.pendingRequests.push(request);
-  caller.notifier.notify();
-  return true;
 }
 
 /** Returns whether the last interleaving ended before its calls did. */
@@ -154,103 +162,4 @@ export function isDraining(proxy: ProxyState): boolean {
     (caller) => caller.controls.isOver() && !caller.isFinished,
   );
   return proxy.isDraining;
-}
-
-function createRouter(proxy: ProxyState): ChannelRouter {
-  return {
-    level: () => proxy.level,
-    clientLevels: proxy.clientLevels,
-    classify: (text) => proxy.classify(text),
-    schedule: (channel, statement) => {
-      channel.isHandedToScheduler = true;
-      return schedule(proxy, channel, statement);
-    },
-    reportUndecided: ({ owner }, reason) => reportUndecided(proxy, owner, reason),
-    isPaused: () => proxy.resumeCallbacks !== undefined,
-    waitUntilResumed: () => new Promise((resolve) => proxy.resumeCallbacks?.push(resolve)),
-    onActivity: (channel) => {
-      proxy.requestCount += 1;
-      for (const link of proxy.links) {
-        if (link.channel === channel && channel.upstream.isClosed()) proxy.links.delete(link);
-      }
-      for (const { notifier } of proxy.callers) notifier.notify();
-    },
-  };
-}
-
-function findActiveCall(
-  { callers }: ProxyState,
-  owner: string | undefined,
-): ActiveCall | undefined {
-  return callers.find(({ name, isRunning }) => (owner === undefined ? isRunning : name === owner));
-}
-
-function reportUndecided(proxy: ProxyState, owner: string | undefined, reason: string): void {
-  if (isDraining(proxy) || proxy.callers.every(({ isFinished }) => isFinished)) return;
-  failProxy(
-    proxy,
-    new UndecidedError({
-      code: "unsupported_by_proxy",
-      message: `${findActiveCall(proxy, owner)?.name ?? "a call"} ${reason}`,
-    }),
-  );
-}
-
-function schedule(
-  proxy: ProxyState,
-  channel: ProxyChannel,
-  statement: Omit<ScheduledStatement, "settle">,
-): Promise<DriverResult> | undefined {
-  const { text, values = [] } = statement.query;
-  const abandonedResult = Promise.resolve<DriverResult>({
-    ok: false,
-    error: createAbandonedError(),
-  });
-  const isPolled = proxy.pollingShapes.size > 0 && proxy.pollingShapes.has(toStatementShape(text));
-  if (isPolled && !channel.transaction.hasTakenSteps) return undefined;
-  if (isDraining(proxy)) return abandonedResult;
-  if (proxy.onStatementOutsideCalls !== undefined)
-    return void proxy.onStatementOutsideCalls(text, values);
-  const caller = findActiveCall(proxy, channel.owner);
-  if (caller?.isRunning !== true) {
-    failProxy(proxy, new UnattributedStatementError(channel.owner ?? "the application", text));
-    return abandonedResult;
-  }
-  if (isDdl(text) && !definesOnlyTemporaryFunctions(text)) {
-    failProxy(
-      proxy,
-      new UndecidedError({
-        code: "schema_changed",
-        message: `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`,
-      }),
-    );
-    return abandonedResult;
-  }
-  proxy.isShared ||= channel.owner === undefined;
-  caller.channels.add(channel);
-  return new Promise((resolve) => {
-    const submit: PendingRequest["submit"] = (onAnswer) => {
-      const settle = (driverResult: DriverResult) => {
-        channel.isHandedToScheduler = false;
-        onAnswer(driverResult);
-        resolve(driverResult);
-      };
-      caller.controls.submit({ ...statement, settle });
-    };
-    deliverRequest(caller, {
-      text,
-      sortKey: JSON.stringify([toStatementShape(text), text, values]),
-      submit,
-    });
-  });
-}
-
-/**
- * Returns whether a statement is DDL. Code in a DO block or a function may also change the schema; the reset detects
- * that.
- */
-function isDdl(text: string): boolean {
-  const { kind, commands } = describeStatement(text);
-  if (kind !== "other" || commands[0] === "do") return false;
-  return findStatementHazards({ text }, new Map()).has("catalog");
 }

@@ -62,15 +62,15 @@ export type ProxyRaceState = {
   /** Once `queriesRecur` has failed, queries of constant tables (those that no interleaving writes) take no step. */
   readonly failed: FailedAssumptions;
   /** A statement that could not be attributed to a call, but was tolerated because it reads only constant tables. */
-  toleratedStatement: UnattributedStatementError | undefined;
+  toleratedStatement?: UnattributedStatementError | undefined;
   /**
    * A statement that could not be attributed to a call. Once there is one, every step waits for the proxy's traffic to
    * stop.
    */
-  unattributedStatement: UnattributedStatementError | undefined;
+  unattributedStatement?: UnattributedStatementError | undefined;
   /**
    * The first (cold) and last (warm) warm-up run, which run the calls serially in the same order. It is `undefined`
    * before the warm-up.
    */
-  warmUpRuns: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
+  warmUpRuns?: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
 };

@@ -3,16 +3,6 @@ import { probeSql } from "../../database/locks.ts";
 import { splitStatements } from "../../sql/script.ts";
 import { createBodyReader, getMessageType } from "./messages.ts";
 
-/**
- * Encodes the scheduler's own SQL for one connection. It uses a named statement and portal, because a simple Query
- * would destroy the client's unnamed ones.
- */
-export type SchedulerRequests = {
-  readonly encode: (text: string) => Buffer;
-  /** To be called with each message from the server. */
-  readonly onServerMessage: (message: Buffer) => void;
-};
-
 const objectName = "yichus";
 
 /**
@@ -31,10 +21,14 @@ const requestCache = new Map([
 ]);
 const requestsMax = 100;
 
-export function createSchedulerRequests(): SchedulerRequests {
+/**
+ * Creates the encoder of the scheduler's own SQL for one connection. It uses a named statement and portal, because a
+ * simple Query would destroy the client's unnamed ones.
+ */
+export function createSchedulerRequests() {
   let isProbePrepared = false;
   return {
-    encode: (text) => {
+    encode: (text: string): Buffer => {
       if (text === probeSql && isProbePrepared) return preparedProbeRequest;
       isProbePrepared ||= text === probeSql;
       const request =
@@ -43,7 +37,8 @@ export function createSchedulerRequests(): SchedulerRequests {
       if (requestCache.size < requestsMax) requestCache.set(text, request);
       return request;
     },
-    onServerMessage: (message) => {
+    /** To be called with each message from the server. */
+    onServerMessage: (message: Buffer): void => {
       const type = getMessageType(message);
       const tag = type === "C" ? createBodyReader(message).cstring() : "";
       if (type === "E" || /^(?:DEALLOCATE|DISCARD)/.test(tag)) isProbePrepared = false;

@@ -1,30 +1,24 @@
 import { isCommand } from "../../sql/command.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { findSettingChanges, normalizeLevel } from "../../sql/settings.ts";
-import { noTransaction, type ProxyChannel, type TransactionState } from "./channel.ts";
+import { noTransaction, type ProxyChannel, type TransactionState } from "./proxy-state.ts";
+import type { UpstreamConnection } from "./upstream.ts";
+
+const clientLevelSql = `select setting from pg_catalog.pg_settings
+    where name = 'default_transaction_isolation' and source <> 'default'`;
 
 /** Sets the race's default isolation level, unless the client, its role or its database has chosen one. */
 export async function applyLevel(channel: ProxyChannel): Promise<void> {
-  const { upstream, router } = channel;
-  const level = router.level();
+  const { upstream, proxy } = channel;
+  const { level } = proxy;
   if (channel.level === "client-defined" || channel.level === level || upstream.state() !== "none")
     return;
-  const clientLevel = channel.level === undefined ? await readClientLevel(channel) : undefined;
+  const clientLevel =
+    channel.level === undefined ? await readValue(upstream, clientLevelSql) : undefined;
   channel.level = clientLevel === undefined ? level : "client-defined";
   if (clientLevel === undefined)
     await upstream.run(`set default_transaction_isolation = '${level}'`);
-  else recordLevel(channel, clientLevel);
-}
-
-async function readClientLevel({ upstream }: ProxyChannel): Promise<string | undefined> {
-  const [response] = await upstream.run(`select setting from pg_catalog.pg_settings
-    where name = 'default_transaction_isolation' and source <> 'default'`);
-  return "refused" in response ? undefined : (response.rows[0]?.[0] ?? undefined);
-}
-
-/** Records an isolation level that a client asked for. */
-function recordLevel({ router }: ProxyChannel, level: string): void {
-  router.clientLevels.add(normalizeLevel(level));
+  else proxy.clientLevels.add(normalizeLevel(clientLevel));
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
@@ -34,7 +28,7 @@ export function recordSettings(
   values: readonly unknown[] = [],
 ): void {
   const { namedLevel, defaultLevel, timeouts } = findSettingChanges(text, values);
-  if (namedLevel !== undefined) recordLevel(channel, namedLevel);
+  if (namedLevel !== undefined) channel.proxy.clientLevels.add(namedLevel);
   for (const timeout of timeouts) channel.session.timeouts.add(timeout);
   if (defaultLevel === "reset") channel.level = undefined;
   if (defaultLevel === "set") channel.level = "client-defined";
@@ -83,20 +77,15 @@ function applyInvisibleStatement(transaction: TransactionState, text: string): T
 }
 
 /** Returns whether the next query would take a snapshot that lasts for the whole transaction. */
-export async function wouldTakeTransactionSnapshot({
-  upstream,
-  transaction,
-}: ProxyChannel): Promise<boolean> {
+export async function wouldTakeTransactionSnapshot(channel: ProxyChannel): Promise<boolean> {
+  const { upstream, transaction } = channel;
   if (upstream.state() !== "open" || transaction.hasSnapshot) return false;
-  const [response] = await upstream.run("show transaction_isolation");
-  return "refused" in response || !response.rows[0]?.[0]?.startsWith("read ");
+  return !(await readValue(upstream, "show transaction_isolation"))?.startsWith("read ");
 }
 
 /** Returns whether the session may hold an advisory lock that it took in this interleaving. */
-export async function holdsAdvisoryLock({
-  upstream,
-  hasTakenSteps,
-}: ProxyChannel): Promise<boolean> {
+export async function holdsAdvisoryLock(channel: ProxyChannel): Promise<boolean> {
+  const { upstream, hasTakenSteps } = channel;
   if (!hasTakenSteps || upstream.isClosed()) return false;
   if (upstream.state() !== "none") return true;
   const [response] = await upstream.run(
@@ -110,22 +99,24 @@ export async function holdsAdvisoryLock({
  * session's write statistics. Prepared statements and settings are kept, because the client relies on them.
  */
 export async function resetSession(channel: ProxyChannel): Promise<void> {
-  const { upstream, transaction, isUsed, hasTakenSteps, level, router } = channel;
-  const isStale = level !== "client-defined" && level !== undefined && level !== router.level();
+  const { upstream, transaction, isUsed, hasTakenSteps, level, proxy } = channel;
+  const isStale = level !== "client-defined" && level !== undefined && level !== proxy.level;
   const { openingSql } = transaction;
   // A transaction that has taken no step may still have locked constant tables.
   if (!isUsed && !isStale && openingSql === undefined) return;
   const texts = [
     ...(openingSql === undefined ? [] : ["rollback"]),
-    ...(isStale ? [`set default_transaction_isolation = '${router.level()}'`] : []),
+    ...(isStale ? [`set default_transaction_isolation = '${proxy.level}'`] : []),
     `discard sequences; select pg_stat_force_next_flush()${hasTakenSteps ? ", pg_advisory_unlock_all()" : ""}`,
     ...(openingSql === undefined ? [] : [openingSql]),
   ];
-  Object.assign(
-    channel,
-    { isUsed: false, hasTakenSteps: false },
-    isStale && { level: router.level() },
-  );
+  Object.assign(channel, { isUsed: false, hasTakenSteps: false });
+  if (isStale) channel.level = proxy.level;
   // They are queued together, so that no statement of the client comes between them.
   await Promise.all(texts.map(upstream.run));
+}
+
+async function readValue(upstream: UpstreamConnection, text: string): Promise<string | undefined> {
+  const [response] = await upstream.run(text);
+  return "refused" in response ? undefined : (response.rows[0]?.[0] ?? undefined);
 }

@@ -6,9 +6,10 @@ import { connect } from "../../database/session.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { createPersistentDatabase } from "../../database/temporary-database.ts";
 import { runInterleaving } from "../../scheduler/run-interleaving.ts";
+import { openPort } from "./link.ts";
 import { toConnectionUrl } from "./listen.ts";
 import { raceThroughProxy } from "./proxied-race.ts";
-import { createProxyState, openPort } from "./proxy-state.ts";
+import { createProxyState } from "./proxy-state.ts";
 import { getSocketPath } from "./upstream.ts";
 import { connectWire, encodeExtendedQuery, toTranscript, type WireClient } from "./wire.testing.ts";
 

@@ -13,8 +13,9 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly } from "../../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import { runRaceCommand } from "../../race-task.ts";
 import { noSandboxVariable } from "../applications/sandbox.ts";
+import type { RaceCommandOptions } from "../command-options.ts";
 
 const originalDirectory = process.cwd();
 const root = mkdtempSync(join(tmpdir(), "keep-findings-"));
