@@ -199,6 +199,12 @@ is undecided; 2 could not run, and no result was written, or the schedule of --r
       description:
         "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
     },
+    ignoreTable: {
+      valueName: "table",
+      description:
+        "leave a table, such as an audit or session table, out of the comparison with serial orders",
+      many: "repeated",
+    },
     ...applicationFlags,
     ...formatFlags,
   },

@@ -53,7 +53,8 @@ const outcomeSchema = z.strictObject({
   orders: z.nullable(bigCountSchema),
   /**
    * The simplest interleaving in the group, as the transaction index of each step. The simplest one has the fewest
-   * switches between transactions, and then the fewest waits.
+   * switches between transactions, and then the fewest waits. Under the default rule, it is chosen from the group's
+   * most harmful failures.
    */
   clearest: z.array(listIndexSchema),
 });
@@ -92,6 +93,8 @@ export const raceSchema = z.strictObject({
   transactions: z.array(z.string()),
   /** `sql` is `null` for the default rule: the outcome must match that of a serial order. */
   rules: z.array(z.strictObject({ name: z.string(), sql: z.nullable(z.string()) })),
+  /** The tables that the default rule did not compare, as `--ignore-table` named them. */
+  ignoredTables: z.optional(z.array(z.string())),
   levels: z.array(
     z.strictObject({
       level: z.enum(["read committed", "repeatable read", "serializable"]),

@@ -3,6 +3,8 @@ export type NoteCode =
   /** The race assumed that the order of unsorted rows, or of generated ids, does not matter. */
   | "ignored_rows"
   | "ignored_ids"
+  /** The calls change only tables that are not compared. */
+  | "all_ignored"
   /** Queries of tables that no call writes took no step. */
   | "constant_queries"
   /** A rule may have passed without checking anything. */

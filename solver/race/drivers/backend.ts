@@ -3,28 +3,23 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { FailedAssumptions } from "../common/assumptions.ts";
 import type { Note } from "../common/note.ts";
+import type { Violation } from "../common/violation.ts";
 import type { RaceResult, ResultRule } from "../result/race-result.ts";
-import type { RaceDatabaseState } from "../scheduler/database-state.ts";
-import type { RaceCall } from "../scheduler/participant.ts";
 import type { RaceMode } from "../scheduler/race-mode.ts";
-import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
-import type { LevelOptions } from "../search/options.ts";
+import type { LevelOptions, RepeatableInterleaving } from "../search/options.ts";
 import type { ExploredLevel } from "../search/race-level.ts";
-import type { CallCoverage, CoverageOptions, Untested } from "./coverage.ts";
+import type { CallCoverage, Untested } from "./coverage.ts";
 import type { SerialOptions } from "./serial.ts";
 
 /** The calls of a race, the database state from which they start, and their rules. */
-export type RaceBackend = Omit<SerialOptions, "level" | "varying"> & {
+export type RaceBackend = Omit<SerialOptions, "level" | "varying" | "ignoredOids"> & {
   readonly title: string;
-  readonly dbState: RaceDatabaseState;
-  readonly calls: readonly RaceCall[];
   /** Explores one isolation level: `raceLevel`, or the proxy's equivalent. */
   readonly explore: (options: LevelOptions) => Promise<ExploredLevel>;
   /** Records the assumptions that fail, if `explore` makes any about the whole race. */
   readonly failed?: FailedAssumptions;
   /** The user's rules. Without them, every interleaving must match a serial order. */
   readonly rules: RaceRules | undefined;
-  readonly coverage: CoverageOptions;
   readonly notes?: NoteOptions;
 };
 
@@ -49,8 +44,10 @@ export type RaceRules = {
 };
 
 export type RuleCheck = {
-  /** Returns the rules that the interleaving which has just ended breaks. */
-  readonly check: (executed: ExecutedInterleaving) => Promise<readonly ResultRule[]>;
+  /** Returns the rules that the interleaving which has just ended breaks. A built-in rule also says how. */
+  readonly check: (
+    executed: RepeatableInterleaving,
+  ) => Promise<readonly (ResultRule & { readonly violation?: Violation })[]>;
   /** Associates the last check with the outcome of its interleaving. */
   readonly onOutcome?: (end: RaceEnd) => void;
   /** Returns the notes on the rules of a level that passes. */
@@ -74,6 +71,10 @@ export type RaceSettings = {
   readonly isExhaustive?: boolean;
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
+  /** Whether to stop at the first interleaving with wrong data. After a lesser failure, the search continues in full. */
+  readonly stopsAtWrongData?: boolean | undefined;
+  /** The names of the tables that the default rule does not compare. */
+  readonly ignoredTables?: readonly string[] | undefined;
   /** Called once with the result so far, when an interleaving breaks a rule while the race is still running. */
   readonly onViolation?: ((race: RaceResult) => void) | undefined;
   /** Called after every interleaving. */

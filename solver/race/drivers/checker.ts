@@ -1,8 +1,13 @@
-import { errorRule, type ResultRule } from "../result/race-result.ts";
+import type { Violation } from "../common/violation.ts";
+import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
 import { getMaskedColumnsNote } from "../result/text/masked-columns.ts";
-import type { RuleChecker } from "../search/options.ts";
+import type { LevelOptions } from "../search/options.ts";
 import type { RaceBackend, RuleCheck } from "./backend.ts";
-import { createExceptionCheck, createSerialCheck, type SerialOptions } from "./serial.ts";
+import { createSerialCheck } from "./confirm.ts";
+import { getAllIgnoredNote } from "./coverage.ts";
+import { createExceptionCheck, type SerialOptions } from "./serial.ts";
+
+type CheckOptions = RaceBackend & SerialOptions;
 
 /**
  * Creates the checker of one isolation level, from the user's rules or else the default rule. It returns indexes into
@@ -10,16 +15,15 @@ import { createExceptionCheck, createSerialCheck, type SerialOptions } from "./s
  */
 export function createChecker(
   backend: RaceBackend,
-  levelOptions: Pick<SerialOptions, "level" | "varying">,
+  levelOptions: Pick<SerialOptions, "level" | "varying" | "ignoredOids">,
   rules: ResultRule[],
-): Omit<RuleCheck, "check"> & { readonly checkRules: RuleChecker } {
+): Omit<RuleCheck, "check"> & Required<Pick<LevelOptions, "checkRules" | "getViolation">> {
   const options = { ...backend, ...levelOptions };
   const { check, ...rest } =
     backend.rules === undefined
-      ? createDefaultCheck(backend, options)
+      ? createDefaultCheck(options)
       : (backend.rules.keepsDefault ? withDefaultRule : withErrorRule)(
           backend.rules.createCheck(),
-          backend,
           options,
         );
   const toIndex = (rule: ResultRule) => {
@@ -29,28 +33,35 @@ export function createChecker(
     );
     return index < 0 ? rules.push(rule) - 1 : index;
   };
-  return { ...rest, checkRules: async (executed) => (await check(executed)).map(toIndex) };
+  let violation: Violation | undefined;
+  return {
+    ...rest,
+    checkRules: async (executed) => {
+      const broken = await check(executed);
+      violation = broken[0]?.violation;
+      if (violation === undefined) return broken.map(toIndex);
+      return [toIndex(broken[0]?.builtIn === "error" ? errorRule : serialRule)];
+    },
+    getViolation: () => violation,
+  };
 }
 
-function createDefaultCheck(
-  { dbState, calls, notes }: RaceBackend,
-  options: SerialOptions,
-): RuleCheck {
+function createDefaultCheck(options: CheckOptions): RuleCheck {
+  const { dbState, notes } = options;
   const { schema } = dbState;
   const unlisted = notes?.listsTimeColumns ? undefined : schema.timeAndUuidColumns;
   return {
-    check: createSerialCheck(dbState, calls, options),
-    getPassNotes: () => ({ unchecked: getMaskedColumnsNote(schema, options.varying, unlisted) }),
+    check: createSerialCheck(options),
+    getPassNotes: (level) => ({
+      untested: getAllIgnoredNote(level, schema.tables, options.ignoredOids),
+      unchecked: getMaskedColumnsNote(schema, options.varying, unlisted),
+    }),
   };
 }
 
 /** Adds the default rule to the user's rules. */
-function withDefaultRule(
-  ruleCheck: RuleCheck,
-  backend: RaceBackend,
-  options: SerialOptions,
-): RuleCheck {
-  const serial = createDefaultCheck(backend, options);
+function withDefaultRule(ruleCheck: RuleCheck, options: CheckOptions): RuleCheck {
+  const serial = createDefaultCheck(options);
   return {
     ...ruleCheck,
     check: async (executed) => {
@@ -59,24 +70,22 @@ function withDefaultRule(
     },
     getPassNotes: (level) => {
       const notes = ruleCheck.getPassNotes(level);
-      const { unchecked = [] } = serial.getPassNotes(level);
+      const { untested = [], unchecked = [] } = serial.getPassNotes(level);
       // A rule that the calls cannot affect does not make their race untested.
-      return { ...notes, untested: [], unchecked: [...(notes.unchecked ?? []), ...unchecked] };
+      return { ...notes, untested, unchecked: [...(notes.unchecked ?? []), ...unchecked] };
     },
   };
 }
 
 /** Adds `errorRule` to the user's rules: no call may throw an exception that it throws in no serial order. */
-function withErrorRule(
-  ruleCheck: RuleCheck,
-  { dbState, calls }: RaceBackend,
-  options: SerialOptions,
-): RuleCheck {
-  const hasUnexpectedError = createExceptionCheck(dbState, calls, options);
+function withErrorRule(ruleCheck: RuleCheck, options: SerialOptions): RuleCheck {
+  const hasUnexpectedError = createExceptionCheck(options);
   const check: RuleCheck["check"] = async (executed) => {
     // Check the rules first, because running the serial orders for comparison resets the database.
     const broken = await ruleCheck.check(executed);
-    return broken.length === 0 && (await hasUnexpectedError(executed)) ? [errorRule] : broken;
+    return broken.length === 0 && (await hasUnexpectedError(executed))
+      ? [{ ...errorRule, violation: { harm: "error" } }]
+      : broken;
   };
   return { ...ruleCheck, check };
 }

@@ -14,7 +14,7 @@ import { type ExploredLevel, isPassingExploration } from "../search/race-level.t
 
 /** Why a race proves nothing. */
 export type Untested = {
-  readonly code: "silent_call" | "failing_call" | "no_write" | "no_commit";
+  readonly code: "silent_call" | "failing_call" | "no_write" | "no_commit" | "rate_limit";
   readonly message: string;
 };
 
@@ -27,6 +27,8 @@ export type CallCoverage = {
   hasWritten: boolean;
   /** The statuses with which it returned. */
   readonly statuses: Set<number>;
+  /** For each run, whether it got the status 429. */
+  readonly rateLimited: boolean[];
   /** Its first exception. */
   error: unknown;
 };
@@ -48,6 +50,9 @@ export type CoverageOptions = {
 /** A rule with the oids of the relations that it read in any interleaving. The rule of `expectNoRace` has no name. */
 export type RuleReads = { readonly name: string | undefined; readonly relations: Set<number> };
 
+const rateLimitAdvice =
+  "Turn the application's rate limits off: a race sends each request many times.";
+
 /** Records what the calls do in each interleaving that a watched checker receives. */
 export function trackCoverage(
   raceCalls: readonly RaceCall[],
@@ -63,13 +68,16 @@ export function trackCoverage(
       hasSent: false,
       hasWritten: false,
       statuses: new Set(),
+      rateLimited: [],
       error: undefined,
     };
   });
   const recordCall = (call: CallCoverage, { ended, steps }: ExecutedInterleaving) => {
     const outcome = ended[call.index];
-    if (outcome?.ok === true) call.statuses.add(getStatus?.(outcome.value) ?? 0);
-    else call.error ??= outcome?.error;
+    const status = outcome?.ok === true ? (getStatus?.(outcome.value) ?? 0) : undefined;
+    if (status !== undefined) call.statuses.add(status);
+    if (outcome?.ok === false) call.error ??= outcome.error;
+    call.rateLimited.push(status === 429);
     call.hasSent ||= steps.some(({ participantIndex }) => participantIndex === call.index);
     const hasWritten = (step: ExecutedStep) =>
       step.responses.some(
@@ -77,13 +85,31 @@ export function trackCoverage(
       );
     if (formatNoWrite) call.hasWritten ||= steps.some(hasWritten);
   };
+  const record = (executed: ExecutedInterleaving) => {
+    for (const call of calls) recordCall(call, executed);
+    return executed;
+  };
   return {
     calls,
     watch: (checkRules) => (executed) => {
-      for (const call of calls) recordCall(call, executed);
-      return checkRules(executed);
+      const { repeat } = executed;
+      return checkRules({ ...record(executed), repeat: repeat && (() => repeat().then(record)) });
     },
   };
+}
+
+/** Returns a note if a level is not deterministic, and a call has met a rate limit. */
+export function getRateLimitNote(
+  calls: readonly CallCoverage[],
+  level: ExploredLevel,
+): readonly string[] {
+  const names = calls.flatMap(({ name, rateLimited }) => (rateLimited.includes(true) ? name : []));
+  const isNondeterministic = [level, level.overlap].some(
+    (pass) => pass?.undecided?.code === "not_deterministic",
+  );
+  return isNondeterministic && names.length > 0
+    ? [`${names.join(" and ")} got HTTP 429. ${rateLimitAdvice}`]
+    : [];
 }
 
 /** Returns why the calls of a level prove nothing, if so. Only a silent call invalidates a level that fails. */
@@ -95,6 +121,14 @@ export function findUntestedCall(
   const silent = calls.find(({ hasSent, statuses }) => !hasSent && statuses.size > 0);
   if (silent && formatSilentCall) return { code: "silent_call", message: formatSilentCall(silent) };
   if (!isPassingExploration(level)) return undefined;
+  // A limit that is kept in the database lets a call through, because every run starts from the same rows.
+  const runs = (calls[0]?.rateLimited ?? []).map((_, run) =>
+    calls.every(({ rateLimited }) => rateLimited[run]),
+  );
+  if (2 * runs.filter(Boolean).length > runs.length) {
+    const message = `Every call got HTTP 429 in most runs, so too little was tested. ${rateLimitAdvice}`;
+    return { code: "rate_limit", message };
+  }
   // A redirect without a write is a rejection, because that is how an application sends a request to its login page.
   const failing = calls.find(({ statuses, hasWritten }) =>
     [...statuses].every((status) => status >= (hasWritten ? 400 : 300)),
@@ -150,6 +184,25 @@ export function getUntestedNotes(
       `no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`,
     );
   });
+}
+
+/** Returns a note if every table that changes in some interleaving is ignored. */
+export function getAllIgnoredNote(
+  level: ExploredLevel,
+  tables: readonly SchemaTable[],
+  ignoredOids: ReadonlySet<number>,
+): readonly Note[] {
+  const isCompared = ({ oid }: SchemaTable, index: number) =>
+    !ignoredOids.has(oid) && isChanged(level, index);
+  return ignoredOids.size === 0 || tables.some(isCompared)
+    ? []
+    : [
+        {
+          code: "all_ignored",
+          message:
+            "POSSIBLY UNTESTED: the calls change only ignored tables, so no data was compared.",
+        },
+      ];
 }
 
 export function createUntestedNote(reason: string): Note {

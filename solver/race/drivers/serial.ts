@@ -1,85 +1,91 @@
 import { inspect } from "node:util";
-import type { RaceLevel } from "@receipts/formats/solver/race.ts";
-import { listPermutations } from "../common/permutations.ts";
 import { CallFailure } from "../common/problem.ts";
-import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
+import type { Difference, SerialDifference, Violation } from "../common/violation.ts";
 import { getSqlState } from "../database/sql-state.ts";
-import { getResponseFacts, getRowFacts } from "../result/facts.ts";
+import { type FactContext, getResponseFacts, getRowFacts } from "../result/facts.ts";
 import { errorRule, type ResultRule, serialRule } from "../result/race-result.ts";
-import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
-import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
+import { listTableDifferences } from "../result/serial-difference.ts";
+import type { CallOutcome } from "../scheduler/participant.ts";
 import { findPolledResponses } from "../scheduler/polling.ts";
-import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
-import { compareSteps, type VaryingValues } from "../scheduler/varying.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { VaryingValues } from "../scheduler/varying.ts";
 import { type Fact, isEqualUpToRenaming } from "../search/renaming.ts";
+import type { CoverageOptions } from "./coverage.ts";
+import {
+  type Baseline,
+  createSerialRunner,
+  type FinishedRun,
+  type SerialRun,
+  type SerialRunOptions,
+} from "./serial-runs.ts";
 
-/** A finished interleaving, with its final tables. */
-type FinishedRun = {
-  readonly executed: ExecutedInterleaving;
-  readonly tables: TableSnapshot;
-  readonly nameId: IdNamer;
-};
-
-export type SerialOptions = {
-  readonly level: RaceLevel["level"];
-  readonly varying: VaryingValues;
-  readonly connectionsMax?: number;
-  /** Called before every serial order. */
-  readonly before?: (() => unknown) | undefined;
+export type SerialOptions = SerialRunOptions & {
   /** Whether to compare the calls' return values instead of the responses to their statements. */
   readonly comparesResults?: boolean;
   /** Recognizes the exceptions that a call may throw although it throws them in no serial order. */
   readonly isExpectedError?: (error: unknown) => boolean;
+  readonly coverage: CoverageOptions;
+  /** Returns the HTTP status or the exit code of a call. */
+  readonly formatStatus?: (outcome: CallOutcome) => string;
+  /** The oids of the tables that are not compared. */
+  readonly ignoredOids: ReadonlySet<number>;
 };
 
+/** A built-in rule, and how an interleaving breaks it. */
+export type SerialFinding = ResultRule & { readonly violation: Violation };
+
+type Comparison = SerialOptions & { readonly masked: VaryingValues; readonly baseline: Baseline };
+
 /**
- * Creates the check of the default rules. `serialRule` is serializability: an interleaving's tables and responses must
+ * Applies the default rules. `serialRule` is serializability: an interleaving's tables and responses must
  * match those of some serial order, either of all calls or of the calls that succeeded. For `errorRule`, the calls that
  * fail must fail in the same way in some serial order. A call that ends in a serialization failure is ignored, because
  * it should be retried. Generated ids are compared up to a consistent renaming, because sequences are not transactional.
  */
-export function createSerialCheck(
-  dbState: RaceDatabaseState,
-  calls: readonly RaceCall[],
-  options: SerialOptions,
-): (executed: ExecutedInterleaving) => Promise<readonly ResultRule[]> {
-  const finish = createFinisher(dbState, options);
-  const runSerialOrders = createSerialRunner(dbState, calls, options);
-  return async (executed) => {
-    const finished = await finish(executed);
-    const failures = executed.ended.map(toFailureKey);
-    const succeededCalls = [...calls.keys()].filter((index) => failures[index] === undefined);
-    const includedCalls = [...calls.keys()].filter((index) => failures[index] !== "40001");
-    const matchesAnySerialRun = (serialRuns: readonly FinishedRun[]) => {
-      // A table that none of these runs wrote is the same array in all of them, and needs no comparison.
-      const isUnwritten = finished.tables.map((rows, index) =>
-        serialRuns.every(({ tables }) => tables[index] === rows),
-      );
-      const getFacts = (run: FinishedRun) => {
-        const tables = run.tables.map((rows, index) => (isUnwritten[index] ? [] : rows));
-        return getOutcomeFacts(dbState, { ...run, tables }, succeededCalls, options);
-      };
-      const facts = getFacts(finished);
-      return serialRuns.some((run) => isEqualUpToRenaming(facts, getFacts(run)));
-    };
-    if (includedCalls.length === succeededCalls.length)
-      return matchesAnySerialRun(await runSerialOrders(includedCalls)) ? [] : [serialRule];
-    const matchingRuns = (await runSerialOrders(includedCalls)).filter(({ executed: { ended } }) =>
-      includedCalls.every(
-        (participantIndex) =>
-          failures[participantIndex] === undefined ||
-          failures[participantIndex] === toFailureKey(ended[participantIndex]),
-      ),
+export async function judgeRun(
+  finished: FinishedRun,
+  comparison: Comparison,
+): Promise<SerialFinding | undefined> {
+  const { calls, baseline } = comparison;
+  const { ended } = finished.executed;
+  const failures = ended.map(toFailureKey);
+  const succeeded = [...calls.keys()].filter((index) => failures[index] === undefined);
+  const included = [...calls.keys()].filter((index) => failures[index] !== "40001");
+  const matches = (serial: SerialRun) => isEqual(finished, serial, succeeded, comparison);
+  const serialRuns = await baseline.run(included);
+  const matchingRuns = serialRuns.filter(({ executed }) =>
+    included.every(
+      (index) =>
+        failures[index] === undefined || failures[index] === toFailureKey(executed.ended[index]),
+    ),
+  );
+  const hasNewError =
+    matchingRuns.length === 0 &&
+    !included.every((index) => isSuccessOrExpected(ended[index], comparison));
+  if (!hasNewError && (matchingRuns.some(matches) || (await baseline.run(succeeded)).some(matches)))
+    return undefined;
+  // The data is also right if a call has left no trace because it failed, or because it lost a conflict and said so.
+  const isAccepted = ({ executed }: FinishedRun, index: number) =>
+    getStatus(executed.ended[index], comparison) < 400;
+  const accepted = succeeded.filter(
+    (index) => isAccepted(finished, index) || !serialRuns.some((run) => isAccepted(run, index)),
+  );
+  const candidates = new Set<SerialRun>();
+  for (const callIndexes of [included, succeeded, accepted])
+    for (const run of await baseline.run(callIndexes)) candidates.add(run);
+  const rightRuns = [...candidates].filter((run) => isEqual(finished, run, [], comparison));
+  const [{ rowCount = 0, ...closest } = { order: [], differences: [] }] = (
+    rightRuns.length > 0 ? rightRuns : [...candidates]
+  )
+    .map((run) => describeDifference(finished, run, comparison))
+    .sort(
+      (one, other) =>
+        one.rowCount - other.rowCount || one.differences.length - other.differences.length,
     );
-    const areAllExpected = includedCalls.every((index) =>
-      isSuccessOrExpected(executed.ended[index], options),
-    );
-    if (matchingRuns.length === 0 && !areAllExpected) return [errorRule];
-    return matchesAnySerialRun(matchingRuns) ||
-      matchesAnySerialRun(await runSerialOrders(succeededCalls))
-      ? []
-      : [serialRule];
-  };
+  const dataHarm = rowCount > 0 ? "rows" : "values";
+  const otherHarm = hasNewError ? "error" : "response";
+  const violation = { harm: rightRuns.length > 0 ? otherHarm : dataHarm, closest } as const;
+  return { ...(hasNewError ? errorRule : serialRule), violation };
 }
 
 /**
@@ -87,11 +93,9 @@ export function createSerialCheck(
  * serial order throws.
  */
 export function createExceptionCheck(
-  dbState: RaceDatabaseState,
-  calls: readonly RaceCall[],
   options: SerialOptions,
 ): (executed: ExecutedInterleaving) => Promise<boolean> {
-  const runSerialOrders = createSerialRunner(dbState, calls, options);
+  const baseline = createSerialRunner(options).createBaseline();
   return async (executed) => {
     const thrown = [...executed.ended.entries()].filter(
       ([, outcome]) =>
@@ -100,7 +104,7 @@ export function createExceptionCheck(
         !isSuccessOrExpected(outcome, options),
     );
     if (thrown.length === 0) return false;
-    const serialRuns = await runSerialOrders([...calls.keys()]);
+    const serialRuns = await baseline.run([...options.calls.keys()]);
     return thrown.some(([participantIndex, outcome]) =>
       serialRuns.every(
         (run) => toFailureKey(run.executed.ended[participantIndex]) !== toFailureKey(outcome),
@@ -125,77 +129,82 @@ function toFailureKey(outcome: CallOutcome | undefined): string | undefined {
   return getSqlState(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
 }
 
-/** Returns a function that runs a subset of the calls in every serial order, and caches the results. */
-function createSerialRunner(
-  dbState: RaceDatabaseState,
-  calls: readonly RaceCall[],
-  options: SerialOptions,
-): (participantIndexes: readonly number[]) => Promise<readonly FinishedRun[]> {
-  const { schema } = dbState;
-  const { varying } = options;
-  const finish = createFinisher(dbState, options);
-  const cache = new Map<string, readonly FinishedRun[]>();
-  const runSerially = async (participantIndexes: readonly number[]): Promise<FinishedRun> => {
-    const selectedCalls = calls.map(({ name, run }, participantIndex) => {
-      return {
-        name,
-        run: participantIndexes.includes(participantIndex) ? run : async () => undefined,
-      };
-    });
-    const choose = (_: number, enabled: readonly number[]) =>
-      participantIndexes.find((index) => enabled.includes(index)) ?? -1;
-    return finish(await runInterleaving(dbState, selectedCalls, { ...options, choose }));
-  };
-  const runAllPermutations = async (
-    participantIndexes: readonly number[],
-  ): Promise<readonly FinishedRun[]> => {
-    const serialRuns: FinishedRun[] = [];
-    for (const order of listPermutations(participantIndexes))
-      serialRuns.push(await runSerially(order));
-    const [first] = serialRuns;
-    // Repeat the first serial order to see which values vary.
-    const rerun = first === undefined ? undefined : await runSerially(participantIndexes);
-    for (const [stepIndex, step] of (first?.executed.steps ?? []).entries()) {
-      const other = rerun?.executed.steps[stepIndex];
-      if (other !== undefined) compareSteps(step, other, varying, schema.tables);
-    }
-    return serialRuns;
-  };
-  return async (participantIndexes) => {
-    const serialRuns =
-      cache.get(participantIndexes.join()) ?? (await runAllPermutations(participantIndexes));
-    cache.set(participantIndexes.join(), serialRuns);
-    return serialRuns;
-  };
+/** Returns the HTTP status of a call that has succeeded, and otherwise 0. */
+function getStatus(outcome: CallOutcome | undefined, { coverage }: SerialOptions): number {
+  if (outcome?.ok !== true || outcome.value === undefined) return 0;
+  return coverage.getStatus?.(outcome.value) ?? 0;
 }
 
-/** Returns a function that reads the final state of the interleaving that has just ended. */
-function createFinisher(
-  { observer, schema, initial, readTables }: RaceDatabaseState,
-  { varying }: SerialOptions,
-): (executed: ExecutedInterleaving) => Promise<FinishedRun> {
-  const readIdNamer = createIdNamerReader(observer, schema, initial, varying.columns);
-  return async (executed) => ({
-    executed,
-    tables: await readTables(),
-    nameId: await readIdNamer(),
+/** Returns whether two runs have the same tables, and the same responses for the given calls. */
+function isEqual(
+  one: FinishedRun,
+  other: FinishedRun,
+  callIndexes: readonly number[],
+  comparison: Comparison,
+): boolean {
+  const getFacts = (run: FinishedRun, counterpart: FinishedRun) => [
+    ...getTableFacts(run, counterpart, comparison).flat(),
+    ...callIndexes.flatMap((index) => getCallFacts(run, index, comparison)),
+  ];
+  return isEqualUpToRenaming(getFacts(one, other), getFacts(other, one));
+}
+
+/** Lists the differences from one serial run. `rowCount` is the number of tables with too many or too few rows. */
+function describeDifference(
+  finished: FinishedRun,
+  serial: SerialRun,
+  comparison: Comparison,
+): SerialDifference & { readonly rowCount: number } {
+  const { dbState, calls, formatStatus } = comparison;
+  const getRows = (run: FinishedRun, counterpart: FinishedRun) =>
+    getTableFacts(run, counterpart, comparison).map((facts) => facts.flatMap(({ rows }) => rows));
+  const { rows, values } = listTableDifferences(
+    dbState.schema.tables,
+    getRows(finished, serial),
+    getRows(serial, finished),
+  );
+  const responses = calls.flatMap(({ name }, index): readonly Difference[] => {
+    const [actual, expected] = [finished, serial].map(({ executed: { ended } }, isSerial) => {
+      if (isSerial && !serial.order.includes(index)) return "not running";
+      const outcome = ended[index];
+      return (outcome && formatStatus?.(outcome)) ?? toFailureKey(outcome) ?? "success";
+    });
+    const subject = `the response to ${name}`;
+    if (actual !== expected)
+      return [{ subject, text: `${name} ends with ${actual} instead of ${expected}` }];
+    const [facts = [], serialFacts = []] = [finished, serial].map((run) =>
+      getCallFacts(run, index, comparison),
+    );
+    return isEqualUpToRenaming(facts, serialFacts)
+      ? []
+      : [{ subject, text: `${name} gets another query result` }];
   });
+  const order = serial.order.map((index) => calls[index]?.name ?? "");
+  return { order, differences: [...rows, ...values, ...responses], rowCount: rows.length };
+}
+
+/** Returns the facts of each table. One that neither run wrote is the same array in both, and needs no comparison. */
+function getTableFacts(run: FinishedRun, counterpart: FinishedRun, comparison: Comparison) {
+  const tables = run.tables.map((rows, index) => (rows === counterpart.tables[index] ? [] : rows));
+  return getRowFacts(tables, getFactContext(run, comparison));
 }
 
 /**
- * Returns what is compared of an outcome: the final tables, and either the values that the calls returned or the
- * responses in each call's last transaction. The failed attempts of a polling loop are left out.
+ * Returns what is compared of a call: either the value that it returned or the responses in its last transaction. The
+ * failed attempts of a polling loop are left out.
  */
-function getOutcomeFacts(
-  { schema, loops }: RaceDatabaseState,
-  { executed: { steps, ended }, tables, nameId }: FinishedRun,
-  participantIndexes: readonly number[],
-  { varying, comparesResults = false }: SerialOptions,
-): readonly Fact[] {
-  const context = { tables: schema.tables, varying, nameId };
-  const polled = findPolledResponses(steps, loops, varying);
-  const callFacts = comparesResults
-    ? [{ text: JSON.stringify(participantIndexes.map((index) => ended[index])), ids: [] }]
-    : participantIndexes.flatMap((index) => getResponseFacts(steps, index, polled, context));
-  return [...getRowFacts(tables, context), ...callFacts];
+function getCallFacts(run: FinishedRun, index: number, comparison: Comparison): readonly Fact[] {
+  const { steps, ended } = run.executed;
+  const { dbState, varying, comparesResults } = comparison;
+  if (comparesResults)
+    return [{ text: JSON.stringify([index, ended[index]?.ok && ended[index]]), ids: [] }];
+  const polled = findPolledResponses(steps, dbState.loops, varying);
+  return getResponseFacts(steps, index, polled, getFactContext(run, comparison));
+}
+
+function getFactContext(
+  { nameId }: FinishedRun,
+  { dbState, masked, ignoredOids }: Comparison,
+): FactContext {
+  return { tables: dbState.schema.tables, varying: masked, nameId, ignoredOids };
 }

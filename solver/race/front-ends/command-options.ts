@@ -21,6 +21,7 @@ export type RaceCommandOptions = InputFlags & {
   readonly first?: boolean | undefined;
   /** The comma-separated names of log tables, in which the order of inserted rows does not matter. */
   readonly logs?: string | undefined;
+  readonly ignoreTable?: readonly string[] | undefined;
   readonly result?: string | undefined;
   readonly report?: string | undefined;
   readonly save?: string | undefined;

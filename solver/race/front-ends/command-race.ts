@@ -35,6 +35,7 @@ export function raceInput(
     const fileOptions = {
       ...getCommonOptions(input, options, context),
       ...{ logs: getLogs(options), onViolation, sources: reportOptions?.sources },
+      ignoredTables: options.ignoreTable,
     };
     return withServer((socketDirectory) => raceFile(socketDirectory, input.file, fileOptions));
   }
@@ -77,6 +78,7 @@ export function withApplicationInput<Result>(
   const mergedSettings = {
     ...settings,
     logs: [...settings.logs, ...getLogs(options)],
+    ignoredTables: [...(settings.ignoredTables ?? []), ...(options.ignoreTable ?? [])],
     restart: settings.restart || options.restart,
   };
   const common = getCommonOptions(input, options, context);

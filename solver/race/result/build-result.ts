@@ -1,6 +1,7 @@
 import type { Race, RaceLevel, RaceStep } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getNoteText } from "../common/note.ts";
+import { withoutViolation } from "../common/violation.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import { toRaceResponse, toRaceStatement, type VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult, StepGraph } from "../search/graph.ts";
@@ -25,14 +26,14 @@ export function buildRaceResult(
     schema,
     initial,
   }: { readonly schema: Pick<MaskingContext, "tables">; readonly initial: TableSnapshot },
-  header: Pick<RaceResult, "source" | "title" | "transactions" | "rules">,
+  header: Pick<RaceResult, "source" | "title" | "transactions" | "rules" | "ignoredTables">,
   exploredLevels: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
   varying: VaryingValues,
 ): RaceResult {
   const { lists, addGraph } = createGraphWriter(initial, { tables: schema.tables, varying });
   const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
     const start = addGraph(graph);
-    const outcomes = listOutcomes(lists, start);
+    const outcomes = listOutcomes(graph);
     const toCount = (count: bigint | string) => (undecided === undefined ? String(count) : null);
     return {
       orders: toCount(sumInterleavings(outcomes)),
@@ -56,8 +57,7 @@ export function buildRaceResult(
     columns: [...columns],
     primaryKey: primaryKey.map((number) => numbers.indexOf(number)),
   }));
-  const { source, title, transactions, rules } = header;
-  return { schema: "yichus.race/1", source, title, transactions, rules, levels, tables, ...lists };
+  return { schema: "yichus.race/1", ...header, levels, tables, ...lists };
 }
 
 /** Creates the lists that the passes of a result share. `addGraph` extends them, and returns the first node's index. */
@@ -93,7 +93,7 @@ function createGraphWriter(initial: TableSnapshot, masking: MaskingContext) {
         addNode(next, nextState),
       ];
     });
-    return nodes.intern(node.end ?? steps);
+    return nodes.intern(node.end === undefined ? steps : withoutViolation(node.end));
   });
   const initialState = toCommittedState(initial, masking);
   return {

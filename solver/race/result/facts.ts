@@ -1,4 +1,5 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import type { Rows } from "../common/row-diff.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { QueryResponse } from "../database/session.ts";
@@ -12,13 +13,25 @@ import {
 } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { describeStatement } from "../sql/describe.ts";
+import { readStatementAccess } from "../sql/statement-access.ts";
 import type { MaskingContext } from "./committed.ts";
 
-export type FactContext = MaskingContext & { readonly nameId: IdNamer };
+export type FactContext = MaskingContext & {
+  readonly nameId: IdNamer;
+  /** The tables whose rows, and the responses to statements that name no other table, are left out. */
+  readonly ignoredOids: ReadonlySet<number>;
+};
 
-/** Returns one fact for each row of the tables. */
-export function getRowFacts(snapshot: TableSnapshot, context: FactContext): readonly Fact[] {
-  return context.tables.flatMap((table, index) => {
+/** A fact with its values, in which a generated id is 0. */
+type RowFact = Fact & { readonly rows: Rows<RaceValue | 0> };
+
+/** Returns, for each table, one fact for each row. */
+export function getRowFacts(
+  snapshot: TableSnapshot,
+  context: FactContext,
+): readonly (readonly RowFact[])[] {
+  return context.tables.map((table, index) => {
+    if (context.ignoredOids.has(table.oid)) return [];
     const keys = getColumnKeys(table).map((key): ColumnLocation => [context.varying.columns, key]);
     return (snapshot[index] ?? []).map((row) => toFact(index, [row], keys, context.nameId));
   });
@@ -40,14 +53,26 @@ export function getResponseFacts(
       if (statement.begin !== undefined || describeStatement(text).commands.includes("begin"))
         facts = [];
     }
-    // BEGIN takes a step, and so has a response here, only if its connection was busy when the call sent it.
-    if (describeStatement(text).onlyBegins) continue;
+    if (isLeftOut(text, context)) continue;
     for (const [responderIndex, response] of responses) {
       if (responderIndex === callIndex && !ignored.has(response))
         facts.push(toResponseFact([callIndex, facts.length], text, response, context));
     }
   }
   return facts;
+}
+
+/** Returns whether the response to a statement is not compared. */
+function isLeftOut(text: string, { tables, ignoredOids }: FactContext): boolean {
+  // BEGIN takes a step, and so has a response here, only if its connection was busy when the call sent it.
+  if (describeStatement(text).onlyBegins) return true;
+  if (ignoredOids.size === 0) return false;
+  const named = tables.map(({ name, columns }) => ({ name, columns: [...columns] }));
+  const { references } = readStatementAccess({ text }, named);
+  return (
+    references.length > 0 &&
+    references.every(({ table }) => ignoredOids.has(tables[table]?.oid ?? 0))
+  );
 }
 
 function toResponseFact(
@@ -69,7 +94,7 @@ function toFact(
   rows: TableSnapshot[number],
   keys: readonly ColumnLocation[],
   nameId: IdNamer,
-): Fact {
+): RowFact {
   const ids: string[] = [];
   const values = rows.map((row) =>
     keys.map(([varyingKeys, key], index): RaceValue | 0 => {
@@ -80,5 +105,5 @@ function toFact(
       return 0;
     }),
   );
-  return { text: JSON.stringify([head, values]), ids };
+  return { text: JSON.stringify([head, values]), ids, rows: values };
 }

@@ -1,11 +1,14 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { type CheckedEnd, rankHarm, withoutViolation } from "../common/violation.ts";
+import type { StepGraph } from "../search/graph.ts";
 
-/** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
-type Outcome = RaceEnd & { readonly orders: string; readonly clearest: number[] };
+/** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of the most harmful. */
+type Outcome = CheckedEnd & { readonly orders: string; readonly clearest: number[] };
 
 /** The last steps of an interleaving, as a linked list, with the numbers of participant switches and lock waits in them. */
 type Path = {
+  readonly end: CheckedEnd;
   readonly switches: number;
   readonly waits: number;
   readonly first?: { readonly participantIndex: number; readonly rest: Path };
@@ -15,27 +18,28 @@ type Path = {
 type PathsByOutcome = ReadonlyMap<string, { readonly count: bigint; readonly simplest: Path }>;
 
 /**
- * Groups the interleavings from a node by outcome. The failing outcomes come first, and then those with the most
+ * Groups the interleavings of a graph by outcome. The failing outcomes come first, and then those with the most
  * interleavings.
  */
-export function listOutcomes(
-  { nodes, answers }: Pick<Race, "nodes" | "answers">,
-  start: number,
-): readonly Outcome[] {
-  const cache = new Map<string, PathsByOutcome>();
-  const findPaths = (nodeIndex: number, lastParticipant?: number): PathsByOutcome => {
-    const node = nodes[nodeIndex];
-    if (!Array.isArray(node))
-      return new Map([[JSON.stringify(node), { count: 1n, simplest: { switches: 0, waits: 0 } }]]);
-    const key = `${nodeIndex} ${lastParticipant}`;
-    const cached = cache.get(key);
+export function listOutcomes(graph: StepGraph): readonly Outcome[] {
+  const caches = new Map<StepGraph, Map<number | undefined, PathsByOutcome>>();
+  const findPaths = (node: StepGraph, lastParticipant?: number): PathsByOutcome => {
+    if (node.end !== undefined) {
+      const simplest = { end: node.end, switches: 0, waits: 0 };
+      return new Map([[JSON.stringify(withoutViolation(node.end)), { count: 1n, simplest }]]);
+    }
+    const cached = caches.get(node)?.get(lastParticipant);
     if (cached !== undefined) return cached;
     const paths = new Map<string, { count: bigint; simplest: Path }>();
-    for (const [participantIndex, , answersIndex, , next] of node) {
-      const isSwitch = lastParticipant !== undefined && lastParticipant !== participantIndex;
-      const isWait = !answers[answersIndex]?.some(([responder]) => responder === participantIndex);
+    for (const {
+      step: { participantIndex, responses },
+      next,
+    } of node.steps) {
+      const isSwitch = ![undefined, participantIndex].includes(lastParticipant);
+      const isWait = !responses.some(([responder]) => responder === participantIndex);
       for (const [end, { count, simplest: rest }] of findPaths(next, participantIndex)) {
         const path = {
+          end: rest.end,
           switches: rest.switches + Number(isSwitch),
           waits: rest.waits + Number(isWait),
           first: { participantIndex, rest },
@@ -45,12 +49,11 @@ export function listOutcomes(
         paths.set(end, { count: known.count + count, simplest });
       }
     }
-    cache.set(key, paths);
+    caches.set(node, (caches.get(node) ?? new Map()).set(lastParticipant, paths));
     return paths;
   };
-  const outcomes = [...findPaths(start)].map(([text, { count, simplest }]): Outcome => {
-    const end: RaceEnd = JSON.parse(text);
-    return { ...end, orders: String(count), clearest: listParticipants(simplest) };
+  const outcomes = [...findPaths(graph).values()].map(({ count, simplest }): Outcome => {
+    return { ...simplest.end, orders: String(count), clearest: listParticipants(simplest) };
   });
   return outcomes.sort(compareOutcomes);
 }
@@ -78,8 +81,9 @@ export function countBoundedInterleavings({ nodes }: Pick<Race, "nodes">, pass: 
   return count(pass.start, -1, pass.preemptions ?? 0);
 }
 
-/** Returns whether a path has fewer switches between participants, or as many and fewer lock waits. */
+/** Returns whether a path does more harm, or else has fewer switches between participants, or else fewer lock waits. */
 function isSimpler(one: Path, other: Path): boolean {
+  if (rankHarm(one.end) !== rankHarm(other.end)) return rankHarm(one.end) < rankHarm(other.end);
   return one.switches === other.switches ? one.waits < other.waits : one.switches < other.switches;
 }
 

@@ -1,6 +1,7 @@
-import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
 import type { CodedNote, NoteCode } from "../common/note.ts";
 import type { UndecidedCode } from "../common/undecided.ts";
+import type { CheckedEnd } from "../common/violation.ts";
 
 /**
  * The result of a race: the document `yichus.race/1`, with facts that the format does not store. Code branches on
@@ -13,13 +14,17 @@ export type RaceResult = Omit<Race, "rules" | "levels" | "tables"> & {
 };
 
 /** An isolation level, or one of the passes that `getPasses` returns for it. */
-export type ResultPass = Omit<RaceLevel, "overlap"> & {
+export type ResultPass = Omit<RaceLevel, "overlap" | "outcomes"> & {
+  readonly outcomes: ResultOutcome[];
   /** The code of `undecided`. */
   readonly undecidedCode?: UndecidedCode | undefined;
   /** Those of `notes` that have a code. */
   readonly codedNotes?: readonly CodedNote[];
   readonly overlap?: Omit<ResultPass, "level" | "overlap" | "notes" | "codedNotes"> | undefined;
 };
+
+/** Its `violation` is that of the interleaving `clearest`. */
+export type ResultOutcome = RaceOutcome & CheckedEnd;
 
 /** `primaryKey` has the indexes of the key's columns. It is empty if there is none, or if it is unknown. */
 type ResultTable = Race["tables"][number] & { readonly primaryKey: readonly number[] };

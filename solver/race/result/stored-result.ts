@@ -4,14 +4,16 @@ import {
   createNondeterminismReason,
   type UndecidedCode,
 } from "../common/undecided.ts";
+import { withoutViolation } from "../common/violation.ts";
 import type { RaceResult, ResultPass } from "./race-result.ts";
 
 /** Encodes a result as `yichus.race/1`, which stores no codes and no keys. */
 export function encodeResult({ rules, levels, tables, ...rest }: RaceResult): string {
-  const toStoredPass = <Pass extends Pick<ResultPass, "undecidedCode">>({
+  const toStoredPass = <Pass extends Pick<ResultPass, "undecidedCode" | "outcomes">>({
     undecidedCode: _,
+    outcomes,
     ...pass
-  }: Pass) => pass;
+  }: Pass) => ({ ...pass, outcomes: outcomes.map(withoutViolation) });
   return encodeRace({
     ...rest,
     rules: rules.map(({ name, sql }) => ({ name, sql })),

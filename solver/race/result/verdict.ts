@@ -1,8 +1,9 @@
 import type { RaceEnd, RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { isRunLimit } from "../common/undecided.ts";
+import { type FailureKind, getFailureKind, rankHarm } from "../common/violation.ts";
 import { isSqlState } from "../database/sql-state.ts";
-import type { RaceResult, ResultPass } from "./race-result.ts";
+import type { RaceResult, ResultOutcome, ResultPass } from "./race-result.ts";
 
 /**
  * The verdict of one pass. It is `bounded` if no interleaving within a bound on preemptions fails, and others were left
@@ -11,7 +12,7 @@ import type { RaceResult, ResultPass } from "./race-result.ts";
 export type PassVerdict = "holds" | "bounded" | "broken" | "undecided";
 
 /** A failing outcome, with the pass in which it was found. */
-export type RaceFailure = { readonly pass: ResultPass; readonly outcome: RaceOutcome };
+export type RaceFailure = { readonly pass: ResultPass; readonly outcome: ResultOutcome };
 
 /**
  * A SQLSTATE (`code`), and the number of interleavings in which that error ends a transaction (`orders`, a decimal
@@ -57,15 +58,26 @@ export function failsStrictly(pass: ResultPass): boolean {
   return pass.outcomes.some(hasError) || hasPartialOverlap(pass) || isBoundedPass(pass);
 }
 
-/** Returns the failure that a report explains: the first broken outcome, or else, in strict mode, the first error. */
+/** Returns the failure that a report explains, from any pass. */
 export function findFirstFailure(race: RaceResult, isStrict = false): RaceFailure | undefined {
-  const failures = race.levels
-    .flatMap(getPasses)
-    .flatMap((pass) => pass.outcomes.map((outcome) => ({ pass, outcome })));
-  return (
-    failures.find(({ outcome }) => isBroken(outcome)) ??
-    failures.find(({ outcome }) => isStrict && hasError(outcome))
-  );
+  return findWorstFailure(race.levels.flatMap(getPasses), isStrict);
+}
+
+/** Returns the first of the most harmful broken outcomes, or else, in strict mode, the first error. */
+export function findWorstFailure(
+  passes: readonly ResultPass[],
+  isStrict: boolean,
+): RaceFailure | undefined {
+  return passes
+    .flatMap((pass) => pass.outcomes.map((outcome) => ({ pass, outcome })))
+    .filter(({ outcome }) => isBroken(outcome) || (isStrict && hasError(outcome)))
+    .sort((one, other) => rankHarm(one.outcome) - rankHarm(other.outcome))[0];
+}
+
+/** Returns the worst kind of failure in a race, if any interleaving fails. */
+export function getWorstKind(race: RaceResult): FailureKind | undefined {
+  const failure = findFirstFailure(race);
+  return failure && getFailureKind(failure.outcome);
 }
 
 /** Returns whether a database error ends one of an interleaving's transactions. */

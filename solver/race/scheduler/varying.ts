@@ -157,6 +157,23 @@ export function compareSteps(
   return `it left other rows the next time: ${text}`;
 }
 
+/** Compares two runs of one interleaving until they differ in more than values. Returns whether they never do. */
+export function compareRuns(
+  one: readonly ExecutedStep[],
+  other: readonly ExecutedStep[],
+  varying: VaryingValues,
+  tables: readonly SchemaTable[],
+): boolean {
+  const isSame = one.every((step, index) => {
+    const counterpart = other[index];
+    return (
+      counterpart?.participantIndex === step.participantIndex &&
+      compareSteps(step, counterpart, varying, tables) === undefined
+    );
+  });
+  return isSame && one.length === other.length;
+}
+
 /** Returns whether two statements are equal apart from their literals, and records the literals that differ as varying. */
 function compareStatementTexts(one: string, other: string, { positions }: VaryingValues): boolean {
   if (one === other) return true;

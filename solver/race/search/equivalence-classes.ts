@@ -1,4 +1,3 @@
-import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { AssumptionError } from "../common/assumptions.ts";
 import { sampleMax, tableRunsMax } from "../common/limits.ts";
@@ -8,6 +7,7 @@ import {
   createNondeterminismReason,
   type UndecidedReason,
 } from "../common/undecided.ts";
+import { type CheckedEnd, getFailureKind, rankHarm } from "../common/violation.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { findDifference, hasPartiallyVaryingValues } from "../scheduler/varying.ts";
 import type { DependenceStrictness } from "./dependence.ts";
@@ -17,7 +17,7 @@ import type {
   InterleavingRunner,
   StepGraph,
 } from "./graph.ts";
-import type { LevelSearch } from "./options.ts";
+import { createDecisiveTest, type LevelSearch } from "./options.ts";
 import { forgetReliance, learnFindings, learnUnstableColumns } from "./row-dependence.ts";
 import { learnVaryingValues } from "./runner.ts";
 import { sampleInterleavings } from "./sample.ts";
@@ -166,7 +166,9 @@ async function runAndRecord(
   // interleaving, only a rerun can reveal this.
   const needsRerun =
     state.end === undefined && isBroken(executed.end) && hasPartiallyVaryingValues(options.varying);
-  const end = needsRerun ? await rerunInterleaving(exploration, executed.steps) : executed.end;
+  const rerunEnd = needsRerun ? await rerunInterleaving(exploration, executed.steps) : executed.end;
+  // The default rule confirms its own findings.
+  const end = executed.end.violation?.closest === undefined ? rerunEnd : executed.end;
   recordOutcome(exploration, state, { ...executed, end });
   // Wait for the second run, which shows whether the code is deterministic, before reporting a violation.
   if (exploration.hasViolation && exploration.runs > 1)
@@ -252,7 +254,7 @@ async function verifyPrediction(
 async function rerunInterleaving(
   exploration: Exploration,
   steps: readonly ExecutedStep[],
-): Promise<RaceEnd> {
+): Promise<CheckedEnd> {
   exploration.runs += 1;
   const rerun = await exploration.run(
     createChooser(steps.map(({ participantIndex }) => participantIndex)),
@@ -294,14 +296,19 @@ function recordOutcome(
   exploration.executedKeys.add(interleaving);
   if (state.end && !isRepeated && toVerdictKey(state.end) !== toVerdictKey(executed.end))
     throw createMisprediction(exploration, "two equivalent interleavings ended differently");
-  if (state.end === undefined || !isBroken(state.end)) state.end = executed.end;
-  exploration.hasViolation ||= isBroken(executed.end);
+  if (
+    state.end === undefined ||
+    !isBroken(state.end) ||
+    rankHarm(executed.end) < rankHarm(state.end)
+  )
+    state.end = executed.end;
+  exploration.hasViolation ||= createDecisiveTest(exploration.options)(executed.end);
 }
 
 /** Returns a key for comparing outcomes. Omits the messages of rules and exceptions, which may contain random values. */
-function toVerdictKey(end: RaceEnd): string {
+function toVerdictKey(end: CheckedEnd): string {
   const transactionStatuses = end.ends.map((status) =>
     /^(?:ok|waits|[0-9A-Z]{5})$/.test(status) ? status : "threw",
   );
-  return `${isBroken(end)} ${transactionStatuses.join()} ${end.statuses}`;
+  return `${getFailureKind(end)} ${transactionStatuses.join()} ${end.statuses}`;
 }

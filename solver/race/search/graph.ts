@@ -1,6 +1,6 @@
-import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { UndecidedReason } from "../common/undecided.ts";
+import type { CheckedEnd } from "../common/violation.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import type { RowFindings } from "./refine-steps.ts";
 
@@ -10,7 +10,7 @@ import type { RowFindings } from "./refine-steps.ts";
  */
 export type StepGraph = {
   readonly steps: readonly { readonly step: ExecutedStep; readonly next: StepGraph }[];
-  readonly end: RaceEnd | undefined;
+  readonly end: CheckedEnd | undefined;
 };
 
 /** The interleavings found at one isolation level. */
@@ -32,7 +32,7 @@ export type CheckedInterleaving = {
   /** For each participant, whether it can take the first step. */
   readonly enabled: readonly boolean[];
   readonly steps: readonly ExecutedStep[];
-  readonly end: RaceEnd;
+  readonly end: CheckedEnd;
   /** Whether a rule has read transaction ids. */
   readonly doesRuleReadIds: boolean;
   /** Set if the steps have row footprints. */
@@ -57,6 +57,9 @@ export function listGraphNodes(graph: StepGraph): readonly StepGraph[] {
 }
 
 /** Returns whether any interleaving in a graph violates a rule. */
-export function hasViolation(graph: StepGraph): boolean {
-  return listGraphNodes(graph).some(({ end }) => end !== undefined && isBroken(end));
+export function hasViolation(
+  graph: StepGraph,
+  isFailure: (end: CheckedEnd) => boolean = isBroken,
+): boolean {
+  return listGraphNodes(graph).some(({ end }) => end !== undefined && isFailure(end));
 }

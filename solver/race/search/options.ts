@@ -1,5 +1,7 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { AssumptionError, FailedAssumptions } from "../common/assumptions.ts";
+import { type CheckedEnd, getFailureKind, type Violation } from "../common/violation.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
 import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
@@ -7,12 +9,19 @@ import type { VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult } from "./graph.ts";
 import type { RowKnowledge } from "./row-dependence.ts";
 
+/** An interleaving that has just ended. `repeat` runs it again, and is absent in a replay. */
+export type RepeatableInterleaving = ExecutedInterleaving & {
+  readonly repeat?: (() => Promise<ExecutedInterleaving>) | undefined;
+};
+
 /** Returns the indexes of the rules that an interleaving breaks. */
-export type RuleChecker = (executed: ExecutedInterleaving) => Promise<readonly number[]>;
+export type RuleChecker = (executed: RepeatableInterleaving) => Promise<readonly number[]>;
 
 export type LevelOptions = {
   readonly level: RaceLevel["level"];
   readonly checkRules: RuleChecker;
+  /** Returns how the interleaving that was checked last breaks a built-in rule. */
+  readonly getViolation?: () => Violation | undefined;
   /** Collects the values that vary between runs. */
   readonly varying: VaryingValues;
   /**
@@ -31,10 +40,12 @@ export type LevelOptions = {
   readonly runsMax: number;
   /** Whether to stop at the first interleaving that fails. */
   readonly stopsAtFirst?: boolean | undefined;
+  /** Whether to stop at wrong data, and to search on after any other failure as if there had been none. */
+  readonly stopsAtWrongData?: boolean | undefined;
   /** How many connections all calls may have at a time. */
   readonly connectionsMax?: number | undefined;
   /** Returns the HTTP status or the exit code of a call, for the result. */
-  readonly formatStatus?: (outcome: CallOutcome) => string;
+  readonly formatStatus?: ((outcome: CallOutcome) => string) | undefined;
   /** Called before every interleaving. */
   readonly before?: (() => unknown) | undefined;
   /** Called after the rules were checked, with the object that represents the outcome in the graph. */
@@ -61,6 +72,8 @@ export type LevelSearch = {
   /** Whether a run of the current pass has broken a rule. */
   hasBrokenRun: boolean;
   hasReportedViolation: boolean;
+  /** Set once a failure has not recurred, even in a pass that was discarded. */
+  doubt?: Violation["doubt"];
   /** Whether a rule was broken in an interleaving that revealed a polling loop. The graph has no such interleaving. */
   isBrokenByPolling: boolean;
   /** What the statements that may change the catalog have defined. */
@@ -68,3 +81,9 @@ export type LevelSearch = {
   readonly notes: Set<string>;
   readonly stuckReasons: Set<string>;
 };
+
+/** Returns the test for the ends that decide a race, so that no further interleaving has to be checked. */
+export function createDecisiveTest(options: LevelOptions): (end: CheckedEnd) => boolean {
+  const needsWrongData = options.stopsAtWrongData === true && options.stopsAtFirst !== true;
+  return needsWrongData ? (end) => getFailureKind(end) === "data" : isBroken;
+}

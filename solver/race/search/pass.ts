@@ -4,7 +4,7 @@ import { UndecidedError } from "../common/problem.ts";
 import { exploreClasses } from "./equivalence-classes.ts";
 import { exploreExhaustively } from "./exhaustive.ts";
 import { type ExplorationResult, hasViolation, type StepGraph } from "./graph.ts";
-import type { LevelSearch } from "./options.ts";
+import { createDecisiveTest, type LevelSearch } from "./options.ts";
 import { createRunner } from "./runner.ts";
 
 /** Explores the interleavings, and starts again whenever a run contradicts an assumption. */
@@ -20,7 +20,11 @@ export function explorePass(
     const run = createRunner(search, splitsAutocommit);
     if (options.isExhaustive === true) return exploreExhaustively(search, run);
     const result = await exploreClasses(search, run, (graph) => reportViolation(search, graph));
-    if (rows.hasHelped && search.hasBrokenRun && !hasViolation(result.graph))
+    if (
+      rows.hasHelped &&
+      search.hasBrokenRun &&
+      !hasViolation(result.graph, createDecisiveTest(options))
+    )
       throw new AssumptionError("rowsIndependent", { evidence: "an earlier run broke a rule" });
     return result;
   };
@@ -39,7 +43,7 @@ export function explorePass(
 function reportViolation(search: LevelSearch, graph: () => StepGraph): void {
   const { options, runs } = search;
   search.hasBrokenRun = true;
-  if (options.stopsAtFirst === true)
+  if (options.stopsAtFirst || options.stopsAtWrongData)
     throw new UndecidedError({
       code: "first_violation",
       message: "stopped at the first violation",

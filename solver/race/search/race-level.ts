@@ -7,7 +7,7 @@ import { getPollingNotes } from "../scheduler/fairness.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import { type ExplorationResult, hasViolation } from "./graph.ts";
-import type { LevelOptions, LevelSearch } from "./options.ts";
+import { createDecisiveTest, type LevelOptions, type LevelSearch } from "./options.ts";
 import { explorePass } from "./pass.ts";
 import { replayLevel } from "./replay-level.ts";
 import { createRowKnowledge } from "./row-dependence.ts";
@@ -16,7 +16,7 @@ import { createRowKnowledge } from "./row-dependence.ts";
 export type ExploredLevel = ExplorationResult & {
   /** The second pass, in which an autocommit write and its commit are separate steps. */
   readonly overlap?: ExplorationResult | undefined;
-  /** Whether an interleaving breaks a rule. Unset in an early report. */
+  /** Whether an interleaving breaks a rule; with `stopsAtWrongData`, whether one has wrong data. Unset in an early report. */
   readonly isBroken?: boolean;
   /** Why calls are blocked forever. */
   readonly stuckReasons?: ReadonlySet<string>;
@@ -42,25 +42,36 @@ export async function raceLevel(
     return { ...replayed, stuckReasons, isBroken: hasViolation(replayed.graph) };
   }
   const firstPass = await explorePass(search, false);
+  const isDecisive = createDecisiveTest(options);
   const needsSecondPass =
-    search.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
+    search.hasAutocommit &&
+    !hasViolation(firstPass.graph, isDecisive) &&
+    isFinished(firstPass.undecided);
   const secondPass = needsSecondPass ? await explorePass(search, true) : undefined;
   // If the tables that each step accessed were not recorded, only the second pass reveals whether the autocommit
   // statements write anything.
   const overlapPass =
     search.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
   for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
-  const isBroken = hasViolation((overlapPass ?? firstPass).graph);
+  const isBroken = hasViolation((overlapPass ?? firstPass).graph, isDecisive);
   if (!isBroken && isRunLimit(overlapPass?.undecided?.code)) notes.add(partialOverlapNote);
   // A race that has reached its run limit suggests ignoring the orders that cause its conflicts.
   const isAtLimit = [firstPass, overlapPass].some((pass) => pass?.undecided?.code === "run_limit");
   const suggested = isAtLimit && !isBroken && rows.isUsable ? [...rows.obstacles] : [];
   const allNotes = sortNotes([...notes, ...getOrderNotes(ignoredOrders, suggested)]);
-  const hasHiddenViolation = search.isBrokenByPolling && !isBroken;
-  const undecided =
-    hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
+  const undecided = getUndecided(search, firstPass, isBroken);
   const pass = { ...firstPass, undecided, runs: search.runs };
   return { ...pass, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
+}
+
+/** Returns why a level is undecided. A failure that the search has seen but cannot report is such a reason. */
+function getUndecided(
+  { doubt, isBrokenByPolling }: LevelSearch,
+  { undecided }: ExplorationResult,
+  isBroken: boolean,
+): ExplorationResult["undecided"] {
+  if (doubt !== undefined && undecided?.code !== "not_deterministic") return doubt;
+  return isBrokenByPolling && !isBroken && isFinished(undecided) ? longPollingReason : undecided;
 }
 
 function createSearch(
@@ -92,12 +103,13 @@ function createSearch(
 const partialOverlapNote =
   "Overlapping writes were not fully checked, because their pass reached the run limit. Raise it with --runs or the option runs.";
 
-/** Returns whether a level passes. Its second pass may have stopped at the run limit, as in `isPassingRace`. */
-export function isPassingExploration({ overlap, ...firstPass }: ExploredLevel): boolean {
-  if (isUndecidedOrBroken(firstPass)) return false;
-  if (overlap === undefined) return true;
-  const { graph, undecided } = overlap;
-  return !hasViolation(graph) && (isFinished(undecided) || isRunLimit(undecided?.code));
+/**
+ * Returns whether a level passes, apart from the failures that `stopsAtWrongData` searches past. Its second pass may
+ * have stopped at the run limit, as in `isPassingRace`.
+ */
+export function isPassingExploration({ overlap, undecided, isBroken }: ExploredLevel): boolean {
+  if (isBroken || !isFinished(undecided)) return false;
+  return isFinished(overlap?.undecided) || isRunLimit(overlap?.undecided?.code);
 }
 
 function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {

@@ -3,6 +3,7 @@ import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { AssumptionError } from "../common/assumptions.ts";
 import { UndecidedError } from "../common/problem.ts";
 import { createNondeterminismReason } from "../common/undecided.ts";
+import type { CheckedEnd } from "../common/violation.ts";
 import { getSqlState } from "../database/sql-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
@@ -10,19 +11,25 @@ import { implicitCommitResponse, implicitCommitText } from "../scheduler/run-ste
 import { compareSteps } from "../scheduler/varying.ts";
 import { definesOnlyTemporaryFunctions } from "../sql/hazards.ts";
 import type { InterleavingRunner } from "./graph.ts";
-import type { LevelSearch } from "./options.ts";
+import type { LevelOptions, LevelSearch, RepeatableInterleaving } from "./options.ts";
 import { checkWithRows } from "./refine-steps.ts";
 
 /** Returns a function that runs one interleaving and checks the rules on it. */
 export function createRunner(search: LevelSearch, splitsAutocommit: boolean): InterleavingRunner {
   const { dbState, calls, options } = search;
-  const { level, checkRules, formatStatus } = options;
+  const { level, checkRules } = options;
   const recordsFootprints = !search.failed.has("tablesIndependent");
   const loopCount = dbState.loops.length;
-  const getBrokenRules = async (executed: ExecutedInterleaving) =>
+  const pass = { ...options, recordsFootprints, splitsAutocommit };
+  const getBrokenRules = async (executed: RepeatableInterleaving) =>
     executed.stuckMessages.length > 0
       ? []
       : [...(await checkRules(withoutImplicitCommits(executed)))];
+  const repeat = async ({ steps }: ExecutedInterleaving) => {
+    const choose = (index: number, enabled: readonly number[]) =>
+      enabled.find((call) => call === steps[index]?.participantIndex) ?? enabled[0] ?? -1;
+    return withoutImplicitCommits(await runInterleaving(dbState, calls, { ...pass, choose }));
+  };
   // A new loop changes the steps that are possible in the known states.
   const createLoopError = () =>
     new AssumptionError("loopsKnown", { subject: dbState.loops.length });
@@ -32,8 +39,12 @@ export function createRunner(search: LevelSearch, splitsAutocommit: boolean): In
     throw createLoopError();
   };
   return async (choose, observedSteps) => {
-    const pass = { ...options, recordsFootprints, splitsAutocommit, onNewLoop };
-    const executed = await runInterleaving(dbState, calls, { ...pass, choose, observedSteps });
+    const executed = await runInterleaving(dbState, calls, {
+      ...pass,
+      choose,
+      observedSteps,
+      onNewLoop,
+    });
     search.runs += 1;
     options.onRun?.(search.runs);
     // The reduction is unsafe in two cases. An exhausted pool serves calls in the order of their requests, and a newly
@@ -43,20 +54,18 @@ export function createRunner(search: LevelSearch, splitsAutocommit: boolean): In
     const { enabled, steps } = executed;
     recordProgress(search, executed);
     const usesRows = recordsFootprints && search.rows.isUsable && level !== "serializable";
-    const check = () => getBrokenRules(executed);
+    const check = () =>
+      getBrokenRules(
+        dbState.mode.replay ? executed : { ...executed, repeat: () => repeat(executed) },
+      );
     const checked = usesRows
       ? await checkWithRows(dbState, steps, observedSteps, check)
       : { steps, brokenRules: await check() };
     const { brokenRules, ...observed } = checked;
     // A serial order, which the default rule runs, may reveal a loop too.
     if (dbState.loops.length > loopCount) throw createLoopError();
-    const statuses =
-      formatStatus && executed.ended.map((outcome) => (outcome ? formatStatus(outcome) : "waits"));
-    const end = {
-      broken: brokenRules,
-      ends: executed.ended.map(formatOutcome),
-      ...(statuses && { statuses }),
-    };
+    const end = createEnd(executed, brokenRules, options);
+    search.doubt ??= end.violation?.doubt;
     options.onOutcome?.(end);
     return { enabled, ...observed, end, doesRuleReadIds: dbState.flags.areIdsObserved };
   };
@@ -76,6 +85,22 @@ export function learnVaryingValues(
     throw new UndecidedError(
       createNondeterminismReason(names[before.participantIndex], difference),
     );
+}
+
+function createEnd(
+  { ended }: ExecutedInterleaving,
+  broken: number[],
+  { formatStatus, getViolation }: LevelOptions,
+): CheckedEnd {
+  const statuses =
+    formatStatus && ended.map((outcome) => (outcome ? formatStatus(outcome) : "waits"));
+  const violation = broken.length > 0 ? getViolation?.() : undefined;
+  return {
+    broken,
+    ends: ended.map(formatOutcome),
+    ...(statuses && { statuses }),
+    ...(violation && { violation }),
+  };
 }
 
 function recordProgress(search: LevelSearch, { steps, stuckMessages }: ExecutedInterleaving): void {
@@ -116,7 +141,7 @@ function noteUnexplored({ names, notes }: LevelSearch, step: ExecutedStep): void
 }
 
 /** Removes the responses to implicit commits, because the calls never received those responses. */
-function withoutImplicitCommits(executed: ExecutedInterleaving): ExecutedInterleaving {
+function withoutImplicitCommits(executed: RepeatableInterleaving): RepeatableInterleaving {
   const steps = executed.steps.map((step) => ({
     ...step,
     responses: step.responses.filter(([, response]) => response !== implicitCommitResponse),

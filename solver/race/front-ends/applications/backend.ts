@@ -33,9 +33,10 @@ export function createApplicationBackend(
         requests?.record();
         return options.checkRules(executed);
       };
-      return proxied.explore({ ...options, checkRules, formatStatus: formatCallStatus });
+      return proxied.explore({ ...options, checkRules });
     },
     comparesResults: true,
+    formatStatus: formatCallStatus,
     rules: createSqlRules(proxied.dbState, rules, {
       callNames: calls.map(({ name }) => name),
       untestedAdvice:

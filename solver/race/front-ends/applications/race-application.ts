@@ -116,7 +116,10 @@ export async function raceFromCurrentState(
   };
   const { adaptBackend = (backend) => backend } = options;
   const run = await raceThroughProxy(proxy, proxyOptions, (proxied) =>
-    runRace(adaptBackend(createApplicationBackend(proxied, calls, settings, notes)), options),
+    runRace(adaptBackend(createApplicationBackend(proxied, calls, settings, notes)), {
+      ...options,
+      ignoredTables: settings.ignoredTables,
+    }),
   );
   return { ...run, race: withChangedTables(run.race) };
 }

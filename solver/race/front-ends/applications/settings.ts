@@ -30,6 +30,8 @@ export type ApplicationSettings = {
   readonly rules: readonly { readonly name: string; readonly text: string }[];
   /** The names of log tables, in which the order of inserted rows does not matter. */
   readonly logs: readonly string[];
+  /** The names of the tables that the default rule does not compare. */
+  readonly ignoredTables?: readonly string[] | undefined;
   /** Whether to restart the servers for every interleaving. */
   readonly restart: boolean;
   /** The working directory of the commands, relative to the settings file. */
@@ -60,6 +62,7 @@ const fileSchema = z.strictObject({
   calls: z.record(z.string(), z.unknown()),
   rules: z.optional(stringMapSchema),
   logs: z.optional(z.array(z.string())),
+  ignoreTables: z.optional(z.array(z.string())),
   restart: z.optional(z.boolean()),
   recording: z.optional(recordingSchema),
 });
@@ -137,6 +140,7 @@ export function parseSettingsFile(path: string, text: string): ApplicationSettin
       calls,
       rules = {},
       logs = [],
+      ignoreTables,
       restart = false,
       ...commands
     } = parseWithSchema(fileSchema, json.value, "");
@@ -150,6 +154,7 @@ export function parseSettingsFile(path: string, text: string): ApplicationSettin
       calls: Object.entries(calls).map(([name, call]) => parseCallEntry(name, call, headers)),
       rules: Object.entries(rules).map(([name, sql]) => ({ name, text: sql })),
       logs,
+      ...(ignoreTables && { ignoredTables: ignoreTables }),
       restart,
     };
     return validateSettings(settings, "");

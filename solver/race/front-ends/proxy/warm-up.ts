@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../../common/problem.ts";
 import { findSilentCall } from "../../drivers/coverage.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-interleaving.ts";
-import { compareSteps } from "../../scheduler/varying.ts";
+import { compareRuns } from "../../scheduler/varying.ts";
 import type { LevelOptions } from "../../search/options.ts";
 import { throwPendingError } from "./between-interleavings.ts";
 import type { CallPacing } from "./proxied-call.ts";
@@ -41,10 +41,13 @@ export async function warmUp(
   for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
     await run(firstParticipant);
   const warm = await run(0);
-  if (cold.steps.length !== warm.steps.length) return [cold, warm];
-  for (const [index, step] of cold.steps.entries()) {
-    if (compareSteps(step, warm.steps[index] ?? step, varying, dbState.schema.tables) !== undefined)
-      break;
+  const learn = (one: ExecutedInterleaving, other: ExecutedInterleaving) =>
+    one.steps.length === other.steps.length &&
+    compareRuns(one.steps, other.steps, varying, dbState.schema.tables);
+  // A cold run that has filled a cache cannot be compared, so the pause is repeated between two warm runs.
+  if (!learn(cold, warm) && options.sharedWatch === undefined) {
+    await sleep(2 * options.watchMs);
+    learn(warm, await run(0));
   }
   return [cold, warm];
 }

@@ -1,12 +1,9 @@
-import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem, UndecidedError } from "../../common/problem.ts";
 import { isRunLimit } from "../../common/undecided.ts";
 import { isServerError } from "../../database/session.ts";
 import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
 import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
-import type { ResultPass } from "../../result/race-result.ts";
 import { formatUndecided } from "../../result/text/verdict-text.ts";
-import { judgePass } from "../../result/verdict.ts";
 import { omitSelectLists } from "../../sql/brief-statement.ts";
 import { toReadKey, toStatementShape } from "../../sql/literals.ts";
 import { createRequestCall } from "../applications/calls.ts";
@@ -17,7 +14,7 @@ import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
 import { postponeExpiry } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
-import { judgeRace, type ScannedRace } from "./scan-result.ts";
+import { findUnfinishedPass, judgeRace, type ScannedRace } from "./scan-result.ts";
 import { createSharedWatch } from "./shared-watch.ts";
 
 /** What the races of a scan share. */
@@ -150,6 +147,7 @@ async function runRequests(
     {
       ...options,
       source: { ...options.source, path: formatRequests(requests) },
+      stopsAtWrongData: true,
       sharedWatch: watch === "shared" ? createSharedWatch(copies, watched, numbers) : undefined,
       adaptBackend: (backend) =>
         adaptToRecording(
@@ -187,8 +185,7 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   if (untested !== undefined) return createUndecided(untested.message, "race", runs);
   const verdict = judgeRace(race);
   if (verdict !== "undecided") return { verdict, reason: undefined, runs, result: race, notes };
-  const passes: readonly ResultPass[] = race.levels.flatMap(getPasses);
-  const pass = passes.find((each) => judgePass(each) === "undecided");
+  const pass = findUnfinishedPass(race);
   const advice = race.levels.flatMap((level) => level.notes ?? []);
   const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
   if (isRunLimit(pass?.undecidedCode))

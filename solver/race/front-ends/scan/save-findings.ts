@@ -85,7 +85,7 @@ function toSettingsFile(
   directory: string,
   options: SavedOptions,
 ) {
-  const { setup, prepare, serve, rules, logs, restart } = origin.getSettings(state);
+  const { setup, prepare, serve, rules, logs, ignoredTables, restart } = origin.getSettings(state);
   // A rule that is false without concurrency was not checked.
   const checked = rules.filter(({ name }) => result?.rules.some((rule) => rule.name === name));
   const recording: SavedRecording = {
@@ -99,7 +99,7 @@ function toSettingsFile(
     ...{ title: formatRoutes(requests), directory, setup, prepare, serve },
     calls: { A: toRecordedCall(requests[0]), B: toRecordedCall(requests[1]) },
     rules: Object.fromEntries(checked.map(({ name, text }) => [name, text])),
-    ...{ logs, restart, recording },
+    ...{ logs, ignoreTables: ignoredTables, restart, recording },
   };
 }
 

@@ -1,5 +1,6 @@
 import { watchMs as defaultWatchMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import { readIgnoredTables } from "../../database/ignored-tables.ts";
 import { readLogTables } from "../../database/log-tables.ts";
 import { findFalseRules } from "../../drivers/sql-rules.ts";
 import { urlVariable } from "../applications/environment.ts";
@@ -116,15 +117,16 @@ function createNoWriteError({ requests, leftOut, failure }: Recording): RaceProb
   );
 }
 
-/** Throws if a rule or a log table is wrong. If the schema has changed, only each race can tell. */
+/** Throws if a rule or the name of a table is wrong. If the schema has changed, only each race can tell. */
 async function assertValidSettings(
   reader: StateReader,
   requests: readonly ScannedRequest[],
-  { rules, logs }: ApplicationSettings,
+  { rules, logs, ignoredTables }: ApplicationSettings,
 ): Promise<void> {
   const { schema } = await reader.read();
   if (requests.some(({ before }) => before.schema !== schema)) return;
   await readLogTables(reader.getLive().client, logs);
+  await readIgnoredTables(reader.getLive().client, ignoredTables);
   await findFalseRules(reader.getLive().client, rules);
 }
 
@@ -138,5 +140,9 @@ function omitAbsentTables(
     definition.tables.some((table) => [table.name, getSqlName(definition, table)].includes(name));
   const applies = (name: string) =>
     has(state, name) || !requests.some(({ after }) => has(after, name));
-  return { ...settings, logs: settings.logs.filter(applies) };
+  return {
+    ...settings,
+    logs: settings.logs.filter(applies),
+    ignoredTables: settings.ignoredTables?.filter(applies),
+  };
 }

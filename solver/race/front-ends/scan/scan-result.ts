@@ -1,6 +1,7 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
-import type { RaceResult } from "../../result/race-result.ts";
-import { hasStrictFailure, isPassingRace, judgePass } from "../../result/verdict.ts";
+import { isRunLimit } from "../../common/undecided.ts";
+import type { RaceResult, ResultPass } from "../../result/race-result.ts";
+import { getWorstKind, hasStrictFailure, judgePass } from "../../result/verdict.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { RaceValues } from "../applications/values.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
@@ -63,15 +64,28 @@ export function isFinding({ verdict }: ScannedRace): boolean {
 
 /** Returns the verdict of a race in which something was tested. */
 export function judgeRace(race: RaceResult): ScanVerdict {
-  const verdicts = race.levels.flatMap(getPasses).map(judgePass);
-  if (verdicts.includes("broken")) return judgeFailure(race);
-  if (!isPassingRace(race)) return "undecided";
+  const kind = getWorstKind(race);
+  const passes = race.levels.flatMap(getPasses);
+  const verdicts = passes.map(judgePass);
+  const isDeterministic = !passes.some(
+    ({ undecidedCode }: ResultPass) => undecidedCode === "not_deterministic",
+  );
+  if (kind !== undefined && kind !== "response" && isDeterministic) return "broken";
+  if (findUnfinishedPass(race) !== undefined) return "undecided";
+  if (kind === "response") return "differs";
   return verdicts.every((verdict) => verdict === "holds") ? "good" : "bounded";
 }
 
-/** Returns the verdict of a race in which an interleaving fails. */
-function judgeFailure(_race: RaceResult): "broken" | "differs" {
-  return "broken";
+/** Returns a pass that stopped early, and may have missed wrong data. A second pass may stop at the run limit. */
+export function findUnfinishedPass({ levels }: RaceResult): ResultPass | undefined {
+  return levels
+    .flatMap(getPasses)
+    .find(
+      (pass: ResultPass) =>
+        pass.undecided !== null &&
+        pass.undecidedCode !== "bounded" &&
+        (levels.includes(pass) || !isRunLimit(pass.undecidedCode)),
+    );
 }
 
 /** Returns whether a race makes the scan exit with 1. */

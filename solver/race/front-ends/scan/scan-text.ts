@@ -1,6 +1,7 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getRaceNotes, renderNotes } from "../../result/text/notes.ts";
 import { type ReportOptions, renderRaceText } from "../../result/text/text.ts";
+import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
 import { formatRequests } from "./race-requests.ts";
 import { failsScan, type ScannedRace, type ScanResult, type ScanVerdict } from "./scan-result.ts";
 
@@ -21,8 +22,8 @@ export const verdictLabels: Readonly<Record<ScanVerdict, string>> = {
 const labelWidth = verdictLabels.undecided.length + 2;
 
 /** Renders the line of a race that has ended, followed by the reason if it is not decided. */
-export function renderRaceLine({ verdict, requests, runs, reason }: ScannedRace): string {
-  const line = `${verdictLabels[verdict].padEnd(labelWidth)}${formatRequests(requests)}, ${formatCount(runs, "run")}\n`;
+export function renderRaceLine({ verdict, requests, runs, reason, result }: ScannedRace): string {
+  const line = `${verdictLabels[verdict].padEnd(labelWidth)}${formatRequests(requests)}, ${formatCount(runs, "run")}${result ? formatIgnoredTables(result) : ""}\n`;
   return reason === undefined ? line : `${line}${reason.replace(/^/gm, " ".repeat(labelWidth))}\n`;
 }
 

@@ -35,11 +35,14 @@ export function findStateDifference(
     const statement = { text: race.rules[rule]?.sql ?? "" };
     return readStatementAccess(statement, race.tables).references.map(({ table }) => table);
   });
+  const differing = outcome.violation?.closest?.differences.map(({ table }) => table);
+  const isIgnored = (name: string) =>
+    race.ignoredTables !== undefined && differing?.includes(name) === false;
   const measures = [...new Set([...tables, ...ruleTables, ...race.tables.keys()])].flatMap(
     (table) => {
       const start = initial[table];
       const isFirst = table === tables[0];
-      return start === undefined
+      return start === undefined || isIgnored(start.name)
         ? []
         : listMeasures(
             start,

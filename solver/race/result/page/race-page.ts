@@ -5,7 +5,7 @@ import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import { toPortablePath } from "../../common/portable-path.ts";
 import { diagnoseRace } from "../diagnosis/diagnose.ts";
-import type { RaceResult } from "../race-result.ts";
+import { findNote, type RaceResult } from "../race-result.ts";
 import { renderDiagnosis } from "../text/diagnosis-text.ts";
 import { getRaceNotes } from "../text/notes.ts";
 import { type ReportOptions, renderRaceText } from "../text/text.ts";
@@ -97,6 +97,7 @@ ${escapeHtmlContent(renderRaceText(race, textWidth, isStrict, options))}</pre>
 
 /** Returns the headline of a race that passes without having checked every interleaving. */
 function getQualifiedHeadline({ levels }: RaceResult): string | undefined {
+  if (levels.some((level) => findNote(level, "all_ignored"))) return "No data was compared";
   if (levels.flatMap(getPasses).some(isBoundedPass)) return "Bounded check, no violation found";
   return levels.some(hasPartialOverlap) ? `Passed, but ${partialOverlapLabel}` : undefined;
 }

@@ -1,5 +1,5 @@
 import type { Race, RaceEnd } from "@receipts/formats/solver/race.ts";
-import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
 import { analyzeFailure } from "../diagnosis/analysis.ts";
 import { diagnose } from "../diagnosis/diagnose.ts";
@@ -7,7 +7,7 @@ import type { RaceResult, ResultPass } from "../race-result.ts";
 import { encodeResult } from "../stored-result.ts";
 import { getRuleName } from "../text/text.ts";
 import { formatVerdict, overlapLabel } from "../text/verdict-text.ts";
-import { failsStrictly, hasError, judgePass } from "../verdict.ts";
+import { failsStrictly, findWorstFailure, hasError, judgePass } from "../verdict.ts";
 
 const strictRule = "no database error occurs (--strict)";
 
@@ -19,7 +19,7 @@ export function buildRaceReport(race: RaceResult, isStrict: boolean): RaceReport
   const allPasses = race.levels.flatMap(getPasses);
   const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
   const passSummaries = allPasses.map((pass): ReportedPass => {
-    const failingOutcome = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
+    const failingOutcome = findWorstFailure([pass], isStrict)?.outcome;
     return {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
       badgeClass: getBadgeClass(pass, isStrict),
@@ -30,9 +30,9 @@ export function buildRaceReport(race: RaceResult, isStrict: boolean): RaceReport
         diagnose(analyzeFailure(race, { pass, outcome: failingOutcome })).statements[0]?.step,
     };
   });
+  const shownPass = findWorstFailure(allPasses, isStrict)?.pass;
   const initialPassCandidates = [
-    allPasses.findIndex(({ outcomes }) => outcomes.some(isBroken)),
-    passSummaries.findIndex(({ failingInterleaving }) => failingInterleaving !== undefined),
+    shownPass === undefined ? -1 : allPasses.indexOf(shownPass),
     passSummaries.findIndex(({ badgeClass }) => badgeClass !== "good"),
   ];
   const rules = race.rules.map((rule) => ({ name: getRuleName(rule), sql: rule.sql }));

@@ -6,9 +6,16 @@ import { diagnose } from "../diagnosis/diagnose.ts";
 import type { StatementSources } from "../diagnosis/sources.ts";
 import type { RaceResult, ResultPass, ResultRule } from "../race-result.ts";
 import type { RaceFailure } from "../verdict.ts";
-import { findFirstFailure, hasError, judgePass, sumInterleavings } from "../verdict.ts";
+import {
+  findFirstFailure,
+  findWorstFailure,
+  hasError,
+  judgePass,
+  sumInterleavings,
+} from "../verdict.ts";
 import { collapseSteps, listSteps } from "./collapse-steps.ts";
 import { renderDiagnosis } from "./diagnosis-text.ts";
+import { getIgnoreHint, renderDifferences } from "./differences.ts";
 import { formatSqlState } from "./format.ts";
 import { renderLanes } from "./lanes.ts";
 import { getRaceNotes, renderNotes } from "./notes.ts";
@@ -39,7 +46,8 @@ export function renderRaceText(
     .join("");
   const failure = findFirstFailure(race, isStrict);
   const trace = failure === undefined ? "" : `\n${renderFailure(race, failure, width, options)}`;
-  return `${title}\n\n${levelsText}${trace}${renderNotes(getRaceNotes(race))}`;
+  const notes = [...getRaceNotes(race), ...getIgnoreHint(failure?.outcome.violation)];
+  return `${title}\n\n${levelsText}${trace}${renderNotes(notes)}`;
 }
 
 /** Renders the error message for a failing test. It lists only the outcomes that cause the failure. */
@@ -52,7 +60,8 @@ export function renderFailureText(
   const isFailingOutcome = (outcome: RaceOutcome) =>
     isBroken(outcome) || (isStrict && hasError(outcome));
   const passes = race.levels.flatMap(getPasses);
-  const level = passes.find(({ outcomes }) => outcomes.some(isFailingOutcome)) ?? passes.at(-1);
+  const failure = findWorstFailure(passes, isStrict);
+  const level = failure?.pass ?? passes.at(-1);
   if (level === undefined) throw new Error("no level was raced");
   const { orders: interleavingCount, outcomes } = level;
   const failingOutcomes = outcomes.filter(isFailingOutcome);
@@ -65,11 +74,7 @@ export function renderFailureText(
       ? `The race between ${participantNames} ${verdict}${overlapSuffix}: ${formatUndecided(level)}`
       : `${count} of ${interleavingCount} interleavings of ${participantNames} fail at ${level.level}${overlapSuffix}`;
   const outcomeLines = failingOutcomes.map((outcome) => `  ${formatOutcome(race, outcome)}\n`);
-  const [firstFailure] = failingOutcomes;
-  const trace =
-    firstFailure === undefined
-      ? ""
-      : `\n${renderFailure(race, { pass: level, outcome: firstFailure }, width, options)}`;
+  const trace = failure === undefined ? "" : `\n${renderFailure(race, failure, width, options)}`;
   return `${heading}\n${outcomeLines.join("")}${trace}`;
 }
 
@@ -128,6 +133,7 @@ function renderFailure(
   const initial = getCommittedTables(race, race.initial);
   return [
     renderDiagnosis(diagnosis, width, sources),
+    renderDifferences(outcome.violation),
     `The simplest interleaving that ${describeFailure(race, outcome, pass.level)}:\n`,
     renderLanes(entries, race.transactions, width),
     foldingHint,

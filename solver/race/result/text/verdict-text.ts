@@ -3,7 +3,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatAssumptions } from "../../common/ignored-orders.ts";
 import { omitSelectLists } from "../../sql/brief-statement.ts";
 import { countBoundedInterleavings } from "../outcomes.ts";
-import type { RaceResult, ResultPass } from "../race-result.ts";
+import { findNote, type RaceResult, type ResultPass } from "../race-result.ts";
 import {
   countErrors,
   failsStrictly,
@@ -20,6 +20,17 @@ export const partialOverlapLabel = "overlapping writes were not fully checked";
 
 /** Formats the verdict of a pass, with its counts or the reason why it has none. */
 export function formatVerdict(race: RaceResult, pass: ResultPass, isStrict = false): string {
+  return `${formatPlainVerdict(race, pass, isStrict)}${formatIgnoredTables(race)}`;
+}
+
+/** Returns the clause of a verdict that names the ignored tables, or "" if there are none. */
+export function formatIgnoredTables({ ignoredTables, levels }: RaceResult): string {
+  if (ignoredTables === undefined) return "";
+  const isAll = levels.some((level) => findNote(level, "all_ignored") !== undefined);
+  return `; ignoring ${ignoredTables.join(" and ")}${isAll ? ", so no data was compared" : ""}`;
+}
+
+function formatPlainVerdict(race: RaceResult, pass: ResultPass, isStrict: boolean): string {
   const verdict = judgePass(pass);
   if (verdict === "undecided") return `NOT DECIDED: ${formatUndecided(pass)}`;
   if (verdict !== "broken") return formatPassingVerdict(race, pass, isStrict);

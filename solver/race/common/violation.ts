@@ -1,0 +1,53 @@
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
+import type { UndecidedReason } from "./undecided.ts";
+
+/**
+ * What is wrong with an interleaving, the most harmful first: a failed rule or a call that is blocked forever, a
+ * duplicate or missing row, a wrong value, an error that no serial order has, or only another response.
+ */
+const harms = ["rule", "rows", "values", "error", "response"] as const;
+
+export type Harm = (typeof harms)[number];
+
+/** The first three harms are wrong `data`. With the other two, the tables are right. */
+export type FailureKind = "data" | "error" | "response";
+
+/** How an interleaving breaks a built-in rule. Results do not store it. */
+export type Violation = {
+  readonly harm: Harm;
+  readonly closest?: SerialDifference | undefined;
+  /** Set if the interleaving ended differently when it was run again. */
+  readonly doubt?: UndecidedReason;
+};
+
+/** How an interleaving differs from the serial order that is most like it. */
+export type SerialDifference = {
+  /** The names of the calls that ran in that order. */
+  readonly order: readonly string[];
+  readonly differences: readonly Difference[];
+};
+
+/** `subject` names the table, column or call that `text` is about. */
+export type Difference = {
+  readonly table?: string;
+  readonly subject: string;
+  readonly text: string;
+};
+
+export type CheckedEnd = RaceEnd & { readonly violation?: Violation | undefined };
+
+/** Returns a number that is lower for a more harmful end, and highest for one that does not fail. */
+export function rankHarm(end: CheckedEnd): number {
+  return isBroken(end) ? harms.indexOf(end.violation?.harm ?? "rule") : harms.length;
+}
+
+/** Returns `undefined` if the interleaving does not fail. */
+export function getFailureKind(end: CheckedEnd): FailureKind | undefined {
+  const harm = harms[rankHarm(end)];
+  return harm === undefined || harm === "error" || harm === "response" ? harm : "data";
+}
+
+export function withoutViolation<End extends CheckedEnd>({ violation: _, ...end }: End) {
+  return end;
+}

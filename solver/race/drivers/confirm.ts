@@ -1,0 +1,98 @@
+// The serial orders may have been run long before an interleaving, and a clock may have moved since. A finding is
+// therefore run again, between new runs of the serial orders.
+
+import { createNondeterminismReason } from "../common/undecided.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { RuleCheck } from "./backend.ts";
+import { judgeRun, type SerialFinding, type SerialOptions } from "./serial.ts";
+import {
+  type Baseline,
+  createSerialRunner,
+  type FinishedRun,
+  type SerialRunner,
+} from "./serial-runs.ts";
+
+/** The state of one isolation level's checks. `baseline` has the latest serial orders. */
+type SerialCheck = SerialRunner & { readonly options: SerialOptions; baseline: Baseline };
+
+/** Creates the check of the default rules. It confirms the first finding of each sort. */
+export function createSerialCheck(options: SerialOptions): RuleCheck["check"] {
+  let check: SerialCheck | undefined;
+  const knownKeys = new Set<string>();
+  return async (executed) => {
+    // A warm-up, which is serial too, has shown its varying values by the first check.
+    if (check === undefined) {
+      const runner = createSerialRunner(options);
+      check = { ...runner, options, baseline: runner.createBaseline() };
+    }
+    const finished = await check.finish(executed);
+    const found = await judge(check, finished, check.baseline);
+    if (found === undefined) return [];
+    if (executed.repeat === undefined || knownKeys.has(toKey(found))) return [found];
+    const finding = await confirm(check, finished, found, executed.repeat);
+    if (finding === undefined) return [];
+    knownKeys.add(toKey(finding));
+    return [finding];
+  };
+}
+
+function judge({ options, masked }: SerialCheck, run: FinishedRun, baseline: Baseline) {
+  return judgeRun(run, { ...options, masked, baseline });
+}
+
+/**
+ * Returns a finding if it recurs. It is dropped only if the serial orders themselves vary in what differs. Otherwise it
+ * gets a `doubt`, which makes the race undecided.
+ */
+async function confirm(
+  check: SerialCheck,
+  first: FinishedRun,
+  found: SerialFinding,
+  repeat: () => Promise<ExecutedInterleaving>,
+): Promise<SerialFinding | undefined> {
+  const [earlier, before, after] = [check.baseline, check.createBaseline(), check.createBaseline()];
+  // Judging a run fills a baseline with the serial orders that the run needs.
+  await judge(check, first, before);
+  const second = await check.finish(await repeat());
+  await judge(check, second, after);
+  check.baseline = after;
+  learnBetween(check, before, after);
+  const recurring = await judge(check, second, after);
+  if (isSameSort(found, recurring)) return recurring;
+  learnBetween(check, earlier, after);
+  if (isSerial(first.executed)) check.learn(first.executed, second.executed);
+  const remaining = await judge(check, first, earlier);
+  const repeated = await judge(check, second, after);
+  return isSameSort(remaining, repeated) ? repeated : withDoubt(remaining ?? found, check.options);
+}
+
+/** Findings with the same key differ from a serial order in the same places. */
+function toKey({ name, violation: { harm, closest } }: SerialFinding): string {
+  return JSON.stringify([name, harm, [...new Set(closest?.differences.map((one) => one.subject))]]);
+}
+
+function isSameSort(one: SerialFinding | undefined, other: SerialFinding | undefined): boolean {
+  return one?.builtIn === other?.builtIn && one?.violation.harm === other?.violation.harm;
+}
+
+function learnBetween({ learn }: SerialRunner, one: Baseline, other: Baseline): void {
+  for (const [key, runs] of one.cache) {
+    for (const [index, { executed }] of runs.entries())
+      learn(executed, other.cache.get(key)?.[index]?.executed ?? executed);
+  }
+}
+
+function isSerial({ steps }: ExecutedInterleaving): boolean {
+  const callIndexes = steps.map(({ participantIndex }) => participantIndex);
+  const turns = callIndexes.filter((call, index) => call !== callIndexes[index - 1]);
+  return new Set(turns).size === turns.length;
+}
+
+function withDoubt(finding: SerialFinding, { calls }: SerialOptions): SerialFinding {
+  const subject = finding.violation.closest?.differences[0]?.subject ?? "its outcome";
+  const doubt = createNondeterminismReason(
+    calls[0]?.name,
+    `an interleaving with the other calls differed from every serial order in ${subject}, but ended differently the next time`,
+  );
+  return { ...finding, violation: { ...finding.violation, doubt } };
+}
