@@ -3,6 +3,7 @@ import { explorationBenchmark } from "./exploration.ts";
 import { raceFileBenchmark } from "./race-files.ts";
 import { raceProxyBenchmark } from "./race-proxy.ts";
 import { raceRowsBenchmark } from "./race-rows.ts";
+import { raceScanBenchmark } from "./race-scan.ts";
 import {
   isolationTesterBenchmark,
   raceSizeBenchmark,
@@ -17,5 +18,6 @@ export const benchmarks: readonly BenchmarkDefinition[] = [
   referenceDataBenchmark,
   raceRowsBenchmark,
   raceProxyBenchmark,
+  raceScanBenchmark,
   isolationTesterBenchmark,
 ];

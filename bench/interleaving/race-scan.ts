@@ -1,0 +1,87 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { findInstallation } from "@receipts/postgres/installations.ts";
+import { noSandboxVariable } from "../../solver/race/front-ends/applications/sandbox.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
+
+const program = fileURLToPath(new URL("../../solver/main.ts", import.meta.url));
+const shop = `'${process.execPath}' scan-shop.mjs`;
+
+/** Measures whole commands, with the start of PostgreSQL and of the application. Half of the requests have a race. */
+export const raceScanBenchmark: BenchmarkDefinition = {
+  name: "race-scan",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "interleaving/race-scan",
+      title: {
+        en: "`yichus race --scan`: ten distinct requests",
+        ja: "`yichus race --scan`：異なるリクエスト10件",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "one command for each race", ja: "競合テストごとに1つのコマンド" },
+      target: { of: "ratio", limit: 0.35 },
+    },
+    {
+      id: "interleaving/race-scan-twenty",
+      title: {
+        en: "`yichus race --scan`: twenty distinct requests",
+        ja: "`yichus race --scan`：異なるリクエスト20件",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "ten such requests", ja: "同様のリクエスト10件" },
+      target: { of: "ratio", limit: 2 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
+    const [ten, twenty, separate] = await timeAlternatingWallClock(
+      [() => scan(10), () => scan(20), () => raceSeparately(10)],
+      rounds,
+    );
+    return {
+      figures: {
+        "interleaving/race-scan": pairSamples(ten, separate),
+        "interleaving/race-scan-twenty": pairSamples(twenty, ten),
+      },
+    };
+  },
+};
+
+function scan(count: number): void {
+  const output = runRace(["--scan", `${shop} visit ${count}`], 1);
+  if (!output.includes(`${count} races: ${count / 2} BROKEN`) || output.includes("not decided"))
+    throw new Error(`the scan gave other verdicts:\n${output}`);
+}
+
+/** Runs the races of a scan as commands of their own, with the same bound and the same early stop. */
+function raceSeparately(count: number): void {
+  for (let shelf = 0; shelf < count; shelf += 1) {
+    const calls = ["A", "B"].flatMap((name) => ["--call", `${name}: POST /shelf${shelf}`]);
+    runRace([...calls, "--preemptions", "1", "--first"], shelf % 2);
+  }
+}
+
+function runRace(flags: readonly string[], expectedStatus: number): string {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [program, "race", "--setup", `${shop} setup`, "--serve", `${shop} serve`, ...flags],
+    // The application connects only to the race's database, and not every machine has bubblewrap.
+    {
+      cwd: import.meta.dirname,
+      env: { ...process.env, [noSandboxVariable]: "1" },
+      encoding: "utf8",
+    },
+  );
+  if (status !== expectedStatus) throw new Error(`exit code ${status}:\n${stdout}${stderr}`);
+  return stdout;
+}
