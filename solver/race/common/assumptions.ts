@@ -25,6 +25,8 @@ const scopes = {
   queriesRecur: "race",
   /** The tables whose queries take no step are never written. Its subject is the number of those that are left. */
   tablesConstant: "race",
+  /** A table that a refill does not restore exactly, which is its subject, is never written. */
+  tableUnwritten: "race",
   /** A call sends nothing more until its statement is answered. Its subject is whether `queriesRecur` has failed. */
   callsWait: "race",
   /** Each call has its own database client. */

@@ -5,8 +5,6 @@ import type { ObserverClient } from "./session.ts";
 export type Refiller = {
   /** The oids of the tables and sequences that it can restore. */
   readonly oids: ReadonlySet<number>;
-  /** For each table that it cannot restore exactly, the cause, such as `the ivfflat index docs_idx`. */
-  readonly obstacles: ReadonlyMap<number, string>;
   /** Returns the SQL that restores those of the given relations that are in `oids`, and touches no others. */
   readonly getSql: (writtenOids: Iterable<number>) => string;
 };
@@ -18,21 +16,21 @@ type TableFill = { readonly oid: number; readonly name: string; readonly sql: st
 export const dropCopiesSql = `set local session_replication_role = replica; drop schema ${snapshotSchema} cascade`;
 
 /**
- * Copies every table that can be refilled. A table is truncated before it is refilled, which leaves no dead rows, so
- * unsorted queries return their rows in the same order every time.
+ * Copies every table but those in `excludedOids`. A table is truncated before it is refilled, which leaves no dead rows,
+ * so unsorted queries return their rows in the same order every time.
  */
 export async function prepareRefill(
   observer: ObserverClient,
   schema: RaceSchema,
+  excludedOids: readonly number[],
 ): Promise<Refiller> {
-  const obstacles = await readObstacles(observer);
   const inserts = new Map<number, TableFill>();
   const copyStatements = [`create schema ${snapshotSchema}`];
   for (const { oid, stored } of schema.tables) {
     const { name = "", kind } = schema.relations.get(oid) ?? {};
     if (kind !== "r") continue;
     copyStatements.push(`alter table ${name} set (autovacuum_enabled = false)`);
-    if (obstacles.has(oid)) continue;
+    if (excludedOids.includes(oid)) continue;
     const copy = `${snapshotSchema}.t${oid}`;
     copyStatements.push(
       `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
@@ -50,7 +48,7 @@ export async function prepareRefill(
       oids.flatMap((oid) => sequences.get(oid) ?? []),
     );
   };
-  return { oids: new Set([...inserts.keys(), ...sequences.keys()]), obstacles, getSql };
+  return { oids: new Set([...inserts.keys(), ...sequences.keys()]), getSql };
 }
 
 /**
@@ -80,30 +78,6 @@ export async function prepareReplace(
       ...setGuards(true),
     ].join(";");
   };
-}
-
-/**
- * Finds the tables that a refill is not known to restore exactly. TRUNCATE rebuilds each index while the table is
- * empty, and the rows are then inserted one by one. That is exact for a heap table whose indexes are all valid, and:
- * - B-tree, hash, GIN or BRIN indexes, which depend only on the rows and their order; or
- * - GiST or SP-GiST indexes that have not outgrown their first pages. Larger ones choose among equally good subtrees at
- *   random, which changes the order of unsorted rows.
- *
- * An extension's index method may do anything: IVFFlat computes its clusters from the rows that exist when it is built.
- */
-async function readObstacles(observer: ObserverClient): Promise<Refiller["obstacles"]> {
-  const { rows } = await observer.query<{ oid: number; cause: string }>(`
-    select coalesce(indrelid, c.oid) as oid, min(case
-        when relkind = 'r' then 'the access method ' || amname
-        when not indisvalid then 'the invalid index ' || c.oid::regclass
-        else format('the %s index %s', amname, c.oid::regclass) end) as cause
-    from pg_class c join pg_am a on a.oid = relam left join pg_index on indexrelid = c.oid
-    where relkind in ('r', 'i') and not (indisvalid is not false and case amname
-      when 'gist' then pg_relation_size(c.oid) <= current_setting('block_size')::int
-      when 'spgist' then pg_relation_size(c.oid) <= 3 * current_setting('block_size')::int
-      else amname in ('heap', 'btree', 'hash', 'gin', 'brin') end)
-    group by 1`);
-  return new Map(rows.map(({ oid, cause }) => [oid, cause]));
 }
 
 async function readSequenceResets(

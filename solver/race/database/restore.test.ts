@@ -77,69 +77,90 @@ function withTables(setup: readonly string[], work: (address: DatabaseAddress) =
   });
 }
 
+const filesSql =
+  "select relfilenode from pg_class where relname in ('indexed', 'i') order by relname";
+
 async function writeAndReset(state: RaceDatabaseState, table: string): Promise<void> {
   await state.observer.query(`insert into ${table} (n) values (1)`);
   await state.reset("read committed");
   expect((await state.observer.query(`select from ${table} where n = 1`)).rowCount).toBe(0);
 }
 
+/** An index method that yichus does not know, as it does not know pgvector's. */
+const unknownIndex = [
+  "create extension bloom",
+  "update pg_am set amname = 'other' where amname = 'bloom'",
+  "create index i on indexed using other (id)",
+];
+
 test.for([
-  ["the bloom index i", ["create extension bloom", "create index i on indexed using bloom (id)"]],
-  ["the gist index i", ["create index i on indexed using gist (span)"]],
+  ["a GiST index", ["create index i on indexed using gist (span)"]],
   ...nightly<readonly [string, readonly string[]]>(
-    ["the spgist index i", ["create index i on indexed using spgist (span)"]],
-    ["the invalid index i", ["create unique index concurrently i on indexed (span)"]],
+    ["an unknown index method", unknownIndex],
+    ["an SP-GiST index", ["create index i on indexed using spgist (span)"]],
+    ["an invalid index", ["create unique index concurrently i on indexed (span)"]],
     [
-      "the access method other",
+      "another table access method",
       [
         "create access method other type table handler heap_tableam_handler",
         "alter table indexed set access method other",
       ],
     ],
   ),
-] as const)(
-  "a table with %s is never rebuilt: it is restored from the template, or its write leaves an application's race undecided",
-  ([cause, setup]) =>
-    withTables(setup, async (address) => {
-      const readFiles = async ({ query }: Pick<pg.Client, "query">) =>
-        (await query("select relfilenode from pg_class where relname in ('indexed', 'i')")).rows;
-      const client = await connect(address);
-      const files = await readFiles({ query: client.query.bind(client) });
-      await client.end();
-
-      const state = await openDatabaseState(address, { participantCount: 0 });
-      await writeAndReset(state, "indexed");
-      expect(await readFiles(state.observer)).toEqual(files);
-      await state.close();
-
-      const connected = await openDatabaseState(address, {
-        participantCount: 0,
-        applicationPids: [],
-      });
-      await writeAndReset(connected, "plain");
-      await expect(writeAndReset(connected, "indexed")).rejects.toThrow(
-        `the application writes to indexed, and ${cause} cannot be restored exactly`,
-      );
-      await connected.close();
-    }),
+] as const)("a table with %s is restored from the template, and never rebuilt", ([, setup]) =>
+  withTables(setup, async (address) => {
+    const client = await connect(address);
+    const files = (await client.query(filesSql)).rows;
+    await client.end();
+    const state = await openDatabaseState(address, { participantCount: 0 });
+    await writeAndReset(state, "indexed");
+    expect((await state.observer.query(filesSql)).rows).toEqual(files);
+    await state.close();
+  }),
 );
 
-test("tables with built-in index methods and small GiST indexes are refilled while an application is connected, and closing leaves no copy", () =>
+test("an application may write a table with an unknown index method or scan the index, but doing both leaves its race undecided", () =>
+  withTables(unknownIndex, async (address) => {
+    const open = () => openDatabaseState(address, { participantCount: 0, applicationPids: [] });
+    const search = "set enable_seqscan = off; select from indexed where id = 7";
+    const reader = await open();
+    const files = (await reader.observer.query(filesSql)).rows;
+    await reader.observer.query(search);
+    await writeAndReset(reader, "plain");
+    expect((await reader.observer.query(filesSql)).rows).toEqual(files);
+    await reader.close();
+
+    const writer = await open();
+    await expect(writeAndReset(writer, "indexed")).rejects.toThrow("tableUnwritten");
+    await writer.observer.query("insert into indexed (n) values (1)");
+    await writer.reset("read committed");
+    await writer.observer.query(search);
+    await expect(writer.reset("read committed")).rejects.toThrow(
+      "the application writes to indexed and reads it through the other index i, which cannot be restored exactly",
+    );
+    await writer.close();
+  }));
+
+test("tables with built-in index methods and bloom indexes are refilled while an application is connected, and closing leaves no copy", () =>
   withTables(
     [
-      ...["btree", "hash", "brin"].map((method) => `create index on indexed using ${method} (id)`),
+      "create extension bloom",
+      ...["btree", "hash", "brin", "bloom"].map(
+        (method) => `create index on indexed using ${method} (id)`,
+      ),
       "create index on indexed using gin ((array[id]))",
-      "create index on indexed using gist (span) where id < 9",
-      "create index on indexed using spgist (span) where id < 9",
+      "create index on indexed using gist (span)",
+      "create index on indexed using spgist (span)",
     ],
     async (address) => {
       const options = { participantCount: 0, applicationPids: [] };
       const state = await openDatabaseState(address, options);
+      await state.observer.query("set enable_seqscan = off; select from indexed where span @> 5");
       await writeAndReset(state, "indexed");
       await state.close();
       for (let round = 0; round < 2; round += 1) {
         const reopened = await openDatabaseState(address, { participantCount: 0 });
-        await reopened.saveTemplate();
+        expect(reopened.hasTemplate()).toBe(true);
         expect(reopened.initial).toEqual(state.initial);
         await reopened.close();
       }

@@ -1,6 +1,7 @@
 import { RaceProblem, UndecidedError } from "../common/problem.ts";
 import type { RaceConnections } from "./connections.ts";
-import { dropCopiesSql, prepareRefill, type Refiller } from "./refill.ts";
+import { guardObstacles, readObstacles } from "./obstacles.ts";
+import { dropCopiesSql, prepareRefill } from "./refill.ts";
 import { type RaceSchema, readRelations } from "./schema.ts";
 import type { DatabaseAddress, ObserverClient } from "./session.ts";
 import { type DatabaseTemplate, saveTemplate } from "./temporary-database.ts";
@@ -15,7 +16,8 @@ import {
 /**
  * Brings a database back to its state after the setup. It refills the tables and sequences that were written. After
  * any other change, or a write to a table that cannot be refilled, it replaces the whole database with a template copy.
- * That is slower, so the copy is made only if it may be needed.
+ * That is slower, so the copy is made only if it may be needed. It would also end an application's connections, so an
+ * application's table with an obstacle is refilled, from its first write on.
  */
 export type DatabaseRestorer = {
   /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
@@ -42,6 +44,12 @@ const codeCatalogs = [1255, 2604, 2605, 2606, 2617, 2618, 2620, 3256];
 /** The oids of pg_proc, pg_depend and pg_namespace, which creating and dropping a temporary function writes. */
 const functionCatalogs = [1255, 2608, 2615];
 
+const unrestorableReason = {
+  code: "schema_changed",
+  message:
+    "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected",
+} as const;
+
 export async function prepareRestore(
   address: DatabaseAddress,
   connections: RaceConnections,
@@ -49,13 +57,17 @@ export async function prepareRestore(
   applicationPids: readonly number[] | undefined,
 ): Promise<DatabaseRestorer> {
   const { observer } = connections;
-  const refiller = await prepareRefill(observer, schema);
+  const isReplaceable = applicationPids === undefined;
+  const obstacles = await readObstacles(observer, !isReplaceable);
+  const inexactOids = obstacles.map(({ table }) => table);
+  const refiller = await prepareRefill(observer, schema, isReplaceable ? inexactOids : []);
   const readCounts = await createWriteCountReader(observer, schema);
-  const refillAll = refiller.getSql(refiller.oids);
+  const refillAll = refiller.getSql([...refiller.oids].filter((oid) => !inexactOids.includes(oid)));
   // Every interleaving starts from refilled tables, whose row order and statistics differ from those of the setup.
   await observer.query(`${refillAll}; ${flushStatisticsSql}`);
   await waitForOtherSessions(observer, applicationPids ?? []);
   let counts = await readCounts();
+  const afterRefill = await guardObstacles(observer, schema, isReplaceable ? [] : obstacles);
   const functionsDigest = await readFunctionsDigest(observer);
   let template: DatabaseTemplate | undefined;
   let isCodeChanged = false;
@@ -78,8 +90,7 @@ export async function prepareRestore(
     counts = current;
     for (const oid of writtenOids) everWritten.add(oid);
     isCodeChanged ||= codeCatalogs.some((oid) => writtenOids.has(oid));
-    if (hasUnrefillableWrites && applicationPids !== undefined)
-      throw createUnrestorableError(otherOids, refiller, schema);
+    if (hasUnrefillableWrites && !isReplaceable) throw new UndecidedError(unrestorableReason);
     if (
       template !== undefined &&
       (hasUnrefillableWrites || (await template.isClusterChanged(observer)))
@@ -91,6 +102,7 @@ export async function prepareRestore(
       await assertRelationsUnchanged(observer, schema);
       await observer.query(refillAll);
     } else if (writtenOids.size > 0) await observer.query(refiller.getSql(writtenOids));
+    await afterRefill(writtenOids);
   };
   const copyDatabase = async () => {
     await connections.clear();
@@ -99,15 +111,11 @@ export async function prepareRestore(
     template = await saveTemplate(address);
     await reconnect();
   };
-  const mayNeedTemplate =
-    refiller.obstacles.size > 0 ||
-    schema.code.mayChangeCatalog ||
-    [...schema.relations.values()].some(({ kind }) => kind === "m");
-  if (mayNeedTemplate && applicationPids === undefined) await copyDatabase();
+  if (isReplaceable && (obstacles.length > 0 || mayNeedTemplate(schema))) await copyDatabase();
   return {
     readWrittenOids: async () => getWrittenOids(await readCounts()),
     distrustCounts: () => {
-      assumedOids = [...refiller.oids, ...refiller.obstacles.keys()];
+      assumedOids = [...refiller.oids, ...inexactOids];
     },
     everWritten,
     restore,
@@ -123,18 +131,8 @@ export async function prepareRestore(
   };
 }
 
-/** Returns the error for writes that only the template could undo, which would end the application's connections. */
-function createUnrestorableError(
-  writtenOids: readonly number[],
-  { obstacles }: Refiller,
-  { relations }: RaceSchema,
-): UndecidedError {
-  const oid = writtenOids.find((each) => relations.get(each)?.kind === "r" && obstacles.has(each));
-  const message =
-    oid === undefined
-      ? "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected"
-      : `the application writes to ${relations.get(oid)?.name}, and ${obstacles.get(oid)} cannot be restored exactly while it stays connected. Drop or replace it at the end of the setup. A GiST or SP-GiST index also works with fewer rows`;
-  return new UndecidedError({ code: "schema_changed", message });
+function mayNeedTemplate({ code, relations }: RaceSchema): boolean {
+  return code.mayChangeCatalog || [...relations.values()].some(({ kind }) => kind === "m");
 }
 
 /** Returns a digest of the row versions in `functionCatalogs`, apart from the sessions' temporary schemas. */

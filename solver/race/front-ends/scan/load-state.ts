@@ -23,7 +23,10 @@ export async function loadSchema(
   await loadSetup(address, readScript(dump.value).items.filter(isStatement));
 }
 
-/** Gives the tables and sequences the contents that they have in a state. The database must have the state's schema. */
+/**
+ * Gives the tables and sequences the contents that they have in a state. The database must have the state's schema. This
+ * rebuilds indexes, which `guardObstacles` allows because it happens only between races.
+ */
 export async function loadRows(reader: StateReader, state: SavedState): Promise<void> {
   const current = await reader.read();
   const { client, definition } = reader.getLive();
