@@ -54,10 +54,15 @@ export async function runRaceCommand(
       return await runScan(input, input.settings.scan, options, context);
     if (schedule !== undefined) return await runReplay(input, schedule, options, context);
     const sources = createStatementSources();
-    const calls = "settings" in input ? input.settings.calls : [];
+    const { calls = [], recording } = "settings" in input ? input.settings : {};
     const reportOptions = { sources, isFullTrace: options.fullTrace, calls };
     const race = await raceInput(input, options, context, reportOptions);
-    const status = await reportResult(race, expectedRace, { ...options, reportOptions }, context);
+    const status = await reportResult(
+      race,
+      expectedRace,
+      { ...options, reportOptions, recording },
+      context,
+    );
     const rerunOptions = createRerunOptions(input, options, context);
     if (options.suggest) await suggestFixes(race, { ...rerunOptions, sources, print: context.out });
     return status;

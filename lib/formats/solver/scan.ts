@@ -15,6 +15,10 @@ const scannedRaceSchema = z.strictObject({
   /** The two calls. They are equal if a request was raced against a copy of itself. */
   requests: z.readonly(z.tuple([requestSchema, requestSchema])),
   verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
+  /** The worst failure: wrong data or a failed rule, a server error, or only another status. */
+  failure: z.nullable(z.enum(["data", "error", "response"])),
+  /** The tables that were not compared. */
+  ignoredTables: z.array(z.string()),
   /** The user's rules that an interleaving breaks. */
   brokenRules: z.array(z.string()),
   /** The SQLSTATEs of the database errors that end a call in some interleaving. */

@@ -6,13 +6,18 @@ import { encodeResult } from "../result/stored-result.ts";
 import { compareRaces } from "../result/text/compare.ts";
 import { renderRaceText } from "../result/text/text.ts";
 import { hasStrictFailure, isBoundedPass, isPassingRace } from "../result/verdict.ts";
+import type { SavedRecording } from "./applications/recording.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
+import { judgeRace } from "./scan/scan-result.ts";
 
 /** Writes and prints the result, and returns the exit status. */
 export async function reportResult(
   race: RaceResult,
   expectedRace: RaceResult | undefined,
-  options: RaceCommandOptions & { readonly reportOptions: PageOptions },
+  options: RaceCommandOptions & {
+    readonly reportOptions: PageOptions;
+    readonly recording: SavedRecording | undefined;
+  },
   context: RaceCommandContext,
 ): Promise<number> {
   const { result, report, expect, strict = false, reportOptions } = options;
@@ -31,7 +36,7 @@ export async function reportResult(
   );
   const schedule = findFailingSchedule(race, { isStrict: strict });
   if (schedule !== undefined) printSchedule(schedule, options, context);
-  if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
+  if (expectedRace === undefined) return judgeResult(race, options, context);
   const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);
   const isUndecided = race.levels.some(
@@ -44,6 +49,23 @@ export async function reportResult(
       `${expect}: warning: the results match, but the race is not decided, so a violation may exist.\n`,
     );
   return differences.length === 0 && !(strict && hasStrictFailure(race)) ? 0 : 1;
+}
+
+/** Returns the exit status. A saved finding is fixed once its data is right, even if a call now reports a conflict. */
+function judgeResult(
+  race: RaceResult,
+  {
+    strict,
+    recording,
+  }: { readonly strict?: boolean; readonly recording: SavedRecording | undefined },
+  { error }: RaceCommandContext,
+): number {
+  if (strict || recording?.verdict !== "broken" || judgeRace(race) !== "differs")
+    return isPassingRace(race, strict) ? 0 : 1;
+  error(
+    "The saved finding is fixed: the data is right, and only a status differs. Pass --strict to fail on that.\n",
+  );
+  return 0;
 }
 
 function printSchedule(

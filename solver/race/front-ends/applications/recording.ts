@@ -11,6 +11,8 @@ const limitSchema = z.int().check(z.positive());
 
 /** The circumstances in which a scan found a race. */
 export const recordingSchema = z.strictObject({
+  /** If it was `broken`, a race in which only a status differs passes, as it would in a scan. */
+  verdict: z.enum(["broken", "differs"]),
   /** The scan's options. The flags of the same names replace them. */
   levels: z.optional(
     z.readonly(z.array(raceSchema.shape.levels.def.element.shape.level).check(z.minLength(1))),

@@ -7,10 +7,13 @@ function createScan(text: string, first: number): Scan {
   const races = (text.match(/\w[^,]*/g) ?? []).map((race, index): ScanEntry => {
     const [verdict, routes = "", ...details] = race.split(" ");
     const [one = "", other] = routes.split("+");
+    const failure = details.includes("500") ? "error" : "data";
     const request = { number: first + 2 * index, route: one };
     return {
       requests: [request, other === undefined ? request : { number: 99, route: other }],
       verdict: verdict as ScanEntry["verdict"],
+      failure: verdict === "broken" ? failure : null,
+      ignoredTables: [],
       brokenRules: details.filter((word) => word.startsWith("rule")),
       errors: details.filter((word) => word === "40P01"),
       ...{ reason: null, runs: first, notes: [] },
@@ -32,6 +35,8 @@ test.for([
   ["good a", "bounded a", "passes", "fails"],
   ["good a", "good a 40P01", "passes", "fails"],
   ["good a", "differs a", "warns", "fails"],
+  ["broken a", "broken a 500", "warns", "warns"],
+  ["broken a 500", "broken a", "fails", "fails"],
   ["differs a", "broken a", "fails", "fails"],
   ["undecided a", "broken a", "fails", "fails"],
   ["broken a", "broken a, broken b", "fails", "fails"],

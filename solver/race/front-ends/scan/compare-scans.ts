@@ -40,8 +40,8 @@ function compareSeverity(one: ScanEntry, other: ScanEntry): number {
   return getSeverity(other) - getSeverity(one) || other.brokenRules.length - one.brokenRules.length;
 }
 
-function getSeverity({ verdict }: ScanEntry): number {
-  return severities[verdict];
+function getSeverity({ verdict, failure }: ScanEntry): number {
+  return severities[verdict] + Number(failure === "data");
 }
 
 /** Compares the races of the same routes. There are several if the requests sent different statements. */
@@ -69,8 +69,8 @@ function compareRace(
   race: ScanEntry,
   isStrict: boolean,
 ): readonly ScanDifference[] {
-  const was = expected === undefined ? "no finding" : verdictLabels[expected.verdict];
-  const change = `expected ${was}, found ${verdictLabels[race.verdict]}`;
+  const was = expected === undefined ? "no finding" : formatVerdict(expected);
+  const change = `expected ${was}, found ${formatVerdict(race)}`;
   const growth = getSeverity(race) - (expected === undefined ? 0 : getSeverity(expected));
   const fail = (what: string) => [{ message: `${what}. ${acceptHint}`, fails: true }];
   const newRule = race.brokenRules.find((name) => !expected?.brokenRules.includes(name));
@@ -82,4 +82,8 @@ function compareRace(
   if (growth >= 0 || expected?.verdict === "bounded") return [];
   const message = `${change}. Save a new result with --result, or the finding can return unnoticed`;
   return [{ message, fails: false }];
+}
+
+function formatVerdict({ verdict, failure }: ScanEntry): string {
+  return `${verdictLabels[verdict]}${failure === "error" ? " by a server error" : ""}`;
 }

@@ -35,7 +35,13 @@ beforeAll(async () => {
   const fixture = join(import.meta.dirname, "fixture/club.mjs");
   writeFileSync(join(project, "club"), `exec '${process.execPath}' '${fixture}' "$@"`);
   const outputs = { save: "races/found", result: "scan.json", report: "scan.html" };
-  first = await run(undefined, { ...scanFlags, ...outputs, rule: [rule], format: "json" });
+  first = await run(undefined, {
+    ...scanFlags,
+    ...outputs,
+    rule: [rule],
+    ignoreTable: ["clubs"],
+    format: "json",
+  });
 });
 
 afterAll(async () => {
@@ -81,12 +87,13 @@ async function run(path: string | undefined, flags: Partial<RaceCommandOptions>,
   }
 }
 
-test("a saved finding is private, has no absolute path, and keeps the rules and the bound", () => {
+test("a saved finding is private, has no absolute path, and keeps the rules, the ignored tables and the bound", () => {
   expect(first.error).toContain("may include tokens");
   expect(statSync(join(root, finding)).mode & 0o077).toBe(0);
   expect(read(finding)).not.toContain(root);
   expect(JSON.parse(read(finding))).toMatchObject({
     rules: { [rule]: rule },
+    ignoreTables: ["clubs"],
     recording: { preemptions: 1 },
   });
 });
@@ -100,7 +107,12 @@ test("a saved finding fails from another directory, and passes after a migration
 
 test("a second scan with other ids, ports and cookies gives the same result and page, and passes --expect", async () => {
   const outputs = { result: "again.json", report: "again.html", expect: "scan.json" };
-  const second = await run(undefined, { ...scanFlags, ...outputs, rule: [rule] });
+  const second = await run(undefined, {
+    ...scanFlags,
+    ...outputs,
+    rule: [rule],
+    ignoreTable: ["clubs"],
+  });
   expect([first.status, second.status, second.error]).toEqual([1, 0, ""]);
   expect(JSON.parse(first.out).races).toMatchObject([
     { verdict: "broken", requests: [{ route: "POST /clubs/:id/join" }, { number: 1 }] },
@@ -144,6 +156,15 @@ if (includesNightly) {
       status: 1,
       out: expect.stringContaining("The replayed interleaving"),
     });
+  });
+
+  test("a saved finding whose fix reports the conflict with a new status fails only with --strict", async () => {
+    const fix = "alter table members add unique (club, token) -- 423";
+    expect(await run(finding, {}, fix)).toMatchObject({
+      status: 0,
+      error: expect.stringContaining("only a status differs"),
+    });
+    expect((await run(finding, { strict: true }, fix)).status).toBe(1);
   });
 
   test("a saved finding postpones the expiry times that have passed since its recording", async () => {

@@ -1,5 +1,8 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { createRedactor } from "./redact.ts";
+import { decodeResult } from "../../result/stored-result.ts";
+import { renderRaceText } from "../../result/text/text.ts";
+import { createRedactor, redactRace } from "./redact.ts";
 
 const headers = [
   ["authorization", "Bearer opensesame"],
@@ -17,4 +20,14 @@ test.for<[string, string?]>([
   ["oauth2_provider_accesstoken.user_id = 100.0000000000000000"],
 ])("the redaction of %s", ([text, redacted = text]) => {
   expect(createRedactor(headers)(text)).toBe(redacted);
+});
+
+test("a header's value is hidden in a race's statements, rows and differences", () => {
+  const stored = readFileSync("accepted/race/shop/last-ticket/race.json", "utf8");
+  const race = decodeResult(stored.replaceAll('["ana"]', '["opensesame"]'));
+  const differences = [{ subject: "orders.buyer", text: "orders.buyer = opensesame" }];
+  const violation = { harm: "values", closest: { order: [], differences } } as const;
+  Object.assign(race.levels[0]?.outcomes[0] ?? {}, { violation });
+  expect(renderRaceText(race, 100).match(/opensesame/g)).toHaveLength(3);
+  expect(JSON.stringify(redactRace(race, headers))).not.toContain("opensesame");
 });

@@ -2,7 +2,7 @@
 
 import querystring from "node:querystring";
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
-import type { RaceResult } from "../../result/race-result.ts";
+import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
 import type { HeaderList } from "../applications/parse-call.ts";
 
@@ -72,6 +72,10 @@ export function redactRace(race: RaceResult, headers: HeaderList): RaceResult {
       .map((row) => ({ row, key: redactKey(row.join("\0")).replace(/\(hidden \d+\)/g, "") }))
       .sort((one, other) => compareKeys(one.key, other.key))
       .map(({ row }) => row);
+  const redactPass = <Pass extends Pick<ResultPass, "outcomes">>(pass: Pass) => ({
+    ...pass,
+    outcomes: pass.outcomes.map((outcome) => redactDifferences(outcome, redact)),
+  });
   const statements = race.statements.map(({ text, parameters, ...statement }) => ({
     ...statement,
     text: replaceLiterals(text, redact),
@@ -82,11 +86,23 @@ export function redactRace(race: RaceResult, headers: HeaderList): RaceResult {
     statements,
     answers: race.answers.map((list) => list.map(([call, each]) => [call, redactResponse(each)])),
     contents: race.contents.map((rows) => redactRows(sortRows(rows))),
-    levels: race.levels.map((level) => ({
-      ...level,
-      ...(level.notes && { notes: level.notes.map(redact) }),
+    levels: race.levels.map(({ overlap, notes, ...level }) => ({
+      ...redactPass(level),
+      ...(overlap && { overlap: redactPass(overlap) }),
+      ...(notes && { notes: notes.map(redact) }),
     })),
   };
+}
+
+function redactDifferences(
+  outcome: ResultOutcome,
+  redact: (text: string) => string,
+): ResultOutcome {
+  const { violation } = outcome;
+  if (violation?.closest === undefined) return outcome;
+  const { order, differences } = violation.closest;
+  const redacted = differences.map((each) => ({ ...each, text: redact(each.text) }));
+  return { ...outcome, violation: { ...violation, closest: { order, differences: redacted } } };
 }
 
 /** Orders texts by their leading number, which is usually a serial id, and then by code unit. */

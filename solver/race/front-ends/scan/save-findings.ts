@@ -81,7 +81,7 @@ function findFreeName(directory: string, { requests }: ScannedRace): string {
 
 function toSettingsFile(
   { origin }: ScanResult,
-  { requests, state, result }: ScannedRace,
+  { requests, state, result, verdict }: ScannedRace,
   directory: string,
   options: SavedOptions,
 ) {
@@ -89,6 +89,7 @@ function toSettingsFile(
   // A rule that is false without concurrency was not checked.
   const checked = rules.filter(({ name }) => result?.rules.some((rule) => rule.name === name));
   const recording: SavedRecording = {
+    verdict: verdict === "broken" ? verdict : "differs",
     ...options,
     recordedAt: requests[0].recordedAt,
     // The setup provides a path again, and the old one may be gone.

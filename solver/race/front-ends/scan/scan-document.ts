@@ -1,7 +1,7 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
-import { countErrors } from "../../result/verdict.ts";
+import { countErrors, getWorstKind } from "../../result/verdict.ts";
 import type { HeaderList } from "../applications/parse-call.ts";
 import { toRoute } from "./choose-races.ts";
 import { createRedactor } from "./redact.ts";
@@ -49,6 +49,8 @@ function toEntry(
       { number: second.number, route: second.route },
     ],
     verdict,
+    failure: (result && getWorstKind(result)) ?? null,
+    ignoredTables: result?.ignoredTables ?? [],
     brokenRules: brokenRules?.map(({ name }) => name) ?? [],
     errors: countErrors({ outcomes }).map(({ code }) => code),
     reason: reason === undefined ? null : toText(reason),

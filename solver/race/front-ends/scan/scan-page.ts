@@ -55,11 +55,12 @@ function getHeadline({ races }: ScanResult, isStrict: boolean) {
 }
 
 function renderRaceEntry(
-  { verdict, requests, runs, reason }: ScanEntry,
+  { verdict, requests, runs, reason, ignoredTables }: ScanEntry,
   id: string | undefined,
 ): string {
   const numbers = [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
   const name = escapeHtmlContent(`${numbers} ${formatRoutes(requests)}`);
+  const ignored = ignoredTables.length === 0 ? "" : `; ignoring ${ignoredTables.join(" and ")}`;
   const badgeClass = { broken: "bad", good: "good" }[verdict as string] ?? "unknown";
-  return `<div><dt class="mark ${badgeClass}">${verdictLabels[verdict]}</dt><dd>${id === undefined ? name : `<a href="#${id}">${name}</a>`}, ${formatCount(runs, "run")}${reason === null ? "" : `. ${escapeHtmlContent(reason)}`}</dd></div>\n`;
+  return `<div><dt class="mark ${badgeClass}">${verdictLabels[verdict]}</dt><dd>${id === undefined ? name : `<a href="#${id}">${name}</a>`}, ${formatCount(runs, "run")}${escapeHtmlContent(ignored)}${reason === null ? "" : `. ${escapeHtmlContent(reason)}`}</dd></div>\n`;
 }
