@@ -2,10 +2,8 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 
 /** Why an exploration stopped before it covered every interleaving. */
 export type UndecidedCode =
-  /** The search with partial-order reduction reached its maximum number of runs. */
+  /** The search reached its maximum number of runs. */
   | "run_limit"
-  /** The exhaustive search reached its maximum number of runs. */
-  | "exhaustive_run_limit"
   /** An interleaving has too many steps, or the calls have too many polling loops. */
   | "step_limit"
   /** Only polling calls can continue, and their responses do not change. */
@@ -44,11 +42,6 @@ export function createNondeterminismReason(
     code: "not_deterministic",
     message: `${participant} is not deterministic: ${difference}`,
   };
-}
-
-/** Returns whether a search stopped because it reached its maximum number of runs. */
-export function isRunLimit(code: UndecidedCode | undefined): boolean {
-  return code === "run_limit" || code === "exhaustive_run_limit";
 }
 
 export const replayedReason: UndecidedReason = {

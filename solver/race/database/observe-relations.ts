@@ -1,13 +1,13 @@
 import type { ObserverClient } from "./session.ts";
 
 /**
- * Runs a query in a transaction, and passes the relations that it locked to `onRead`. Unlike the query's text, the locks
+ * Runs a query in a transaction, and adds the relations that it locked to `relations`. Unlike the query's text, the locks
  * include the tables behind views and functions.
  */
 export async function observeRelations<Rows>(
   observer: ObserverClient,
   query: () => Promise<Rows>,
-  onRead: (relations: readonly number[]) => void,
+  relations: Set<number>,
 ): Promise<Rows> {
   await observer.query("begin");
   try {
@@ -15,7 +15,7 @@ export async function observeRelations<Rows>(
     const locks = await observer.query<{ relation: number }>(
       "select relation from pg_catalog.pg_locks where pid = pg_backend_pid() and locktype = 'relation'",
     );
-    onRead(locks.rows.map(({ relation }) => relation));
+    for (const { relation } of locks.rows) relations.add(relation);
     return rows;
   } finally {
     // This rolls back if the query failed.

@@ -6,6 +6,7 @@ import { getInconclusiveNotes, type InconclusiveRules } from "../result/text/inc
 import type { ObserverQuery, RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { CallOutcome } from "../scheduler/participant.ts";
 import {
+  addCastHints,
   type ColumnValues,
   fillPlaceholders,
   findName,
@@ -14,7 +15,6 @@ import {
 } from "../sql/placeholders.ts";
 import { hasOrderBy } from "../sql/row-effects.ts";
 import type { RaceRules, RuleCheck } from "./backend.ts";
-import { addCastHints } from "./cast-hints.ts";
 import { getUntestedNotes } from "./coverage.ts";
 
 /** A rule that is a SQL query. One from a race file has a line. */
@@ -135,20 +135,13 @@ async function isBroken(
 ): Promise<boolean> {
   const query = () => queryRule(observer, rule, resolve);
   // Observing takes three round trips, and only the notes of a race that passes use the relations.
-  const rows = await (rule.firstFalseRows.size > 0
-    ? query()
-    : observeRelations(observer, query, (oids) => {
-        for (const oid of oids) rule.relations.add(oid);
-      }));
+  const isObserved = rule.firstFalseRows.size === 0;
+  const rows = await (isObserved ? observeRelations(observer, query, rule.relations) : query());
   rule.hasNonNullResult ||= rows.length === 0 || rows.some(([first]) => first !== null);
   rule.isInconclusive = rows.length === 0 || rows.some(([first]) => first === null);
   const falseRow = rows.findIndex((row) => row.includes(false));
   if (falseRow >= 0) rule.firstFalseRows.add(falseRow);
   return falseRow >= 0;
-}
-
-function locateProblem({ message }: RaceProblem, { name, line }: SqlRule): RaceProblem {
-  return new RaceProblem(line === undefined ? `The rule "${name}": ${message}` : message, line);
 }
 
 /** Returns a note for a broken rule that sorts its rows, if its first row has never been false. */
@@ -160,31 +153,21 @@ function getSortedRuleNotes({ name, text, firstFalseRows }: TrackedRule): readon
   ];
 }
 
-function queryRule(
+/** Returns a rule's rows. Throws a `RaceProblem` with the rule's line or name if the rule is wrong. */
+async function queryRule(
   observer: ObserverClient,
-  rule: SqlRule,
+  { name, text, line }: SqlRule,
   resolve: PlaceholderResolver,
 ): Promise<unknown[][]> {
-  return queryText(observer, rule.text, resolve).catch((error: unknown) => {
-    throw error instanceof RaceProblem ? locateProblem(error, rule) : error;
-  });
-}
-
-async function queryText(
-  observer: ObserverClient,
-  text: string,
-  resolve: PlaceholderResolver,
-): Promise<unknown[][]> {
-  const query: ObserverQuery = { text: fillPlaceholders(text, resolve), ignoresRowOrder: true };
-  const { rows, fields } = await observer
-    .query<unknown[]>({ ...query, rowMode: "array" })
-    .catch((error: unknown) => {
-      throw isServerError(error) ? new RaceProblem(addCastHints(error, text, resolve)) : error;
-    });
-  const isNotBoolean = ([first]: readonly unknown[]) =>
-    first !== null && typeof first !== "boolean";
-  if (fields.length === 0 || rows.some(isNotBoolean)) {
+  try {
+    const query: ObserverQuery = { text: fillPlaceholders(text, resolve), ignoresRowOrder: true };
+    const { rows, fields } = await observer.query<unknown[]>({ ...query, rowMode: "array" });
+    const isBoolean = ([first]: readonly unknown[]) => first === null || typeof first === "boolean";
+    if (fields.length > 0 && rows.every(isBoolean)) return rows;
     throw new RaceProblem("a rule must return true or false");
+  } catch (error) {
+    if (!isServerError(error) && !(error instanceof RaceProblem)) throw error;
+    const message = isServerError(error) ? addCastHints(error, text, resolve) : error.message;
+    throw new RaceProblem(line === undefined ? `The rule "${name}": ${message}` : message, line);
   }
-  return rows;
 }

@@ -1,6 +1,5 @@
 import type { RaceEnd, RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { isRunLimit } from "../common/undecided.ts";
 import { type FailureKind, getFailureKind, rankHarm } from "../common/violation.ts";
 import { isSqlState } from "../database/sql-state.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "./race-result.ts";
@@ -46,7 +45,7 @@ export function isBoundedPass(pass: ResultPass): boolean {
 
 /** Returns whether a level's second pass reached the run limit without finding a violation. */
 export function hasPartialOverlap({ overlap }: ResultPass): boolean {
-  return isRunLimit(overlap?.undecidedCode) && !overlap?.outcomes.some(isBroken);
+  return overlap?.undecidedCode === "run_limit" && !overlap?.outcomes.some(isBroken);
 }
 
 export function hasStrictFailure({ levels }: RaceResult): boolean {

@@ -38,7 +38,7 @@ export async function exploreExhaustively(
       if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
       if (runs >= search.options.runsMax)
         throw new UndecidedError({
-          code: "exhaustive_run_limit",
+          code: "run_limit",
           message: `${runs} orders were run`,
         });
       const enabled = choices[index] ?? [];

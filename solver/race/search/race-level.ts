@@ -1,6 +1,6 @@
 import { getOrderNotes } from "../common/ignored-orders.ts";
 import { type Note, sortNotes } from "../common/note.ts";
-import { isFinished, isRunLimit, longPollingReason } from "../common/undecided.ts";
+import { isFinished, longPollingReason } from "../common/undecided.ts";
 import { getColumnKeys } from "../database/object-ids.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { getPollingNotes } from "../scheduler/fairness.ts";
@@ -54,7 +54,7 @@ export async function raceLevel(
     search.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
   for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
   const isBroken = hasViolation((overlapPass ?? firstPass).graph, isDecisive);
-  if (!isBroken && isRunLimit(overlapPass?.undecided?.code)) notes.add(partialOverlapNote);
+  if (!isBroken && overlapPass?.undecided?.code === "run_limit") notes.add(partialOverlapNote);
   // A race that has reached its run limit suggests ignoring the orders that cause its conflicts.
   const isAtLimit = [firstPass, overlapPass].some((pass) => pass?.undecided?.code === "run_limit");
   const suggested = isAtLimit && !isBroken && rows.isUsable ? [...rows.obstacles] : [];
@@ -109,7 +109,7 @@ const partialOverlapNote =
  */
 export function isPassingExploration({ overlap, undecided, isBroken }: ExploredLevel): boolean {
   if (isBroken || !isFinished(undecided)) return false;
-  return isFinished(overlap?.undecided) || isRunLimit(overlap?.undecided?.code);
+  return isFinished(overlap?.undecided) || overlap?.undecided?.code === "run_limit";
 }
 
 function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {

@@ -80,9 +80,5 @@ export function formatLiteral(value: RaceValue): string {
 
 /** Shortens a text to `width` characters. A statement's conditions are at its end, so both ends are kept. */
 export function shortenMiddle(text: string, width: number): string {
-  const characters = [...text];
-  if (characters.length <= width) return text;
-  const tailLength = Math.floor((width - 1) * 0.4);
-  const head = characters.slice(0, width - 1 - tailLength);
-  return [...head, "…", ...characters.slice(characters.length - tailLength)].join("");
+  return [...text].length <= width ? text : truncate(text, width, Math.floor((width - 1) * 0.4));
 }

@@ -83,16 +83,10 @@ export function findHazards(text: string, functions: FunctionHazards): Set<Hazar
 
 /** Returns the hazards of the commands in a function's body, such as DDL. `findHazards` covers the expressions in it. */
 export function findBodyHazards(body: string): readonly Hazard[] {
-  const normalizedSql = normalizeSql(body);
-  if (
-    ddlPattern.test(normalizedSql) ||
-    /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(normalizedSql)
-  ) {
+  const sql = normalizeSql(body);
+  if (ddlPattern.test(sql) || /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(sql))
     return ["opaque", "catalog"];
-  }
-  return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(normalizedSql)
-    ? ["opaque"]
-    : [];
+  return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(sql) ? ["opaque"] : [];
 }
 
 /**
@@ -114,12 +108,10 @@ export function definesOnlyTemporaryFunctions(text: string): boolean {
 
 /** Returns the hazards of a statement, apart from those of the tables that it touches. */
 export function findStatementHazards(
-  {
-    text,
-    values = [],
-  }: { readonly text: string; readonly values?: readonly unknown[] | undefined },
+  query: { readonly text: string; readonly values?: readonly unknown[] | undefined },
   functions: FunctionHazards,
 ): Hazards {
+  const { text, values = [] } = query;
   const hazards = findHazards(text, functions);
   const strings = values.filter((value) => typeof value === "string");
   if (strings.some((value) => /^\s*now\s*$/i.test(value))) hazards.add("start time");

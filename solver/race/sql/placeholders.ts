@@ -4,7 +4,7 @@ import { RaceProblem } from "../common/problem.ts";
  * A placeholder such as `/*stock*\/1`. The comment names a column that was read earlier, and the literal after it is a
  * sample value. Both are replaced with the value that was read.
  */
-export type Placeholder = {
+type Placeholder = {
   /** The transaction that read the column. Only placeholders in rules specify a transaction. */
   readonly transactionName: string | undefined;
   readonly column: string;
@@ -28,6 +28,20 @@ const unsupportedSamplePattern = new RegExp(
   String.raw`/\*(?:${identifierPattern}\.)?${identifierPattern}\*/(?=[\w(.+-])(?!${samplePattern})`,
   "giu",
 );
+
+/** The SQLSTATEs of an undefined or ambiguous function or operator, a type mismatch, and an impossible cast. */
+const typeErrorCodes = ["42883", "42725", "42804", "42846"];
+
+/** The types that are substituted as the sample's type would be, so that a cast is not what is missing. */
+const plainTypes = ["text", "character varying", "boolean", "smallint", "integer"];
+
+/** The casts to suggest for number types. A floating-point value is not cast to `integer`, which would round it. */
+const numberCasts: Readonly<Record<string, string>> = {
+  real: "numeric",
+  "double precision": "numeric",
+  numeric: "integer",
+  bigint: "integer",
+};
 
 /** Returns the comments that are probably meant as placeholders, but are not replaced. */
 export function findUnsupportedPlaceholders(text: string): readonly string[] {
@@ -88,6 +102,44 @@ export function fillPlaceholders(text: string, resolve: PlaceholderResolver): st
   return `${filled}${text.slice(offset)}`;
 }
 
+/** Finds a name by exact match, or failing that case-insensitively, as SQL does for unquoted names. */
+export function findName(names: readonly string[], requested: string): string | undefined {
+  if (names.includes(requested)) return requested;
+  return names.find((candidate) => candidate.toLowerCase() === requested.toLowerCase());
+}
+
+/** Returns an error's message, followed by advice for each placeholder whose type the error names. */
+export function addCastHints(
+  { code, message }: { readonly code: string; readonly message: string },
+  text: string,
+  resolve: PlaceholderResolver,
+): string {
+  if (!typeErrorCodes.includes(code)) return message;
+  const hints = findPlaceholders(text).flatMap((placeholder) => {
+    const value = resolve(placeholder);
+    return (value && formatHint(placeholder, value, message)) ?? [];
+  });
+  return [message, ...new Set(hints)].join(". ");
+}
+
+function formatHint(
+  placeholder: Placeholder,
+  value: TypedValue,
+  message: string,
+): string | undefined {
+  const { transactionName, column, sample } = placeholder;
+  const { text, type = "text" } = value;
+  const comment = `/*${transactionName === undefined ? "" : `${transactionName}.`}${column}*/`;
+  if (isNumberInText(placeholder, value)) {
+    return /\b(?:integer|bigint|numeric)\b/.test(message)
+      ? `${comment} is substituted as a number, because ${sample} is one; to keep the type ${type}, write ${comment}'${sample}'`
+      : undefined;
+  }
+  const isFraction = type === "numeric" && text?.includes(".");
+  if (plainTypes.includes(type) || isFraction || !message.includes(type)) return undefined;
+  return `${comment} has the type of its column, ${type}; if the statement needs another, add a cast, as in ${comment}${sample}::${numberCasts[type] ?? "text"}`;
+}
+
 function toPlaceholder(match: RegExpMatchArray): Placeholder {
   const [, transactionName, column = "", whitespace, sample = ""] = match;
   return { transactionName, column, isSampleAdjacent: whitespace === "", sample };
@@ -102,18 +154,12 @@ const plainNumeralPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/;
  * Returns whether a text or JSON value stands for a number, because its sample is one. As strings, `'10' >= '9'` would
  * be false.
  */
-export function isNumberInText({ sample }: Placeholder, { text, type = "" }: TypedValue): boolean {
+function isNumberInText({ sample }: Placeholder, { text, type = "" }: TypedValue): boolean {
   return (
     textTypes.includes(type) &&
     /^-?\d/.test(sample) &&
     (text === null || plainNumeralPattern.test(text))
   );
-}
-
-/** Finds a name by exact match, or failing that case-insensitively, as SQL does for unquoted names. */
-export function findName(names: readonly string[], requested: string): string | undefined {
-  if (names.includes(requested)) return requested;
-  return names.find((candidate) => candidate.toLowerCase() === requested.toLowerCase());
 }
 
 /** A `bigint` below this magnitude needs no cast, because it behaves like an `integer` except in a multiplication. */

@@ -72,11 +72,8 @@ export function getAssignedColumns(text: string): readonly string[] | undefined 
   const start = tokens.findIndex((_, index) => isKeyword(index, /^set$/i));
   if (!isKeyword(0, /^update$/i) || start < 0) return undefined;
   const columns: string[] = [];
-  for (
-    let index = start;
-    index < tokens.length && !isKeyword(index, /^(?:where|returning)$/i);
-    index += 1
-  ) {
+  for (let index = start; index < tokens.length; index += 1) {
+    if (isKeyword(index, /^(?:where|returning)$/i)) break;
     if (index > start && tokens[index]?.text !== ",") continue;
     const column = toName(tokens[index + 1]);
     if (column === undefined || tokens[index + 2]?.text !== "=") return undefined;

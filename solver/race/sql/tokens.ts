@@ -86,10 +86,10 @@ export function isComment({ kind }: SqlToken): boolean {
 
 /** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
 export function readToken(sql: string, start: number): SqlToken {
-  const openingDelimiter = matchAt(openingDelimiterPattern, sql, start);
-  if (openingDelimiter !== undefined) {
-    const end = findClosingOffset(openingDelimiter, sql, start + openingDelimiter.length);
-    const kind = openingDelimiter === "/*" ? "blockComment" : "quoted";
+  const opening = matchAt(openingDelimiterPattern, sql, start);
+  if (opening !== undefined) {
+    const end = findClosingOffset(opening, sql, start + opening.length);
+    const kind = opening === "/*" ? "blockComment" : "quoted";
     return { kind, text: sql.slice(start, end), isUnclosed: end === undefined };
   }
   for (const [kind, pattern] of patterns) {
@@ -104,16 +104,12 @@ function matchAt(pattern: RegExp, sql: string, start: number): string | undefine
   return pattern.exec(sql)?.[0];
 }
 
-/** Returns the offset just after the delimiter that closes `openingDelimiter`, or undefined if there is none. */
-function findClosingOffset(
-  openingDelimiter: string,
-  sql: string,
-  from: number,
-): number | undefined {
-  if (openingDelimiter === "/*") return findCommentEnd(sql, from);
-  if (!openingDelimiter.startsWith("$")) return findQuoteEnd(openingDelimiter, sql, from);
-  const offset = sql.indexOf(openingDelimiter, from);
-  return offset < 0 ? undefined : offset + openingDelimiter.length;
+/** Returns the offset just after the delimiter that closes `opening`, or undefined if there is none. */
+function findClosingOffset(opening: string, sql: string, from: number): number | undefined {
+  if (opening === "/*") return findCommentEnd(sql, from);
+  if (!opening.startsWith("$")) return findQuoteEnd(opening, sql, from);
+  const offset = sql.indexOf(opening, from);
+  return offset < 0 ? undefined : offset + opening.length;
 }
 
 function findCommentEnd(sql: string, from: number): number | undefined {
@@ -128,9 +124,9 @@ function findCommentEnd(sql: string, from: number): number | undefined {
 }
 
 /** Finds the end of a string or a name. A doubled quote does not end it, nor does `\'` in an escape string. */
-function findQuoteEnd(openingDelimiter: string, sql: string, from: number): number | undefined {
-  const quote = openingDelimiter.slice(-1);
-  const hasEscapes = openingDelimiter !== quote;
+function findQuoteEnd(opening: string, sql: string, from: number): number | undefined {
+  const quote = opening.slice(-1);
+  const hasEscapes = opening !== quote;
   for (let offset = from; offset < sql.length; offset += 1) {
     const isQuote = sql[offset] === quote;
     if (isQuote && sql[offset + 1] !== quote) return offset + 1;

@@ -1,4 +1,4 @@
-import { isCommand } from "./command.ts";
+import type { Command } from "./command.ts";
 import { describeStatement } from "./describe.ts";
 import { type FunctionHazards, findHazards } from "./hazards.ts";
 import { isStatement, readScript } from "./script.ts";
@@ -31,6 +31,9 @@ type SchemaNames = {
  */
 const sideEffectPattern =
   /^(?:insert|update|delete|merge|into|share|pg_locks|pg_stat\w*|pg_sequences|pg_prepared_xacts|pg_largeobject\w*|\w+_to_xml\w*)$/;
+
+/** The other commands that affect only their own session. */
+const localCommands: Command[] = ["empty", "begin", "deallocate", "close", "unlisten", "discard"];
 
 const unlockPattern = /^select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\)[\s;]*$/;
 
@@ -74,16 +77,7 @@ function getVisibility(text: string, classifyQuery: (text: string) => Visibility
   if (command === "discard all" || unlockPattern.test(normalizeSql(text))) return "unlock";
   if (kind === "query") return classifyQuery(text);
   if (kind === "release") return "release";
-  const isLocal = isCommand(
-    command,
-    "empty",
-    "begin",
-    "deallocate",
-    "close",
-    "unlisten",
-    "discard",
-  );
-  return kind === "session-only" || isLocal ? "never" : "always";
+  return kind === "session-only" || localCommands.includes(command) ? "never" : "always";
 }
 
 /** Returns the names in a text, truncated as the server does. */

@@ -20,10 +20,9 @@ const noTables: StatementAnalysis = {
 /** Creates an analyzer that reads the catalog when it is first used, and plans each distinct statement once. */
 export function createRowAnalyzer(observer: ObserverClient): RowAnalyzer {
   const analyses = new Map<string, StatementAnalysis | undefined>();
-  let cachedCatalog: RowCatalog | undefined;
+  let catalog: RowCatalog | undefined;
   return async (queries) => {
-    const catalog = cachedCatalog ?? (await readRowCatalog(observer));
-    cachedCatalog = catalog;
+    catalog ??= await readRowCatalog(observer);
     const keyed = queries.map((query) => [toKey(query), query] as const);
     const unplanned = new Map<string, PlannedQuery>();
     for (const [key, query] of keyed.filter(([known]) => !analyses.has(known))) {
@@ -51,11 +50,7 @@ function classifyText(text: string, catalog: RowCatalog): "plan" | "no tables" |
     return readsNoRows ? "no tables" : "unknown";
   }
   if (kind !== "query") return "no tables";
-  if (
-    catalog.hasImplicitCode ||
-    !isPlannable(text) ||
-    names.some((name) => catalog.opaqueNames.has(name))
-  )
-    return "unknown";
+  const isOpaque = names.some((name) => catalog.opaqueNames.has(name));
+  if (catalog.hasImplicitCode || isOpaque || !isPlannable(text)) return "unknown";
   return names.some((name) => catalog.relationNames.has(name)) ? "plan" : "no tables";
 }

@@ -77,15 +77,10 @@ export function getInput({ Plans = [] }: PlanNode): PlanNode | undefined {
 }
 
 /** Returns all the text in a node, apart from the nodes below it. */
-export function getNodeText({ Plans: _, ...fields }: PlanNode): string {
+export function getNodeText(node: PlanNode): string {
+  const omitted = ["Plans", "Node Type", "Alias", "Relation Name", "Schema"];
   const collect = (value: unknown): readonly string[] =>
     typeof value === "object" ? Object.values(value ?? {}).flatMap(collect) : [String(value)];
-  const {
-    "Node Type": _type,
-    Alias: _alias,
-    "Relation Name": _name,
-    Schema: _schema,
-    ...rest
-  } = fields;
-  return collect(rest).join("\n");
+  const fields = Object.entries(node).filter(([name]) => !omitted.includes(name));
+  return fields.flatMap(([, value]) => collect(value)).join("\n");
 }

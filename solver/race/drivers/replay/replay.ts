@@ -34,18 +34,15 @@ export type ReplayOptionContext = {
 /** Returns the schedule of the interleaving that a report shows, or `undefined` if no step leads to a failure. */
 export function findFailingSchedule(
   race: RaceResult,
-  {
-    isStrict = false,
-    isReversed = false,
-  }: { readonly isStrict?: boolean | undefined; readonly isReversed?: boolean },
+  options: { readonly isStrict?: boolean | undefined; readonly isReversed?: boolean },
 ): string | undefined {
-  const failure = findFirstFailure(race, isStrict);
+  const failure = findFirstFailure(race, options.isStrict);
   if (failure === undefined || failure.outcome.clearest.length === 0) return undefined;
   const { pass, outcome } = failure;
   const level = race.levels.find(({ level }) => level === pass.level);
   const flags = {
     splitsAutocommit: !race.levels.includes(pass),
-    isReversed,
+    isReversed: options.isReversed ?? false,
     skipsConstantQueries: findNote(level, "constant_queries") !== undefined,
     hasIdRanges: findNote(level, "ignored_ids") !== undefined,
   };

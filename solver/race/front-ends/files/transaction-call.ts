@@ -1,9 +1,9 @@
 import type pg from "pg";
 import { RaceProblem } from "../../common/problem.ts";
 import { isServerError, type ObserverClient, textTypeParsers } from "../../database/session.ts";
-import { addCastHints } from "../../drivers/cast-hints.ts";
 import { AbandonedError, type CallConnection, type RaceCall } from "../../scheduler/participant.ts";
 import {
+  addCastHints,
   type ColumnValues,
   fillPlaceholders,
   getColumnValue,

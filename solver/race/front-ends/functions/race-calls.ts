@@ -6,7 +6,7 @@ import { withTemporaryDatabase } from "../../database/temporary-database.ts";
 import { withTracedPrototypes } from "../../drivers/call-sites.ts";
 import { hasPartialOverlap, isBoundedPass, isPassingRace } from "../../result/verdict.ts";
 import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/database-state.ts";
-import { openReplaySessions } from "../../scheduler/open-sessions.ts";
+import type { Schedule } from "../../scheduler/schedule.ts";
 import { raceLevel } from "../../search/race-level.ts";
 import { createActivityTracker } from "./activity.ts";
 import { loadApplicationDriver } from "./application-driver.ts";
@@ -116,6 +116,25 @@ async function raceInDatabase(
     ...settled.value,
     unexploredNotes: getUnexploredNotes(observations, waitDetector.blockedCallNames),
   };
+}
+
+/** Leaves room under the default `max_connections` of 100. */
+const replaySessionsMax = 60;
+
+/**
+ * Opens as many sessions as each call can need. The race that printed the schedule had them from its earlier runs, and
+ * a parallel query that has to wait for a new connection would lose its place in the order.
+ */
+async function openReplaySessions(
+  dbState: RaceDatabaseState,
+  { steps }: Schedule,
+  poolSize: number,
+): Promise<void> {
+  const countMax = Math.min(poolSize, Math.floor(replaySessionsMax / dbState.sessions.length));
+  for (const participantIndex of steps) {
+    if ((dbState.sessions[participantIndex]?.length ?? 0) < countMax)
+      await dbState.openSession(participantIndex);
+  }
 }
 
 /** Returns a note for each behavior of the calls that the race does not fully explore. */

@@ -103,9 +103,7 @@ function trackReads(observer: ObserverClient) {
     isObservable = describeStatement(config.text).kind === "query";
     if (!isObservable) return run();
     observedTexts.add(config.text);
-    return observeRelations(observer, run, (oids) => {
-      for (const oid of oids) relations.add(oid);
-    });
+    return observeRelations(observer, run, relations);
   };
   let queueTail: Promise<unknown> = Promise.resolve();
   const query: CallConnection["query"] = (config) => {

@@ -1,10 +1,21 @@
 import { performance } from "node:perf_hooks";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { idleMsMax } from "../../common/limits.ts";
-import { RaceProblem } from "../../common/problem.ts";
+import { RaceProblem, UndecidedError } from "../../common/problem.ts";
+import type { RaceSchema } from "../../database/schema.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
-import { isDraining, noTransaction, type ProxyLink, type ProxyState } from "./proxy-state.ts";
+import { isReadOnlyQuery } from "../../sql/hazards.ts";
+import { toStatementShape } from "../../sql/literals.ts";
+import {
+  isAwaitingServer,
+  isDraining,
+  noTransaction,
+  type ProxyLink,
+  type ProxyState,
+} from "./proxy-state.ts";
 import { resetSession } from "./session-state.ts";
+
+const checkIntervalMs = 10;
 
 /**
  * Clears the calls of the previous interleaving. If it ended early, their statements fail until the calls have
@@ -17,12 +28,7 @@ export async function endInterleaving(
   const getUnfinishedCalls = () => proxy.callers.filter(({ isFinished }) => !isFinished);
   await resumeLinks(proxy);
   if (isDraining(proxy)) {
-    await waitUntil(
-      () =>
-        getUnfinishedCalls().length === 0 &&
-        ![...proxy.links].some((link) => link.isAwaitingServer()),
-      msMax,
-    );
+    await waitUntil(() => getUnfinishedCalls().length === 0 && !isAwaitingServer(proxy), msMax);
     await Promise.all([...proxy.links].filter(hasTakenSteps).map(rollBack));
   }
   const names = getUnfinishedCalls().map(({ name }) => name);
@@ -64,10 +70,7 @@ export async function resumeLinks(proxy: ProxyState): Promise<void> {
   if (paused.length === 0) return;
   for (const resume of paused) resume();
   await setImmediate();
-  await waitUntil(
-    () => ![...proxy.links].some(({ isAwaitingServer }) => isAwaitingServer()),
-    idleMsMax,
-  );
+  await waitUntil(() => !isAwaitingServer(proxy), idleMsMax);
 }
 
 /** Resets the database outside an interleaving. */
@@ -97,6 +100,44 @@ export async function runOutsideCalls<Result>(
   } finally {
     proxy.onStatementOutsideCalls = previous;
   }
+}
+
+/** Watches the idle application for `ms` milliseconds, and returns the statements it sends that a call could notice. */
+export async function watchIdle(proxy: ProxyState, ms: number): Promise<readonly string[]> {
+  const texts = new Set<string>();
+  // On a busy machine, count time only while this process is running and the application is not waiting for the
+  // server.
+  const watch = async () => {
+    let idleMs = 0;
+    for (let totalMs = 0; idleMs < ms && totalMs < 4 * ms; totalMs += checkIntervalMs) {
+      await sleep(checkIntervalMs);
+      if ([...proxy.links].every((link) => link.isIdle())) idleMs += checkIntervalMs;
+    }
+  };
+  await runOutsideCalls(proxy, watch, (text) => void texts.add(text));
+  return [...texts];
+}
+
+/**
+ * Lets the application's background polling queries run without being scheduled. Throws `UndecidedError` if one of
+ * them may write or lock.
+ */
+export function allowPollers(
+  proxy: ProxyState,
+  texts: readonly string[],
+  schema: RaceSchema,
+): void {
+  const [firstWrite] = texts
+    .filter((text) => !isReadOnlyQuery(text, schema.code.functions))
+    .map(toStatementShape)
+    .sort();
+  if (firstWrite !== undefined) {
+    throw new UndecidedError({
+      code: "background_write",
+      message: `the application writes or locks while no call is running; turn its job runners and pollers off: ${firstWrite}`,
+    });
+  }
+  for (const text of texts) proxy.pollingShapes.add(toStatementShape(text));
 }
 
 function hasTakenSteps({ channel }: ProxyLink): boolean {

@@ -5,8 +5,13 @@ import { isFinished } from "../../common/undecided.ts";
 import type { LevelOptions, RuleChecker } from "../../search/options.ts";
 import { type ExploredLevel, raceLevel } from "../../search/race-level.ts";
 import { toStatementShape } from "../../sql/literals.ts";
-import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
-import { allowPollers, watchIdle } from "./pollers.ts";
+import {
+  allowPollers,
+  endInterleaving,
+  resetDatabase,
+  throwPendingError,
+  watchIdle,
+} from "./between-interleavings.ts";
 import { getProxyNotes } from "./proxy-notes.ts";
 import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 import type { ProxyRaceState } from "./race-state.ts";

@@ -1,8 +1,15 @@
 import { serialize } from "pg-protocol";
 import type { StatementReply } from "../../database/session.ts";
 import { trimSemicolons } from "../../sql/script.ts";
-import { createBodyReader, getMessageType, readList, readValues } from "./messages.ts";
-import { createEmptyDescription, parseReply, type StatementDescription } from "./replies.ts";
+import {
+  createBodyReader,
+  createEmptyDescription,
+  getMessageType,
+  parseReply,
+  readList,
+  readValues,
+  type StatementDescription,
+} from "./messages.ts";
 import { decodeValues } from "./values.ts";
 
 /** A client's messages up to and including at most one Query or Execute. */
@@ -128,10 +135,8 @@ function readMessage(
       return createPortal(createStatement("function call"));
     case "P": {
       const [name, text] = [body.cstring(), body.cstring()];
-      const statement = {
-        ...createStatement(text),
-        parameters: readList(body, () => body.uint32()),
-      };
+      const parameters = readList(body, () => body.uint32());
+      const statement = { ...createStatement(text), parameters };
       statements.set(name, statement);
       return createPortal(statement);
     }

@@ -4,9 +4,8 @@ import { runsStoredCode } from "../../sql/command.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { MessageUnit, UnitAction } from "./message-units.ts";
-import { encodeErrorResponse, getMessageType, isError } from "./messages.ts";
+import { encodeErrorResponse, getMessageType, isError, WireError } from "./messages.ts";
 import { noTransaction, type ProxyChannel } from "./proxy-state.ts";
-import { WireError } from "./replies.ts";
 import { exchangeRewritten } from "./rewrite-request.ts";
 import { reportUndecided, scheduleStatement } from "./routing.ts";
 import {

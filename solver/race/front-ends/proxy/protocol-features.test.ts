@@ -5,8 +5,7 @@ import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { raceCalls } from "../functions/race-calls.ts";
 import { openRaceDatabase } from "../functions/race-database.ts";
 import type { RaceDatabase } from "../functions/types.ts";
-import { isError } from "./messages.ts";
-import { WireError } from "./replies.ts";
+import { isError, WireError } from "./messages.ts";
 import { connectWire, encodeExtendedQuery } from "./wire.testing.ts";
 
 let server: RaceServer;

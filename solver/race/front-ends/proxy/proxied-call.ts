@@ -9,6 +9,7 @@ import { describeStatement } from "../../sql/describe.ts";
 import { toStatementShape } from "../../sql/literals.ts";
 import { toStepStatement } from "../../sql/step-text.ts";
 import { resumeLinks } from "./between-interleavings.ts";
+import { WireError } from "./messages.ts";
 import {
   type ActiveCall,
   failProxy,
@@ -16,7 +17,6 @@ import {
   type ProxyState,
   UnattributedStatementError,
 } from "./proxy-state.ts";
-import { WireError } from "./replies.ts";
 import { deliverRequest } from "./routing.ts";
 import { waitUntilSilent } from "./silence.ts";
 

@@ -10,10 +10,10 @@ import {
   resumeLinks,
   runOutsideCalls,
   throwPendingError,
+  watchIdle,
 } from "./between-interleavings.ts";
 import { watchConstantTables } from "./constant-tables.ts";
 import { assertConstantTablesUnchanged, exploreProxied } from "./explore-proxied.ts";
-import { watchIdle } from "./pollers.ts";
 import { type CallPacing, createProxiedCall } from "./proxied-call.ts";
 import type { ProxyState } from "./proxy-state.ts";
 import type { ProxiedOptions, ProxyRaceState } from "./race-state.ts";

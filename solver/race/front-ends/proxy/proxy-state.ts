@@ -156,6 +156,11 @@ export function failProxy(proxy: ProxyState, error: Error): void {
   proxy.callers[0]?.controls.fail(proxy.pendingError);
 }
 
+/** Returns whether any client is waiting for the server. */
+export function isAwaitingServer({ links }: ProxyState): boolean {
+  return [...links].some((link) => link.isAwaitingServer());
+}
+
 /** Returns whether the last interleaving ended before its calls did. */
 export function isDraining(proxy: ProxyState): boolean {
   proxy.isDraining ||= proxy.callers.some(

@@ -1,7 +1,7 @@
 import { performance } from "node:perf_hooks";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { silenceMs } from "../../common/limits.ts";
-import type { ProxyState } from "./proxy-state.ts";
+import { isAwaitingServer, type ProxyState } from "./proxy-state.ts";
 
 /** Traffic that lasts longer than this is assumed to come from a background polling loop. */
 const trafficMsMax = 10 * silenceMs;
@@ -22,9 +22,8 @@ export async function waitUntilSilent(
     const wasComputing = isComputing();
     // Timers run before sockets are read.
     await setImmediate();
-    const isAwaitingServer = [...proxy.links].some((link) => link.isAwaitingServer());
     const hasTraffic =
       proxy.requestCount !== previousTraffic && performance.now() - startTime < trafficMsMax;
-    silentChecks = wasComputing || isAwaitingServer || hasTraffic ? 0 : silentChecks + 1;
+    silentChecks = wasComputing || isAwaitingServer(proxy) || hasTraffic ? 0 : silentChecks + 1;
   }
 }

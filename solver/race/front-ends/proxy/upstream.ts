@@ -8,8 +8,8 @@ import {
   encodeErrorResponse,
   getMessageType,
   isError,
+  parseReply,
 } from "./messages.ts";
-import { parseReply } from "./replies.ts";
 import { createSchedulerRequests } from "./scheduler-requests.ts";
 
 /** The server side of a proxied connection. Requests are sent one at a time, in the order in which they are made. */

@@ -5,9 +5,8 @@ import { createChildEnv } from "../applications/environment.ts";
 import { describeResponse, formatStatus, sendRequest } from "../applications/http.ts";
 import { bootServers, type PreparedApplication } from "../applications/race-application.ts";
 import { createServerCopy, type ServerCopy } from "../applications/server-copy.ts";
-import { resetSessions, resumeLinks } from "../proxy/between-interleavings.ts";
+import { resetSessions, resumeLinks, watchIdle } from "../proxy/between-interleavings.ts";
 import { openPort } from "../proxy/link.ts";
-import { watchIdle } from "../proxy/pollers.ts";
 import type { ProxyState } from "../proxy/proxy-state.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import {

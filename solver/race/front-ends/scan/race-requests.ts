@@ -1,5 +1,4 @@
 import { RaceProblem, UndecidedError } from "../../common/problem.ts";
-import { isRunLimit } from "../../common/undecided.ts";
 import { isServerError } from "../../database/session.ts";
 import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
 import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
@@ -188,7 +187,7 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   const pass = findUnfinishedPass(race);
   const advice = race.levels.flatMap((level) => level.notes ?? []);
   const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
-  if (isRunLimit(pass?.undecidedCode))
+  if (pass?.undecidedCode === "run_limit")
     return createUndecided(`${reason} Raise --runs.`, "final", runs);
   return createUndecided(
     reason,

@@ -1,5 +1,4 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
-import { isRunLimit } from "../../common/undecided.ts";
 import type { RaceResult, ResultPass } from "../../result/race-result.ts";
 import { getWorstKind, hasStrictFailure, judgePass } from "../../result/verdict.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
@@ -84,7 +83,7 @@ export function findUnfinishedPass({ levels }: RaceResult): ResultPass | undefin
       (pass: ResultPass) =>
         pass.undecided !== null &&
         pass.undecidedCode !== "bounded" &&
-        (levels.includes(pass) || !isRunLimit(pass.undecidedCode)),
+        (levels.includes(pass) || pass.undecidedCode !== "run_limit"),
     );
 }
 

@@ -4,6 +4,7 @@ import type { RaceFailure } from "../verdict.ts";
 import { type Dependency, listDependencies } from "./dependencies.ts";
 import { type TracedExchange, traceExchanges } from "./exchanges.ts";
 import { listSerialExecutions } from "./executions.ts";
+import type { Anomaly, ConflictRole, Diagnosis } from "./types.ts";
 import { findWindow, type StepWindow } from "./window.ts";
 import { listWrites, type Write } from "./writes.ts";
 
@@ -21,6 +22,20 @@ export type FailureAnalysis = RaceFailure & {
   readonly serial: ReturnType<typeof listSerialExecutions>;
 };
 
+export type FindingPart = readonly [TracedExchange, ConflictRole];
+
+/** A conflict, in terms of the analysis. */
+export type Finding = {
+  readonly anomaly?: Anomaly;
+  readonly tables: readonly number[];
+  readonly key?: Diagnosis["key"];
+  /** The most important part comes first. */
+  readonly parts: readonly FindingPart[];
+  readonly staleReads?: readonly TracedExchange[];
+  /** The columns of the first table whose update is lost. */
+  readonly lostColumns?: readonly number[];
+};
+
 export function analyzeFailure(race: RaceResult, failure: RaceFailure): FailureAnalysis {
   const { pass, outcome } = failure;
   const steps = walkInterleaving(race, pass.start, outcome.clearest);
@@ -28,18 +43,40 @@ export function analyzeFailure(race: RaceResult, failure: RaceFailure): FailureA
   const keys = getRowKeys(race, exchanges);
   const writes = listWrites(race, steps, exchanges, keys);
   const window = findWindow(race, failure, steps);
-  return {
-    pass,
-    outcome,
-    race,
-    steps,
-    exchanges,
-    keys,
-    writes,
-    dependencies: listDependencies({ race, pass, exchanges, writes, window }),
-    window,
-    serial: listSerialExecutions(race, pass),
-  };
+  const facts = { race, pass, exchanges, writes, window };
+  const serial = listSerialExecutions(race, pass);
+  return { ...facts, outcome, steps, keys, dependencies: listDependencies(facts), serial };
+}
+
+/** Returns a dependency's read and the write that explains it. */
+export function toParts({ race }: FailureAnalysis, dependency: Dependency): readonly FindingPart[] {
+  const { read, kind, other, serialResponse, write } = dependency;
+  const role = { kind, other: race.transactions[other] ?? "", serialResponse };
+  return [[read, role], toWritePart(write)];
+}
+
+export function toWritePart({ exchange, commitStep }: Write): FindingPart {
+  const isSeparate = commitStep !== exchange.step;
+  return [exchange, { kind: "write", commitStep: isSeparate ? commitStep + 1 : undefined }];
+}
+
+export function toPlainPart(exchange: TracedExchange): FindingPart {
+  return [exchange, { kind: "statement" }];
+}
+
+/** Returns the column values by which a statement selects rows of a table. */
+export function getKey(
+  { race }: FailureAnalysis,
+  { access }: TracedExchange,
+  table: number,
+): Diagnosis["key"] {
+  const [reference, another] = access.references.filter((use) => use.table === table);
+  if (reference === undefined || another !== undefined) return [];
+  return reference.conditions.flatMap(({ column, values: [value, ...others] }) =>
+    value === undefined || others.length > 0
+      ? []
+      : [[race.tables[table]?.columns[column] ?? "", value] as const],
+  );
 }
 
 /** Returns the primary keys. One that a statement assigns does not identify a row across its versions. */

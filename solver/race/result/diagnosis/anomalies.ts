@@ -1,8 +1,14 @@
 import { mayMatch } from "../../sql/conditions.ts";
-import type { FailureAnalysis } from "./analysis.ts";
+import {
+  type FailureAnalysis,
+  type Finding,
+  getKey,
+  toParts,
+  toPlainPart,
+  toWritePart,
+} from "./analysis.ts";
 import type { Dependency } from "./dependencies.ts";
 import { getErrorCode, getWrittenRowCount, isQuery, type TracedExchange } from "./exchanges.ts";
-import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
 import { getChangedColumns, type RowChange } from "./row-changes.ts";
 import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
@@ -73,7 +79,7 @@ function findLostUpdate(analysis: FailureAnalysis, stale: Dependency): Finding |
         anomaly: "lost update",
         tables: [table],
         key: getKey(analysis, overwrite.exchange, table),
-        parts: [toReadPart(analysis, stale), toWritePart(lost), [overwrite.exchange, role]],
+        parts: [...toParts(analysis, { ...stale, write: lost }), [overwrite.exchange, role]],
         staleReads: opposite === undefined ? [read] : [read, opposite.read],
         lostColumns,
       };
@@ -130,10 +136,8 @@ function findCheckThenInsert(analysis: FailureAnalysis, stale: Dependency): Find
     return undefined;
   // A search by a range or an expression is not a search for one particular row.
   const isLookup = check.conditions.length > 0 || !check.isFiltered;
-  const ownWrites = new Map(
-    analysis.writes.map((own) => [`${own.exchange.step} ${own.table}`, own]),
-  );
-  const getWrite = ({ step }: TracedExchange) => ownWrites.get(`${step} ${table}`);
+  const getWrite = ({ step }: TracedExchange) =>
+    analysis.writes.findLast((own) => own.exchange.step === step && own.table === table);
   const insert = analysis.exchanges.slice(read.step + 1).find((exchange) => {
     const inserts = exchange.access.references.some(
       (use) => use.table === table && use.action === "insert",
@@ -147,15 +151,13 @@ function findCheckThenInsert(analysis: FailureAnalysis, stale: Dependency): Find
   });
   if (insert === undefined) return undefined;
   const committed = getWrite(insert);
-  const insertPart: FindingPart = committed
-    ? toWritePart(committed)
-    : [insert, { kind: "statement" }];
+  const insertPart = committed ? toWritePart(committed) : toPlainPart(insert);
   const opposite = listOppositeReads(analysis, stale).find((entry) => entry.write === committed);
   return {
     anomaly: "check-then-insert",
     tables: [table],
     key: getKey(analysis, read, table),
-    parts: [toReadPart(analysis, stale), toWritePart(write), insertPart],
+    parts: [...toParts(analysis, { ...stale, write }), insertPart],
     staleReads: opposite === undefined ? [read] : [read, opposite.read],
   };
 }
@@ -190,7 +192,7 @@ function findWriteSkew(analysis: FailureAnalysis, stale: Dependency): Finding | 
   return {
     anomaly: "write skew",
     tables: pair.map(({ write }) => write.table),
-    parts: pair.flatMap((entry) => [toReadPart(analysis, entry), toWritePart(entry.write)]),
+    parts: pair.flatMap((entry) => toParts(analysis, entry)),
     staleReads: [stale.read, opposite.read],
   };
 }
@@ -221,7 +223,7 @@ function findReadSkew(analysis: FailureAnalysis, stale: Dependency): Finding | u
   return {
     anomaly: "read skew",
     tables: pair.map(({ write }) => write.table),
-    parts: pair.flatMap((entry) => [toReadPart(analysis, entry), toWritePart(entry.write)]),
+    parts: pair.flatMap((entry) => toParts(analysis, entry)),
     staleReads: [stale.read],
   };
 }

@@ -1,8 +1,7 @@
 import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
-import { listExchanges, type TracedExchange } from "./exchanges.ts";
+import { type Exchange, listExchanges, type TracedExchange } from "./exchanges.ts";
 import { type Execution, findSerialExecution } from "./executions.ts";
-import { getChangedColumns } from "./row-changes.ts";
-import { differsInSerialOrder, type ExchangeMap } from "./serial-response.ts";
+import { getChangedColumns, isEqual } from "./row-changes.ts";
 import type { StepWindow } from "./window.ts";
 import { mayAffect, type Write } from "./writes.ts";
 
@@ -22,6 +21,9 @@ export type Dependency = {
   /** The reading call's exchanges when the other call runs before the read, by identity. */
   readonly exchangesAfterOther: ExchangeMap;
 };
+
+/** The exchanges of an execution, by identity. */
+export type ExchangeMap = ReadonlyMap<string, Exchange>;
 
 /** The exchanges of two serial orders that differ only in whether one call runs just before or just after another. */
 type SerialPair = {
@@ -68,6 +70,49 @@ export function listDependencies(input: DependencyInput): readonly Dependency[] 
 
 export function indexExchanges(execution: Execution | undefined): ExchangeMap {
   return new Map(listExchanges(execution?.steps ?? []).map((entry) => [entry.identity, entry]));
+}
+
+/**
+ * Returns whether a serial order gives a statement of the failing interleaving another response. Values that the call's
+ * own inserts generate do not count, neither in their responses nor when the call reads them back.
+ */
+export function differsInSerialOrder(
+  read: TracedExchange,
+  exchanges: readonly TracedExchange[],
+  serial: ExchangeMap,
+): boolean {
+  const [one, other] = [read.response, serial.get(read.identity)?.response];
+  if (one === undefined || other === undefined || isEqual(one, other)) return false;
+  if ("refused" in one || "refused" in other || one.done !== other.done) return true;
+  if (one.done.startsWith("INSERT")) return false;
+  if (one.rows?.length !== other.rows?.length) return true;
+  const generated = exchanges
+    .filter((exchange) => isEarlierInsert(exchange, read))
+    .flatMap(({ response, identity }) => listDifferences(response, serial.get(identity)?.response));
+  // An ORM may prefix a column with its table, as in `payment_id`.
+  return listDifferences(one, other).some(
+    ({ column, values }) =>
+      !generated.some((own) => column.endsWith(own.column) && isEqual(values, own.values)),
+  );
+}
+
+/** Returns whether a statement is an earlier insert of the reading call into a table that the read names. */
+function isEarlierInsert({ call, step, access }: TracedExchange, read: TracedExchange): boolean {
+  if (call !== read.call || step >= read.step) return false;
+  return access.references.some(
+    ({ table, action }) =>
+      action === "insert" && read.access.references.some((use) => use.table === table),
+  );
+}
+
+function listDifferences(one: RaceResponse | undefined, other: RaceResponse | undefined) {
+  if (one === undefined || other === undefined || "refused" in one || "refused" in other) return [];
+  return (one.rows ?? []).flatMap((row, rowIndex) =>
+    row.flatMap((value, index) => {
+      const values = [value, other.rows?.[rowIndex]?.[index]];
+      return isEqual(value, values[1]) ? [] : { column: one.columns?.[index] ?? "", values };
+    }),
+  );
 }
 
 function findDependency(

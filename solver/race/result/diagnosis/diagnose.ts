@@ -2,12 +2,19 @@ import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import type { RaceResult } from "../race-result.ts";
 import { findFirstFailure, hasError } from "../verdict.ts";
-import { analyzeFailure, type FailureAnalysis } from "./analysis.ts";
+import {
+  analyzeFailure,
+  type FailureAnalysis,
+  type Finding,
+  getKey,
+  toParts,
+  toPlainPart,
+  toWritePart,
+} from "./analysis.ts";
 import { findAnomaly, listOppositeReads } from "./anomalies.ts";
 import type { Dependency } from "./dependencies.ts";
 import { getErrorCode, isQuery, type TracedExchange, toTracedStatement } from "./exchanges.ts";
 import { toSegments } from "./executions.ts";
-import { type Finding, type FindingPart, getKey, toReadPart, toWritePart } from "./finding.ts";
 import { findLockWaits } from "./lock-waits.ts";
 import { findStateDifference } from "./state-difference.ts";
 import type { Diagnosis } from "./types.ts";
@@ -117,10 +124,7 @@ function describeDependency(analysis: FailureAnalysis, dependency: Dependency): 
     tables: [dependency, ...partners].map((entry) => entry.write.table),
     key: partners.length === 0 ? getKey(analysis, read, write.table) : [],
     parts: [
-      ...[dependency, ...partners].flatMap((entry) => [
-        toReadPart(analysis, entry),
-        toWritePart(entry.write),
-      ]),
+      ...[dependency, ...partners].flatMap((entry) => toParts(analysis, entry)),
       ...(ownWrite === undefined ? [] : [toWritePart(ownWrite)]),
       ...(error === undefined ? [] : [toPlainPart(error)]),
       ...edges.filter((edge) => edge.step < read.step || isAlone).map(toPlainPart),
@@ -156,8 +160,4 @@ function listWindowEdges({ exchanges, window }: FailureAnalysis): readonly Trace
 
 function isTransactionControl(text: string): boolean {
   return ["end", "release", "session-only"].includes(describeStatement(text).kind);
-}
-
-function toPlainPart(exchange: TracedExchange): FindingPart {
-  return [exchange, { kind: "statement" }];
 }

@@ -19,11 +19,8 @@ export function findSerialExecution(
   pass: RaceLevel,
   order: readonly number[],
 ): SerialExecution | undefined {
-  const execution = followSchedule(
-    race,
-    pass,
-    order.map((call) => ({ call })),
-  );
+  const schedule = order.map((call) => ({ call }));
+  const execution = followSchedule(race, pass, schedule);
   if (execution === undefined) return undefined;
   const calls = toSegments(execution.steps).map(({ call }) => call);
   const isSerial = calls.join() === order.filter((call) => calls.includes(call)).join();

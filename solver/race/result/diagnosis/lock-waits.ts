@@ -1,7 +1,6 @@
 import { mayIntersect } from "../../sql/conditions.ts";
-import type { FailureAnalysis } from "./analysis.ts";
+import type { FailureAnalysis, Finding, FindingPart } from "./analysis.ts";
 import { getErrorCode, type TracedExchange } from "./exchanges.ts";
-import type { Finding, FindingPart } from "./finding.ts";
 
 const deadlockCode = "40P01";
 
@@ -40,13 +39,10 @@ function findLockHolder(
       holder.endStep > wait.step &&
       mayLockSameObject(holder, wait),
   );
-  const [first] = candidates;
   // Of several statements on the same rows, the first takes the lock.
   const getTarget = ({ access }: TracedExchange) =>
     JSON.stringify(access.references.map(({ table, conditions }) => [table, conditions]));
-  return candidates.every((next) => first && getTarget(next) === getTarget(first))
-    ? first
-    : undefined;
+  return new Set(candidates.map(getTarget)).size === 1 ? candidates[0] : undefined;
 }
 
 function mayLockSameObject(holder: TracedExchange, wait: TracedExchange): boolean {

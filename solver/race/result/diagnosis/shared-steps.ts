@@ -1,10 +1,9 @@
 import { describeStatement } from "../../sql/describe.ts";
 import { isPlainSelect } from "../../sql/row-effects.ts";
 import type { FailureAnalysis } from "./analysis.ts";
-import { indexExchanges } from "./dependencies.ts";
+import { differsInSerialOrder, type ExchangeMap, indexExchanges } from "./dependencies.ts";
 import { getErrorCode, type TracedExchange } from "./exchanges.ts";
 import { mayLockRowOf } from "./lock-waits.ts";
-import { differsInSerialOrder } from "./serial-response.ts";
 import { mayAffect, mayShareRow, type Write } from "./writes.ts";
 
 /**
@@ -15,16 +14,14 @@ export function findSharedSteps(analysis: FailureAnalysis): ReadonlySet<number> 
   const { exchanges, writes, dependencies } = analysis;
   const shared = new Set([
     ...exchanges.filter((exchange) => isStructural(analysis, exchange)),
-    ...dependencies.flatMap(({ read, writes: causes }) => [
-      read,
-      ...causes.map(({ exchange }) => exchange),
-    ]),
+    ...dependencies.map(({ read }) => read),
+    ...dependencies.flatMap((dependency) => dependency.writes.map(({ exchange }) => exchange)),
   ]);
-  const isConstant = createConstancyCheck(analysis);
+  const constant = findConstantExchanges(analysis);
   const writers = new Set(writes.map(({ exchange }) => exchange));
   // A write that changed nothing, or that was rolled back, has still searched for rows.
   const readsRowOf = (exchange: TracedExchange, write: Write) =>
-    !isConstant(exchange) &&
+    !constant.has(exchange) &&
     exchange.access.references.some(
       (use) =>
         (use.action === "read" || (use.action !== "insert" && !writers.has(exchange))) &&
@@ -56,22 +53,18 @@ function isStructural({ steps }: FailureAnalysis, exchange: TracedExchange): boo
   return !isPlainSelect(statement.text);
 }
 
-/** Returns a function that checks whether every serial order sends a statement and gets the same response. */
-function createConstancyCheck({
+/** Returns the statements that every serial order sends too, and for which it gets the same response. */
+function findConstantExchanges({
   serial,
   exchanges,
-}: FailureAnalysis): (exchange: TracedExchange) => boolean {
+}: FailureAnalysis): ReadonlySet<TracedExchange> {
+  if (!serial.isComplete) return new Set();
   const orders = serial.executions.map(indexExchanges);
-  const constant = exchanges.filter((exchange) =>
-    orders.every(
-      (order) =>
-        exchange.response &&
-        order.get(exchange.identity)?.response &&
-        !differsInSerialOrder(exchange, exchanges, order),
-    ),
-  );
-  const constantSet = new Set(serial.isComplete ? constant : []);
-  return (exchange) => constantSet.has(exchange);
+  const isSame = (exchange: TracedExchange, order: ExchangeMap) =>
+    exchange.response &&
+    order.get(exchange.identity)?.response &&
+    !differsInSerialOrder(exchange, exchanges, order);
+  return new Set(exchanges.filter((exchange) => orders.every((order) => isSame(exchange, order))));
 }
 
 function mayBlock(holder: TracedExchange, wait: TracedExchange): boolean {

@@ -3,9 +3,8 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatValue } from "../../common/abridge.ts";
 import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
-import type { FailureAnalysis } from "./analysis.ts";
+import type { FailureAnalysis, Finding } from "./analysis.ts";
 import type { Execution } from "./executions.ts";
-import type { Finding } from "./finding.ts";
 import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
 import type { StateDifference } from "./types.ts";
 

@@ -32,22 +32,6 @@ export type ConflictRole =
 
 export type ConflictingStatement = TracedStatement & { readonly role: ConflictRole };
 
-/** The statements that cause a failure. */
-export type Conflict = {
-  /** Undefined unless the statements have exactly the shape of the anomaly. */
-  readonly anomaly: Anomaly | undefined;
-  readonly tables: readonly string[];
-  /** The column values that identify the contended rows, if the statements give them. */
-  readonly key: readonly (readonly [column: string, value: string])[];
-  /** In the order of their steps. */
-  readonly statements: readonly ConflictingStatement[];
-  /**
-   * The queries that miss the other call's write, at most one for each call. The first belongs to the call that acts
-   * on the outdated result.
-   */
-  readonly staleReads: readonly TracedStatement[];
-};
-
 /** The interleaving fails wherever the `others` run between these two steps of `call`. */
 type PreemptionWindow = {
   readonly call: string;
@@ -63,8 +47,20 @@ export type StateDifference = {
   readonly serialValues: readonly string[];
 };
 
-/** The explanation of a failure's simplest interleaving. */
-export type Diagnosis = Conflict & {
+/** The explanation of a failure's simplest interleaving, with the statements that cause it. */
+export type Diagnosis = {
+  /** Undefined unless the statements have exactly the shape of the anomaly. */
+  readonly anomaly: Anomaly | undefined;
+  readonly tables: readonly string[];
+  /** The column values that identify the contended rows, if the statements give them. */
+  readonly key: readonly (readonly [column: string, value: string])[];
+  /** In the order of their steps. */
+  readonly statements: readonly ConflictingStatement[];
+  /**
+   * The queries that miss the other call's write, at most one for each call. The first belongs to the call that acts
+   * on the outdated result.
+   */
+  readonly staleReads: readonly TracedStatement[];
   readonly difference: StateDifference | undefined;
   readonly window: PreemptionWindow | undefined;
   /** The calls of a serial order that fails too. */

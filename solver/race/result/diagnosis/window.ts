@@ -1,7 +1,6 @@
 import type { Race, RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken, type ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
-import type { RaceFailure } from "../verdict.ts";
-import { hasError } from "../verdict.ts";
+import { hasError, type RaceFailure } from "../verdict.ts";
 import { type Execution, followSchedule, toSegments } from "./executions.ts";
 
 /** A preemption window, with indexes for the calls and the steps. */
