@@ -3,6 +3,8 @@ export type NoteCode =
   /** The race assumed that the order of unsorted rows, or of generated ids, does not matter. */
   | "ignored_rows"
   | "ignored_ids"
+  /** The calls change only tables that are not compared. */
+  | "all_ignored"
   /** Queries of tables that no call writes took no step. */
   | "constant_queries"
   /** A rule may have passed without checking anything. */
@@ -19,4 +21,10 @@ export function getNoteText(note: Note): string {
 
 export function sortNotes(notes: readonly Note[]): readonly Note[] {
   return notes.toSorted((one, other) => (getNoteText(one) < getNoteText(other) ? -1 : 1));
+}
+
+/** Returns a note on a behavior of the named calls, if there are any. */
+export function noteCalls(names: Iterable<string>, behavior: string): readonly string[] {
+  const sorted = [...names].sort();
+  return sorted.length === 0 ? [] : [`${sorted.join(" and ")} ${behavior}`];
 }

@@ -21,8 +21,10 @@ export type RaceCommandOptions = InputFlags & {
   readonly first?: boolean | undefined;
   /** The comma-separated names of log tables, in which the order of inserted rows does not matter. */
   readonly logs?: string | undefined;
+  readonly ignoreTable?: readonly string[] | undefined;
   readonly result?: string | undefined;
   readonly report?: string | undefined;
+  readonly save?: string | undefined;
   readonly expect?: string | undefined;
   /** Whether a database error or a partial second pass fails the race even if the rules hold. */
   readonly strict?: boolean;

@@ -1,27 +1,39 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
+import type { Rows } from "../common/row-diff.ts";
 import type { IdNamer } from "../database/generated-ids.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import type { QueryResponse } from "../database/session.ts";
 import type { TableSnapshot } from "../scheduler/database-state.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
-import { locateColumn, maskValue, toRaceResponse } from "../scheduler/varying.ts";
+import {
+  type ColumnLocation,
+  locateColumn,
+  maskValue,
+  toRaceResponse,
+} from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
 import { describeStatement } from "../sql/describe.ts";
+import { readStatementAccess } from "../sql/statement-access.ts";
 import type { MaskingContext } from "./committed.ts";
 
-export type FactContext = MaskingContext & { readonly nameId: IdNamer };
+export type FactContext = MaskingContext & {
+  readonly nameId: IdNamer;
+  /** The tables whose rows, and the responses to statements that name no other table, are left out. */
+  readonly ignoredOids: ReadonlySet<number>;
+};
 
-/** The set of `VaryingValues` and the key for each column of a row. */
-type ColumnKeys = readonly (readonly [ReadonlySet<string>, string])[];
+/** A fact with its values, in which a generated id is 0. */
+type RowFact = Fact & { readonly rows: Rows<RaceValue | 0> };
 
-/** Returns one fact for each row of the tables. */
-export function getRowFacts(snapshot: TableSnapshot, context: FactContext): readonly Fact[] {
-  return context.tables.flatMap(({ oid, numbers }, table) => {
-    const keys: ColumnKeys = numbers.map((number) => [
-      context.varying.columns,
-      toColumnKey(oid, number),
-    ]);
-    return (snapshot[table] ?? []).map((row) => toFact(table, [row], keys, context.nameId));
+/** Returns, for each table, one fact for each row. */
+export function getRowFacts(
+  snapshot: TableSnapshot,
+  context: FactContext,
+): readonly (readonly RowFact[])[] {
+  return context.tables.map((table, index) => {
+    if (context.ignoredOids.has(table.oid)) return [];
+    const keys = getColumnKeys(table).map((key): ColumnLocation => [context.varying.columns, key]);
+    return (snapshot[index] ?? []).map((row) => toFact(index, [row], keys, context.nameId));
   });
 }
 
@@ -41,8 +53,7 @@ export function getResponseFacts(
       if (statement.begin !== undefined || describeStatement(text).commands.includes("begin"))
         facts = [];
     }
-    // BEGIN takes a step, and so has a response here, only if its connection was busy when the call sent it.
-    if (describeStatement(text).onlyBegins) continue;
+    if (isLeftOut(text, context)) continue;
     for (const [responderIndex, response] of responses) {
       if (responderIndex === callIndex && !ignored.has(response))
         facts.push(toResponseFact([callIndex, facts.length], text, response, context));
@@ -51,31 +62,39 @@ export function getResponseFacts(
   return facts;
 }
 
+/** Returns whether the response to a statement is not compared. */
+function isLeftOut(text: string, { tables, ignoredOids }: FactContext): boolean {
+  // BEGIN takes a step, and so has a response here, only if its connection was busy when the call sent it.
+  if (describeStatement(text).onlyBegins) return true;
+  if (ignoredOids.size === 0) return false;
+  const named = tables.map(({ name, columns }) => ({ name, columns: [...columns] }));
+  const { references } = readStatementAccess({ text }, named);
+  return (
+    references.length > 0 &&
+    references.every(({ table }) => ignoredOids.has(tables[table]?.oid ?? 0))
+  );
+}
+
 function toResponseFact(
   position: readonly number[],
   text: string,
   response: QueryResponse,
-  context: FactContext,
+  { varying, nameId }: FactContext,
 ): Fact {
   if ("refused" in response)
-    return toFact(
-      [position, toRaceResponse(text, response, context.varying)],
-      [],
-      [],
-      context.nameId,
-    );
+    return toFact([position, toRaceResponse(text, response, varying)], [], [], nameId);
   const { done, columns, rows } = response;
-  const keys = columns?.map((_, index) => locateColumn(text, response, index, context.varying));
+  const keys = columns?.map((_, index) => locateColumn(text, response, index, varying));
   const head = [position, done, columns?.map(({ name }) => name)];
-  return toFact(head, rows, keys ?? [], context.nameId);
+  return toFact(head, rows, keys ?? [], nameId);
 }
 
 function toFact(
   head: unknown,
   rows: TableSnapshot[number],
-  keys: ColumnKeys,
+  keys: readonly ColumnLocation[],
   nameId: IdNamer,
-): Fact {
+): RowFact {
   const ids: string[] = [];
   const values = rows.map((row) =>
     keys.map(([varyingKeys, key], index): RaceValue | 0 => {
@@ -86,5 +105,5 @@ function toFact(
       return 0;
     }),
   );
-  return { text: JSON.stringify([head, values]), ids };
+  return { text: JSON.stringify([head, values]), ids, rows: values };
 }

@@ -1,6 +1,6 @@
-import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { UndecidedReason } from "../common/undecided.ts";
+import type { CheckedEnd } from "../common/violation.ts";
 import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import type { RowFindings } from "./refine-steps.ts";
 
@@ -10,7 +10,7 @@ import type { RowFindings } from "./refine-steps.ts";
  */
 export type StepGraph = {
   readonly steps: readonly { readonly step: ExecutedStep; readonly next: StepGraph }[];
-  readonly end: RaceEnd | undefined;
+  readonly end: CheckedEnd | undefined;
 };
 
 /** The interleavings found at one isolation level. */
@@ -27,28 +27,12 @@ export type ExplorationResult = {
   readonly preemptions?: number | undefined;
 };
 
-/** Compares a step with an earlier run of it. */
-export type StepComparer = {
-  /**
-   * Records the values that differ between the two runs as varying. If the runs differ in more than values, returns
-   * the reason why the race cannot be decided.
-   */
-  readonly learn: (before: ExecutedStep, current: ExecutedStep) => UndecidedReason | undefined;
-  /**
-   * Returns how the two runs differ, ignoring values that are known to vary: in `nothing`, only in `values`, or in
-   * `more` than values.
-   */
-  readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
-  /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */
-  readonly hasPartiallyVaryingValues: () => boolean;
-};
-
 /** An executed interleaving with its outcome. */
 export type CheckedInterleaving = {
   /** For each participant, whether it can take the first step. */
   readonly enabled: readonly boolean[];
   readonly steps: readonly ExecutedStep[];
-  readonly end: RaceEnd;
+  readonly end: CheckedEnd;
   /** Whether a rule has read transaction ids. */
   readonly doesRuleReadIds: boolean;
   /** Set if the steps have row footprints. */
@@ -65,12 +49,17 @@ export type InterleavingRunner = (
   knownSteps: readonly ExecutedStep[],
 ) => Promise<CheckedInterleaving>;
 
-/** Returns whether any interleaving in a graph violates a rule. */
-export function hasViolation(graph: StepGraph): boolean {
+/** Returns every node of a graph once. */
+export function listGraphNodes(graph: StepGraph): readonly StepGraph[] {
   const nodes = new Set([graph]);
-  for (const { steps, end } of nodes) {
-    if (end !== undefined && isBroken(end)) return true;
-    for (const { next } of steps) nodes.add(next);
-  }
-  return false;
+  for (const { steps } of nodes) for (const { next } of steps) nodes.add(next);
+  return [...nodes];
+}
+
+/** Returns whether any interleaving in a graph violates a rule. */
+export function hasViolation(
+  graph: StepGraph,
+  isFailure: (end: CheckedEnd) => boolean = isBroken,
+): boolean {
+  return listGraphNodes(graph).some(({ end }) => end !== undefined && isFailure(end));
 }

@@ -1,13 +1,13 @@
-import { getOrderNotes, type IgnoredOrder } from "../common/ignored-orders.ts";
+import { getOrderNotes } from "../common/ignored-orders.ts";
 import { type Note, sortNotes } from "../common/note.ts";
-import { isFinished, isRunLimit, longPollingReason } from "../common/undecided.ts";
-import { toColumnKey } from "../database/object-ids.ts";
+import { isFinished, longPollingReason } from "../common/undecided.ts";
+import { getColumnKeys } from "../database/object-ids.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import { getPollingNotes } from "../scheduler/fairness.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import { type ExplorationResult, hasViolation } from "./graph.ts";
-import type { LevelOptions, LevelProgress } from "./options.ts";
+import { createDecisiveTest, type LevelOptions, type LevelSearch } from "./options.ts";
 import { explorePass } from "./pass.ts";
 import { replayLevel } from "./replay-level.ts";
 import { createRowKnowledge } from "./row-dependence.ts";
@@ -16,7 +16,7 @@ import { createRowKnowledge } from "./row-dependence.ts";
 export type ExploredLevel = ExplorationResult & {
   /** The second pass, in which an autocommit write and its commit are separate steps. */
   readonly overlap?: ExplorationResult | undefined;
-  /** Whether an interleaving breaks a rule. Unset in an early report. */
+  /** Whether an interleaving breaks a rule; with `stopsAtWrongData`, whether one has wrong data. Unset in an early report. */
   readonly isBroken?: boolean;
   /** Why calls are blocked forever. */
   readonly stuckReasons?: ReadonlySet<string>;
@@ -34,54 +34,63 @@ export async function raceLevel(
   options: LevelOptions,
 ): Promise<ExploredLevel> {
   const { replay, ignoredOrders = [] } = dbState.mode;
-  const progress = createProgress(dbState, options);
-  const { stuckReasons } = progress;
+  const search = createSearch(dbState, calls, options);
+  const { stuckReasons, notes, names, rows } = search;
   maskLogTableSerialColumns(dbState, options.varying);
   if (replay !== undefined) {
-    const replayed = await replayLevel(dbState, calls, { ...options, ...replay }, progress);
+    const replayed = await replayLevel(search, replay);
     return { ...replayed, stuckReasons, isBroken: hasViolation(replayed.graph) };
   }
-  const firstPass = await explorePass(
-    dbState,
-    calls,
-    { ...options, splitsAutocommit: false },
-    progress,
-  );
+  const firstPass = await explorePass(search, false);
+  const isDecisive = createDecisiveTest(options);
   const needsSecondPass =
-    progress.hasAutocommit && !hasViolation(firstPass.graph) && isFinished(firstPass.undecided);
-  const secondPass = needsSecondPass
-    ? await explorePass(dbState, calls, { ...options, splitsAutocommit: true }, progress)
-    : undefined;
+    search.hasAutocommit &&
+    !hasViolation(firstPass.graph, isDecisive) &&
+    isFinished(firstPass.undecided);
+  const secondPass = needsSecondPass ? await explorePass(search, true) : undefined;
   // If the tables that each step accessed were not recorded, only the second pass reveals whether the autocommit
   // statements write anything.
   const overlapPass =
-    progress.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
-  const { runs, notes } = progress;
-  const names = calls.map(({ name }) => name);
+    search.hasSplitAutocommit || isUndecidedOrBroken(secondPass) ? secondPass : undefined;
   for (const note of getPollingNotes(dbState.loops, names, options.varying)) notes.add(note);
-  const isBroken = hasViolation((overlapPass ?? firstPass).graph);
-  if (!isBroken && isRunLimit(overlapPass?.undecided?.code)) notes.add(partialOverlapNote);
-  const suggested = isBroken ? [] : getHelpfulOrders([firstPass, overlapPass], progress);
+  const isBroken = hasViolation((overlapPass ?? firstPass).graph, isDecisive);
+  if (!isBroken && overlapPass?.undecided?.code === "run_limit") notes.add(partialOverlapNote);
+  // A race that has reached its run limit suggests ignoring the orders that cause its conflicts.
+  const isAtLimit = [firstPass, overlapPass].some((pass) => pass?.undecided?.code === "run_limit");
+  const suggested = isAtLimit && !isBroken && rows.isUsable ? [...rows.obstacles] : [];
   const allNotes = sortNotes([...notes, ...getOrderNotes(ignoredOrders, suggested)]);
-  const hasHiddenViolation = progress.isBrokenByPolling && !isBroken;
-  const undecided =
-    hasHiddenViolation && isFinished(firstPass.undecided) ? longPollingReason : firstPass.undecided;
-  const pass = { ...firstPass, undecided };
-  return { ...pass, runs, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
+  const undecided = getUndecided(search, firstPass, isBroken);
+  const pass = { ...firstPass, undecided, runs: search.runs };
+  return { ...pass, overlap: overlapPass, notes: allNotes, stuckReasons, isBroken };
 }
 
-function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): LevelProgress {
-  const { replay, ignoredOrders = [] } = mode;
+/** Returns why a level is undecided. A failure that the search has seen but cannot report is such a reason. */
+function getUndecided(
+  { doubt, isBrokenByPolling }: LevelSearch,
+  { undecided }: ExplorationResult,
+  isBroken: boolean,
+): ExplorationResult["undecided"] {
+  if (doubt !== undefined && undecided?.code !== "not_deterministic") return doubt;
+  return isBrokenByPolling && !isBroken && isFinished(undecided) ? longPollingReason : undecided;
+}
+
+function createSearch(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: LevelOptions,
+): LevelSearch {
+  const { replay, ignoredOrders = [] } = dbState.mode;
   const mustRunAll = options.isExhaustive || options.sharesMemory || replay !== undefined;
   return {
+    dbState,
+    calls,
+    names: calls.map(({ name }) => name),
+    options,
     runs: 0,
     hasAutocommit: false,
     hasSplitAutocommit: false,
     failed: new Set(mustRunAll ? ["tablesIndependent"] : []),
-    rows: {
-      ...createRowKnowledge(ignoredOrders.includes("rows")),
-      isUsable: options.ignoresRows !== true,
-    },
+    rows: createRowKnowledge(ignoredOrders.includes("rows"), options.ignoresRows !== true),
     hasBrokenRun: false,
     hasReportedViolation: false,
     isBrokenByPolling: false,
@@ -91,24 +100,16 @@ function createProgress({ mode }: RaceDatabaseState, options: LevelOptions): Lev
   };
 }
 
-/** Returns the orders that cause conflicts in a race that has reached its run limit. */
-function getHelpfulOrders(
-  passes: readonly (ExplorationResult | undefined)[],
-  { rows }: LevelProgress,
-): readonly IgnoredOrder[] {
-  const isAtLimit = passes.some((pass) => pass?.undecided?.code === "run_limit");
-  return isAtLimit && rows.isUsable ? [...rows.obstacles] : [];
-}
-
 const partialOverlapNote =
   "Overlapping writes were not fully checked, because their pass reached the run limit. Raise it with --runs or the option runs.";
 
-/** Returns whether a level passes. Its second pass may have stopped at the run limit, as in `isPassingRace`. */
-export function isPassingExploration({ overlap, ...firstPass }: ExploredLevel): boolean {
-  if (isUndecidedOrBroken(firstPass)) return false;
-  if (overlap === undefined) return true;
-  const { graph, undecided } = overlap;
-  return !hasViolation(graph) && (isFinished(undecided) || isRunLimit(undecided?.code));
+/**
+ * Returns whether a level passes, apart from the failures that `stopsAtWrongData` searches past. Its second pass may
+ * have stopped at the run limit, as in `isPassingRace`.
+ */
+export function isPassingExploration({ overlap, undecided, isBroken }: ExploredLevel): boolean {
+  if (isBroken || !isFinished(undecided)) return false;
+  return isFinished(overlap?.undecided) || overlap?.undecided?.code === "run_limit";
 }
 
 function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
@@ -120,10 +121,6 @@ function isUndecidedOrBroken(pass: ExplorationResult | undefined): boolean {
  * table is one whose row order the user has declared irrelevant.
  */
 function maskLogTableSerialColumns({ schema }: RaceDatabaseState, varying: VaryingValues): void {
-  for (const { oid, numbers: columnNumbers } of schema.tables) {
-    const keys = schema.logs.has(oid)
-      ? columnNumbers.map((columnNumber) => toColumnKey(oid, columnNumber))
-      : [];
-    for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
-  }
+  const keys = schema.tables.filter(({ oid }) => schema.logs.has(oid)).flatMap(getColumnKeys);
+  for (const key of keys) if (schema.serialColumns.has(key)) varying.columns.add(key);
 }

@@ -5,13 +5,17 @@ import { isFinished } from "../../common/undecided.ts";
 import type { LevelOptions, RuleChecker } from "../../search/options.ts";
 import { type ExploredLevel, raceLevel } from "../../search/race-level.ts";
 import { toStatementShape } from "../../sql/literals.ts";
-import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
-import { allowPollers, watchIdle } from "./pollers.ts";
-import type { CallPacing } from "./proxied-call.ts";
+import {
+  allowPollers,
+  endInterleaving,
+  resetDatabase,
+  throwPendingError,
+  watchIdle,
+} from "./between-interleavings.ts";
 import { getProxyNotes } from "./proxy-notes.ts";
 import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 import type { ProxyRaceState } from "./race-state.ts";
-import { warmUp } from "./warm-up.ts";
+import { chooseSilenceWaitMode, warmUp } from "./warm-up.ts";
 
 const emptyResult: ExploredLevel = {
   graph: { steps: [], end: undefined },
@@ -79,12 +83,8 @@ export async function exploreProxied(
  * running call accounts for) was tolerated only because of that assumption, throws that statement's error. Otherwise
  * throws `AssumptionError`.
  */
-export function assertConstantTablesUnchanged({
-  proxy,
-  constantTables,
-  failed,
-  toleratedStatement,
-}: ProxyRaceState): void {
+export function assertConstantTablesUnchanged(raceState: ProxyRaceState): void {
+  const { proxy, constantTables, failed, toleratedStatement } = raceState;
   if (!failed.has("queriesRecur") || !constantTables.isOutdated()) return;
   proxy.classify = constantTables.createClassifier();
   const isStillTolerated =
@@ -99,14 +99,6 @@ async function forgetThrownFailure(proxy: ProxyState, error: unknown): Promise<v
   if (!(error instanceof AssumptionError) || error !== proxy.pendingError) return;
   await endInterleaving(proxy);
   proxy.pendingError = undefined;
-}
-
-function chooseSilenceWaitMode({
-  unattributedStatement,
-  pacing,
-}: ProxyRaceState): CallPacing["silenceWaitMode"] {
-  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
-  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }
 
 function canHideConstantQueries({ options, failed }: ProxyRaceState): boolean {
@@ -150,15 +142,10 @@ async function assertIdleAndUnchanged(raceState: ProxyRaceState): Promise<void> 
   throwPendingError(proxy);
   await resetDatabase(proxy, dbState);
   assertConstantTablesUnchanged(raceState);
+  if (unattributedStatement === undefined) return;
   // The race was restarted with waits for the proxy's traffic to stop. If the unattributed statement still could not
   // be attributed to a call, no call sent it.
   const hasParallelOrLateWork = pacing.parallelCallNames.size + pacing.lateCallNames.size > 0;
-  if (
-    unattributedStatement !== undefined &&
-    !(
-      hasParallelOrLateWork &&
-      pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text))
-    )
-  )
-    throw unattributedStatement;
+  const wasScheduled = pacing.scheduledShapes.has(toStatementShape(unattributedStatement.text));
+  if (!hasParallelOrLateWork || !wasScheduled) throw unattributedStatement;
 }

@@ -2,9 +2,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../../common/problem.ts";
 import { findSilentCall } from "../../drivers/coverage.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-interleaving.ts";
-import { compareSteps } from "../../scheduler/varying.ts";
+import { compareRuns } from "../../scheduler/varying.ts";
 import type { LevelOptions } from "../../search/options.ts";
 import { throwPendingError } from "./between-interleavings.ts";
+import type { CallPacing } from "./proxied-call.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
 /**
@@ -20,14 +21,7 @@ export async function warmUp(
   const run = async (firstParticipant: number) => {
     const choose = (_: number, enabled: readonly number[]) =>
       enabled.includes(firstParticipant) ? firstParticipant : (enabled[0] ?? -1);
-    const executed = await runInterleaving(dbState, calls, {
-      level,
-      choose,
-      observedSteps: [],
-      connectionsMax: Number.POSITIVE_INFINITY,
-      before,
-      varying,
-    });
+    const executed = await runInterleaving(dbState, calls, { level, choose, before, varying });
     raceState.constantTables.record(executed);
     options.sharedWatch?.record(executed);
     return executed;
@@ -38,6 +32,8 @@ export async function warmUp(
   const cold = await run(0);
   // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
   if (options.sharedWatch === undefined) await sleep(2 * options.watchMs);
+  // As in the search, an unexpected statement in a later run starts the race again, with waits.
+  else pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
   throwPendingError(proxy);
   const silentCallIndex = findSilentCall(cold);
   if (silentCallIndex !== undefined && !raceState.failed.has("queriesRecur"))
@@ -45,10 +41,22 @@ export async function warmUp(
   for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
     await run(firstParticipant);
   const warm = await run(0);
-  if (cold.steps.length !== warm.steps.length) return [cold, warm];
-  for (const [index, step] of cold.steps.entries()) {
-    if (compareSteps(step, warm.steps[index] ?? step, varying, dbState.schema.tables) !== undefined)
-      break;
+  const learn = (one: ExecutedInterleaving, other: ExecutedInterleaving) =>
+    one.steps.length === other.steps.length &&
+    compareRuns(one.steps, other.steps, varying, dbState.schema.tables);
+  // A cold run that has filled a cache cannot be compared, so the pause is repeated between two warm runs.
+  if (!learn(cold, warm) && options.sharedWatch === undefined) {
+    await sleep(2 * options.watchMs);
+    learn(warm, await run(0));
   }
   return [cold, warm];
+}
+
+/** Returns when to wait for silence, given what the calls have done so far. */
+export function chooseSilenceWaitMode({
+  unattributedStatement,
+  pacing,
+}: ProxyRaceState): CallPacing["silenceWaitMode"] {
+  if (unattributedStatement !== undefined || pacing.parallelCallNames.size > 0) return "always";
+  return pacing.lateCallNames.size > 0 ? "after-return" : "never";
 }

@@ -5,9 +5,9 @@ import { createChildEnv } from "../applications/environment.ts";
 import { describeResponse, formatStatus, sendRequest } from "../applications/http.ts";
 import { bootServers, type PreparedApplication } from "../applications/race-application.ts";
 import { createServerCopy, type ServerCopy } from "../applications/server-copy.ts";
-import { resetSessions, resumeLinks } from "../proxy/between-interleavings.ts";
-import { watchIdle } from "../proxy/pollers.ts";
-import { openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import { resetSessions, resumeLinks, watchIdle } from "../proxy/between-interleavings.ts";
+import { openPort } from "../proxy/link.ts";
+import type { ProxyState } from "../proxy/proxy-state.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import {
   collectStatements,
@@ -91,7 +91,10 @@ export async function enterState(copies: Copies, state: SavedState): Promise<voi
   await loadWhilePaused(copies, state);
 }
 
-async function loadWhilePaused({ proxy, reader }: Copies, state: SavedState): Promise<void> {
+export async function loadWhilePaused(
+  { proxy, reader }: Pick<Copies, "proxy" | "reader">,
+  state: SavedState,
+): Promise<void> {
   try {
     await resetSessions(proxy);
     await loadRows(reader, state);

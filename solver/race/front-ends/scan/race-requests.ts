@@ -1,21 +1,19 @@
-import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem, UndecidedError } from "../../common/problem.ts";
-import { isRunLimit } from "../../common/undecided.ts";
 import { isServerError } from "../../database/session.ts";
 import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
 import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
-import type { ResultPass } from "../../result/race-result.ts";
 import { formatUndecided } from "../../result/text/verdict-text.ts";
-import { judgePass } from "../../result/verdict.ts";
-import { toReadKey } from "../../sql/literals.ts";
+import { omitSelectLists } from "../../sql/brief-statement.ts";
+import { toReadKey, toStatementShape } from "../../sql/literals.ts";
 import { createRequestCall } from "../applications/calls.ts";
 import { type ApplicationOptions, raceFromCurrentState } from "../applications/race-application.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
+import { postponeExpiry } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
-import { judgeRace, type ScannedRace } from "./scan-result.ts";
+import { findUnfinishedPass, judgeRace, type ScannedRace } from "./scan-result.ts";
 import { createSharedWatch } from "./shared-watch.ts";
 
 /** What the races of a scan share. */
@@ -30,9 +28,12 @@ export type Racer = {
 export type RequestPair = readonly [ScannedRequest, ScannedRequest];
 
 type Attempt = Omit<ScannedRace, "requests" | "state"> & {
-  /** Where an undecided attempt ended: in the check of a request before the race, at the run limit, or elsewhere. */
-  readonly end?: "check" | "limit" | "race";
+  /** Where an undecided attempt ended: in the check before the race, for a reason that a repetition cannot change, or elsewhere. */
+  readonly end?: "check" | "final" | "race";
 };
+
+const renewalNote =
+  "Expiry times in the starting state were postponed, because they had passed since the recording.";
 
 /**
  * Races two requests from the state before the first. Returns `undefined` if they differ and one of them does not work
@@ -41,11 +42,13 @@ type Attempt = Omit<ScannedRace, "requests" | "state"> & {
  */
 export async function raceRequests(
   racer: Racer,
-  requests: RequestPair,
+  recorded: RequestPair,
 ): Promise<ScannedRace | undefined> {
   const { copies } = racer;
   const wasUsed = copies.isUsed;
-  let attempt = await attemptRace(racer, requests, "shared");
+  let attempt = await attemptRace(racer, recorded, "shared");
+  const requests = attempt.end === "check" || attempt.end === "race" ? renew(recorded) : recorded;
+  if (requests !== recorded) attempt = await attemptRace(racer, requests, "shared");
   if (attempt.end === "check" && requests[0] !== requests[1]) return undefined;
   if (attempt.end === "race" || (attempt.end === "check" && wasUsed)) {
     await stopCopies(copies);
@@ -54,7 +57,18 @@ export async function raceRequests(
   const { end, ...race } = attempt;
   // Work that the race has left behind must not reach the next one.
   if ((end === "race" || end === "check") && copies.isUsed) await stopCopies(copies);
-  return { ...race, requests, state: requests[0].before };
+  const notes =
+    requests === recorded || end !== undefined ? race.notes : [...race.notes, renewalNote];
+  return { ...race, notes, requests, state: requests[0].before };
+}
+
+/** Returns the requests with a starting state in which nothing has expired since the recording. */
+function renew(requests: RequestPair): RequestPair {
+  const [first, second] = requests;
+  const before = postponeExpiry(first.before, first.recordedAt);
+  if (before === undefined) return requests;
+  const renewed = { ...first, before };
+  return [renewed, second === first ? renewed : second];
 }
 
 async function attemptRace(
@@ -74,7 +88,10 @@ async function attemptRace(
     await clearMemory();
     const last = await tryAlone(copies, copies.pair[0], request, request.before);
     if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
-    const notes = [...falseRules.map(formatRuleNote), ...getCacheNotes(request, last.effect)];
+    const notes = [
+      ...falseRules.map(formatRuleNote),
+      ...getMissingStatementNotes(request, last.effect),
+    ];
     return judgeRun(run, notes);
   } catch (error) {
     if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
@@ -129,8 +146,13 @@ async function runRequests(
     {
       ...options,
       source: { ...options.source, path: formatRequests(requests) },
+      stopsAtWrongData: true,
       sharedWatch: watch === "shared" ? createSharedWatch(copies, watched, numbers) : undefined,
-      adaptBackend: (backend) => adaptBackend(backend, requests),
+      adaptBackend: (backend) =>
+        adaptToRecording(
+          backend,
+          requests.map(({ status }) => status),
+        ),
     },
   );
 }
@@ -141,12 +163,13 @@ export function formatRequests([first, second]: ScannedRace["requests"]): string
   return `${format(first)} ${first === second ? "twice" : `and ${format(second)}`}`;
 }
 
-function adaptBackend(backend: RaceBackend, requests: RequestPair): RaceBackend {
+/** Judges a race as a scan does. `statuses` are those with which the requests were recorded. */
+export function adaptToRecording(backend: RaceBackend, statuses: readonly number[]): RaceBackend {
   const { rules, coverage, notes } = backend;
   // Some requests answer with an error status when they succeed, and the recording shows which.
   const getStatus = (value: unknown) => {
     const status = coverage.getStatus?.(value) ?? 0;
-    return requests.some((request) => request.status === status) ? 200 : status;
+    return statuses.includes(status) ? 200 : status;
   };
   return {
     ...backend,
@@ -161,13 +184,16 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   if (untested !== undefined) return createUndecided(untested.message, "race", runs);
   const verdict = judgeRace(race);
   if (verdict !== "undecided") return { verdict, reason: undefined, runs, result: race, notes };
-  const passes: readonly ResultPass[] = race.levels.flatMap(getPasses);
-  const pass = passes.find((each) => judgePass(each) === "undecided");
+  const pass = findUnfinishedPass(race);
   const advice = race.levels.flatMap((level) => level.notes ?? []);
   const reason = [`${pass && formatUndecided(pass)}.`, ...advice].join(" ");
-  return isRunLimit(pass?.undecidedCode)
-    ? createUndecided(`${reason} Raise --runs.`, "limit", runs)
-    : createUndecided(reason, "race", runs);
+  if (pass?.undecidedCode === "run_limit")
+    return createUndecided(`${reason} Raise --runs.`, "final", runs);
+  return createUndecided(
+    reason,
+    pass?.undecidedCode === "background_write" ? "final" : "race",
+    runs,
+  );
 }
 
 function createUndecided(reason: string, end: NonNullable<Attempt["end"]>, runs = 0): Attempt {
@@ -178,18 +204,20 @@ function formatRuleNote({ name }: SqlRule): string {
   return `The rule "${name}" was not checked, because it is false before the race or after one request alone.`;
 }
 
-/** Returns a note if a request no longer reads a table that it writes, which may hide a race. */
-function getCacheNotes(request: ScannedRequest, repeated: RequestEffect): readonly string[] {
+/** Returns a note if a request no longer sends a statement on a table that it writes, which may hide a race. */
+function getMissingStatementNotes(
+  request: ScannedRequest,
+  repeated: RequestEffect,
+): readonly string[] {
   const { tables } = request.before.schema.definition;
   const sent = new Set(repeated.statements.map(({ text }) => toReadKey(text)));
-  const isCached = readAccesses(request).some(
+  const missing = readAccesses(request).find(
     ({ text, references }) =>
       !sent.has(toReadKey(text)) &&
       references.some(({ table }) => request.ownTables.includes(tables[table]?.name ?? "")),
   );
-  return isCached
-    ? [
-        "A request sent fewer statements than when it was recorded, as with a cache. Only the later behavior was raced. Turn caches off, or pass --restart.",
-      ]
-    : [];
+  if (missing === undefined) return [];
+  return [
+    `A recorded statement did not recur and was not raced, as with a cache or an earlier request's background job. Turn those off, or pass --restart: ${omitSelectLists(toStatementShape(missing.text))}`,
+  ];
 }

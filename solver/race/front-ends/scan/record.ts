@@ -20,7 +20,7 @@ import {
   waitUntilSettled,
   waitWhileActive,
 } from "./effects.ts";
-import type { StateReader } from "./saved-states.ts";
+import type { SavedState, StateReader } from "./saved-states.ts";
 
 /** A request as the application received it. `number` counts from 1, in the order of arrival. */
 export type SentRequest = HttpRequest & {
@@ -32,6 +32,8 @@ export type SentRequest = HttpRequest & {
 export type RecordedRequest = SentRequest &
   RequestEffect & {
     readonly status: number;
+    /** In milliseconds since the epoch. */
+    readonly recordedAt: number;
     /** A write that the application sent after the response, while no request was running. */
     readonly lateWrite?: string | undefined;
   };
@@ -39,6 +41,8 @@ export type RecordedRequest = SentRequest &
 export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
 
 export type Recording = {
+  /** The state in which the command started. */
+  readonly initial: SavedState;
   /** The requests that can be sent again. */
   readonly requests: readonly RecordedRequest[];
   readonly leftOut: readonly LeftOutRequest[];
@@ -93,17 +97,18 @@ export async function recordRequests(
     options.onRequest(number);
     queue = queue.then(() => recordRequest(recorder, server, { ...held, number, headers }));
   };
-  const failure = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
+  const ending = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
     const run = async () => {
       // The first state takes longest, and the command may have short timeouts.
-      await options.reader.read();
+      const initial = await options.reader.read();
       const child = start(command);
       const exitStatus = await child.exited;
       hasExited = true;
       await child.stop();
       await queue;
       await sleep(options.watchMs);
-      return exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
+      const failure = exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
+      return { initial, failure };
     };
     return runOutsideCalls(proxy, run, (text) => recordBackgroundStatement(recorder, text));
   });
@@ -113,7 +118,7 @@ export async function recordRequests(
     statements: request.statements.filter(isOwn),
     lateWrite: recorder.lateWrites.get(request.number),
   }));
-  return { requests, leftOut: recorder.leftOut, failure };
+  return { requests, leftOut: recorder.leftOut, ...ending };
 }
 
 function recordBackgroundStatement(recorder: Recorder, text: string): void {
@@ -155,6 +160,7 @@ async function observeRequest(
   const { proxy, reader, isAwaited } = recorder;
   const before = await reader.read();
   if (incoming.destroyed) throw new RaceProblem("the command gave up before it was forwarded");
+  const recordedAt = Date.now();
   const chunks: Buffer[] = [];
   const statements: SeenStatement[] = [];
   // The command may be waiting for the start of a stream, and the application for its own request to the relay.
@@ -177,7 +183,7 @@ async function observeRequest(
   if (status === undefined) throw new RaceProblem("its connection broke");
   const { method = "", url: path = "" } = incoming;
   const sent = { method, path, headers: [...listHeaders(incoming), ...headers] };
-  const effect = { before, after: await reader.read(), statements };
+  const effect = { before, after: await reader.read(), statements, recordedAt };
   return { ...sent, ...effect, body: Buffer.concat(chunks), number, label: relayed.label, status };
 }
 

@@ -1,6 +1,8 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
-import type { RaceResult } from "../../result/race-result.ts";
-import { hasStrictFailure, isPassingRace, judgePass } from "../../result/verdict.ts";
+import type { RaceResult, ResultPass } from "../../result/race-result.ts";
+import { getWorstKind, hasStrictFailure, judgePass } from "../../result/verdict.ts";
+import type { ApplicationSettings } from "../applications/settings.ts";
+import type { RaceValues } from "../applications/values.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
 import type { SavedState } from "./saved-states.ts";
 
@@ -13,6 +15,12 @@ export type ScanResult = {
   /** How the scan command failed, with the end of its output. */
   readonly commandFailure: string | undefined;
   readonly notes: readonly string[];
+  /** What is needed to repeat a race. `initial` is the state in which the scan command started. */
+  readonly origin: {
+    readonly initial: SavedState;
+    readonly values: RaceValues;
+    readonly getSettings: (state: SavedState) => ApplicationSettings;
+  };
 };
 
 /** `recorded` is the sum of `raced`, `repeated`, `readOnly` and the number of left-out requests. */
@@ -43,19 +51,40 @@ export type ScannedRace = {
   readonly notes: readonly string[];
 };
 
-export type RacedRequest = SentRequest & { readonly route: string };
+export type RacedRequest = SentRequest & {
+  readonly route: string;
+  readonly status: number;
+  readonly recordedAt: number;
+};
+
+export function isFinding({ verdict }: ScannedRace): boolean {
+  return verdict === "broken" || verdict === "differs";
+}
 
 /** Returns the verdict of a race in which something was tested. */
 export function judgeRace(race: RaceResult): ScanVerdict {
-  const verdicts = race.levels.flatMap(getPasses).map(judgePass);
-  if (verdicts.includes("broken")) return judgeFailure(race);
-  if (!isPassingRace(race)) return "undecided";
+  const kind = getWorstKind(race);
+  const passes = race.levels.flatMap(getPasses);
+  const verdicts = passes.map(judgePass);
+  const isDeterministic = !passes.some(
+    ({ undecidedCode }: ResultPass) => undecidedCode === "not_deterministic",
+  );
+  if (kind !== undefined && kind !== "response" && isDeterministic) return "broken";
+  if (findUnfinishedPass(race) !== undefined) return "undecided";
+  if (kind === "response") return "differs";
   return verdicts.every((verdict) => verdict === "holds") ? "good" : "bounded";
 }
 
-/** Returns the verdict of a race in which an interleaving fails. */
-function judgeFailure(_race: RaceResult): "broken" | "differs" {
-  return "broken";
+/** Returns a pass that stopped early, and may have missed wrong data. A second pass may stop at the run limit. */
+export function findUnfinishedPass({ levels }: RaceResult): ResultPass | undefined {
+  return levels
+    .flatMap(getPasses)
+    .find(
+      (pass: ResultPass) =>
+        pass.undecided !== null &&
+        pass.undecidedCode !== "bounded" &&
+        (levels.includes(pass) || pass.undecidedCode !== "run_limit"),
+    );
 }
 
 /** Returns whether a race makes the scan exit with 1. */

@@ -3,8 +3,9 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
-import { type RaceCommandOptions, runRaceCommand } from "../../race-task.ts";
+import { runRaceCommand } from "../../race-task.ts";
 import { noSandboxVariable } from "../applications/sandbox.ts";
+import type { RaceCommandOptions } from "../command-options.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -137,6 +138,13 @@ if (includesNightly) {
     const { races, out } = await scan(command, {}, 500);
     expect(races).toEqual(["not decided #1 GET /late/kim twice", "good #2 GET /deposit/lee twice"]);
     expect(out).toMatch(/background jobs/);
+  });
+
+  test("a code that has expired since the recording is raced with a later expiry time", async () => {
+    const addCode = "create table codes as select now() + interval '5 s' as expires";
+    const { races, out } = await scan(runSteps(addCode, "/redeem", "select pg_sleep(5)"));
+    expect(races).toEqual([expect.stringMatching(/^(good|bounded) #1 GET \/redeem twice/)]);
+    expect(out).toContain("Expiry times in the starting state were postponed");
   });
 
   test("a race that uses up a rate limit is not decided, unless --restart clears the limit", async () => {

@@ -3,9 +3,8 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatValue } from "../../common/abridge.ts";
 import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
-import type { FailureAnalysis } from "./analysis.ts";
+import type { FailureAnalysis, Finding } from "./analysis.ts";
 import type { Execution } from "./executions.ts";
-import type { Finding } from "./finding.ts";
 import { getChangedColumns, isEqual, listRowChanges, type RowChange } from "./row-changes.ts";
 import type { StateDifference } from "./types.ts";
 
@@ -35,11 +34,14 @@ export function findStateDifference(
     const statement = { text: race.rules[rule]?.sql ?? "" };
     return readStatementAccess(statement, race.tables).references.map(({ table }) => table);
   });
+  const differing = outcome.violation?.closest?.differences.map(({ table }) => table);
+  const isIgnored = (name: string) =>
+    race.ignoredTables !== undefined && differing?.includes(name) === false;
   const measures = [...new Set([...tables, ...ruleTables, ...race.tables.keys()])].flatMap(
     (table) => {
       const start = initial[table];
       const isFirst = table === tables[0];
-      return start === undefined
+      return start === undefined || isIgnored(start.name)
         ? []
         : listMeasures(
             start,
