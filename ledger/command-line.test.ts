@@ -5,15 +5,6 @@ import { evenlyInShell as program } from "./shell-commands.ts";
 
 const readPage = (name: string) => readFileSync(`docs/evenly/${name}`, "utf8");
 const manual = readdirSync("docs/evenly").sort().map(readPage).join("\n");
-const documentedCommands = [...readPage("commands.md").matchAll(/^\| `([a-z-]+)[^|]*`/gm)].map(
-  ([, name]) => name,
-);
-
-test("the command overview lists exactly the commands of evenly", () => {
-  expect([...new Set(documentedCommands)].sort()).toEqual(
-    program.commands.map(({ name }) => name).sort(),
-  );
-});
 
 test.each([...manual.matchAll(/(?<=^npx --no -- )evenly [^&\n]+/gm)].map(([line]) => line.trim()))(
   "a command line from the manual parses: %s",

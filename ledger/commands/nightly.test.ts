@@ -12,7 +12,7 @@ import { openPostgres } from "../store/postgres.ts";
 // Runs the crontab line from the manual the way cron would.
 
 const [cronLine = ""] =
-  /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/verification.md", "utf8")) ?? [];
+  /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/server.md", "utf8")) ?? [];
 
 const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");

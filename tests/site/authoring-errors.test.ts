@@ -74,7 +74,7 @@ const mistakes = [
   ],
   [
     "an excerpt that matches no line",
-    '<Excerpt file="docs/evenly/verification.md" from="no such line" to="x" />',
+    '<Excerpt file="docs/evenly/server.md" from="no such line" to="x" />',
     'no line contains "no such line"',
   ],
   ["a number typed by hand", "All 34 lines cancel out.", "the number 34 is typed into the text"],

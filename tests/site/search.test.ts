@@ -54,10 +54,14 @@ const japaneseCases: readonly SearchCase[] = [
   ["勧告的ロック", "notes/how-the-ledger-works/#ロックはidより先に取ります"],
   ["検算", `${admissionPost}#独立したチェッカーが結果を検証します`],
   ["残高を捨てる", `${ledgerPost}#残高を削除して再構築します`],
-  ["端数", `${ledgerPost}#金額は最小通貨単位の整数です`, "docs/evenly/events/#形式のバージョン"],
+  [
+    "端数",
+    `${ledgerPost}#金額は最小通貨単位の整数です`,
+    "docs/evenly/everyday-use/#グループと支出",
+  ],
   ["遅延制約トリガー", `${ledgerPost}#合計がゼロであることを3か所で検査します`],
   ["べきとう", `${ledgerPost}#冪等キーはイベントから導出します`],
-  ["飛ばされる出来事", watermarkPost, "docs/evenly/events/"],
+  ["飛ばされる出来事", watermarkPost, "docs/evenly/library/"],
 ];
 
 describe.each([
