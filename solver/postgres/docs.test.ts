@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parseCodeBlocks } from "../../tests/packages/code-blocks.ts";
 import { followGuide } from "../../tests/packages/follow-guide.ts";
 import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import type { Operation } from "../index.ts";
 import { collectOutcomes, useTestServer } from "./database.testing.ts";
 import type { Admitter } from "./index.ts";
 
@@ -39,7 +40,7 @@ function createProject(): string {
 /** Submits each group of operations at once, and returns all their outcomes. */
 async function submitGroups(
   admitter: Admitter,
-  groups: readonly (readonly (readonly [string, string, object])[])[],
+  groups: readonly (readonly (readonly [string, string, Operation["input"]])[])[],
 ): Promise<string> {
   const outcomes: string[] = [];
   for (const group of groups) {
