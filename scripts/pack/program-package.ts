@@ -19,43 +19,16 @@ import {
   type PackageExports,
   readPackageJson,
 } from "./npm-package.ts";
+import { listManualPages } from "./manual-pages.ts";
 import { readDirectoryFiles } from "./read-directory.ts";
 
 type Program = (typeof downloadablePrograms)[number];
 
-/** Each program's directory, the dependencies that stay outside its bundle, its example, and the pages of its README. */
+/** Each program's directory, the dependencies that stay outside its bundle, its example, and the manuals in its README. */
 const packageConfigs = {
   yichus: {
     directory: "solver",
-    readme: [
-      "docs/admit/quick-start.md",
-      "docs/admit/postgresql.md",
-      "docs/admit/services.md",
-      "docs/admit/rules.md",
-      "docs/admit/recipes.md",
-      "docs/admit/tables.md",
-      "docs/admit/limitations.md",
-      "docs/race/quick-start.md",
-      "docs/race/expect-no-race.md",
-      "docs/race/sql-files.md",
-      "docs/race/applications.md",
-      "docs/race/logins.md",
-      "docs/race/django.md",
-      "docs/race/rails.md",
-      "docs/race/node.md",
-      "docs/race/isolation.md",
-      "docs/race/verdicts.md",
-      "docs/race/diagnosis.md",
-      "docs/race/suggest.md",
-      "docs/race/replay.md",
-      "docs/race/report.md",
-      "docs/race/ci.md",
-      "docs/race/search.md",
-      "docs/race/limitations.md",
-      "docs/interleave/quick-start.md",
-      "docs/bosatsu/README.md",
-      "docs/bosatsu/tools.md",
-    ],
+    manuals: ["race", "admit", "bosatsu", "interleave"],
     unbundled: [],
     example: "content/demos/admission",
   },
@@ -63,9 +36,7 @@ const packageConfigs = {
     directory: "ledger",
     unbundled: ["@electric-sql/pglite"],
     example: "content/demos/ledger/kyoto",
-    readme: ["quick-start", "everyday-use", "import-export", "library", "limitations"].map(
-      (page) => `docs/evenly/${page}.md`,
-    ),
+    manuals: ["evenly"],
   },
 } as const satisfies Record<Program, unknown>;
 
@@ -92,13 +63,13 @@ const packageInputs = [
  * give the same bytes.
  */
 export async function getProgramPackage(program: Program): Promise<NpmPackage> {
-  const { directory, readme } = packageConfigs[program];
+  const { directory, manuals } = packageConfigs[program];
   const { name, version } = readPackageJson(directory);
   const bytes = await cacheWithStableInputs(
     () => [
       program,
       JSON.stringify(getRepositoryFields(directory)),
-      ...readSources(...packageInputs, ...readme),
+      ...readSources(...packageInputs, ...listManualPages(manuals)),
     ],
     async () => (await buildProgramPackage(program)).bytes,
   );
@@ -118,7 +89,7 @@ export async function buildProgramPackage(program: Program): Promise<NpmPackage>
 }
 
 async function bundleAndPack(binDirectory: string, program: Program): Promise<NpmPackage> {
-  const { directory, unbundled, example, readme } = packageConfigs[program];
+  const { directory, unbundled, example, manuals } = packageConfigs[program];
   const bundleInputs = [...(await bundleProgram(program, binDirectory, { asPackage: true }))];
   for (const [name, module] of Object.entries(getLibraryModules(program))) {
     if (!commonJsModules.includes(name)) continue;
@@ -143,7 +114,7 @@ async function bundleAndPack(binDirectory: string, program: Program): Promise<Np
   const { dependencies } = readPackageJson(directory);
   return createNpmPackage({
     workspace: directory,
-    readme,
+    readme: listManualPages(manuals),
     oldestNode,
     modules: getPackageExports(program),
     fields: {

@@ -1,3 +1,4 @@
+import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -18,7 +19,7 @@ export function searchIndex(): AstroIntegration {
             .map((name) => name.split(path.sep).join("/"))
             .filter(
               (name) =>
-                name.endsWith("index.html") && !/^(search\/|hard-use\/|runs\/index)/.test(name),
+                name.endsWith("index.html") && !/^(search\/|runs\/index)/.test(name) && !movedPages.has(path.posix.dirname(name)),
             )
             .sort();
           const pages = await Promise.all(

@@ -8,6 +8,7 @@ export const projectFiles: ReadonlyMap<string, string> = new Map([
   ["ARCHITECTURE.md", "docs/architecture"],
   ["CHANGELOG.md", "docs/changelog"],
   ["CONTRIBUTING.md", "docs/contributing"],
+  ["bench/README.md", "docs/benchmarks"],
   ["LICENSE", "docs/license"],
 ]);
 

@@ -1,0 +1,37 @@
+/**
+ * The paths of pages that a release published and that no longer exist, each with the path that has the topic now.
+ * The site redirects them, and serves the new page's Markdown version at the old address.
+ */
+export const movedPages: ReadonlyMap<string, string> = new Map([
+  ["hard-use", "bench#hard-use"],
+  ["docs/admit/batches", "docs/admit/tables"],
+  ["docs/admit/commands", "docs/admit/tables"],
+  ["docs/admit/guarantees", "docs/admit/limitations"],
+  ["docs/admit/library", "docs/admit/services"],
+  ["docs/admit/writes", "docs/admit/rules"],
+  ["docs/bosatsu/editors", "docs/bosatsu"],
+  ["docs/bosatsu/library", "docs/bosatsu"],
+  ["docs/bosatsu/tools", "docs/bosatsu"],
+  ["docs/connection-urls", "docs/admit/postgresql"],
+  ["docs/evenly/commands", "docs/evenly/everyday-use"],
+  ["docs/evenly/events", "docs/evenly/library"],
+  ["docs/evenly/recipes", "docs/evenly/library"],
+  ["docs/evenly/verification", "docs/evenly/server"],
+  ["docs/race/diagnosis", "docs/race/results"],
+  ["docs/race/django", "docs/race/frameworks"],
+  ["docs/race/isolation", "docs/race/results"],
+  ["docs/race/logins", "docs/race/applications"],
+  ["docs/race/node", "docs/race/frameworks"],
+  ["docs/race/rails", "docs/race/frameworks"],
+  ["docs/race/replay", "docs/race/results"],
+  ["docs/race/report", "docs/race/results"],
+  ["docs/race/suggest", "docs/race/results"],
+  ["docs/race/verdicts", "docs/race/results"],
+  ["docs/receipts/astro", "docs/receipts/markdown"],
+  ["docs/receipts/commands", "docs/receipts/inputs"],
+  ["docs/receipts/files", "docs/receipts/inputs"],
+  ["docs/receipts/pull-requests", "docs/receipts/teams"],
+  ["docs/receipts/reproducible-output", "docs/receipts/inputs"],
+  ["docs/receipts/sandbox", "docs/receipts/limitations"],
+  ["docs/receipts/tracked-outputs", "docs/receipts/markdown"],
+]);
