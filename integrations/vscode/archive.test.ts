@@ -56,9 +56,9 @@ test("the archive has the licences of the packages in its two bundles", () => {
   expect(notices).toMatch(/^zod \d/m);
 });
 
-test("the extension's README is the editor manual, without relative links", () => {
+test("the extension's README is the Bosatsu manual, without relative links", () => {
   const readme = readFileSync(path.join(root, "extension", "README.md"), "utf8");
-  expect(readme).toMatch(/^# Bosatsu in your editor\n/);
+  expect(readme).toMatch(/^# Bosatsu\n.*\n### VS Code\n/s);
   expect(readme).not.toMatch(/\]\((?!https?:|#)/);
 });
 

@@ -46,7 +46,7 @@ export async function packExtension(): Promise<Uint8Array> {
 }
 
 async function buildReadme(): Promise<string> {
-  const file = "docs/bosatsu/editors.md";
+  const file = "docs/bosatsu/README.md";
   const page = { file, text: await readFile(inRoot(file), "utf8") };
   return assembleReadme(packageJson.displayName, [page], getRepositoryUrl());
 }

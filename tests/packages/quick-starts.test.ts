@@ -41,7 +41,9 @@ if (includesNightly) {
   );
 
   test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
-    checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md"));
+    checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md", [
+      "docs/ja/interleave/quick-start.md",
+    ]));
 
   test.skipIf(!psql.isInstalled())(
     "docs/race/node.md works from the packed package and shows the real output",
