@@ -40,7 +40,10 @@ export function judgeFix(race: RaceResult, isStrict: boolean): FixVerdict {
       labelPass(incompletePass, formatUndecided(incompletePass)),
     );
   const notes = getRaceNotes(race);
-  const vacuousReason = explainFailingCall(race, firstPass) ?? findNote(firstPass, "untested");
+  const vacuousReason =
+    explainFailingCall(race, firstPass) ??
+    findNote(firstPass, "untested") ??
+    findNote(firstPass, "all_ignored");
   if (vacuousReason !== undefined) return createNegativeVerdict("not decided", vacuousReason);
   const errorPass = passes.find((pass) => countErrors(pass).length > 0);
   if (errorPass === undefined)

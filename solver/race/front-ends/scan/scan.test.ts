@@ -79,6 +79,13 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(status).toBe(1);
 });
 
+test("a scan exits with 0 if only a status differs, as after a repeated delete or a reported conflict", async () => {
+  const { status, races, out } = await scan(runSteps("/close/kim", "/bonus/lee"));
+  expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /bonus/lee twice"]);
+  expect(out).toContain("ends with HTTP 200 instead of HTTP 404");
+  expect(status).toBe(0);
+});
+
 test("a request that needs a session in another process's memory is not decided, and the scan goes on", async () => {
   const { status, races, out } = await scan(runSteps("/login", "/private/kim", "/deposit/kim"));
   expect(races).toEqual([
