@@ -1,11 +1,18 @@
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { runInThisContext } from "node:vm";
 import pg from "pg";
 import { expect, test } from "vitest";
 import { expectNoRace, raceDatabase } from "../expect-no-race.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
+import { createStatementSources } from "../result/diagnosis/sources.ts";
 import { readCommentLocation } from "../sql/comment-location.ts";
-import { findApplicationFrame } from "./call-sites.ts";
+import {
+  findApplicationFrame,
+  traceQuery,
+  withCallSites,
+  withTracedThenables,
+} from "./call-sites.ts";
 
 const schema = "create table t (n int); insert into t values (0)";
 
@@ -44,6 +51,31 @@ test("with the application's own pool, a diagnosis has the same lines, and pg is
   const call = () => increment(pool);
   await expectLocations({ database, calls: { ana: call, ben: call } }).finally(() => pool.end());
   expect(getMethods()).toEqual(methods);
+});
+
+/** Creates a lazy query like Drizzle's. Its `then` has no file, so it does not count as the application's code. */
+const createLazyQuery: (text: string) => PromiseLike<void> = runInThisContext(
+  "(trace) => (text) => ({ then(resolve) { trace(text, resolve); } })",
+)(traceQuery);
+
+test("a lazy query has the line that awaits it, and no line if a function returns it", async () => {
+  const returnQuery = async () => {
+    await Promise.resolve();
+    return createLazyQuery("select c");
+  };
+  const call = async () => {
+    const query = createLazyQuery("select a");
+    await query; // awaited
+    await Promise.all([createLazyQuery("select b")]); // combined
+    await returnQuery();
+    await Promise.resolve().then(() => createLazyQuery("select d"));
+  };
+  const sources = createStatementSources();
+  await withTracedThenables(async () => withCallSites({ call }, sources)["call"]?.(undefined));
+  const statement = { call: "call", step: 1, parameters: [], occurrence: 0, response: undefined };
+  expect([..."abcd"].map((name) => sources.find({ ...statement, text: `select ${name}` }))).toEqual(
+    [locate("awaited"), locate("combined"), undefined, undefined],
+  );
 });
 
 const root = process.cwd();
