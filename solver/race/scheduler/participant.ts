@@ -32,6 +32,8 @@ export type SchedulerControls = {
   readonly fail: (error: unknown) => void;
   /** Returns whether the interleaving has ended. */
   readonly isOver: () => boolean;
+  /** Runs one attempt of a call that retries. A fix that wraps the call gives each attempt its own transaction. */
+  readonly transact: <Value>(attempt: () => Promise<Value>) => Promise<Value>;
 };
 
 /** One participant of a race: code that asks for connections, sends statements, and ends. */
@@ -51,6 +53,10 @@ export type ScheduledStatement = {
   readonly send: () => Promise<StatementReply>;
   /** Sends another text in its place, with the same parameters. */
   readonly sendAs?: (text: string) => Promise<StatementReply>;
+  /** Sends a text with the same parameters on the session of the transaction in which a fix wraps the call. */
+  readonly redirected?: Required<Pick<ScheduledStatement, "session" | "sendAs">> | undefined;
+  /** The session on which the code sent the statement, if it has been redirected. */
+  readonly clientSession?: RaceSession;
   /** The text of the BEGIN statement that directly preceded this statement, if any. It is reported with the statement. */
   readonly begin: string | undefined;
   /**

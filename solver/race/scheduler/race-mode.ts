@@ -24,4 +24,13 @@ export type StatementInterceptor = {
   readonly rewrite: (statement: ScheduledStatement) => ScheduledStatement;
   /** Called in the statement's step, while its session is in the state in which the call left it. */
   readonly beforeSend: (statement: ScheduledStatement) => Promise<void>;
+  readonly wrapping?: CallWrapping;
+};
+
+/** Asks for each call to run in one transaction. */
+export type CallWrapping = {
+  /** The statement that opens the transaction. */
+  readonly begin: string;
+  /** Records why a call cannot run in one transaction, and returns the error with which to end the race. */
+  readonly refuse: (reason: string) => Error;
 };

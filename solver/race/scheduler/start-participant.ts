@@ -2,6 +2,7 @@ import type pg from "pg";
 import type { RaceSession } from "../database/session.ts";
 import { describeStatement } from "../sql/describe.ts";
 import { toStepStatement } from "../sql/step-text.ts";
+import { wrapCall } from "./call-transaction.ts";
 import {
   type CallConnection,
   createAbandonedError,
@@ -23,31 +24,30 @@ export function startParticipant(
   call: RaceCall,
 ): Participant {
   const { dbState, notifier } = interleaving;
-  const progress = { isRunning: true, isBusy: false, ended: undefined };
-  const participant: Participant = {
-    index,
-    name: call.name,
-    requests: [],
-    sessions: new Set(),
-    ...progress,
-  };
+  const participant = createParticipant(index, call.name);
   const usedSessionNumbers = new Set<number>();
   const pendingBegins = new Map<RaceSession, PendingBegin>();
   const isOver = () => interleaving.sendOptions.isOver;
   const refuse = createRefuser();
-  const submit = (statement: ScheduledStatement) => {
-    if (isOver()) return statement.settle({ ok: false, error: createAbandonedError() });
-    enqueueStatement(participant, dbState.mode.interceptor?.rewrite(statement) ?? statement);
-    update({ isRunning: false });
-  };
+  const { interceptor } = dbState.mode;
+  const controls = wrapCall(call.name, interceptor?.wrapping, {
+    submit: (statement) => {
+      if (isOver()) return statement.settle({ ok: false, error: createAbandonedError() });
+      enqueueStatement(participant, interceptor?.rewrite(statement) ?? statement);
+      update({ isRunning: false });
+    },
+    setBusy: (isBusy) => update({ isBusy }),
+    fail: (error) => failInterleaving(interleaving, error),
+    isOver,
+  });
+  let callSession: RaceSession | undefined;
   const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
     if (isOver()) return refuse();
-    const isSessionIdle = participant.requests.every((request) => request.session !== session);
-    if (isSessionIdle && describeStatement(query.text).onlyBegins)
+    if (isIdle(participant, session) && describeStatement(query.text).onlyBegins)
       return sendBegin(session, query, pendingBegins);
     const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, openingSql: undefined };
     pendingBegins.delete(session);
-    return submitAndWait({ session, query, ...pendingBegin }, submit);
+    return submitAndWait({ session, query, ...pendingBegin }, callSession, controls);
   };
   const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
     Object.assign(participant, state);
@@ -91,10 +91,12 @@ export function startParticipant(
     slots.wasFull = true;
     update({ isRunning });
   };
-  const setBusy = (isBusy: boolean) => update({ isBusy });
-  const fail = (error: unknown) => failInterleaving(interleaving, error);
-  const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver };
-  const run = async () => call.run(connect, controls);
+  const run = async () => {
+    if (interceptor?.wrapping) callSession = (await takeSession()).session;
+    return controls.transact(() =>
+      call.run(connect, { ...controls, step, setRunning: setWaiting }),
+    );
+  };
   void run().then(
     (returned) => end({ ok: true, value: returned }),
     (thrown: unknown) => end({ ok: false, error: thrown }),
@@ -119,6 +121,15 @@ function createRefuser(): () => Promise<never> {
   };
 }
 
+function createParticipant(index: number, name: string): Participant {
+  const progress = { isRunning: true, isBusy: false, ended: undefined };
+  return { index, name, requests: [], sessions: new Set(), ...progress };
+}
+
+function isIdle({ requests }: Participant, session: RaceSession): boolean {
+  return requests.every((request) => (request.clientSession ?? request.session) !== session);
+}
+
 function enqueueStatement(participant: Participant, statement: ScheduledStatement): void {
   participant.requests.push({
     ...statement,
@@ -133,14 +144,19 @@ function enqueueStatement(participant: Participant, statement: ScheduledStatemen
 /** Submits a statement, and resolves with the driver's result. */
 function submitAndWait(
   statement: Pick<ScheduledStatement, "session" | "query"> & PendingBegin,
-  submit: SchedulerControls["submit"],
+  callSession: RaceSession | undefined,
+  { submit }: Pick<SchedulerControls, "submit">,
 ): Promise<unknown> {
   const { session, query } = statement;
   const sendAs = (text: string) => session.send({ ...query, text });
+  const redirected = callSession && {
+    session: callSession,
+    sendAs: (text: string) => callSession.send({ ...query, text }),
+  };
   return new Promise((resolve, reject) => {
     const settle: ScheduledStatement["settle"] = (driverResult) =>
       driverResult.ok ? resolve(driverResult.value) : reject(driverResult.error);
-    submit({ ...statement, send: () => session.send(query), sendAs, settle });
+    submit({ ...statement, send: () => session.send(query), sendAs, redirected, settle });
   });
 }
 

@@ -19,6 +19,8 @@ const setLevelPattern =
 
 const resetLevelPattern = /\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/;
 
+const plainBeginPattern = /^(?:begin|start)(?:\s+(?:work|transaction))?(?:\s+read\s+write)?$/;
+
 /** Matches the setting of a timeout to 0, which disables it. */
 const clearedTimeoutPattern = /(\w+_timeout)\W+(?:to\W+)?0(?![.\d])/gi;
 
@@ -40,6 +42,14 @@ export function clearsLockTimeout(text: string): boolean {
   return [...text.matchAll(clearedTimeoutPattern)].some(
     ([, name]) => name?.toLowerCase() === "lock_timeout",
   );
+}
+
+/** Returns whether a text gives its transaction an isolation level, a mode or a setting as it begins. */
+export function configuresTransaction(text: string): boolean {
+  const statements = normalizeSql(text).split(";");
+  const [first = "", ...rest] = statements.map((statement) => statement.trim()).filter(Boolean);
+  if (!/^(?:begin|start|set\s+transaction)\b/.test(first)) return false;
+  return rest.length > 0 || !plainBeginPattern.test(first);
 }
 
 /** Returns the word after SET in a SET statement. */

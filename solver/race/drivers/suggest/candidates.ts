@@ -6,7 +6,7 @@ import type { RaceResult } from "../../result/race-result.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import type { RerunOptions } from "../backend.ts";
-import { createLevelTrial, createLockTrial, type Trial } from "./trial.ts";
+import { createLevelTrial, createLockTrial, type Trial, wrapTrial } from "./trial.ts";
 import { createNegativeVerdict, type FixVerdict, judgeFix } from "./verdict.ts";
 
 export type CandidateResult = {
@@ -16,6 +16,9 @@ export type CandidateResult = {
   readonly lockedReads: readonly TracedStatement[];
 };
 
+/** `wrapsCalls` adds to the candidate that each call runs in one transaction. */
+type CandidateOptions = RerunOptions & { readonly wrapsCalls: boolean };
+
 /** How often the calls are raced with `for update`, each time on the stale reads that have been found so far. */
 const lockRoundsMax = 4;
 
@@ -23,7 +26,7 @@ const everyCallNote = "The lock was added wherever a call sends that query, with
 
 export async function tryLevel(
   level: RaceLevel["level"],
-  options: RerunOptions,
+  options: CandidateOptions,
 ): Promise<CandidateResult> {
   const { verdict } = await runTrial(level, createLevelTrial(level), options);
   return { label: level, verdict, lockedReads: [] };
@@ -36,7 +39,7 @@ export async function tryLevel(
 export async function tryForUpdate(
   level: RaceLevel["level"],
   staleReads: readonly TracedStatement[],
-  options: RerunOptions,
+  options: CandidateOptions,
 ): Promise<CandidateResult> {
   const lockedReads: TracedStatement[] = [];
   let verdict = createNegativeVerdict(
@@ -62,9 +65,10 @@ export async function tryForUpdate(
 
 async function runTrial(
   level: RaceLevel["level"],
-  { interceptor, getObstacle, isApplied }: Trial,
-  { rerun, isStrict }: RerunOptions,
+  trial: Trial,
+  { rerun, isStrict, wrapsCalls }: CandidateOptions,
 ): Promise<{ readonly verdict: FixVerdict; readonly race?: RaceResult }> {
+  const { interceptor, getObstacle, isApplied } = wrapsCalls ? wrapTrial(trial, level) : trial;
   const result = await rerun(level, { interceptor }).catch((error: unknown) => {
     if (error instanceof RaceProblem) return error;
     throw error;

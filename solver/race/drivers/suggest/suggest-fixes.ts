@@ -1,4 +1,4 @@
-import { analyzeFailure } from "../../result/diagnosis/analysis.ts";
+import { analyzeFailure, type FailureAnalysis } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
 import type { RaceResult } from "../../result/race-result.ts";
@@ -23,27 +23,46 @@ export async function suggestFixes(race: RaceResult, options: SuggestOptions): P
   const { print, isStrict } = options;
   const failure = findFirstFailure(race, isStrict);
   if (failure === undefined) return print("\nNo fix was tried, because no interleaving failed.\n");
-  const diagnosis = diagnose(analyzeFailure(race, failure));
+  const analysis = analyzeFailure(race, failure);
+  const diagnosis = diagnose(analysis);
   if (diagnosis.failingSerialOrder !== undefined)
     return print("\nNo fix was tried, because a serial order fails too.\n");
   const { level } = failure.pass;
-  const attempts = [
-    ...isolationLevels
-      .slice(isolationLevels.indexOf(level) + 1)
-      .map((stronger) => () => tryLevel(stronger, options)),
-    () => tryForUpdate(level, diagnosis.staleReads, options),
-  ];
-  print(`\nCandidate fixes for the failure at ${level}, each raced with the same calls:\n`);
   const results: CandidateResult[] = [];
-  for (const attempt of attempts) {
-    const result = await attempt();
-    results.push(result);
-    print(renderCandidate(result, options));
+  const tryCandidates = async (wrapsCalls: boolean) => {
+    const candidateOptions = { ...options, wrapsCalls };
+    // A transaction alone may be a fix, so it is also tried at the level that failed.
+    const levels = isolationLevels.slice(isolationLevels.indexOf(level) + (wrapsCalls ? 0 : 1));
+    const attempts = [
+      ...levels.map((candidate) => () => tryLevel(candidate, candidateOptions)),
+      () => tryForUpdate(level, diagnosis.staleReads, candidateOptions),
+    ];
+    for (const attempt of attempts) {
+      const result = await attempt();
+      results.push(
+        wrapsCalls ? { ...result, label: `${result.label} in one transaction` } : result,
+      );
+      print(renderCandidate(result, options));
+    }
+  };
+  print(`\nCandidate fixes for the failure at ${level}, each raced with the same calls:\n`);
+  await tryCandidates(false);
+  if (hasSeveralTransactions(analysis)) {
+    print("With each call in one transaction, which is rolled back if the call fails:\n");
+    await tryCandidates(true);
   }
   const hasVerifiedFix = results.some(({ verdict }) => verdict.kind === "holds");
   const advice = listUnverifiedAdvice(diagnosis, hasVerifiedFix);
   print(
     `${renderCandidateNotes(results)}${advice.map((text) => `Unverified: ${text}\n`).join("")}`,
+  );
+}
+
+/** Returns whether a call of the failure has several transactions. A statement in autocommit mode is one. */
+function hasSeveralTransactions(analysis: FailureAnalysis): boolean {
+  const exchanges = analysis.exchanges.filter(({ access }) => access.references.length > 0);
+  return exchanges.some((one) =>
+    exchanges.some((other) => one.call === other.call && one.beginStep !== other.beginStep),
   );
 }
 

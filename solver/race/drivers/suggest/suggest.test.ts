@@ -72,11 +72,23 @@ test.for([
   );
 });
 
-test("no candidate holds for a read outside a transaction", async () => {
-  const fixes = await suggest(createCounterFile(`select n from counter; ${write}`));
+const getWrappedFixes = (fixes: string) => fixes.slice(fixes.indexOf("With each call in one"));
+
+test("a read outside a transaction gets the verdicts of the same calls with a transaction written by hand", async () => {
+  const fixes = await suggest(countedUpdate.replace(/begin;|commit;/g, ""));
   expect(fixes).toMatch(/serializable +still fails\n +FOR UPDATE +not applicable: .*outside a/);
-  expect(fixes).toContain("Unverified: Run each call in a transaction");
+  // The first test has the counts of the transaction that was written by hand.
+  expect(getWrappedFixes(fixes)).toMatch(
+    /committed +still fails\n.*read +holds, but 22 need a retry.* 24 .*\n.*able +holds, but 22 .*\n +FOR UPDATE +holds in all 8 /,
+  );
 });
+
+if (includesNightly)
+  test("a wrapped transaction of a file is retried from its first statement", async () => {
+    const sql = createCounterFile(`select n from counter; begin; ${write} commit;`);
+    expect(getWrappedFixes(await suggest(sql))).toMatch(/serializable +still fails: .*add a retry/);
+    expect(getWrappedFixes(await suggest(withRetries(sql)))).toMatch(/serializable +holds in all/);
+  });
 
 test("FOR UPDATE is not applicable to an aggregate, although the rule holds when every call fails", async () => {
   const fixes = await suggest(countedUpdate.replaceAll("select n from", "select max(n) as n from"));

@@ -1,4 +1,5 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { RaceProblem } from "../../common/problem.ts";
 import { sendCommand } from "../../database/session.ts";
 import type { ScheduledStatement } from "../../scheduler/participant.ts";
 import type { StatementInterceptor } from "../../scheduler/race-mode.ts";
@@ -51,6 +52,21 @@ export function createLevelTrial(level: RaceLevel["level"]): Trial {
     interceptor: { rewrite: (statement) => statement, beforeSend },
     getObstacle,
     isApplied: () => observedLevels.has(level),
+  };
+}
+
+/** Adds to a trial that each call runs in one transaction. */
+export function wrapTrial(trial: Trial, level: RaceLevel["level"]): Trial {
+  let obstacle: string | undefined;
+  const refuse = (reason: string) => {
+    obstacle ??= reason;
+    return new RaceProblem(reason);
+  };
+  const wrapping = { begin: `begin isolation level ${level}`, refuse };
+  return {
+    ...trial,
+    interceptor: { ...trial.interceptor, wrapping },
+    getObstacle: () => obstacle ?? trial.getObstacle(),
   };
 }
 

@@ -31,6 +31,9 @@ export function createApplicationBackend(
       requests = trackRequestCoverage(calls);
       const checkRules: typeof options.checkRules = (executed) => {
         requests?.record();
+        const wrapping = proxied.dbState.mode.interceptor?.wrapping;
+        const script = wrapping && calls.find((call) => call.getEarlierRequests?.().length);
+        if (script) throw wrapping.refuse(`${script.name} sends several requests`);
         return options.checkRules(executed);
       };
       return proxied.explore({ ...options, checkRules });

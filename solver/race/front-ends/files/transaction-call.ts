@@ -39,12 +39,14 @@ export function createTransactionCall(
   const { name, retries } = transaction;
   return {
     name,
-    run: async (connect) => {
+    run: async (connect, { transact }) => {
       const connection = await connect();
       const recordLine = startRun();
       for (let attempt = 0; ; attempt += 1) {
         try {
-          return await attemptTransaction(transaction, connection, types, recordLine);
+          return await transact(() =>
+            attemptTransaction(transaction, connection, types, recordLine),
+          );
         } catch (error) {
           if (!isServerError(error) || attempt >= retries || !retryableCodes.includes(error.code)) {
             throw error;

@@ -31,6 +31,7 @@ export async function endInterleaving(
     await waitUntil(() => getUnfinishedCalls().length === 0 && !isAwaitingServer(proxy), msMax);
     await Promise.all([...proxy.links].filter(hasTakenSteps).map(rollBack));
   }
+  for (const { callSession } of proxy.callers) await (await callSession?.opened)?.upstream.close();
   const names = getUnfinishedCalls().map(({ name }) => name);
   Object.assign(proxy, { callers: [], isDraining: false });
   return names;

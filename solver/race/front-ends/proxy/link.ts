@@ -67,7 +67,7 @@ function openLink(
       onActivity();
     },
   });
-  const channel = createChannel(owner, upstream, proxy);
+  const channel = createChannel(owner, upstream, proxy, startup);
   const serve = createUnitHandler(channel, socket);
   const pause = async () => {
     isPaused = true;
@@ -127,6 +127,7 @@ function createChannel(
   owner: string | undefined,
   upstream: UpstreamConnection,
   proxy: ProxyState,
+  startup: Buffer,
 ): ProxyChannel {
   const session: ProxyChannel["session"] = {
     process: 0,
@@ -141,6 +142,7 @@ function createChannel(
     session,
     prepared: { statements: new Map(), portals: new Map() },
     proxy,
+    setup: { startup, settings: new Set() },
     transaction: noTransaction,
     level: undefined,
     isUsed: false,

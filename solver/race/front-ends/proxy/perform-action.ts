@@ -1,17 +1,19 @@
 import type { DriverResult } from "../../database/session.ts";
 import { implicitCommitText } from "../../scheduler/run-step.ts";
-import { runsStoredCode } from "../../sql/command.ts";
+import { isCommand, runsStoredCode } from "../../sql/command.ts";
 import { describeStatement } from "../../sql/describe.ts";
 import { toDisconnectStatement } from "../../sql/step-text.ts";
+import { getCallSession, refuseWrapping } from "./call-sessions.ts";
 import type { MessageUnit, UnitAction } from "./message-units.ts";
 import { encodeErrorResponse, getMessageType, isError, WireError } from "./messages.ts";
 import { noTransaction, type ProxyChannel } from "./proxy-state.ts";
-import { exchangeRewritten } from "./rewrite-request.ts";
+import { exchangeRedirected, exchangeRewritten } from "./rewrite-request.ts";
 import { reportUndecided, scheduleStatement } from "./routing.ts";
 import {
   applyLevel,
   holdsAdvisoryLock,
   recordSettings,
+  recordSetup,
   recordTransactionState,
   wouldTakeTransactionSnapshot,
 } from "./session-state.ts";
@@ -57,7 +59,10 @@ export async function performAction(
     channel.transaction = { ...noTransaction, isImplicit: true, openingSql: "begin" };
   }
   const { isImplicit } = channel.transaction;
-  const isVisible = await isVisibleToOthers(channel, action);
+  // The transaction that wraps a call needs the client's savepoints.
+  const isForwarded =
+    channel.proxy.wrapping && isCommand(describeStatement(text).command, "savepoint", "release");
+  const isVisible = isForwarded || (await isVisibleToOthers(channel, action));
   const serverMessages = await (isVisible
     ? runVisible(channel, action)
     : runInvisible(channel, action));
@@ -66,6 +71,7 @@ export async function performAction(
     explainUnreadableText(upstream.encoding(), action, serverMessages);
   if (reason !== undefined) reportUndecided(channel, reason);
   recordSettings(channel, text, values);
+  recordSetup(channel, text);
   return serverMessages;
 }
 
@@ -141,6 +147,8 @@ async function passThrough(
   const serverMessages = await channel.upstream.exchange(request);
   channel.unscheduledText = undefined;
   read(serverMessages);
+  if (serverMessages.some(isError))
+    refuseWrapping(channel, `gets an error that would abort the transaction: ${text}`);
   return serverMessages;
 }
 
@@ -154,12 +162,18 @@ async function runVisible(channel: ProxyChannel, action: UnitAction): Promise<Se
   };
   const send = () => receive(upstream.exchange(action.request));
   const sendAs = (otherText: string) => receive(exchangeRewritten(upstream, action, otherText));
+  const callSession = channel.proxy.wrapping && (await getCallSession(channel));
+  const redirected = callSession && {
+    session: callSession.session,
+    sendAs: (otherText: string) =>
+      receive(exchangeRedirected(upstream, callSession.upstream, action, otherText)),
+  };
   const { begin, openingSql } = transaction;
   const query = { text, values: [...action.values] };
   const statement = { session, query, send, begin, openingSql };
   const scheduled = scheduleStatement(
     channel,
-    action.step === "execute" ? { ...statement, sendAs } : statement,
+    action.step === "execute" ? { ...statement, sendAs, redirected } : statement,
   );
   if (scheduled === undefined) {
     serverMessages = await passThrough(channel, action);

@@ -46,6 +46,7 @@ export async function raceThroughProxy<Result>(
       );
     }
     proxy.classify = createClassifier(dbState.schema);
+    proxy.wrapping = dbState.mode.interceptor?.wrapping;
     proxy.isShared = false;
     proxy.pendingError = undefined;
     // The first statements may have belonged to the application's startup, so watch again.
@@ -58,6 +59,7 @@ export async function raceThroughProxy<Result>(
     return await race({ dbState, calls, before, explore, failed });
   } finally {
     proxy.classify = createClassifier();
+    proxy.wrapping = undefined;
     proxy.onStatementOutsideCalls = () => undefined;
     await endInterleaving(proxy, watchMs);
     for (const collected of [proxy.pollingShapes, proxy.clientLevels]) collected.clear();

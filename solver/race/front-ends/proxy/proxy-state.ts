@@ -3,6 +3,7 @@ import type { Notifier } from "../../common/notifier.ts";
 import { UndecidedError } from "../../common/problem.ts";
 import type { DatabaseAddress, DriverResult, RaceSession } from "../../database/session.ts";
 import type { ScheduledStatement, SchedulerControls } from "../../scheduler/participant.ts";
+import type { CallWrapping } from "../../scheduler/race-mode.ts";
 import type { Hazard } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
 import { createClassifier, type VisibilityClassifier } from "../../sql/visibility.ts";
@@ -29,7 +30,12 @@ export type ActiveCall = {
   /** Whether the call is executing its own code after its start or after a response, and may therefore send statements. */
   isRunning: boolean;
   isFinished: boolean;
+  /** `setupKey` is equal for clients' connections that behave alike. */
+  callSession?: { readonly opened: Promise<CallSession>; readonly setupKey: string };
 };
+
+/** The connection on which a call's statements run while a fix wraps the call in one transaction. */
+export type CallSession = { readonly upstream: UpstreamConnection; readonly session: RaceSession };
 
 /** The connections of the proxy, and the calls that their statements belong to. */
 export type ProxyState = {
@@ -39,6 +45,7 @@ export type ProxyState = {
   readonly serverLinks: WeakSet<ProxyLink>;
   level: RaceLevel["level"];
   classify: VisibilityClassifier;
+  wrapping?: CallWrapping | undefined;
   /**
    * Receives the statements that belong to no call although a call could notice them. They then run immediately. While
    * this is `undefined`, such a statement ends the interleaving with an `UnattributedStatementError`.
@@ -83,6 +90,8 @@ export type ProxyChannel = {
   readonly session: RaceSession & { readonly timeouts: Set<Hazard> };
   readonly prepared: PreparedObjects;
   readonly proxy: ProxyState;
+  /** The client's startup message, and the statements with which it has since changed settings, the latest last. */
+  readonly setup: { readonly startup: Buffer; readonly settings: Set<string> };
   transaction: TransactionState;
   /** The default isolation level that the proxy has set, or `client-defined` if the client has chosen one itself. */
   level: RaceLevel["level"] | "client-defined" | undefined;

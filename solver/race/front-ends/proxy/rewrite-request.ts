@@ -1,6 +1,6 @@
 import { serialize } from "pg-protocol";
 import type { UnitAction } from "./message-units.ts";
-import { getMessageType, headerSize } from "./messages.ts";
+import { getMessageType, headerSize, isError } from "./messages.ts";
 import type { UpstreamConnection } from "./upstream.ts";
 
 const statementName = "yichus_rewritten";
@@ -11,7 +11,7 @@ const statementName = "yichus_rewritten";
  */
 export async function exchangeRewritten(
   upstream: UpstreamConnection,
-  { request, parameterTypes }: UnitAction,
+  { request, parameterTypes }: Pick<UnitAction, "request" | "parameterTypes">,
   text: string,
 ): Promise<readonly Buffer[]> {
   const bindIndex = request.findLastIndex((message) => getMessageType(message) === "B");
@@ -26,6 +26,22 @@ export async function exchangeRewritten(
     replies.findIndex((message) => getMessageType(message) === type),
   );
   return replies.filter((_, index) => !ownIndexes.includes(index));
+}
+
+/** Executes a client's unit on another connection. The client's own connection still gets what the unit prepares. */
+export async function exchangeRedirected(
+  own: UpstreamConnection,
+  other: UpstreamConnection,
+  { request, parameterTypes }: UnitAction,
+  text: string,
+): Promise<readonly Buffer[]> {
+  const bindIndex = request.findLastIndex((message) => getMessageType(message) === "B");
+  const prepared =
+    bindIndex > 0 ? await own.exchange([...request.slice(0, bindIndex), serialize.sync()]) : [];
+  const execution = { request: request.slice(Math.max(bindIndex, 0)), parameterTypes };
+  // A statement that cannot be prepared fails on the other connection too, and aborts its transaction.
+  const executed = await exchangeRewritten(other, execution, text);
+  return prepared.some(isError) ? prepared : [...prepared, ...executed];
 }
 
 /** Replaces the statement name of a Bind message, which follows the header and the portal name. */

@@ -76,7 +76,7 @@ export function reportUndecided(sender: Sender, reason: string): void {
   failProxy(proxy, new UndecidedError({ code: "unsupported_by_proxy", message }));
 }
 
-function findActiveCall({ proxy: { callers }, owner }: Sender): ActiveCall | undefined {
+export function findActiveCall({ proxy: { callers }, owner }: Sender): ActiveCall | undefined {
   return callers.find(({ name, isRunning }) => (owner === undefined ? isRunning : name === owner));
 }
 

@@ -34,6 +34,15 @@ export function recordSettings(
   if (defaultLevel === "set") channel.level = "client-defined";
 }
 
+/** Records a statement that changes a setting, so that a copy of the connection can repeat it. */
+export function recordSetup({ setup: { settings } }: ProxyChannel, text: string): void {
+  const { commands, names } = describeStatement(text);
+  const isSetting = commands.some((command) => isCommand(command, "set", "reset", "discard all"));
+  if (!isSetting && !names.includes("set_config")) return;
+  settings.delete(text);
+  settings.add(text);
+}
+
 /**
  * How a statement was run: `invisible` if no other call can notice it, `unscheduled` if it is visible but ran
  * immediately, and `scheduled` if it ran as a scheduled step.

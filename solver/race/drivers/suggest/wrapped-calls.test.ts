@@ -1,0 +1,91 @@
+import pg from "pg";
+import { expect, onTestFinished, test } from "vitest";
+import { nightly } from "../../../../tests/support/nightly.ts";
+import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
+import type { RaceOptions } from "../../front-ends/functions/types.ts";
+
+type Call = (pool: pg.Pool) => Promise<true>;
+
+const schema = "create table t (n int primary key); insert into t values (0)";
+
+/** No increment is lost, and every call that returns has made one. */
+const rule: NonNullable<RaceOptions["rule"]> = async (db, results) =>
+  (await db.query("select sum(n)::int from t")).rows[0].sum ===
+  Object.values(results).filter(Boolean).length;
+
+/** Reads in autocommit mode, and then runs `statements` on another connection, as an ORM may. `$1` is the new value. */
+function createCall(...statements: readonly string[]): Call {
+  return async (pool) => {
+    const client = await pool.connect();
+    try {
+      const read = { name: "read", text: "select n from t where n >= $1", values: [0] };
+      const { rows } = await pool.query(read);
+      for (const text of statements) {
+        const sent = client.query(text, text.includes("$1") ? [rows[0].n + 1] : []);
+        await (text.endsWith("-- caught") ? sent.catch(() => undefined) : sent);
+      }
+      return true;
+    } catch (error) {
+      await client.query("rollback");
+      throw error;
+    } finally {
+      client.release();
+    }
+  };
+}
+
+/** Returns the verdicts of the candidates that wrap two such calls. With `proxy`, the calls share one pool. */
+async function suggest(client: string, call: Call): Promise<string> {
+  const database = client === "proxy" ? await raceDatabase() : undefined;
+  const pool = database && new pg.Pool({ connectionString: database.url });
+  onTestFinished(() => pool?.end());
+  const run = (racePool: pg.Pool) => call(pool ?? racePool);
+  const options = { schema, rule, calls: { ana: run, ben: run }, first: true, suggest: true };
+  const race = expectNoRace({ ...options, ...(database && { database }) });
+  const message = await race.then(String, String);
+  return message.slice(message.indexOf("With each call in one transaction"));
+}
+
+const write = "update t set n = $1";
+const duplicate = "insert into t select n from t -- caught";
+const fixed =
+  /committed +still fails\n.*read +holds, but \d+ need a retry.*\n.*able +holds, but.*\n +FOR UPDATE +holds in all/;
+
+const cases = {
+  "an inner ROLLBACK undoes only the inner transaction": [
+    [write, "begin", "update t set n = 50", "rollback"],
+    fixed,
+  ],
+  "a caught error in autocommit mode makes the fix not applicable": [
+    [write, duplicate],
+    /serializable +not applicable: ana catches error 23505/,
+  ],
+  "the client's own transaction on another connection joins it": [
+    ["begin", write, "commit"],
+    fixed,
+  ],
+  "a COMMIT after an error undoes the inner transaction": [
+    [write, "begin", "update t set n = 50", duplicate, "commit"],
+    fixed,
+  ],
+  "the client's savepoints work": [
+    ["begin", write, "savepoint a", duplicate, "rollback to a", "release a", "commit"],
+    fixed,
+  ],
+  "a caught serialization failure fails the call": [[`${write} -- caught`], fixed],
+  "the client's own isolation level makes the fix not applicable": [
+    ["begin", "set transaction isolation level read committed", write, "commit"],
+    /serializable +not applicable: \w+ gives its own transaction a level/,
+  ],
+} as const;
+
+const rows = Object.entries(cases).flatMap(([title, [statements, expected]], index) =>
+  ["proxy", "pool"].flatMap((client, clientIndex) => {
+    const row = { client, title, statements, expected };
+    return index === clientIndex ? [row] : nightly(row);
+  }),
+);
+
+test.for(rows)("in a wrapped call ($client), $title", async ({ client, statements, expected }) => {
+  expect(await suggest(client, createCall(...statements))).toMatch(expected);
+});
