@@ -1,6 +1,6 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { formatValue } from "../common/abridge.ts";
+import { distinguishValues } from "../common/abridge.ts";
 import { diffRows, type Rows } from "../common/row-diff.ts";
 import type { Difference } from "../common/violation.ts";
 import type { MaskingContext } from "./committed.ts";
@@ -38,7 +38,7 @@ function listValueDifferences(
     JSON.stringify([primaryKey.map((number) => row[numbers.indexOf(number)]), row]);
   const sort = (rows: ComparedTables[number]) =>
     rows.toSorted((one, other) => (toKey(one) < toKey(other) ? -1 : 1));
-  const format = (value: RaceValue | 0 = null) => (value === 0 ? "a new id" : formatValue(value));
+  const toValue = (value: RaceValue | 0 = null) => (value === 0 ? "a new id" : value);
   const { removed, added } = diffRows(serial, actual);
   const serialRows = sort(removed);
   return sort(added).flatMap((row, rowIndex) =>
@@ -46,7 +46,8 @@ function listValueDifferences(
       const [value, serialValue] = [row[index], serialRows[rowIndex]?.[index]];
       if (JSON.stringify(value) === JSON.stringify(serialValue)) return [];
       const subject = `${name}.${column}`;
-      const text = `${subject} = ${format(value)} instead of ${format(serialValue)}`;
+      const pair = [value, serialValue].map(toValue);
+      const text = `${subject} = ${pair.map(distinguishValues(pair)).join(" instead of ")}`;
       return { table: name, subject, text };
     }),
   );

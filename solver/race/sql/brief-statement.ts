@@ -1,10 +1,18 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
-import { formatValue, truncate } from "../common/abridge.ts";
+import {
+  distinguish,
+  formatFullValue,
+  formatValue,
+  shortenMiddle,
+  truncate,
+} from "../common/abridge.ts";
 import { formatExplicitStep, isExplicitStep } from "./step-text.ts";
 import { isComment, readTokens } from "./tokens.ts";
 
 // An ORM lists every column of a wide table in its queries. These functions shorten such statements for the text
 // report. The JSON result and the HTML report keep the full text.
+
+type Statement = { readonly text: string; readonly parameters: readonly RaceValue[] };
 
 const listCharactersMax = 100;
 const statementCharactersMax = 600;
@@ -39,17 +47,34 @@ export function formatStatement(text: string): string {
 
 /** Returns a message without the long select lists of the statements that it quotes. */
 export function omitSelectLists(message: string): string {
-  return message.replace(/\b(select (?:distinct )?)([^()']*?)(?= from )/gi, (match, start, list) =>
-    list.length > listCharactersMax ? `${start}…` : match,
+  const pattern = /(?<=\bselect (?:distinct )?)(?!distinct )[^()']*?(?= from )/gi;
+  const omit = (list: string) => (list.length > listCharactersMax ? "…" : list);
+  return message.replace(pattern, distinguish(message.match(pattern) ?? [], omit, String));
+}
+
+/** Returns a function like `formatBriefStatement` under which no two of the statements look the same. */
+export function distinguishStatements(
+  statements: readonly Statement[],
+  width: number,
+): (statement: Statement) => string {
+  return distinguish(
+    statements,
+    (statement) => formatBriefStatement(statement, width),
+    (statement) => formatBriefStatement(statement, Number.POSITIVE_INFINITY),
   );
 }
 
-/** Returns a statement on one line of at most `width` characters, with its parameters in place and without comments. */
-export function formatBriefStatement(
-  { text, parameters }: { readonly text: string; readonly parameters: readonly RaceValue[] },
-  width: number,
-): string {
+/**
+ * Returns a statement on one line of at most `width` characters, with its parameters in place and without comments.
+ * With an infinite width, its values are complete too.
+ */
+export function formatBriefStatement({ text, parameters }: Statement, width: number): string {
   if (isExplicitStep(text)) return shortenMiddle(formatExplicitStep(text), width);
+  const isFull = width === Number.POSITIVE_INFINITY;
+  const formatString = (string: string) =>
+    isFull
+      ? formatFullValue(string)
+      : shortenMiddle(string.replace(/\s+/g, " "), valueCharactersMax);
   const strings: string[] = [];
   // Strings are set aside while the code around them is shortened.
   const reserve = (value: string) => `\0${strings.push(value) - 1}\0`;
@@ -59,11 +84,11 @@ export function formatBriefStatement(
   for (const token of readTokens(text)) {
     if (isComment(token)) code += " ";
     else if (token.kind !== "quoted" || token.text.startsWith('"')) code += token.text;
-    else code += reserve(shortenMiddle(token.text.replace(/\s+/g, " "), valueCharactersMax));
+    else code += reserve(formatString(token.text));
   }
   code = code.replace(/\$(\d+)\b/g, (name, number) => {
     const value = parameters[Number(number) - 1];
-    return value === undefined ? name : reserve(formatLiteral(value));
+    return value === undefined ? name : reserve(formatLiteral(value, isFull));
   });
   code = code.replace(/\s+/g, " ").trim();
   for (const [pattern, replacement] of abbreviations)
@@ -71,14 +96,10 @@ export function formatBriefStatement(
   return shortenMiddle(restore(code), width);
 }
 
-/** Returns a value as a SQL literal, shortened if it is long. */
-export function formatLiteral(value: RaceValue): string {
-  const text = formatValue(value);
+/** Returns a value as a SQL literal, shortened if it is long and not `isFull`. */
+export function formatLiteral(value: RaceValue, isFull = false): string {
+  const text = isFull ? formatFullValue(value) : formatValue(value);
   const isBare = typeof value !== "string" || /^(?:-?\d+(?:\.\d+)?|true|false)$/.test(value);
-  return isBare ? text : shortenMiddle(`'${text}'`, valueCharactersMax);
-}
-
-/** Shortens a text to `width` characters. A statement's conditions are at its end, so both ends are kept. */
-export function shortenMiddle(text: string, width: number): string {
-  return [...text].length <= width ? text : truncate(text, width, Math.floor((width - 1) * 0.4));
+  if (isBare) return text;
+  return isFull ? `'${text}'` : shortenMiddle(`'${text}'`, valueCharactersMax);
 }

@@ -1,10 +1,11 @@
 import { analyzeFailure, type FailureAnalysis } from "../../result/diagnosis/analysis.ts";
 import { diagnose } from "../../result/diagnosis/diagnose.ts";
 import { locateStatement, type StatementSources } from "../../result/diagnosis/sources.ts";
+import type { TracedStatement } from "../../result/diagnosis/types.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import { findFirstFailure } from "../../result/verdict.ts";
 import { addForUpdate } from "../../sql/add-for-update.ts";
-import { formatBriefStatement } from "../../sql/brief-statement.ts";
+import { distinguishStatements } from "../../sql/brief-statement.ts";
 import type { RerunOptions } from "../backend.ts";
 import { listUnverifiedAdvice } from "./advice.ts";
 import { type CandidateResult, tryForUpdate, tryLevel } from "./candidates.ts";
@@ -71,10 +72,11 @@ function renderCandidate(
   { width, sources }: SuggestOptions,
 ): string {
   const indent = " ".repeat(labelWidth + 2);
+  const lock = (read: TracedStatement) => ({ ...read, text: addForUpdate(read.text) ?? read.text });
+  const format = distinguishStatements(lockedReads.map(lock), Math.max(40, width - indent.length));
   const readLines = lockedReads.map((read) => {
-    const text = addForUpdate(read.text) ?? read.text;
     const location = locateStatement(read, sources);
-    const statement = formatBriefStatement({ ...read, text }, Math.max(40, width - indent.length));
+    const statement = format(lock(read));
     return location === undefined ? statement : `${statement}  (${location})`;
   });
   return `  ${label.padEnd(labelWidth)}${[...verdict.text.split("\n"), ...readLines].join(`\n${indent}`)}\n`;

@@ -1,6 +1,6 @@
 import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-graph.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { formatValue } from "../../common/abridge.ts";
+import { distinguish, formatFullValue, formatValue, truncateValue } from "../../common/abridge.ts";
 import type { Row } from "../../sql/conditions.ts";
 import { readStatementAccess } from "../../sql/statement-access.ts";
 import type { FailureAnalysis, Finding } from "./analysis.ts";
@@ -54,8 +54,12 @@ export function findStateDifference(
   for (const { table, read, describe } of measures) {
     const value = read(getFinalRows({ steps }, table));
     const serialValues = serial.executions.map((execution) => read(getFinalRows(execution, table)));
-    if (!serialValues.includes(value))
-      return { description: describe(value), serialValues: [...new Set(serialValues)] };
+    if (serialValues.includes(value)) continue;
+    const format = distinguish([value, ...serialValues], truncateValue, String);
+    return {
+      description: describe(format(value)),
+      serialValues: [...new Set(serialValues)].map(format),
+    };
   }
   return undefined;
 }
@@ -85,7 +89,7 @@ function listMeasures(
     read: (rows: readonly Row[]) => {
       const change = getChanges(rows).find((next) => isEqual(next.before, before));
       const row = change === undefined ? before : change.after;
-      return row === undefined ? "no such row" : formatValue(row[column] ?? null);
+      return row === undefined ? "no such row" : formatFullValue(row[column] ?? null);
     },
     describe: (value: string) => `${name}.${columns[column]} = ${value}`,
   }));

@@ -1,6 +1,12 @@
 import { expect, test } from "vitest";
-import { formatValue } from "../../common/abridge.ts";
-import { formatStatement } from "../../sql/brief-statement.ts";
+import { distinguishValues, formatValue } from "../../common/abridge.ts";
+import {
+  distinguishStatements,
+  formatStatement,
+  omitSelectLists,
+} from "../../sql/brief-statement.ts";
+import { renderDiagnosis } from "./diagnosis-text.ts";
+import { renderLanes } from "./lanes.ts";
 import { renderFinalState } from "./state.ts";
 
 const columns = Array.from({ length: 30 }, (_, index) => `c${index}`);
@@ -34,4 +40,48 @@ test("the final state of a wide table shows the key and the changed columns of t
   expect(renderFinalState(table("a"), table("b"))).toBe(
     "  t: c0 2, c29 b, … 28 more columns; 1 more rows\n",
   );
+});
+
+const padding = "x".repeat(500);
+const [paid = "", sent = ""] = ["paid", "sent"].map((word) => `${padding} ${word} ${padding}`);
+const bothWords = /paid[\s\S]*sent/;
+
+test("long values that differ in any one or two places, or in length, all look different and stay short", () => {
+  const places = [0, 1, 40, 79, 80, 250, 498, 499];
+  const mark = (text: string, index: number) => `${text.slice(0, index)}😀${text.slice(index + 1)}`;
+  const marked = places.flatMap((one) => places.map((other) => mark(mark(padding, other), one)));
+  const values = [...new Set([...marked, padding, `${padding}x`, "a b", "a\nb"])];
+  const texts = values.map(distinguishValues(values));
+  expect(new Set(texts).size).toBe(values.length);
+  expect(texts.filter((text) => text.length > 250)).toEqual([]);
+});
+
+test.for([
+  ["a parameter", (value: string) => ({ text: "update t set a = $1", parameters: [value] })],
+  ["a string", (value: string) => ({ text: `update t set a = '${value}'`, parameters: [] })],
+  ["a select list", (value: string) => ({ text: `select ${value} from t`, parameters: [] })],
+] as const)("two statements that differ in the middle of %s keep that part", ([, create]) => {
+  const statements = [paid, sent].map(create);
+  expect(statements.map(distinguishStatements(statements, 80)).join()).toMatch(bothWords);
+  const entries = statements.map((statement, number) => {
+    const step = { participantIndex: 0, statement, responses: [], isWaiting: false, committed: [] };
+    return { number, step: { ...step, nextNode: 0 } };
+  });
+  expect(renderLanes(entries, ["ana"], 1000)).toMatch(bothWords);
+});
+
+test("a stale read, a final state and a message keep the part that differs", () => {
+  const toResponse = (value: string) => ({ done: "SELECT 1", columns: ["a"], rows: [[value]] });
+  const role = { kind: "stale read", other: "ben", serialResponse: toResponse(sent) } as const;
+  const read = { call: "ana", step: 1, text: "table t", parameters: [], occurrence: 0, role };
+  const statements = [{ ...read, response: toResponse(paid) }];
+  const conflict = { anomaly: undefined, tables: [], key: [], statements, staleReads: [] };
+  const conclusions = { difference: undefined, window: undefined, failingSerialOrder: undefined };
+  expect(renderDiagnosis({ ...conflict, ...conclusions }, 100)).toMatch(bothWords);
+  const rows = ["paid", "sent"].map((last) => [...columns.slice(1), last]);
+  expect(renderFinalState([], [{ name: "t", columns, rows }])).toMatch(bothWords);
+  expect(renderFinalState([], [{ name: "t", columns: ["a"], rows: [[paid], [sent]] }])).toMatch(
+    bothWords,
+  );
+  expect(omitSelectLists(`select ${paid} from t, not select ${sent} from t`)).toMatch(bothWords);
 });

@@ -1,11 +1,12 @@
 import type { RaceResponse } from "@receipts/formats/solver/race.ts";
 import { padToWidth } from "@receipts/formats/text/align-text.ts";
 import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
-import { formatBriefStatement, formatLiteral, shortenMiddle } from "../../sql/brief-statement.ts";
+import { distinguish, shortenMiddle } from "../../common/abridge.ts";
+import { distinguishStatements, formatLiteral } from "../../sql/brief-statement.ts";
 import { isEqual } from "../diagnosis/row-changes.ts";
 import { locateStatement, type StatementSources } from "../diagnosis/sources.ts";
 import type { ConflictingStatement, Diagnosis } from "../diagnosis/types.ts";
-import { formatResponse } from "./format.ts";
+import { formatFullResponse, formatResponse } from "./format.ts";
 
 /** The minimum width of a statement, in characters. */
 const statementWidthMin = 50;
@@ -23,9 +24,10 @@ export function renderDiagnosis(
   const { statements, difference, window, failingSerialOrder } = diagnosis;
   const getLabel = ({ call, step }: ConflictingStatement) => `  ${call}, step ${step}  `;
   const indent = Math.max(0, ...statements.map(getLabel).map(measureDisplayWidth));
+  const formatSql = distinguishStatements(statements, Math.max(width - indent, statementWidthMin));
   const lines = statements.flatMap((statement) => {
     const label = padToWidth(getLabel(statement), indent, measureDisplayWidth);
-    const sql = formatBriefStatement(statement, Math.max(width - indent, statementWidthMin));
+    const sql = formatSql(statement);
     const location = locateStatement(statement, sources);
     const details = [describeRole(statement), location && `(${location})`].filter(Boolean);
     const detailLines = details.length === 0 ? [] : [`${" ".repeat(indent)}${details.join("  ")}`];
@@ -73,8 +75,10 @@ function describeRole({ role, response }: ConflictingStatement): string {
   if (response === undefined) return "waits forever";
   if ("serialResponse" in role && "done" in response) {
     const { kind, other, serialResponse } = role;
-    const actual = formatDifferingPart(response, serialResponse);
-    const serial = formatDifferingPart(serialResponse, response);
+    const pair = [response, serialResponse];
+    const formatPart = (one: RaceResponse) =>
+      formatDifferingPart(one, one === response ? serialResponse : response);
+    const [actual, serial] = pair.map(distinguish(pair, formatPart, formatFullResponse));
     return `→ ${actual}; run ${kind === "stale read" ? "after" : "before"} ${other}, it gives ${serial}`;
   }
   if (role.kind === "overwrite") return `overwrites ${role.other}'s write`;

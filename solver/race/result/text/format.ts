@@ -1,5 +1,5 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
-import { columnsMax, formatValue } from "../../common/abridge.ts";
+import { columnsMax, formatFullValue, formatValue } from "../../common/abridge.ts";
 import type { ErrorCount } from "../verdict.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
@@ -39,27 +39,38 @@ const rowsMax = 5;
  * Formats a server response briefly: its rows, as in `stock 1`, its command tag, or its error (`refused` holds the
  * SQLSTATE).
  */
-export function formatResponse(response: RaceResponse): string {
+export function formatResponse(response: RaceResponse, formatCell = formatValue): string {
   if ("refused" in response) return formatSqlState(response.refused, response.constraint);
   const { done: commandTag, columns, rows } = response;
   if (columns === undefined || rows === undefined) return commandTag;
   if (rows.length === 0) return "no rows";
-  const formattedRows = rows.slice(0, rowsMax).map((row) => formatRow(columns, row));
+  const formattedRows = rows.slice(0, rowsMax).map((row) => formatRow(columns, row, formatCell));
   const hiddenCount = rows.length - rowsMax;
   return [...formattedRows, ...(hiddenCount > 0 ? [`${hiddenCount} more rows`] : [])].join("; ");
+}
+
+/** Formats a response like `formatResponse`, with nothing left out. */
+export function formatFullResponse(response: RaceResponse): string {
+  const { columns = [], rows = [] } = "done" in response ? response : {};
+  return rows.map((row) => formatFullRow(columns, row)).join("; ") || formatResponse(response);
+}
+
+export function formatFullRow(columns: readonly string[], row: readonly RaceValue[]): string {
+  return columns.map((name, index) => `${name} ${formatFullValue(row[index] ?? null)}`).join(", ");
 }
 
 /** Renders a row as `id 1, stock 0`. For a wide row, it shows only `preferredColumns`, or the first columns. */
 export function formatRow(
   columns: readonly string[],
   row: readonly RaceValue[],
+  formatCell: typeof formatValue,
   preferredColumns: readonly number[] = [...columns.keys()],
 ): string {
   const visibleColumns =
     columns.length > columnsMax ? preferredColumns.slice(0, columnsMax) : [...columns.keys()];
   const hiddenCount = columns.length - visibleColumns.length;
   const cells = visibleColumns.map(
-    (index) => `${columns[index]} ${formatValue(row[index] ?? null)}`,
+    (index) => `${columns[index]} ${formatCell(row[index] ?? null)}`,
   );
   return [
     ...cells,

@@ -1,17 +1,26 @@
-import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { ResolvedStep } from "@receipts/formats/solver/race-graph.ts";
 import { padToWidth } from "@receipts/formats/text/align-text.ts";
 import { measureDisplayWidth } from "@receipts/formats/text/display-width.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { truncateValue } from "../../common/abridge.ts";
+import { distinguish, distinguishValues, truncateValue } from "../../common/abridge.ts";
 import { formatStatement } from "../../sql/brief-statement.ts";
 import { formatExplicitStep, isExplicitStep } from "../../sql/step-text.ts";
 import type { TraceEntry } from "./collapse-steps.ts";
-import { formatResponse } from "./format.ts";
+import { formatFullResponse, formatResponse } from "./format.ts";
 
 /** The minimum width, in characters, at which SQL is still readable in a lane (the column of one transaction). */
 const laneWidthMin = 32;
 const columnGap = 2;
+
+/** Returns the lines that a trace entry adds to one transaction's lane. */
+type CellRenderer = (entry: TraceEntry, laneIndex: number) => readonly string[];
+
+type StepFormats = {
+  readonly statement: (statement: RaceStatement) => string;
+  readonly parameter: (value: RaceValue) => string;
+  readonly response: (response: RaceResponse) => string;
+};
 
 /**
  * Renders the steps of an interleaving from top to bottom, with one lane per transaction if `width` allows, and
@@ -25,7 +34,8 @@ export function renderLanes(
   const numberColumnWidth =
     String(Math.max(0, ...entries.map(({ number }) => number))).length + columnGap;
   const laneWidth = Math.floor((width - numberColumnWidth) / names.length) - columnGap;
-  if (laneWidth < laneWidthMin) return renderList(entries, names, width);
+  const renderCell = createCellRenderer(entries);
+  if (laneWidth < laneWidthMin) return renderList(entries, names, width, renderCell);
   const headerRow = renderRow("", numberColumnWidth, names, laneWidth);
   const underline = renderRow(
     "",
@@ -66,6 +76,7 @@ function renderList(
   entries: readonly TraceEntry[],
   names: readonly string[],
   width: number,
+  renderCell: CellRenderer,
 ): string {
   const labelWidth = Math.max(...names.map(measureDisplayWidth)) + columnGap;
   const lines = entries.flatMap((entry) =>
@@ -89,6 +100,7 @@ function renderList(
 function renderStepLines(
   { participantIndex, statement, responses, isWaiting }: ResolvedStep,
   laneIndex: number,
+  formats: StepFormats,
 ): readonly string[] {
   const responseLines = responses
     // Omit a response that only repeats the statement, such as COMMIT.
@@ -98,36 +110,53 @@ function renderStepLines(
     )
     .map(
       ({ response }) =>
-        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formatResponse(response)}`,
+        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formats.response(response)}`,
     );
   if (participantIndex !== laneIndex) return responseLines;
-  const { begin, text, parameters = [] } = statement;
+  const { text, parameters = [] } = statement;
   if (isExplicitStep(text)) return [formatExplicitStep(text)];
   const values = parameters
-    .map((value, index) => `$${index + 1} = ${formatParameter(value)}`)
+    .map((value, index) => `$${index + 1} = ${formats.parameter(value)}`)
     .join(", ");
-  const statementText = formatStatement(`${begin === undefined ? "" : `${begin}; `}${text}`);
   return [
-    statementText,
+    formats.statement(statement),
     ...(values === "" ? [] : [`  ${values}`]),
     ...responseLines,
     ...(isWaiting ? ["→ waits"] : []),
   ];
 }
 
-function formatParameter(value: RaceValue): string {
-  return typeof value === "object" && value !== null
-    ? "(varies)"
-    : truncateValue(JSON.stringify(value));
+/** Creates the renderer of a trace's entries, each either one step or a group of collapsed steps. */
+function createCellRenderer(entries: readonly TraceEntry[]): CellRenderer {
+  const formats = createStepFormats(
+    entries.flatMap((entry) => ("step" in entry ? entry.step : [])),
+  );
+  return (entry, laneIndex) => {
+    if ("step" in entry) return renderStepLines(entry.step, laneIndex, formats);
+    const count = entry.collapsedSteps.filter(
+      ({ participantIndex }) => participantIndex === laneIndex,
+    ).length;
+    return count === 0 ? [] : [`… ${formatCount(count, "other statement")}`];
+  };
 }
 
-/** Returns the lines that a trace entry, either one step or a group of collapsed steps, adds to one transaction's lane. */
-function renderCell(entry: TraceEntry, laneIndex: number): readonly string[] {
-  if ("step" in entry) return renderStepLines(entry.step, laneIndex);
-  const count = entry.collapsedSteps.filter(
-    ({ participantIndex }) => participantIndex === laneIndex,
-  ).length;
-  return count === 0 ? [] : [`… ${formatCount(count, "other statement")}`];
+/** Returns brief formats under which the different parts of the steps all look different. */
+function createStepFormats(steps: readonly ResolvedStep[]): StepFormats {
+  const statements = steps.map(({ statement }) => statement);
+  const responses = steps.flatMap((step) => step.responses.map(({ response }) => response));
+  const formatCell = distinguishValues(
+    responses.flatMap((response) => ("done" in response ? (response.rows ?? []).flat() : [])),
+  );
+  const toLine = ({ begin, text }: RaceStatement) =>
+    `${begin === undefined ? "" : `${begin}; `}${text}`.replace(/\s+/g, " ");
+  const toJson = (value: RaceValue) =>
+    typeof value === "object" && value !== null ? "(varies)" : JSON.stringify(value);
+  const values = statements.flatMap(({ parameters = [] }) => parameters);
+  return {
+    statement: distinguish(statements, (one) => formatStatement(toLine(one)), toLine),
+    parameter: distinguish(values, (value) => truncateValue(toJson(value)), toJson),
+    response: distinguish(responses, (one) => formatResponse(one, formatCell), formatFullResponse),
+  };
 }
 
 function repeatsStatement(text: string, response: RaceResponse): boolean {

@@ -1,8 +1,8 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { CommittedTable } from "@receipts/formats/solver/race-graph.ts";
-import { columnsMax } from "../../common/abridge.ts";
+import { columnsMax, distinguish, distinguishValues } from "../../common/abridge.ts";
 import { subtractRows } from "../../common/row-diff.ts";
-import { formatRow } from "./format.ts";
+import { formatFullRow, formatRow } from "./format.ts";
 
 /**
  * If there are more than `tablesMax` tables, only the changed tables are shown. If a table has more than `rowsMax`
@@ -26,10 +26,13 @@ export function renderFinalState(
     const hiddenCount = rows.length - visibleRows.length;
     const hiddenRowsNote =
       hiddenCount === 0 ? [] : [`${hiddenCount} ${visibleRows.length > 0 ? "more " : ""}rows`];
-    const cells = [
-      ...visibleRows.map((row) => formatRow(columns, row, findChangedColumns(row, initialRows))),
-      ...hiddenRowsNote,
-    ];
+    const formatCell = distinguishValues(visibleRows.flat());
+    const format = distinguish(
+      visibleRows,
+      (row) => formatRow(columns, row, formatCell, findChangedColumns(row, initialRows)),
+      (row) => formatFullRow(columns, row),
+    );
+    const cells = [...visibleRows.map(format), ...hiddenRowsNote];
     return [`  ${name}: ${cells.join("; ") || "empty"}\n`];
   });
   const unchangedCount = final.length - lines.length;
