@@ -8,7 +8,7 @@ type Pass = { readonly rows: number; readonly length: number };
 
 const signature = Buffer.from("89504e470d0a1a0a", "hex");
 
-/** A picture that is larger after decompression is not decompressed. */
+/** A picture that is larger after decompression is not decompressed. Another compression then counts as a change. */
 const pictureBytesMax = 2 ** 28;
 
 const shownMax = 100;

@@ -126,7 +126,7 @@ export function formatFileAmount(
   return `${formatDecimal(amount, digits)} ${currency}`;
 }
 
-/** The maximum number of invalid rows that one message lists. */
+/** The maximum number of invalid rows that one message lists. It counts the others. */
 const listedRowsMax = 100;
 
 function formatRowProblems(file: string, rows: readonly RowProblem[]): string {

@@ -199,7 +199,7 @@ function findUnorderedPackages(
   return all.map(({ name }) => name.text).filter((name) => !orderedNames.has(name));
 }
 
-/** The maximum number of problems that one compilation reports. */
+/** The maximum number of problems that one compilation reports. A last one says how many were omitted. */
 export const problemsMax = 1000;
 
 /**

@@ -13,7 +13,7 @@ const projectFilesMax = 10_000;
 
 /**
  * The maximum number of directories to search below open files that are outside the workspace, such as a file in
- * `$HOME`.
+ * `$HOME`. The deepest are skipped, with a warning.
  */
 export const fallbackDirectoriesMax = 1000;
 

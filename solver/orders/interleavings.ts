@@ -29,7 +29,7 @@ export const blockedPosition = -1;
 
 /**
  * The maximum number of threads. Each edge is packed into one integer, with one byte for each index into the thread
- * positions.
+ * positions. A larger scenario is rejected.
  */
 export const threadsMax = 255;
 

@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import { setTimeout } from "node:timers/promises";
 import { QueryFailure } from "./session.ts";
 
-/** The most checks in a row that the server may refuse before the connection is given up. */
+/** The most checks in a row that the server may refuse before the connection is given up. The batch is then retried. */
 const refusedChecksMax = 4;
 
 export type SilenceSettings = {

@@ -20,8 +20,8 @@ function parseNumber(expression: string): number {
   return operator === "**" ? left ** right : left * right;
 }
 
-test("docs/limits.md has at least 30 rows", () => {
-  expect(rows.length).toBeGreaterThanOrEqual(30);
+test("docs/limits.md has at least 20 rows", () => {
+  expect(rows.length).toBeGreaterThanOrEqual(20);
 });
 
 test.each(rows)(

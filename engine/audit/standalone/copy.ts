@@ -1,6 +1,7 @@
 import type { Bytes } from "./bytes.ts";
 import type { AuditReport } from "./report.ts";
 
+/** A file that takes longer to arrive is reported as not checked. */
 const secondsMax = 60;
 /** A host may answer a burst of requests with HTTP 429. */
 const readsAtOnce = 8;

@@ -7,6 +7,7 @@ import { gunzipSync } from "node:zlib";
 /** The times that a file stores, in seconds since 1970, and the parts that describe its content. */
 type Unpacked = { readonly times: readonly number[]; readonly parts: readonly Buffer[] };
 
+/** In an archive that is larger when unpacked, file times count as a difference. */
 const unpackedBytesMax = 2 ** 30;
 
 /** Compressors that store no time, by their magic number. Node cannot read all of their formats. */

@@ -37,7 +37,10 @@ export class TimeoutError extends Error {}
 
 const defaultSeconds = 300;
 
-/** The time that a command's background processes get after it has exited, for example to flush a `tee`. */
+/**
+ * The time that a command's background processes get after it has exited, for example to flush a `tee`. They are then
+ * stopped, and `add` says so.
+ */
 const lingerMsMax = 2000;
 
 const pollMs = 250;

@@ -47,10 +47,10 @@ export function stringifyExactJson(json: ExactJson, indent = "\n"): string {
   return `{${fields.join()}${indent}}`;
 }
 
-/** The maximum nesting depth of arrays and objects. The parser recurses once per level. */
+/** The maximum nesting depth of arrays and objects. The parser recurses once per level. Deeper input is rejected. */
 export const jsonDepthMax = 500;
 
-/** The longest number, in characters. Parsing a bigint takes more than linear time. */
+/** The longest number, in characters. Parsing a bigint takes more than linear time. A longer one is rejected. */
 export const numberLengthMax = 100_000;
 
 /**

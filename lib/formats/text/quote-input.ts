@@ -1,4 +1,4 @@
-/** The maximum length of the text that a message quotes, in UTF-16 code units. */
+/** The maximum length of the text that a message quotes, in UTF-16 code units. The message gives the omitted length. */
 export const quotedLengthMax = 200;
 
 /**

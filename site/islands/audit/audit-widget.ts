@@ -26,7 +26,7 @@ import { getUnavailableVerdict } from "./verdicts.ts";
 
 const messages = auditMessages[pageLanguage];
 
-/** The time limit of each rerun. */
+/** The time limit of each rerun. It is then stopped, with a message. */
 const limitMilliseconds = 120_000;
 
 /**

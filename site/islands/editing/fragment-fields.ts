@@ -3,10 +3,15 @@
  * in `w1:n=24&seed=7`.
  */
 
-/** The maximum length of a fragment. Longer links may break when they are shared. */
+/**
+ * The maximum length of a fragment. Longer links may break when they are shared. They are neither created nor accepted.
+ */
 export const fragmentLengthMax = 8000;
 
-/** The longest edited file that a share link may carry, in UTF-16 code units. */
+/**
+ * The longest edited file that a share link may carry, in UTF-16 code units. A longer one is neither shared nor
+ * accepted.
+ */
 export const sharedTextLengthMax = 100_000;
 
 /** A letter for the widget and a version number, such as `w1:`. */

@@ -25,6 +25,7 @@ import "./scrubber-widget.ts";
 
 const messages = interleavingWidgetMessages[pageLanguage];
 const editingText = editingMessages[pageLanguage];
+/** A check that takes longer is stopped, with a message. */
 const limitMilliseconds = 60_000;
 
 /** The lab is the widget in which a reader edits a concurrency scenario and runs the model checker on it. */

@@ -17,6 +17,7 @@ import type { RerunPlan } from "./rerun-plan.ts";
 import { describeRerunResult } from "./result-lines.ts";
 
 const messages = rerunMessages[pageLanguage];
+/** A rerun that takes longer is stopped, with a message. */
 const limitMilliseconds = 60_000;
 
 /** `<rerun-here data-plan="…">` repeats a run in this browser and compares the result with the published bytes. */

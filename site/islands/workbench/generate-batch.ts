@@ -24,7 +24,7 @@ export type BatchGeneratorParams = {
 
 /**
  * The maximum batch size. It is the number of transfers that fit into one write in the other ledger systems that the
- * solver is compared with.
+ * solver is compared with. The field accepts no larger value.
  */
 export const countMax = 8190;
 export const seedMax = 0xffff_ffff;

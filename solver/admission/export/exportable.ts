@@ -2,7 +2,10 @@ import { createInputError } from "../../program/input-error.ts";
 import { findInitialViolations } from "../decide/initial-reasons.ts";
 import type { BatchDecision } from "../decide-batch.ts";
 
-/** The external checker, such as TLC, enumerates all orders, so an exported batch must be small. */
+/**
+ * The external checker, such as TLC, enumerates all orders, so an exported batch must be small. A larger one is
+ * rejected.
+ */
 const exportOperationsMax = 20;
 
 /** Throws if the problem is too large, or has no verdict to compare with the external tool's. */

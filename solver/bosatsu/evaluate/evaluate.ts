@@ -39,6 +39,7 @@ export type EvaluateOptions = {
   readonly hooks?: ValueHooks | undefined;
 } & MeterOptions;
 
+/** An evaluation that outgrew the call stack fails if it has more pending tasks. */
 const tasksMaxDefault = 4_000_000;
 
 /**

@@ -6,7 +6,7 @@ const tabStop = 4;
 
 /**
  * The maximum length of each of the three parts of an excerpt (before, inside and after the region), in UTF-16 code
- * units.
+ * units. The rest is replaced by `…`.
  */
 const excerptLengthMax = 400;
 

@@ -10,7 +10,10 @@ import type { BatchEntry } from "./model.ts";
 // A guarded write commits a whole batch in one statement, in which the server tests the bounds. It succeeds only if
 // `commitBatch` would admit every operation, and leaves every other verdict to `commitBatch`.
 
-/** How long after it was sent a statement may still begin to write, in milliseconds. */
+/**
+ * How long after it was sent a statement may still begin to write, in milliseconds. The batch then runs as a
+ * transaction.
+ */
 const statementAgeMsMax = 1000;
 
 /** How long a reading of the server's clock and catalog is used, in milliseconds. */
@@ -19,7 +22,7 @@ const probeIntervalMs = 10_000;
 /** Covers the drift between the two clocks within `probeIntervalMs`, in milliseconds. */
 const clockMarginMs = 50;
 
-/** The most batches that go straight to the transaction after a run of failed attempts. */
+/** The most batches that go straight to the transaction after a run of failed attempts. The next one tries again. */
 const skippedBatchesMax = 63;
 
 export type GuardedWriter = {

@@ -3,7 +3,10 @@ import { bisect } from "./bisect.ts";
 import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import type { BatchEntry } from "./model.ts";
 
-/** The maximum number of a batch's own operations that are set aside. More than that points to a common cause. */
+/**
+ * The maximum number of a batch's own operations that are set aside. More than that points to a common cause. Nothing
+ * is written then.
+ */
 const failedOperationsMax = 1000;
 
 export type IsolatedOutcome = CommitOutcome & {

@@ -6,7 +6,10 @@ import { QueryFailure, type QuerySession } from "../session.ts";
 /** The maximum number of restarts caused by other writers. */
 const conflictsMax = 100;
 
-/** The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. */
+/**
+ * The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. The batch then fails, and says
+ * if its commit is in doubt.
+ */
 const reconnectsMax = 10;
 
 /** No reconnect starts once failed attempts have taken this long in total, in milliseconds. */

@@ -8,7 +8,7 @@ import type { BalanceTable } from "./table.ts";
 
 /**
  * The base time for which a client may hold its locks without sending a statement, in milliseconds. `begin` adds one
- * millisecond per operation.
+ * millisecond per operation. The server then ends the transaction, and it is retried.
  */
 const idleMsMax = 60_000;
 

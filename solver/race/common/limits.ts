@@ -7,15 +7,19 @@ export const runsMaxDefault = 2000;
 export const stepsMaxDefault = 2000;
 
 /**
- * A call polls if it repeats the same statements with the same responses this often. That is more than `retriesMax`
- * and than most bounds on retries, whose loops are explored in full.
+ * A call polls if it repeats the same statements with the same responses this often. That is more than `retriesMax` and
+ * than most bounds on retries, whose loops are explored in full. After as many again, it is a livelock, which is not
+ * decided.
  */
 export const pollRepeatsMax = 150;
 
 /** How many attempts with the same responses a polling call makes before it yields to the other calls. */
 export const pollAttemptsMax = 2;
 
-/** The maximum number of polling loops in a race. Each new one restarts the exploration. */
+/**
+ * The maximum number of polling loops in a race. Each new one restarts the exploration. A race with more is not
+ * decided.
+ */
 export const loopsMax = 30;
 
 /** How long a call may run without sending a statement. */
@@ -24,15 +28,18 @@ export const idleMsMax = 10_000;
 /** How long a statement may take, not counting waits for locks. */
 export const statementMsMax = 60_000;
 
-/** The maximum number of retries that a transaction in a race file may request. */
+/** The maximum number of retries that a transaction in a race file may request. More are rejected. */
 export const retriesMax = 100;
 
-/** How long a call must be idle, with no timer or I/O of its own, before it is assumed to be waiting for another call. */
+/**
+ * How long a call must be idle, with no timer or I/O of its own, before it is assumed to be waiting for another call.
+ * The other calls then go on, and the result has a note.
+ */
 export const blockedMsMin = 1000;
 
 /**
- * Partial-order reduction skips interleavings that it considers equivalent. Before a race is reported as passing, up
- * to this many of them are run anyway, to check the reduction.
+ * Partial-order reduction skips interleavings that it considers equivalent. Before a race is reported as passing, up to
+ * this many of them are run anyway, to check the reduction. The others are only counted.
  */
 export const sampleMax = 8;
 
@@ -42,7 +49,10 @@ export const sampleMax = 8;
  */
 export const tableRunsMax = 50;
 
-/** With `--ignore-order ids`, the size of the range of each sequence that a call draws its ids from. */
+/**
+ * With `--ignore-order ids`, the size of the range of each sequence that a call draws its ids from. A call that needs
+ * more stops the race.
+ */
 export const idRangeMax = 10_000;
 
 /**
@@ -54,7 +64,10 @@ export const earlyReportRuns = 20;
 /** How long an application may compute without sending a statement, or take to start listening. */
 export const computingMsMax = 120_000;
 
-/** How long the proxy must be idle before a call is assumed to have sent all of its parallel queries. */
+/**
+ * How long the proxy must be idle before a call is assumed to have sent all of its parallel queries. A later one leaves
+ * the race undecided.
+ */
 export const silenceMs = 20;
 
 /**

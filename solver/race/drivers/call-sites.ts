@@ -5,7 +5,10 @@ import { promiseHooks } from "node:v8";
 import { toPortablePath } from "../common/portable-path.ts";
 import type { SourceRecorder, StatementSources } from "../result/diagnosis/sources.ts";
 
-/** How far up the stack to look for the application's code. A query builder adds many frames. */
+/**
+ * How far up the stack to look for the application's code. A query builder adds many frames. A statement from further
+ * up has no line.
+ */
 const framesMax = 60;
 
 /** Enough for the promise hook, Node.js's dispatch of it, `Promise.all`, and the code that creates the promise. */

@@ -46,6 +46,7 @@ const flagLetters: readonly (readonly [keyof PassFlags, string])[] = [
   ["hasIdRanges", "i"],
 ];
 
+/** A longer schedule is rejected. */
 const scheduleStepsMax = 100_000;
 
 const alphabet = "abcdefghijklmnopqrstuvwxyz";

@@ -53,6 +53,7 @@ const namespaces: Readonly<Record<SandboxProfile, readonly string[]>> = {
   "child processes, no nested sandbox": ["ipc", "uts", "net", "pid"],
 };
 
+/** If the probe takes longer, bubblewrap counts as not working, and the report says so. */
 const probeSecondsMax = 20;
 const problems = new Map<string, string | undefined>();
 

@@ -57,7 +57,7 @@ export type Proof =
   | { readonly tag: "proved" }
   | { readonly tag: "open"; readonly counterexample: Solution | undefined };
 
-/** The prover gives up after this many case splits. */
+/** The prover gives up after this many case splits. The recursion is then rejected as not proven to terminate. */
 const caseSplitsMax = 3_000;
 
 /** Returns whether the facts provably contradict each other, which means that the code that they guard is unreachable. */

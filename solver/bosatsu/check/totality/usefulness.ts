@@ -35,6 +35,7 @@ export type UsefulnessResult =
   /** The search gave up after `statesMax` states. */
   | { readonly tag: "undecided" };
 
+/** A match whose totality check needs more states is rejected as too complex. */
 const statesMax = 50_000;
 
 /**

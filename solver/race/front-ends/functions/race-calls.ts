@@ -118,7 +118,7 @@ async function raceInDatabase(
   };
 }
 
-/** Leaves room under the default `max_connections` of 100. */
+/** Leaves room under the default `max_connections` of 100. Further connections of a replay are opened on demand. */
 const replaySessionsMax = 60;
 
 /**

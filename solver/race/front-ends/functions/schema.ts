@@ -7,7 +7,7 @@ import { isStatement, readScript } from "../../sql/script.ts";
 import type { PgDriver } from "./application-driver.ts";
 import type { RaceOptions } from "./types.ts";
 
-/** How long a schema function may keep a client after it has returned. */
+/** How long a schema function may keep a client after it has returned. `expectNoRace` then throws. */
 const releaseSecondsMax = 10;
 
 /** Creates the tables and rows of a race, from SQL or with the application's migrations. */

@@ -21,7 +21,7 @@ type KindProgress = {
   readonly partners: Set<string>;
 };
 
-/** How many requests of one kind are tried, if their races are not decided. */
+/** How many requests of one kind are tried, if their races are not decided. The others are left out. */
 const attemptsMax = 3;
 
 /** How many kinds of later request each kind is tried against. */

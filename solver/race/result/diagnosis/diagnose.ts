@@ -21,7 +21,7 @@ import type { Diagnosis } from "./types.ts";
 import { isSameFailure } from "./window.ts";
 import { mayShareRow } from "./writes.ts";
 
-/** The most statements in a diagnosis. */
+/** The most statements in a diagnosis. The others appear only in the trace. */
 const statementsMax = 4;
 
 const noFinding: Finding = { tables: [], parts: [] };

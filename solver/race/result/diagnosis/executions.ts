@@ -10,7 +10,7 @@ export type Segment = { readonly call: number; readonly length?: number };
 
 export type SerialExecution = Execution & { readonly order: readonly number[] };
 
-/** With more calls than this, only some of the serial orders are compared. */
+/** With more calls than this, only some of the serial orders are compared. The diagnosis then has no `Result` line. */
 const permutedCallsMax = 5;
 
 /** Returns the execution in which the calls run one after another, if the result contains it. */
