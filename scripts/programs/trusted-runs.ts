@@ -5,7 +5,7 @@ import type { Environment } from "receipts/runs/requirements.ts";
  * The IDs of the runs that may execute outside the bubblewrap sandbox. They test this repository's own sample
  * applications, which connect only to `DATABASE_URL`.
  */
-const trustedRuns = ["race/shop/last-ticket"];
+const trustedRuns = ["race/shop/last-ticket", "race/shop/scan"];
 
 /**
  * Returns the environment variables that let a trusted run execute without bubblewrap. Returns undefined for any other

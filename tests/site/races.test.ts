@@ -220,10 +220,10 @@ describe("the race of the Node application", () => {
     "in %s, the page shows the command of the application's run",
     async (language) => {
       const page = await open(`${language}/demos/races/`);
-      const command = await page.locator("pre.typed", { hasText: "--serve" }).textContent();
+      const command = await page.locator("pre.typed", { hasText: "--scan" }).textContent();
       const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
       const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-      const run = runs.find(({ id }) => id === "race/shop/last-ticket");
+      const run = runs.find(({ id }) => id === "race/shop/scan");
       expect(args.trimEnd().split("\n")).toEqual(run?.command);
     },
   );

@@ -31,7 +31,7 @@ export function renderScanPage(
     // The digest covers the values of --header.
     const source = { path: title, sha256: "0".repeat(64) };
     const race = { ...redactRace(result, listHeaders(scan)), source };
-    return `<h2 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}</h2>
+    return `<h1 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}</h1>
 ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
   });
   return renderPage({
