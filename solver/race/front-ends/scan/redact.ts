@@ -16,8 +16,8 @@ const timePattern = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d(?:
 const portPattern = /(?<=\b(?:localhost|127\.0\.0\.1)):\d+/g;
 const longWordPattern = /[\w.+/$-]{16,}=*/g;
 
-/** A part of a name or a path, such as `oauth2`. A long word with any other part counts as random. */
-const namePartPattern = /^(?:[A-Za-z]*\d?|\d{1,3})$/;
+/** A part of a name or a path, such as `oauth2` or `userName`. A long word with any other part counts as random. */
+const namePartPattern = /^(?!.{24})(?:(?:[A-Z]*|[a-z]*(?:[A-Z][a-z]+)*)\d?|\d{1,3})$/;
 
 /**
  * Returns a function that replaces times, ports, the values of `headers` and random words in a text. Equal values get
