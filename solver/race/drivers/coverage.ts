@@ -160,11 +160,6 @@ export function findUncommitted(
   };
 }
 
-/** Returns the index of a call that sent no statement in one run, if any. The proxy checks this before it explores. */
-export function findSilentCall({ enabled }: ExecutedInterleaving): number | undefined {
-  return enabled.includes(false) ? enabled.indexOf(false) : undefined;
-}
-
 /** Returns a note for each rule that reads tables, none of which changes in any interleaving. */
 export function getUntestedNotes(
   rules: readonly RuleReads[],
@@ -174,11 +169,8 @@ export function getUntestedNotes(
 ): readonly Note[] {
   return rules.flatMap(({ name, relations }) => {
     const readTables = tables.filter(({ oid }) => relations.has(oid));
-    if (
-      readTables.length === 0 ||
-      readTables.some((table) => isChanged(level, tables.indexOf(table)))
-    )
-      return [];
+    const readsChanges = readTables.some((table) => isChanged(level, tables.indexOf(table)));
+    if (readTables.length === 0 || readsChanges) return [];
     const names = readTables.map((table) => table.name).join(", ");
     return createUntestedNote(
       `no call changes a table that the rule${name === undefined ? "" : ` "${name}"`} reads (${names}). ${advice}`,

@@ -67,6 +67,11 @@ export type Loop = {
   readonly isFinite: boolean;
 };
 
+/** Returns the participants that can take the next step. */
+export function listEnabled(enabled: readonly boolean[]): readonly number[] {
+  return [...enabled.keys()].filter((participantIndex) => enabled[participantIndex]);
+}
+
 /**
  * Returns whether a statement wrote to a table in a step. Its command tag (`done`) reveals a write that changes no
  * value, and comparing the committed rows reveals a write made inside a function.

@@ -170,10 +170,7 @@ function endsWithAttempt({ entries, varying }: CallHistory, { context, attempt }
   );
 }
 
-function toEntry(
-  exchange: Exchange,
-  varying: VaryingValues,
-): Omit<Entry, "hasWritten" | "otherStepCount"> {
+function toEntry(exchange: Exchange, varying: VaryingValues) {
   const { statement, response } = exchange;
   const statementKey = toStatementKey(statement, varying);
   const masked = toRaceResponse(statement.text, response, varying);

@@ -4,7 +4,7 @@ import { RaceProblem } from "../common/problem.ts";
 import { resumeProcess } from "../database/pause-process.ts";
 import type { RaceDatabaseState } from "./database-state.ts";
 import { createLockTimeoutError, NeedsTemplateError } from "./execute.ts";
-import type { ExecutedStep } from "./executed-step.ts";
+import { type ExecutedStep, listEnabled } from "./executed-step.ts";
 import { createFairScheduler, toSentStatement } from "./fairness.ts";
 import {
   type CallOutcome,
@@ -109,7 +109,9 @@ async function attemptInterleaving(
     const enabled = participants.map((participant) => getNextRequest(participant) !== undefined);
     const steps = await runSteps(interleaving, enabled, options);
     await dbState.idRanges.finish();
-    rethrowRaceProblems(participants);
+    // A `RaceProblem` is an error in the race, and not an outcome.
+    for (const { ended } of participants)
+      if (ended?.ok === false && ended.error instanceof RaceProblem) throw ended.error;
     const ended = participants.map((participant) =>
       participant.requests.length > 0 ? undefined : participant.ended,
     );
@@ -137,10 +139,7 @@ async function runSteps(
     : observedSteps;
   const steps: ExecutedStep[] = [];
   for (let enabled = initiallyEnabled; enabled.includes(true); ) {
-    const participantIndex = choose(
-      steps.length,
-      [...enabled.keys()].filter((index) => enabled[index]),
-    );
+    const participantIndex = choose(steps.length, listEnabled(enabled));
     const participant = participants[participantIndex];
     const request = participant === undefined ? undefined : getNextRequest(participant);
     if (participant === undefined || request === undefined)
@@ -164,13 +163,6 @@ async function runSteps(
   }
   dbState.loops.push(...scheduler.getNewLoops());
   return steps;
-}
-
-/** Rethrows a participant's `RaceProblem`, which is an error in the race and not an outcome. */
-function rethrowRaceProblems(participants: readonly Participant[]): void {
-  for (const { ended } of participants) {
-    if (ended?.ok === false && ended.error instanceof RaceProblem) throw ended.error;
-  }
 }
 
 /**
@@ -197,11 +189,11 @@ async function explainStuck(
       "select pg_blocking_pids($1) as pids",
       [waiting.session.process],
     );
-    const holders = participants.flatMap((participant) =>
-      [...participant.sessions].some(({ process }) => rows[0]?.pids.includes(process))
-        ? [participant.name]
-        : [],
-    );
+    const holders = participants
+      .filter(({ sessions }) =>
+        [...sessions].some(({ process }) => rows[0]?.pids.includes(process)),
+      )
+      .map((holder) => holder.name);
     const holderNames = holders.includes(name)
       ? `another connection of ${name}`
       : holders.join(" and ") || "a connection outside the calls";

@@ -59,17 +59,12 @@ export function createSchedule(
   names: readonly string[],
   steps: readonly ScheduleStep[],
 ): Schedule {
-  const statementChecksums = names.map((_, index) =>
-    computeChecksum(
-      steps
-        .filter(({ participantIndex }) => participantIndex === index)
-        .map(({ statement }) => [
-          toStableText(statement.begin ?? ""),
-          toStableText(statement.text),
-        ]),
-      6,
-    ),
-  );
+  const statementChecksums = names.map((_, index) => {
+    const texts = steps
+      .filter(({ participantIndex }) => participantIndex === index)
+      .map(({ statement: { begin = "", text } }) => [toStableText(begin), toStableText(text)]);
+    return computeChecksum(texts, 6);
+  });
   return {
     ...pass,
     steps: steps.map(({ participantIndex }) => participantIndex),
@@ -109,15 +104,11 @@ export function parseSchedule(text: string): Result<Schedule, string> {
     participantIndex: fromLetters(letters),
     length: Number(count),
   }));
-  if (
-    level === undefined ||
-    turns.reduce((sum, { length }) => sum + length, 0) > scheduleStepsMax
-  ) {
-    return {
-      ok: false,
-      error:
-        "not a schedule. Copy all of the one that a failing race prints, such as rc-a1b4a3-5d1-7f3a21-91bc04.",
-    };
+  const stepCount = turns.reduce((sum, { length }) => sum + length, 0);
+  if (level === undefined || stepCount > scheduleStepsMax) {
+    const error =
+      "not a schedule. Copy all of the one that a failing race prints, such as rc-a1b4a3-5d1-7f3a21-91bc04.";
+    return { ok: false, error };
   }
   const hasFlag = (flag: keyof PassFlags) =>
     flagLetters.some(([name, letter]) => name === flag && flags.includes(letter));

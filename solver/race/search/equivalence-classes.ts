@@ -1,6 +1,6 @@
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { AssumptionError } from "../common/assumptions.ts";
-import { sampleMax, tableRunsMax } from "../common/limits.ts";
+import { tableRunsMax } from "../common/limits.ts";
 import { UndecidedError } from "../common/problem.ts";
 import {
   createBoundedReason,
@@ -93,7 +93,10 @@ export async function exploreClasses(
     const { preemptionsMax = Number.POSITIVE_INFINITY } = dbState.mode;
     const context = { root, predict, onBound, runPrefix };
     const isComplete = await searchByPreemptions(context, preemptionsMax);
-    if (!exploration.hasViolation) await runSample(exploration, root, preemptionsMax);
+    // Run some of the skipped interleavings, to check the predictions.
+    const { hasViolation, executedKeys } = exploration;
+    const sample = hasViolation ? [] : sampleInterleavings(root, executedKeys, preemptionsMax);
+    for (const interleaving of sample) await runAndRecord(exploration, interleaving, true);
     if (isComplete) preemptions = undefined;
     else undecided = createBoundedReason(preemptionsMax);
   } catch (error) {
@@ -115,18 +118,6 @@ function getStrictness({ dbState, options, failed, rows }: LevelSearch): Depende
     rows,
     tableRuns: triesTables ? Math.min(tableRunsMax, options.runsMax) : undefined,
   };
-}
-
-/** Runs some of the skipped interleavings, to check the predictions. */
-async function runSample(
-  exploration: Exploration,
-  root: ExplorationState,
-  preemptionsMax: number,
-): Promise<void> {
-  const wasExecuted = (interleaving: readonly number[]) =>
-    exploration.executedKeys.has(interleaving.join());
-  for (const interleaving of sampleInterleavings(root, sampleMax, wasExecuted, preemptionsMax))
-    await runAndRecord(exploration, interleaving, true);
 }
 
 /** Blames a wrong prediction on the row footprints if they were in use, since those of tables may still be right. */

@@ -1,10 +1,10 @@
-import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import type { AssumptionError, FailedAssumptions } from "../common/assumptions.ts";
 import { type CheckedEnd, getFailureKind, type Violation } from "../common/violation.ts";
 import type { RaceDatabaseState } from "../scheduler/database-state.ts";
 import type { CallOutcome, RaceCall } from "../scheduler/participant.ts";
-import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { ExecutedInterleaving, InterleavingOptions } from "../scheduler/run-interleaving.ts";
 import type { VaryingValues } from "../scheduler/varying.ts";
 import type { ExplorationResult } from "./graph.ts";
 import type { RowKnowledge } from "./row-dependence.ts";
@@ -17,8 +17,7 @@ export type RepeatableInterleaving = ExecutedInterleaving & {
 /** Returns the indexes of the rules that an interleaving breaks. */
 export type RuleChecker = (executed: RepeatableInterleaving) => Promise<readonly number[]>;
 
-export type LevelOptions = {
-  readonly level: RaceLevel["level"];
+export type LevelOptions = Pick<InterleavingOptions, "level" | "connectionsMax" | "before"> & {
   readonly checkRules: RuleChecker;
   /** Returns how the interleaving that was checked last breaks a built-in rule. */
   readonly getViolation?: () => Violation | undefined;
@@ -42,12 +41,8 @@ export type LevelOptions = {
   readonly stopsAtFirst?: boolean | undefined;
   /** Whether to stop at wrong data, and to search on after any other failure as if there had been none. */
   readonly stopsAtWrongData?: boolean | undefined;
-  /** How many connections all calls may have at a time. */
-  readonly connectionsMax?: number | undefined;
   /** Returns the HTTP status or the exit code of a call, for the result. */
   readonly formatStatus?: ((outcome: CallOutcome) => string) | undefined;
-  /** Called before every interleaving. */
-  readonly before?: (() => unknown) | undefined;
   /** Called after the rules were checked, with the object that represents the outcome in the graph. */
   readonly onOutcome?: ((end: RaceEnd) => void) | undefined;
   /** Called after every interleaving. */

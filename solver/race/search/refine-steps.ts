@@ -29,8 +29,7 @@ type Holdings = {
   readonly unknownTables: Set<number>;
 };
 
-type Refinement = {
-  readonly schema: RaceSchema;
+type Refinement = Pick<RaceDatabaseState, "schema" | "idRanges"> & {
   readonly findings: RowFindings;
   readonly holdings: Map<number, Holdings>;
   /** The participants that have waited in a statement that is not understood. */
@@ -53,9 +52,19 @@ export async function checkWithRows(
     text: statement.text,
     values: statement.parameters,
   }));
-  const refined = refineSteps(steps, knownSteps, await dbState.analyzeRows(queries), dbState);
-  const brokenRules = await observeRules(dbState, refined.findings.orderedTables, checkRules);
-  return { steps: refined.steps, brokenRules, rowFindings: refined.findings };
+  const analyses = await dbState.analyzeRows(queries);
+  const findings: RowFindings = { orderedTables: new Set(), serializableTables: new Set() };
+  const refinement: Refinement = {
+    ...dbState,
+    findings,
+    holdings: new Map(),
+    unknownWaiters: new Set(),
+  };
+  const refined = steps.map((step, index) =>
+    refineStep(refinement, step, knownSteps[index], analyses[index]),
+  );
+  const brokenRules = await observeRules(dbState, findings.orderedTables, checkRules);
+  return { steps: refined, brokenRules, rowFindings: findings };
 }
 
 function mayChangeCatalog({ statement, observation }: ExecutedStep): boolean {
@@ -85,42 +94,27 @@ async function observeRules(
   return result;
 }
 
-/**
- * Adds row footprints to the newly observed steps of an interleaving. `knownSteps` supply the observations of the
- * leading steps, and `analyses` has an entry for each step.
- */
-function refineSteps(
-  steps: readonly ExecutedStep[],
-  knownSteps: readonly ExecutedStep[],
-  analyses: readonly (StatementAnalysis | undefined)[],
-  dbState: RaceDatabaseState,
-): { readonly steps: readonly ExecutedStep[]; readonly findings: RowFindings } {
-  const { schema } = dbState;
-  const findings: RowFindings = { orderedTables: new Set(), serializableTables: new Set() };
-  const refinement: Refinement = {
-    schema,
-    findings,
-    holdings: new Map(),
-    unknownWaiters: new Set(),
+/** Adds row footprints to a newly observed step. For any other step, `knownStep` supplies the observation. */
+function refineStep(
+  refinement: Refinement,
+  step: ExecutedStep,
+  knownStep: ExecutedStep | undefined,
+  planned: StatementAnalysis | undefined,
+): ExecutedStep {
+  const observation = step.observation ?? knownStep?.observation;
+  if (observation === undefined) throw new Error(`${step.statement.text} was not observed`);
+  const analysis = explainsLocks(planned, observation, refinement.schema) ? planned : undefined;
+  recordFindings(refinement, { ...step, observation }, analysis);
+  const rows = analysis && getStatementRows(step, observation, analysis, refinement);
+  const accessSets = observation.accessSets.map((access, position) =>
+    refineAccess(refinement, access, position === 0 ? rows : undefined),
+  );
+  if (!observation.holdsLocks) refinement.holdings.delete(step.participantIndex);
+  return {
+    ...step,
+    columnSignatures: planned && getColumnSignatures(planned.footprint),
+    observation: step.observation && { ...observation, accessSets },
   };
-  const refinedSteps = steps.map((step, index): ExecutedStep => {
-    const observation = step.observation ?? knownSteps[index]?.observation;
-    if (observation === undefined) throw new Error(`step ${index} was not observed`);
-    const planned = analyses[index];
-    const analysis = explainsLocks(planned, observation, schema) ? planned : undefined;
-    recordFindings(refinement, { ...step, observation }, analysis);
-    const rows = analysis && getStatementRows(step, observation, analysis, dbState);
-    const accessSets = observation.accessSets.map((access, position) =>
-      refineAccess(refinement, access, position === 0 ? rows : undefined),
-    );
-    if (!observation.holdsLocks) refinement.holdings.delete(step.participantIndex);
-    return {
-      ...step,
-      columnSignatures: planned && getColumnSignatures(planned.footprint),
-      observation: step.observation && { ...observation, accessSets },
-    };
-  });
-  return { steps: refinedSteps, findings };
 }
 
 /**
@@ -167,11 +161,9 @@ function recordFindings(
     ),
   ];
   for (const oid of ordered) findings.orderedTables.add(oid);
-  const serializable = accessSets.filter(
-    ({ kind, mayBeSerializable }) => kind === "statement" && mayBeSerializable,
-  );
-  for (const oid of serializable.flatMap(({ reads }) => [...reads]))
-    findings.serializableTables.add(oid);
+  for (const { kind, mayBeSerializable, reads } of accessSets)
+    if (kind === "statement" && mayBeSerializable)
+      for (const oid of reads) findings.serializableTables.add(oid);
 }
 
 /** Returns the tables that a session may have read in a step in a way that is not understood. */
@@ -199,7 +191,7 @@ function getStatementRows(
   step: ExecutedStep,
   { accessSets: [access], resumesSession }: StepObservation,
   { footprint }: StatementAnalysis,
-  { schema, idRanges }: RaceDatabaseState,
+  { schema, idRanges }: Refinement,
 ): RowFootprint | undefined {
   const response = getOwnResponse(step);
   if (access?.kind !== "statement" || access.mayBeSerializable || access.affectsLockQueue)
@@ -240,11 +232,9 @@ function refineAccess(
   return { ...access, rows };
 }
 
-function getOwnResponse({
-  participantIndex,
-  responses: [first],
-}: ExecutedStep): QueryResponse | undefined {
-  return first?.[0] === participantIndex ? first[1] : undefined;
+function getOwnResponse(step: ExecutedStep): QueryResponse | undefined {
+  const [responder, response] = step.responses[0] ?? [];
+  return responder === step.participantIndex ? response : undefined;
 }
 
 /** Returns the number of rows that a statement returned or wrote, from its command tag. */

@@ -11,7 +11,7 @@ import {
   type ScheduleStep,
   toLetters,
 } from "../scheduler/schedule.ts";
-import type { CheckedInterleaving, ExplorationResult, StepGraph } from "./graph.ts";
+import type { ExplorationResult, StepGraph } from "./graph.ts";
 import type { LevelOptions, LevelSearch } from "./options.ts";
 import { createRunner } from "./runner.ts";
 
@@ -44,7 +44,10 @@ export async function replayLevel(
     const checked = await retryWithoutFailedAssumptions("pass", failed, attempt);
     // The rules are not checked if a call is blocked forever.
     assertSameSteps(schedule, names, checked.steps);
-    return { graph: toGraph(checked), undecided: replayedReason, runs: replaying.runs };
+    let graph: StepGraph = { steps: [], end: checked.end };
+    for (const step of checked.steps.toReversed())
+      graph = { steps: [{ step, next: graph }], end: undefined };
+    return { graph, undecided: replayedReason, runs: replaying.runs };
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
     return { graph: { steps: [], end: undefined }, undecided: error.reason, runs: 0 };
@@ -123,12 +126,5 @@ function assertSameSteps(
   throw new ScheduleMismatchError(
     `the statements of ${changedNames.join(" and ")} have changed`,
     `, or replay ${formatSchedule(current)} to take the same steps with the new statements`,
-  );
-}
-
-function toGraph({ steps, end }: CheckedInterleaving): StepGraph {
-  return steps.reduceRight<StepGraph>(
-    (next, step) => ({ steps: [{ step, next }], end: undefined }),
-    { steps: [], end },
   );
 }

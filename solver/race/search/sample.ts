@@ -1,4 +1,6 @@
-import { type ExplorationState, getEnabledParticipants } from "./states.ts";
+import { sampleMax } from "../common/limits.ts";
+import { listEnabled } from "../scheduler/executed-step.ts";
+import type { ExplorationState } from "./states.ts";
 
 /** Chooses the next participant from the enabled ones, given the participant of the last step or -1. */
 type SchedulingPolicy = (enabled: readonly number[], lastParticipant: number) => number | undefined;
@@ -8,24 +10,21 @@ type SchedulingPolicy = (enabled: readonly number[], lastParticipant: number) =>
  * ones: round-robin, reverse round-robin, and always the last enabled participant.
  */
 const extremePolicies: readonly SchedulingPolicy[] = [
-  (enabled, lastParticipant) =>
-    enabled.find((participantIndex) => participantIndex > lastParticipant) ?? enabled[0],
-  (enabled, lastParticipant) =>
-    enabled.findLast((participantIndex) => participantIndex < lastParticipant) ?? enabled.at(-1),
+  (enabled, last) => enabled.find((index) => index > last) ?? enabled[0],
+  (enabled, last) => enabled.findLast((index) => index < last) ?? enabled.at(-1),
   (enabled) => enabled.at(-1),
 ];
 
-/** The maximum number of attempts per requested sample. An attempt may yield an interleaving that has already been run. */
-const drawsPerSample = 8;
+/** The maximum number of attempts. An attempt may yield an interleaving that has already been run. */
+const drawsMax = 8 * sampleMax;
 
 /**
- * Picks up to `count` interleavings that have not been run yet from a state graph that contains all those with at
- * most `preemptionsMax` preemptions. The choice is deterministic.
+ * Picks up to `sampleMax` interleavings that are not in `executedKeys` from a state graph that contains all those with
+ * at most `preemptionsMax` preemptions. The choice is deterministic.
  */
 export function sampleInterleavings(
   root: ExplorationState,
-  count: number,
-  wasRun: (interleaving: readonly number[]) => boolean,
+  executedKeys: ReadonlySet<string>,
   preemptionsMax: number,
 ): readonly (readonly number[])[] {
   let seed = 1;
@@ -35,9 +34,10 @@ export function sampleInterleavings(
     return enabled[Math.floor((seed / 2_147_483_647) * enabled.length)];
   };
   const interleavings = new Map<string, readonly number[]>();
-  for (let index = 0; index < count * drawsPerSample && interleavings.size < count; index += 1) {
+  for (let index = 0; index < drawsMax && interleavings.size < sampleMax; index += 1) {
     const interleaving = buildInterleaving(root, extremePolicies[index] ?? random, preemptionsMax);
-    if (!wasRun(interleaving)) interleavings.set(interleaving.join(), interleaving);
+    if (!executedKeys.has(interleaving.join()))
+      interleavings.set(interleaving.join(), interleaving);
   }
   return [...interleavings.values()];
 }
@@ -50,7 +50,7 @@ function buildInterleaving(
   const interleaving: number[] = [];
   let preemptions = 0;
   for (let state: ExplorationState | undefined = root; state !== undefined; ) {
-    const enabled = getEnabledParticipants(state);
+    const enabled = listEnabled(state.enabled);
     const last: number = interleaving.at(-1) ?? -1;
     const canContinue: boolean = enabled.includes(last);
     const participantIndex: number | undefined =

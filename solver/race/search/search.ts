@@ -1,4 +1,5 @@
-import { type ExplorationState, getEnabledParticipants, type StateSpace } from "./states.ts";
+import { listEnabled } from "../scheduler/executed-step.ts";
+import type { ExplorationState, StateSpace } from "./states.ts";
 
 /** A prefix of an interleaving, as a linked list from its last step back to its first. */
 type Path = {
@@ -32,9 +33,7 @@ export async function searchByPreemptions(
 ): Promise<boolean> {
   const start: Path = { state: context.root, participantIndex: -1, previous: undefined };
   const visitedStates: VisitedStates = new Map();
-  let moves = getEnabledParticipants(start.state).map(
-    (participantIndex): Move => [start, participantIndex],
-  );
+  let moves = listEnabled(start.state.enabled).map((first): Move => [start, first]);
   for (let preemptions = 0; moves.length > 0 && preemptions <= preemptionsMax; preemptions += 1) {
     moves = await visitAll(context, moves.toReversed(), visitedStates);
     context.onBound(preemptions);
@@ -58,12 +57,10 @@ async function visitAll(
     const lastParticipants = visitedStates.get(state) ?? new Set();
     if (lastParticipants.has(participantIndex)) continue;
     visitedStates.set(state, lastParticipants.add(participantIndex));
-    const enabled = getEnabledParticipants(state);
+    const enabled = listEnabled(state.enabled);
     for (const next of enabled.toReversed()) {
-      (next !== participantIndex && enabled.includes(participantIndex)
-        ? preemptingMoves
-        : stack
-      ).push([path, next]);
+      const isPreemption = next !== participantIndex && enabled.includes(participantIndex);
+      (isPreemption ? preemptingMoves : stack).push([path, next]);
     }
   }
   return preemptingMoves;

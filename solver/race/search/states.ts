@@ -15,6 +15,8 @@ type StepEvent = {
   readonly accessSets: readonly AccessSet[];
   /** The steps of the interleaving in which it was observed. */
   readonly origin: readonly ExecutedStep[];
+  /** A cache of whether it depends on other events. */
+  readonly dependence: Map<StepEvent, boolean>;
 };
 
 /** A set of events that have happened. Every ordering of these events that respects their causes leads to this state. */
@@ -61,17 +63,11 @@ export function createStateSpace(
   const candidates = new Map<string, StepEvent[]>();
   const getKey = (state: ExplorationState, participantIndex: number) =>
     `${participantIndex} ${state.frontier[participantIndex]}`;
-  /**
-   * A cache of `isDependent`: `dependence[a].get(b)` tells whether the event with id `a` depends on the event with id
-   * `b`.
-   */
-  const dependence: Map<number, boolean>[] = [];
-  const dependsOn = (event: StepEvent, other: StepEvent) => {
-    const cached = dependence[event.id];
-    const isDependentOnOther =
-      cached?.get(other.id) ?? isDependent(event.accessSets, other.accessSets, strictness);
-    cached?.set(other.id, isDependentOnOther);
-    return isDependentOnOther;
+  let eventCount = 0;
+  const dependsOn = ({ dependence, accessSets }: StepEvent, other: StepEvent) => {
+    const result = dependence.get(other) ?? isDependent(accessSets, other.accessSets, strictness);
+    dependence.set(other, result);
+    return result;
   };
   const addEdge = (previousState: ExplorationState, event: StepEvent): StateEdge => {
     const didRun = (participantIndex: number) =>
@@ -117,17 +113,12 @@ export function createStateSpace(
           isDependent(other.accessSets, accessSets, strictness),
         ),
       );
-      const event = { id: dependence.push(new Map()) - 1, causes, step, accessSets, origin };
+      const event = { id: eventCount++, causes, step, accessSets, origin, dependence: new Map() };
       const key = getKey(state, step.participantIndex);
       candidates.set(key, [...(candidates.get(key) ?? []), event]);
       return addEdge(state, event);
     },
   };
-}
-
-/** Returns the participants that can take a step in a state. */
-export function getEnabledParticipants({ enabled }: ExplorationState): readonly number[] {
-  return [...enabled.keys()].filter((participantIndex) => enabled[participantIndex]);
 }
 
 function getPastEvents(state: ExplorationState): readonly StepEvent[] {

@@ -91,7 +91,12 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
     else if (token.kind !== "meta") appendToken(draft, token, startLine);
     isLineStart = token.kind === "space" && (isLineStart || token.text.includes("\n"));
   }
-  if (!isOutermost(draft) && problems.length === 0) problems.push(createUnclosedProblem(draft));
+  const unclosed = draft.parenthesisDepth > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
+  if (!isOutermost(draft) && problems.length === 0)
+    problems.push({
+      line: draft.line,
+      message: `this statement has ${unclosed} that is not closed`,
+    });
   finishStatement();
   return { items, problems };
 }
@@ -127,11 +132,6 @@ function createDraft(): PartialStatement {
 
 function isOutermost({ parenthesisDepth, blockDepth }: PartialStatement): boolean {
   return parenthesisDepth === 0 && blockDepth === 0;
-}
-
-function createUnclosedProblem({ line, parenthesisDepth }: PartialStatement): FileProblem {
-  const construct = parenthesisDepth > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
-  return { line, message: `this statement has ${construct} that is not closed` };
 }
 
 function startsStatement(sql: string, offset: number): boolean {

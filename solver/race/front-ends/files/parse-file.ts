@@ -136,12 +136,8 @@ function parseRule(
   }
   const names = transactions.map(({ name }) => name);
   for (const { transactionName, column, isSampleAdjacent } of findPlaceholders(statement.text)) {
-    if (
-      transactionName === undefined
-        ? !isSampleAdjacent
-        : findName(names, transactionName) !== undefined
-    )
-      continue;
+    if (transactionName === undefined && !isSampleAdjacent) continue;
+    if (transactionName !== undefined && findName(names, transactionName) !== undefined) continue;
     const suggestions = names.map((name) => `/*${name}.${column}*/`).join(" or ");
     reportProblem(
       statement.line,

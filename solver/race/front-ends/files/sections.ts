@@ -1,4 +1,4 @@
-import { controlsTransaction, isCommand } from "../../sql/command.ts";
+import { type Command, controlsTransaction, isCommand } from "../../sql/command.ts";
 import {
   type FileProblem,
   isStatement,
@@ -38,6 +38,8 @@ export const markerSyntax: Readonly<Record<SectionKind, string>> = {
 export const transactionMarkerPattern =
   /^([\p{L}_][\p{L}\p{N}_$-]*)(?:(?: ?, ?| )retr(?:y|ies) (\d+))?$/iu;
 
+const ddlCommands: readonly Command[] = ["create", "alter", "drop", "comment", "grant", "copy"];
+
 /** A comment that starts like a section marker. `isExact` is true if it also has the marker's full syntax. */
 type MarkerCandidate = Omit<Section, "statements"> & { readonly isExact: boolean };
 
@@ -69,18 +71,8 @@ export function splitSections(source: string): SplitResult {
   const sections: Section[] = [];
   const problems = [...script.problems];
   const warnings: FileProblem[] = [];
-  const keywords = items.flatMap((item) =>
-    "kind" in item && item.kind === "transaction" && item.isExact ? [item.keyword] : [],
-  );
-  const spelling = ["transaction", "TRANSACTION"].find(
-    (variant) => keywords.filter((keyword) => keyword === variant).length >= 2,
-  );
-  const fileContext = { sections, spelling, hasTooFewMarkers: keywords.length < 2 };
   const handleCandidate = (candidate: MarkerCandidate, index: number) => {
-    const classification = classifyCandidate(candidate, {
-      ...fileContext,
-      ...getLocalContext(items, index),
-    });
+    const classification = classifyCandidate(candidate, getContext(items, index, sections));
     if (classification.endsWith("marker")) sections.push({ ...candidate, statements: [] });
     const message = getDiagnostics(candidate)[classification];
     if (message === undefined) return;
@@ -130,23 +122,29 @@ function isMisspelled(word: string): boolean {
   return unmatchedLetters.length <= 1 && !/^(translations?|transactional)$/.test(word);
 }
 
-function getLocalContext(
+function getContext(
   items: readonly (ScriptStatement | MarkerCandidate)[],
   index: number,
-): Pick<CandidateContext, "followingStatements" | "isInTransactionBlock"> {
-  const end = items.findIndex(
-    (item, itemIndex) => itemIndex > index && "kind" in item && item.isExact,
+  sections: readonly Section[],
+): CandidateContext {
+  const isMarker = (item: ScriptStatement | MarkerCandidate) => "kind" in item && item.isExact;
+  const keywords = items.flatMap((item) =>
+    "kind" in item && item.kind === "transaction" && item.isExact ? [item.keyword] : [],
   );
-  const followingStatements = items
-    .slice(index + 1, end < 0 ? undefined : end)
-    .filter((item) => "text" in item);
+  const end = items.findIndex((item, itemIndex) => itemIndex > index && isMarker(item));
+  const following = items.slice(index + 1, end < 0 ? undefined : end);
   const commands = items.map((item) => ("text" in item ? item.command : "empty"));
   const previousControl = commands.slice(0, index).findLast(controlsTransaction);
   const nextControl = commands.slice(index).find(controlsTransaction);
   return {
-    followingStatements,
+    sections,
+    followingStatements: following.filter((item) => "text" in item),
     isInTransactionBlock:
       previousControl === "begin" && nextControl !== undefined && nextControl !== "begin",
+    spelling: ["transaction", "TRANSACTION"].find(
+      (variant) => keywords.filter((keyword) => keyword === variant).length >= 2,
+    ),
+    hasTooFewMarkers: keywords.length < 2,
   };
 }
 
@@ -181,7 +179,7 @@ function classifyTransaction(
 ): Classification {
   const { followingStatements, spelling = keyword, hasTooFewMarkers } = context;
   const [next] = followingStatements;
-  const precedesNonDdlStatement = next !== undefined && !isDdlStatement(next);
+  const precedesNonDdlStatement = next !== undefined && !ddlCommands.includes(next.command);
   if (isExact && keyword === spelling) return "marker";
   if (isExact && mayStartTransaction(context)) return "ambiguous marker";
   if (isExact) return precedesNonDdlStatement ? "ambiguous comment" : "comment";
@@ -210,10 +208,6 @@ function classifyRule(
   }
   if (!isQuery || followingStatements.length > 1 || isInSetup) return "comment";
   return isCapitalized(keyword) ? "ambiguous comment" : "mistyped";
-}
-
-function isDdlStatement({ command }: ScriptStatement): boolean {
-  return isCommand(command, "create", "alter", "drop", "comment", "grant", "copy");
 }
 
 /** Returns whether a word is capitalized like the start of a sentence. */

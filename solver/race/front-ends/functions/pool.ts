@@ -1,8 +1,11 @@
-import type pg from "pg";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import pg from "pg";
 import { isServerError } from "../../database/session.ts";
 import { traceQuery } from "../../drivers/call-sites.ts";
 import type { CallConnection } from "../../scheduler/participant.ts";
-import type { PgDriver } from "./application-driver.ts";
+
+export type PgDriver = Pick<typeof pg, "Pool" | "Client" | "DatabaseError">;
 
 type OpenConnection = () => Promise<WatchedConnection>;
 
@@ -34,6 +37,22 @@ const unreachableConfig = {
 
 /** The fields that `pg` reads from a query. They may be getters of a class, as in SQL template tags. */
 const queryFields = ["text", "values", "name", "rowMode", "types", "queryMode", "binary"];
+
+/**
+ * Returns the application's `pg` module, which may be a different copy from ours. That copy is needed because the
+ * application uses `instanceof` with its classes, and may have configured its type parsers.
+ */
+export function loadApplicationDriver(): PgDriver {
+  try {
+    const driver: unknown = createRequire(join(process.cwd(), "package.json"))("pg");
+    if (typeof driver === "object" && driver !== null && "Pool" in driver && "Client" in driver) {
+      return driver as PgDriver;
+    }
+  } catch {
+    // The application has no `pg` of its own: it uses another driver, or its query builder bundles one.
+  }
+  return pg;
+}
 
 /**
  * Returns a `pg.Pool` from the application's copy of `pg` that sends its statements to the race's scheduler.

@@ -9,7 +9,7 @@ import { openDatabaseState, type RaceDatabaseState } from "../../scheduler/datab
 import type { Schedule } from "../../scheduler/schedule.ts";
 import { raceLevel } from "../../search/race-level.ts";
 import { createActivityTracker } from "./activity.ts";
-import { loadApplicationDriver } from "./application-driver.ts";
+import { loadApplicationDriver } from "./pool.ts";
 import {
   type CallsRaceResult,
   type CallTransport,

@@ -6,8 +6,8 @@ import type { CoverageOptions } from "../../drivers/coverage.ts";
 import { runRace } from "../../drivers/run-race.ts";
 import { withChangedTables } from "../../result/changed-tables.ts";
 import type { RaceMode } from "../../scheduler/race-mode.ts";
-import type { PgDriver } from "./application-driver.ts";
 import { createExpectedErrorMatcher } from "./expected-errors.ts";
+import type { PgDriver } from "./pool.ts";
 import { createRuleCheck } from "./rule.ts";
 import type { RaceOptions } from "./types.ts";
 

@@ -10,8 +10,7 @@ import { formatShare } from "../../result/text/inconclusive-rules.ts";
 import type { RaceDatabaseState } from "../../scheduler/database-state.ts";
 import type { CallConnection } from "../../scheduler/participant.ts";
 import { describeStatement } from "../../sql/describe.ts";
-import type { PgDriver } from "./application-driver.ts";
-import { createRacePool } from "./pool.ts";
+import { createRacePool, type PgDriver } from "./pool.ts";
 import type { RaceOptions } from "./types.ts";
 
 const untestedAdvice = "Check that the calls do their work, and do not return early.";

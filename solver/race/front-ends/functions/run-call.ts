@@ -6,9 +6,8 @@ import type { CallConnection, RaceCall, SchedulerControls } from "../../schedule
 import { describeStatement } from "../../sql/describe.ts";
 import { toDisconnectStatement } from "../../sql/step-text.ts";
 import type { ActivityTracker } from "./activity.ts";
-import type { PgDriver } from "./application-driver.ts";
 import { currentCall } from "./current-call.ts";
-import { createRacePool, type WatchedConnection } from "./pool.ts";
+import { createRacePool, type PgDriver, type WatchedConnection } from "./pool.ts";
 import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
 /**

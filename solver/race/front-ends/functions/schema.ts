@@ -4,7 +4,7 @@ import { RaceProblem } from "../../common/problem.ts";
 import { loadSetup } from "../../database/load-setup.ts";
 import { type DatabaseAddress, getClientConfig } from "../../database/session.ts";
 import { isStatement, readScript } from "../../sql/script.ts";
-import type { PgDriver } from "./application-driver.ts";
+import type { PgDriver } from "./pool.ts";
 import type { RaceOptions } from "./types.ts";
 
 /** How long a schema function may keep a client after it has returned. */
@@ -54,19 +54,16 @@ async function withPool(
   pool.on("release", (_, client) => checkedOut.delete(client));
   try {
     await work(pool);
-    if (!pool.ending) await endPool(pool, releaseSeconds);
+    if (pool.ending) return;
+    const timeout = sleep(releaseSeconds * 1000, "timed out", { ref: false });
+    if ((await Promise.race([pool.end(), timeout])) !== "timed out") return;
+    throw new RaceProblem(
+      `The schema function has returned, but has not released its client after ${releaseSeconds} s. Call client.release() before it returns.`,
+    );
   } catch (error) {
     // A pool ends only when every client is released, which a failed migration may never do.
     if (!pool.ending) void pool.end();
     await Promise.all([...checkedOut].map((client) => client.end()));
     throw error;
   }
-}
-
-async function endPool(pool: pg.Pool, seconds: number): Promise<void> {
-  const timeout = sleep(seconds * 1000, "timed out", { ref: false });
-  if ((await Promise.race([pool.end(), timeout])) !== "timed out") return;
-  throw new RaceProblem(
-    `The schema function has returned, but has not released its client after ${seconds} s. Call client.release() before it returns.`,
-  );
 }

@@ -15,14 +15,11 @@ export function getProxyNotes(
 ): readonly Note[] {
   const { proxy, pacing, options } = raceState;
   const levels = [...proxy.clientLevels].filter((level) => level !== proxy.level).sort();
-  const createNoteIf = (condition: boolean, note: Note) => (condition ? [note] : []);
   const pollingNote =
     "The application polls the database. This query takes no step, even when a call sends it:";
   return [
-    ...createNoteIf(
-      levels.length > 0,
+    levels.length > 0 &&
       `The application sets its own isolation level (${levels.join(", ")}), which overrides ${proxy.level}.`,
-    ),
     ...noteCalls(
       pacing.parallelCallNames,
       "sent parallel queries. They run in one fixed order; other orders within a call are not explored.",
@@ -36,20 +33,15 @@ export function getProxyNotes(
       `sent other statements in the first run than later, as with a cache. Only the later behavior was raced. ${options.resetHint}`,
     ),
     ...[...proxy.pollingShapes].sort().map((shape) => `${pollingNote} ${shape}`),
-    ...createNoteIf(raceState.failed.has("queriesRecur"), constantQueriesNote),
-    ...createNoteIf(
-      undecided === "not_deterministic",
+    raceState.failed.has("queriesRecur") && constantQueriesNote,
+    undecided === "not_deterministic" &&
       `The calls may depend on a clock, a random number or state outside the database, such as a cache of sessions in memory. ${options.resetHint}`,
-    ),
-    ...createNoteIf(
-      undecided === "not_deterministic" || undecided === "unattributed_statement",
+    (undecided === "not_deterministic" || undecided === "unattributed_statement") &&
       "Run background jobs inline or turn them off, and turn off timed or random housekeeping.",
-    ),
-    ...createNoteIf(
-      proxy.isShared && undecided === "run_limit",
+    proxy.isShared &&
+      undecided === "run_limit" &&
       "The calls share a client, so no interleaving was skipped. Give each call its own client, with urlFor.",
-    ),
-  ];
+  ].filter((note) => note !== false);
 }
 
 /**

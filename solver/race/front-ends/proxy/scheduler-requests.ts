@@ -12,13 +12,10 @@ const objectName = "yichus";
 const probeName = "yichus_probe";
 
 const closePortal = serialize.close({ type: "P", name: objectName });
-const closeStatement = (name: string) => serialize.close({ type: "S", name });
 
 const preparedProbeRequest = encodeRequest(encodeExecute(probeName));
 
-const requestCache = new Map([
-  [probeSql, encodeRequest([...encodePrepare(probeName, probeSql), ...encodeExecute(probeName)])],
-]);
+const requestCache = new Map([[probeSql, encodeRequest(encodeStatement(probeName, probeSql))]]);
 const requestsMax = 100;
 
 /**
@@ -33,7 +30,7 @@ export function createSchedulerRequests() {
       isProbePrepared ||= text === probeSql;
       const request =
         requestCache.get(text) ??
-        encodeRequest(splitStatements(text).flatMap(encodePrepareAndExecute));
+        encodeRequest(splitStatements(text).flatMap((part) => encodeStatement(objectName, part)));
       if (requestCache.size < requestsMax) requestCache.set(text, request);
       return request;
     },
@@ -46,12 +43,13 @@ export function createSchedulerRequests() {
   };
 }
 
-function encodePrepareAndExecute(text: string): readonly Buffer[] {
-  return [...encodePrepare(objectName, text), ...encodeExecute(objectName)];
-}
-
-function encodePrepare(name: string, text: string): readonly Buffer[] {
-  return [closeStatement(name), serialize.parse({ name, text })];
+/** Encodes the preparation and the execution of a statement. */
+function encodeStatement(name: string, text: string): readonly Buffer[] {
+  return [
+    serialize.close({ type: "S", name }),
+    serialize.parse({ name, text }),
+    ...encodeExecute(name),
+  ];
 }
 
 /** Encodes the execution of a prepared statement. Closes the portal first, since an error may have left it open. */

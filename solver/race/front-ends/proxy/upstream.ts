@@ -28,12 +28,6 @@ export type UpstreamConnection = {
   readonly close: () => Promise<void>;
 };
 
-export type UpstreamEvents = {
-  /** Called with server messages that do not answer a client request, such as notifications. */
-  readonly onUnsolicited: (message: Buffer) => void;
-  readonly onClose: () => void;
-};
-
 const connectionLostError = encodeErrorResponse(
   "FATAL",
   "08006",
@@ -50,10 +44,13 @@ export function getSocketPath(directory: string): string {
   return join(directory, ".s.PGSQL.5432");
 }
 
-/** Connects to the server in a socket directory. The first exchange has to be the startup message. */
+/**
+ * Connects to the server in a socket directory. The first exchange has to be the startup message. `onUnsolicited`
+ * receives the server's messages that do not answer a client request, such as notifications.
+ */
 export function openUpstream(
   directory: string,
-  { onUnsolicited, onClose }: UpstreamEvents,
+  { onUnsolicited, onClose }: { onUnsolicited: (message: Buffer) => void; onClose: () => void },
 ): UpstreamConnection {
   const socket = connect(getSocketPath(directory)).unref();
   const split = createMessageSplitter();
@@ -70,12 +67,10 @@ export function openUpstream(
     else if (type === "Z") {
       status = createBodyReader(message).string(1);
       currentRequest.done();
-    } else if (type === "G") rejectCopy();
-    else currentRequest.serverMessages.push(message);
-  };
-  const rejectCopy = () => {
-    currentRequest?.serverMessages.push(copyError);
-    socket.destroy();
+    } else if (type === "G") {
+      currentRequest.serverMessages.push(copyError);
+      socket.destroy();
+    } else currentRequest.serverMessages.push(message);
   };
   socket.on("data", (chunk: Buffer) => split(chunk).forEach(onMessage));
   socket.on("error", () => undefined);

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../../common/problem.ts";
-import { findSilentCall } from "../../drivers/coverage.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../../scheduler/run-interleaving.ts";
 import { compareRuns } from "../../scheduler/varying.ts";
 import type { LevelOptions } from "../../search/options.ts";
@@ -35,8 +34,8 @@ export async function warmUp(
   // As in the search, an unexpected statement in a later run starts the race again, with waits.
   else pacing.silenceWaitMode = chooseSilenceWaitMode(raceState);
   throwPendingError(proxy);
-  const silentCallIndex = findSilentCall(cold);
-  if (silentCallIndex !== undefined && !raceState.failed.has("queriesRecur"))
+  const silentCallIndex = cold.enabled.indexOf(false);
+  if (silentCallIndex >= 0 && !raceState.failed.has("queriesRecur"))
     throw new RaceProblem(options.formatSilentCallError(silentCallIndex, cold));
   for (let firstParticipant = 1; firstParticipant < calls.length; firstParticipant += 1)
     await run(firstParticipant);

@@ -27,6 +27,7 @@ export function findWindow(
   { pass, outcome }: RaceFailure,
   steps: readonly ResolvedStep[],
 ): StepWindow | undefined {
+  const getCall = ({ participantIndex }: ResolvedStep) => participantIndex;
   const segments = toSegments(steps);
   const calls = segments.map(({ call }) => call);
   const start = calls.findIndex((call, index) => calls.lastIndexOf(call) > index);
@@ -72,8 +73,4 @@ export function findWindow(
 export function isSameFailure(failure: RaceEnd, end: RaceEnd): boolean {
   if (failure.broken.length > 0) return end.broken.some((rule) => failure.broken.includes(rule));
   return isBroken(failure) ? end.ends.includes("waits") : hasError(end);
-}
-
-function getCall({ participantIndex }: ResolvedStep): number {
-  return participantIndex;
 }
