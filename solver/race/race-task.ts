@@ -20,12 +20,6 @@ import { type RaceInput, readExpectedRace, readInput } from "./front-ends/race-i
 import { createStatementSources } from "./result/diagnosis/sources.ts";
 import type { Schedule } from "./scheduler/schedule.ts";
 
-export type {
-  IsolationLevel,
-  RaceCommandContext,
-  RaceCommandOptions,
-} from "./front-ends/command-options.ts";
-
 const noSandboxWarning =
   "warning: --no-sandbox: if the application ignores DATABASE_URL, it migrates and changes its usual database.\n";
 

@@ -1,20 +1,19 @@
-import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { listPermutations } from "../common/permutations.ts";
 import { createIdNamerReader, type IdNamer } from "../database/generated-ids.ts";
 import type { RaceDatabaseState, TableSnapshot } from "../scheduler/database-state.ts";
 import type { RaceCall } from "../scheduler/participant.ts";
-import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
+import {
+  type ExecutedInterleaving,
+  type InterleavingOptions,
+  runInterleaving,
+} from "../scheduler/run-interleaving.ts";
 import { compareRuns, type VaryingValues } from "../scheduler/varying.ts";
 
-export type SerialRunOptions = {
+export type SerialRunOptions = Pick<InterleavingOptions, "level" | "connectionsMax" | "before"> & {
   readonly dbState: RaceDatabaseState;
   readonly calls: readonly RaceCall[];
-  readonly level: RaceLevel["level"];
   /** The values that vary in any run of the race. */
   readonly varying: VaryingValues;
-  readonly connectionsMax?: number;
-  /** Called before every serial order. */
-  readonly before?: (() => unknown) | undefined;
 };
 
 /** A finished interleaving, with its final tables. */

@@ -38,7 +38,16 @@ export function createFairScheduler(
     const progress = histories.map(({ entries }) => entries.length).join();
     const stallCount = (stallCounts.get(progress) ?? 0) + 1;
     stallCounts.set(progress, stallCount);
-    if (stallCount > stallsMax) throw createLivelockError(participants, loops, varying);
+    if (stallCount > stallsMax) {
+      const repeats = loops.map(
+        (loop) =>
+          `${participants[loop.participantIndex]?.name} repeats: ${formatLoop(loop, varying)}`,
+      );
+      throw new UndecidedError({
+        code: "livelock",
+        message: `a loop does not end, and no other call can continue; check that every path releases its locks. For a long loop that ends by itself, raise --steps or the option steps. ${repeats.join(". ")}`,
+      });
+    }
     return loops
       .map(({ participantIndex }) => participantIndex)
       .sort((one, other) => actors.lastIndexOf(one) - actors.lastIndexOf(other))[0];
@@ -116,18 +125,4 @@ function withDependenceOnAll(step: ExecutedStep): ExecutedStep {
     ...step,
     observation: { ...observation, accessSets: [...observation.accessSets, ...added] },
   };
-}
-
-function createLivelockError(
-  participants: readonly Participant[],
-  loops: readonly Loop[],
-  varying: VaryingValues,
-): UndecidedError {
-  const repeats = loops.map(
-    (loop) => `${participants[loop.participantIndex]?.name} repeats: ${formatLoop(loop, varying)}`,
-  );
-  return new UndecidedError({
-    code: "livelock",
-    message: `a loop does not end, and no other call can continue; check that every path releases its locks. For a long loop that ends by itself, raise --steps or the option steps. ${repeats.join(". ")}`,
-  });
 }

@@ -8,10 +8,6 @@ export type PoolSlots = {
   wasFull: boolean;
 };
 
-export function createPoolSlots(max: number): PoolSlots {
-  return { max, used: 0, queue: [], wasFull: false };
-}
-
 /** Resolves when a connection is free. Calls `setRunning` when the caller starts and stops waiting. */
 export async function acquireSlot(
   slots: PoolSlots,

@@ -13,7 +13,7 @@ import {
   type Participant,
   type RaceCall,
 } from "./participant.ts";
-import { createPoolSlots, type PoolSlots } from "./pool-slots.ts";
+import type { PoolSlots } from "./pool-slots.ts";
 import { type InterleavingState, waitUntilQuiet } from "./run-step.ts";
 import { startParticipant } from "./start-participant.ts";
 import { createStepWatcher } from "./step-watcher.ts";
@@ -88,7 +88,7 @@ async function attemptInterleaving(
   await dbState.reset(level);
   dbState.idRanges.reset();
   const notifier = createNotifier();
-  const slots = createPoolSlots(connectionsMax);
+  const slots: PoolSlots = { max: connectionsMax, used: 0, queue: [], wasFull: false };
   const participants: Participant[] = [];
   const interleaving: InterleavingState = {
     dbState,

@@ -18,7 +18,7 @@ import type {
   StepGraph,
 } from "./graph.ts";
 import { createDecisiveTest, type LevelSearch } from "./options.ts";
-import { forgetReliance, learnFindings, learnUnstableColumns } from "./row-dependence.ts";
+import { learnFindings, learnUnstableColumns } from "./row-dependence.ts";
 import { learnVaryingValues } from "./runner.ts";
 import { sampleInterleavings } from "./sample.ts";
 import { searchByPreemptions } from "./search.ts";
@@ -58,7 +58,9 @@ export async function exploreClasses(
   const { dbState, options, rows } = search;
   const loopCount = dbState.loops.length;
   const strictness = getStrictness(search);
-  forgetReliance(rows);
+  // An exploration starts from nothing, so it has relied on nothing yet.
+  rows.relied = { tables: new Set(), columns: new Set() };
+  rows.hasHelped = false;
   const exploration: Exploration = {
     ...search,
     onViolation,

@@ -24,7 +24,12 @@ export async function replayLevel(
   { schedule, print }: ReplayRequest,
 ): Promise<ExplorationResult> {
   const { dbState, names, options, failed } = search;
-  assertSameIds(schedule, dbState.mode.ignoredOrders?.includes("ids") ?? false);
+  const hasIdRanges = dbState.mode.ignoredOrders?.includes("ids") ?? false;
+  if (schedule.hasIdRanges !== hasIdRanges)
+    throw new ScheduleMismatchError(
+      `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
+      `, or ${hasIdRanges ? "remove" : "add"} that option`,
+    );
   const before = async () => {
     await options.before?.();
     print?.("yichus: the replay starts\n");
@@ -80,15 +85,6 @@ class ScheduleMismatchError extends RaceProblem {
       `The schedule does not fit: ${reason}. Run the race without it to check every interleaving${alternative}.`,
     );
   }
-}
-
-/** Throws unless the calls draw their ids as they did when a schedule was printed. */
-function assertSameIds(schedule: Schedule, hasIdRanges: boolean): void {
-  if (schedule.hasIdRanges === hasIdRanges) return;
-  throw new ScheduleMismatchError(
-    `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
-    `, or ${hasIdRanges ? "remove" : "add"} that option`,
-  );
 }
 
 /** Returns the call that a schedule names for a step. Throws if there is none, or if it is not among the `enabled`. */

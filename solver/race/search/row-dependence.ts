@@ -16,7 +16,7 @@ export type RowKnowledge = {
   /** The columns that a step has compared with different constants in different runs. */
   readonly unstableColumns: Set<string>;
   /** The tables and the columns that have made two steps independent. */
-  readonly relied: { readonly tables: Set<number>; readonly columns: Set<string> };
+  relied: { readonly tables: Set<number>; readonly columns: Set<string> };
   /** Whether every run so far could be judged by rows. */
   isUsable: boolean;
   /** Whether row footprints have made any two steps independent. */
@@ -35,13 +35,6 @@ export function createRowKnowledge(ignoresRowOrder: boolean, isUsable: boolean):
     hasHelped: false,
     obstacles: new Set(),
   };
-}
-
-/** Prepares for an exploration that starts from nothing. */
-export function forgetReliance(knowledge: RowKnowledge): void {
-  knowledge.relied.tables.clear();
-  knowledge.relied.columns.clear();
-  knowledge.hasHelped = false;
 }
 
 /**

@@ -33,10 +33,8 @@ export function raceFile(
     const participantCount = file.transactions.length;
     const dbState = await openDatabaseState(address, { ...options, participantCount });
     try {
-      const { race, untested } = await runRace(
-        await createBackend(dbState, file, options),
-        options,
-      );
+      const backend = await createBackend(dbState, file, options);
+      const { race, untested } = await runRace(backend, options);
       if (untested === undefined) return race;
       throw new RaceProblem(untested.message, file.transactions[0]?.line);
     } finally {

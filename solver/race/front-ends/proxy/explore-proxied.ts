@@ -17,13 +17,6 @@ import { type ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 import { chooseSilenceWaitMode, warmUp } from "./warm-up.ts";
 
-const emptyResult: ExploredLevel = {
-  graph: { steps: [], end: undefined },
-  undecided: undefined,
-  runs: 0,
-  isBroken: false,
-};
-
 /**
  * Explores one isolation level through the proxy. Throws `AssumptionError` if it had to adapt to unexpected behavior
  * of the application.
@@ -43,7 +36,8 @@ export async function exploreProxied(
       hideConstantQueriesAndRestart(raceState);
   };
   proxy.level = options.level;
-  let levelResult = emptyResult;
+  const graph = { steps: [], end: undefined };
+  let levelResult: ExploredLevel = { graph, undecided: undefined, runs: 0, isBroken: false };
   try {
     allowPollers(proxy, raceState.idleStatements, dbState.schema);
     raceState.warmUpRuns ??= await warmUp(raceState, options);

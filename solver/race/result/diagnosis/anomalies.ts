@@ -172,10 +172,7 @@ function hasFoundNothing({ response, access: { words } }: TracedExchange): boole
 
 /** Each call reads what the other then writes, both commit, and no row is written by both. */
 function findWriteSkew(analysis: FailureAnalysis, stale: Dependency): Finding | undefined {
-  const getWrites = (call: number) => analysis.writes.filter((own) => own.exchange.call === call);
-  const otherWrites = getWrites(stale.other);
-  if (getWrites(stale.read.call).some((own) => otherWrites.some((next) => mayShareRow(own, next))))
-    return undefined;
+  if (writesSameRow(analysis, stale)) return undefined;
   const opposite = listOppositeReads(analysis, stale).find(
     (entry) =>
       isCertain(entry) &&
@@ -213,12 +210,7 @@ function findReadSkew(analysis: FailureAnalysis, stale: Dependency): Finding | u
       entry.writes.every(isOtherRow),
   );
   // If both calls write a row, the failure may come from those writes instead.
-  const hasWrites = analysis.writes.some(
-    (own) =>
-      own.exchange.call === stale.read.call &&
-      analysis.writes.some((next) => next.exchange.call === stale.other && mayShareRow(own, next)),
-  );
-  if (fresh === undefined || hasWrites) return undefined;
+  if (fresh === undefined || writesSameRow(analysis, stale)) return undefined;
   const pair = [stale, fresh];
   return {
     anomaly: "read skew",
@@ -226,4 +218,12 @@ function findReadSkew(analysis: FailureAnalysis, stale: Dependency): Finding | u
     parts: pair.flatMap((entry) => toParts(analysis, entry)),
     staleReads: [stale.read],
   };
+}
+
+/** Returns whether both calls of a dependency may write the same row. */
+function writesSameRow({ writes }: FailureAnalysis, { read, other }: Dependency): boolean {
+  const getWrites = (call: number) => writes.filter(({ exchange }) => exchange.call === call);
+  return getWrites(read.call).some((own) =>
+    getWrites(other).some((next) => mayShareRow(own, next)),
+  );
 }
