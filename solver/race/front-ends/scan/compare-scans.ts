@@ -3,7 +3,7 @@ import { formatRoutes } from "./scan-document.ts";
 import { verdictLabels } from "./scan-text.ts";
 
 /** A difference from the expected scan. Unless it `fails` the scan, it is a warning. */
-export type ScanDifference = { readonly message: string; readonly fails: boolean };
+type ScanDifference = { readonly message: string; readonly fails: boolean };
 
 const severities = { undecided: 0, good: 0, bounded: 1, differs: 2, broken: 3 } as const;
 

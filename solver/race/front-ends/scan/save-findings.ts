@@ -17,7 +17,7 @@ import type { SavedState } from "./saved-states.ts";
 import { formatRoutes } from "./scan-document.ts";
 import { isFinding, type RacedRequest, type ScannedRace, type ScanResult } from "./scan-result.ts";
 
-export type SavedOptions = Pick<
+type SavedOptions = Pick<
   SavedRecording,
   "levels" | "preemptions" | "runs" | "steps" | "ignoreOrder"
 >;
