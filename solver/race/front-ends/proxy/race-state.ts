@@ -6,7 +6,7 @@ import type { ConstantTables } from "./constant-tables.ts";
 import type { CallPacing, ProxiedWork } from "./proxied-call.ts";
 import type { ProxyState, UnattributedStatementError } from "./proxy-state.ts";
 
-export type BeforeHookContext = {
+type BeforeHookContext = {
   readonly dbState: RaceDatabaseState;
   /** The names of the calls that the last interleaving left running. */
   readonly unfinished: readonly string[];
