@@ -11,7 +11,7 @@ import {
   type ScheduleStep,
   toLetters,
 } from "../scheduler/schedule.ts";
-import type { CheckedInterleaving, ExplorationResult, StepGraph } from "./graph.ts";
+import type { ExplorationResult, StepGraph } from "./graph.ts";
 import type { LevelOptions, LevelSearch } from "./options.ts";
 import { createRunner } from "./runner.ts";
 
@@ -24,7 +24,12 @@ export async function replayLevel(
   { schedule, print }: ReplayRequest,
 ): Promise<ExplorationResult> {
   const { dbState, names, options, failed } = search;
-  assertSameIds(schedule, dbState.mode.ignoredOrders?.includes("ids") ?? false);
+  const hasIdRanges = dbState.mode.ignoredOrders?.includes("ids") ?? false;
+  if (schedule.hasIdRanges !== hasIdRanges)
+    throw new ScheduleMismatchError(
+      `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
+      `, or ${hasIdRanges ? "remove" : "add"} that option`,
+    );
   const before = async () => {
     await options.before?.();
     print?.("yichus: the replay starts\n");
@@ -44,7 +49,10 @@ export async function replayLevel(
     const checked = await retryWithoutFailedAssumptions("pass", failed, attempt);
     // The rules are not checked if a call is blocked forever.
     assertSameSteps(schedule, names, checked.steps);
-    return { graph: toGraph(checked), undecided: replayedReason, runs: replaying.runs };
+    let graph: StepGraph = { steps: [], end: checked.end };
+    for (const step of checked.steps.toReversed())
+      graph = { steps: [{ step, next: graph }], end: undefined };
+    return { graph, undecided: replayedReason, runs: replaying.runs };
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
     return { graph: { steps: [], end: undefined }, undecided: error.reason, runs: 0 };
@@ -77,15 +85,6 @@ class ScheduleMismatchError extends RaceProblem {
       `The schedule does not fit: ${reason}. Run the race without it to check every interleaving${alternative}.`,
     );
   }
-}
-
-/** Throws unless the calls draw their ids as they did when a schedule was printed. */
-function assertSameIds(schedule: Schedule, hasIdRanges: boolean): void {
-  if (schedule.hasIdRanges === hasIdRanges) return;
-  throw new ScheduleMismatchError(
-    `it is for a race ${hasIdRanges ? "without" : "with"} --ignore-order ids or the option ignoreOrder: ["ids"]`,
-    `, or ${hasIdRanges ? "remove" : "add"} that option`,
-  );
 }
 
 /** Returns the call that a schedule names for a step. Throws if there is none, or if it is not among the `enabled`. */
@@ -123,12 +122,5 @@ function assertSameSteps(
   throw new ScheduleMismatchError(
     `the statements of ${changedNames.join(" and ")} have changed`,
     `, or replay ${formatSchedule(current)} to take the same steps with the new statements`,
-  );
-}
-
-function toGraph({ steps, end }: CheckedInterleaving): StepGraph {
-  return steps.reduceRight<StepGraph>(
-    (next, step) => ({ steps: [{ step, next }], end: undefined }),
-    { steps: [], end },
   );
 }
