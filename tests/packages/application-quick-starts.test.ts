@@ -1,15 +1,55 @@
+import { readFileSync } from "node:fs";
 import { test } from "vitest";
-import { django, rails } from "../../scripts/test-programs.ts";
+import { django, psql, rails } from "../../scripts/test-programs.ts";
+import { canSandbox } from "../support/can-sandbox.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
+import { type CodeBlock, parseCodeBlocks } from "./code-blocks.ts";
 import { getPackage } from "./packed.ts";
 
+const readBlocks = (page: string) => parseCodeBlocks(readFileSync(`docs/race/${page}.md`, "utf8"));
+
+const inSections = (blocks: readonly CodeBlock[], ...sections: string[]) =>
+  blocks.filter(({ section }) => sections.includes(section));
+
+/** Follows the selected blocks of a page, and compares the output that it and its translation show. */
+async function checkPage(
+  page: string,
+  selectBlocks: (blocks: readonly CodeBlock[]) => readonly CodeBlock[],
+): Promise<void> {
+  checkQuickStart(await getPackage("yichus"), `docs/race/${page}.md`, [`docs/ja/race/${page}.md`], {
+    variables: canSandbox() ? {} : { YICHUS_RACE_NO_SANDBOX: "1" },
+    selectBlocks,
+  });
+}
+
 test.for([
-  ["docs/race/django.md", django],
-  ["docs/race/rails.md", rails],
+  ["Node", psql],
+  ["Django", django],
+  ["Rails", rails],
 ] as const)(
-  "the commands in %s work with the packed package, and the page shows their actual output",
-  async ([page, program], { skip }) => {
+  "the %s example works with the packed package, and the page shows its actual output",
+  async ([section, program], { skip }) => {
     skip(!program.isInstalled(), `${program.name} is not installed`);
-    checkQuickStart(await getPackage("yichus"), page);
+    await checkPage("frameworks", (blocks) => inSections(blocks, "Install", section));
   },
 );
+
+test.skipIf(!psql.isInstalled())(
+  "the scan and the races of docs/race/applications.md find the bug in the Node example",
+  async () => {
+    const example = inSections(readBlocks("frameworks"), "Install", "Node");
+    const firstRace = example.findIndex(({ attributes }) => attributes.has("exit"));
+    await checkPage("applications", (blocks) => [...example.slice(0, firstRace), ...blocks]);
+  },
+);
+
+test.for([
+  ["expect-no-race", ["Example"]],
+  ["sql-files", ["Example"]],
+  ["results", ["Diagnosis", "Verified fixes"]],
+  ["search", ["Bounded checks"]],
+] as const)("docs/race/%s.md shows the actual output of its example", async ([page, sections]) => {
+  const install = inSections(readBlocks("quick-start"), "Install");
+  const raceFile = readBlocks("sql-files").filter(({ attributes }) => attributes.has("file"));
+  await checkPage(page, (blocks) => [...install, ...raceFile, ...inSections(blocks, ...sections)]);
+});

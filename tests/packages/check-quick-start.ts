@@ -16,7 +16,7 @@ import type { NpmPackage } from "../../scripts/pack/npm-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { addDownloadCommands } from "../../site/docs/links.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
-import { parseCodeBlocks, replaceCodeBlocks } from "./code-blocks.ts";
+import { type CodeBlock, parseCodeBlocks, replaceCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 
 const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
@@ -24,12 +24,18 @@ const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] ==
 const readerNode = process.env["QUICK_START_NODE"] ?? process.execPath;
 const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.test.ts";
 
+export type QuickStartOptions = {
+  readonly variables?: NodeJS.ProcessEnv;
+  /** Returns the blocks to follow: some of the page's own, after any that it relies on from other pages. */
+  readonly selectBlocks?: (blocks: readonly CodeBlock[]) => readonly CodeBlock[];
+};
+
 /** Runs a page's code blocks against a package, and checks that the page and its translations show the real output. */
 export function checkQuickStart(
   npmPackage: NpmPackage,
   pagePath: string,
   translations: readonly string[] = [],
-  variables: NodeJS.ProcessEnv = {},
+  { variables = {}, selectBlocks = (blocks) => blocks }: QuickStartOptions = {},
 ): void {
   const readerEnvironment = createReaderEnvironment();
   const archive = path.join(
@@ -43,7 +49,8 @@ export function checkQuickStart(
     sourceBlocks.filter(({ text }) => /npm install.* (?:--global|-g) (?!--prefix )/.test(text)),
   ).toEqual([]);
   // Run the install line in the form that the site shows, which includes the command that downloads the package.
-  const publishedBlocks = sourceBlocks.map((block) => ({
+  const selectedBlocks = selectBlocks(sourceBlocks);
+  const publishedBlocks = selectedBlocks.map((block) => ({
     ...block,
     text: adaptToMachine(addDownloadCommands(block.text, [pathToFileURL(archive).href])),
   }));
@@ -52,8 +59,10 @@ export function checkQuickStart(
     environment: { ...readerEnvironment.environment, ...variables },
   });
   expect(executedBlocks.some(({ attributes }) => attributes.has("output"))).toBe(true);
-  const blocks = sourceBlocks.map((block, index) =>
-    block.attributes.has("output") ? (executedBlocks[index] ?? block) : block,
+  const blocks = sourceBlocks.map((block) =>
+    block.attributes.has("output")
+      ? (executedBlocks[selectedBlocks.indexOf(block)] ?? block)
+      : block,
   );
   for (const file of [pagePath, ...translations]) {
     const page = readFileSync(file, "utf8");

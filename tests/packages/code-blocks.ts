@@ -6,17 +6,25 @@ export type CodeBlock = {
   /** The first line, with its backticks. */
   readonly fence: string;
   readonly text: string;
+  /** The second-level heading above the block. */
+  readonly section: string;
 };
 
 const codeBlockPattern = /^(```.*)\n((?:.*\n)*?)```$/gm;
 
 export function parseCodeBlocks(markdown: string): readonly CodeBlock[] {
-  return [...markdown.matchAll(codeBlockPattern)].map(([, fence = "", text = ""]) => {
+  return [...markdown.matchAll(codeBlockPattern)].map((match) => {
+    const [, fence = "", text = ""] = match;
+    const section =
+      markdown
+        .slice(0, match.index)
+        .match(/(?<=^## ).*/gm)
+        ?.at(-1) ?? "";
     const [first, ...rest] = fence.slice(3).matchAll(/(\w+)(?:="([^"]*)"|=(\S+))?/g);
     const attributes = rest.map(
       ([, name = "", quoted, bare]) => [name, quoted ?? bare ?? ""] as const,
     );
-    return { language: first?.[1] ?? "", attributes: new Map(attributes), fence, text };
+    return { language: first?.[1] ?? "", attributes: new Map(attributes), fence, text, section };
   });
 }
 

@@ -27,7 +27,7 @@ if (includesNightly) {
       onTestFinished(server.stop);
       const [page, translation] = ["docs/admit/quick-start.md", "docs/ja/admit/quick-start.md"];
       checkQuickStart(await getPackage("yichus"), page, [translation], {
-        DATABASE_URL: server.url(),
+        variables: { DATABASE_URL: server.url() },
       });
     },
   );
@@ -44,11 +44,6 @@ if (includesNightly) {
     checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md", [
       "docs/ja/interleave/quick-start.md",
     ]));
-
-  test.skipIf(!psql.isInstalled())(
-    "docs/race/node.md works from the packed package and shows the real output",
-    async () => checkQuickStart(await getPackage("yichus"), "docs/race/node.md"),
-  );
 }
 
 test.for([

@@ -25,7 +25,7 @@ const sharedCases: readonly SearchCase[] = [
 const englishCases: readonly SearchCase[] = [
   ...sharedCases,
   ["getting started", "docs/#getting-started"],
-  ["deadlock", "demos/races/", "docs/race/verdicts/"],
+  ["deadlock", "demos/races/", "docs/race/results/"],
   ["double-entry", ledgerPost],
   ["settle-up", "docs/evenly/#settle-up"],
   ["install", "docs/install/"],
@@ -45,7 +45,7 @@ const japaneseCases: readonly SearchCase[] = [
   ...sharedCases,
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
-  ["デッドロック", "demos/races/", "docs/race/verdicts/"],
+  ["デッドロック", "demos/races/", "docs/race/results/"],
   ["デプロイ", "docs/deploying/"],
   ["競合状態", "docs/race/", "demos/races/"],
   ["ウォーターマークより下", watermarkPost],
