@@ -1,3 +1,4 @@
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { z } from "zod";
 import { sha256, tryParseJson } from "../bytes.ts";
@@ -45,7 +46,9 @@ export function replacePublished(
   base: string,
   write: ReadonlyMap<string, Buffer>,
   unsummed: Iterable<string>,
+  withheld: ReadonlyMap<unknown, string>,
 ): void {
+  if (withheld.size > 0 && existsSync(base)) checkWithheldCopies(base, withheld);
   const directory = getPublishTarget(base, [...unsummed]);
   // The old `execution.json` is deleted too, so an unfinished copy fails its audit.
   const remove = () => true;
@@ -63,6 +66,21 @@ export function replacePublished(
 export function finishPublishing(directory: string, execution: Buffer): void {
   changeFiles(getPublishTarget(directory), { write: new Map([["execution.json", execution]]) });
   deleteRecord(getPublishTarget(directory));
+}
+
+/** Throws if a file that publishing leaves in place has one of the `withheld` digests. */
+function checkWithheldCopies(base: string, withheld: ReadonlyMap<unknown, string>): void {
+  const replaced = new Map(listPublishedFiles(base, metadata));
+  for (const name of readdirSync(base, { recursive: true, encoding: "utf8" }).sort()) {
+    const file = path.join(base, name);
+    const stat = !replaced.has(name) && existsSync(file) ? statSync(file) : undefined;
+    if (!stat?.isFile() || stat.size === 0) continue;
+    const original = withheld.get(sha256(readFileSync(file)));
+    if (original === undefined) continue;
+    throw new UnusableFileError(
+      `${formatPath(base, name)}: a copy of the withheld ${original}. Nothing was published. Delete it and exclude it from the site's build, or make the original public with accept --publish.`,
+    );
+  }
 }
 
 function getPublishTarget(base: string, unsummed: readonly string[] = []): OwnedDirectory {

@@ -3,7 +3,7 @@ import { type ListedOutput, listRunOutputs } from "../paths/outputs.ts";
 import { manifestPath, root } from "../project.ts";
 import { formatAcceptCommand } from "./accept-command.ts";
 import { findPrivateFiles } from "./private-files.ts";
-import { findWithheldFiles, type Withholding } from "./withheld-files.ts";
+import { findWithheldFiles, findWithheldSource, type Withholding } from "./withheld-files.ts";
 
 // The messages that tell the user which files are public and which are withheld.
 
@@ -12,7 +12,7 @@ const shownMax = 20;
 
 /** Returns the lists that `publish` prints. */
 export function formatFileLists(runs: readonly Run[]): readonly string[] {
-  const { inputs, outputs } = findWithheldFiles(runs, root);
+  const { inputs, outputs, exposed } = findWithheldFiles(runs, root);
   const names = new Set(runs.flatMap(({ materials }) => materials.map(({ name }) => name)));
   const formatList = (heading: string, files: readonly string[]) =>
     files.length === 0 ? [] : [heading, ...files.toSorted().map((name) => `  ${name}`)];
@@ -36,12 +36,13 @@ export function formatFileLists(runs: readonly Run[]): readonly string[] {
     ),
     ...formatList("Withheld outputs:", withheldOutputs),
     ...(inputs.size + withheldOutputs.length > 0 ? [advice] : []),
+    ...runs.flatMap((run) => formatPublicStreams(run, { inputs, outputs, exposed })),
   ];
 }
 
 /** Returns the lines that name the withheld inputs of a new run. `runs` includes it. */
 export function formatWithheldInputs(run: Run, runs: readonly Run[]): readonly string[] {
-  const { inputs } = findWithheldFiles(runs, root);
+  const { inputs, outputs, exposed } = findWithheldFiles(runs, root);
   const names = run.materials.map(({ name }) => name).filter((name) => inputs.has(name));
   if (names.length === 0) return [];
   // `add` has recorded these as settings, so their first cause says more.
@@ -53,6 +54,7 @@ export function formatWithheldInputs(run: Run, runs: readonly Run[]): readonly s
     ...lines,
     ...(names.length > shownMax ? [`${names.length - shownMax} more inputs are withheld.`] : []),
     `A withheld input is not published. ${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret. To publish one: ${formatAcceptCommand(run.id, "--publish")} FILE`,
+    ...formatPublicStreams(run, { inputs, outputs, exposed }),
   ];
 }
 
@@ -105,6 +107,15 @@ export function formatExposureWarnings(
     }),
   );
   return [...published, ...copied];
+}
+
+/** Returns a warning for each stream that is public by default, although it may quote withheld data. */
+function formatPublicStreams(run: Run, { inputs, outputs }: ReturnType<typeof findWithheldFiles>) {
+  const source = findWithheldSource(run, inputs);
+  return listRunOutputs(run).flatMap(({ part, file, publish }) => {
+    if (!source || part === "product" || publish || outputs.get(run.id)?.has(file)) return [];
+    return `warning: what ${run.id} prints (${file}) is public, although it reads the withheld ${source}.\n  To withhold it: ${formatAcceptCommand(run.id, "--withhold")} ${file}\n  To publish it without this warning: ${formatAcceptCommand(run.id, "--publish")} ${file}`;
+  });
 }
 
 function nameOutput({ id }: Run, { part, file, path }: ListedOutput): string {

@@ -49,14 +49,14 @@ function askAboutFiles(names: readonly string[], project: string): Reasons {
   const files = [...paths.values()].flat();
   const [rules, filters] = [findIgnoreRules(files, root), findFilters(files, root)];
   const boundary = findProjectBoundary(root);
-  const isListed = readWithheldList(root);
+  const listed = readWithheldList(root);
   const getReason = (file: string, isTarget: boolean) => {
     const [rule, filter] = [rules.get(file), filters.get(file)];
     if (isTarget && !isInWorkingTree(file, boundary))
       return "it is behind a link that leaves the repository";
     if (typeof rule === "symbol" || typeof filter === "symbol") return noGitReason;
     if (rule !== undefined) return "git ignores it";
-    if (isListed(path.relative(root, file))) return listedReason;
+    if (listed.has(path.relative(root, file).normalize())) return listedReason;
     return filter === undefined || filter === "lfs"
       ? undefined
       : `git stores it through the filter ${filter}`;

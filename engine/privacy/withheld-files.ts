@@ -83,6 +83,20 @@ export function findWithheldSource(run: Run, inputs: WithholdingByName): string 
   return run.materials.find(({ name }) => inputs.has(name))?.name ?? (secret && `$${secret.name}`);
 }
 
+/** Returns the names of withheld files by digest. Content that is public anyway, or that no run reads, is left out. */
+export function findWithheldDigests(runs: readonly Run[], root: string) {
+  const { inputs, outputs } = findWithheldFiles(runs, root);
+  const names = new Map<string | undefined, string>();
+  const written = runs.flatMap((run) => listRunOutputs(run).map((it) => ({ ...it, id: run.id })));
+  const read = runs.flatMap((run) => run.materials.map((it) => ({ ...it, run })));
+  for (const { id, file, digest } of written) names.set(digest?.sha256, `${file} of ${id}`);
+  for (const it of written) if (!outputs.get(it.id)?.has(it.file)) names.delete(it.digest?.sha256);
+  for (const it of read)
+    if (isWithheld(it) || !getUnreadReason(it.name, it.run)) names.set(it.digest?.sha256, it.name);
+  for (const { name, digest } of read) if (!inputs.has(name)) names.delete(digest?.sha256);
+  return names;
+}
+
 /** The digest is public only if a setting asks for that, and none is stricter. */
 function getPublicPart(...settings: readonly RunOutput["publish"][]): Withholding["part"] {
   return settings.includes("digest") && !settings.includes("name") ? "digest" : "name";
@@ -165,7 +179,7 @@ function createOutputRule(
   root: string,
 ) {
   let reasons: ReadonlyMap<string, string> | undefined;
-  const isListed = readWithheldList(root);
+  const listed = readWithheldList(root);
   const marked = new Set(
     runs
       .flatMap(listRunOutputs)
@@ -194,7 +208,7 @@ function createOutputRule(
       return publish === "content" && run.outputRule ? getOthersReason(run, file) : undefined;
     const reason = getOthersReason(run, file);
     if (reason !== undefined || settings.has(file)) return reason;
-    if (isListed(file)) return listedReason;
+    if (listed.has(file.normalize())) return listedReason;
     return part === "byproduct" ? getStreamReason(run, inputs) : getFileReason(run, file);
   };
 }

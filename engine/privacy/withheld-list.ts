@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isWithheld, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { createGitRunner } from "../git/repositories.ts";
 import { isWithin } from "../paths/globs.ts";
 import { listRunOutputs } from "../paths/outputs.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
@@ -11,16 +12,25 @@ import { manifestPath } from "../project.ts";
 export const listedReason = `the "withheld" list in ${manifestPath} has it`;
 
 /**
- * Returns a test for whether the list has a file, or a path that leads to it today. Like git's ignore rules, the list is
+ * Returns the normalized names in the list, and the files that they lead to today. Like git's ignore rules, the list is
  * read from the project.
  */
-export function readWithheldList(root: string): (name: string) => boolean {
+export function readWithheldList(root: string): ReadonlySet<string> {
   const file = path.join(root, manifestPath);
   const text = existsSync(file) ? readFileSync(file, "utf8") : "";
   const { withheld = [] }: Partial<Manifest> = text.includes('"withheld"') ? JSON.parse(text) : {};
   const targets = withheld.map((name) => findTarget(name, root));
-  const names = new Set([...withheld, ...targets].map((name) => name.normalize()));
-  return (name) => names.has(name.normalize());
+  return new Set([...withheld, ...targets].map((name) => name.normalize()));
+}
+
+/** Returns those of the files whose content git has ever committed under a name in the list. */
+export function findListedContent(names: readonly string[], root: string): readonly string[] {
+  const [git, listed] = [createGitRunner(root), readWithheldList(root)];
+  if (listed.size === 0) return [];
+  const history = git(["--literal-pathspecs", "rev-list", "--objects", "--all", "--", ...listed]);
+  const paths = names.map((name) => `${path.join(root, name)}\n`).join("");
+  const ids = git(["hash-object", "--stdin-paths"], paths)?.[0]?.split("\n") ?? [];
+  return names.filter((_, at) => history?.[0]?.includes(`${ids[at]} `));
 }
 
 /** Lists the files that the `former` runs withheld and no run withholds now, and takes the `published` ones off the list. */

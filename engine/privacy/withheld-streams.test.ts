@@ -1,7 +1,8 @@
+import { readdirSync, rmSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { sha256 } from "../bytes.ts";
 import { runReceipts } from "../command-line.testing.ts";
-import { acceptWith, newRepository, readAllBelow } from "../git/repository.testing.ts";
+import { acceptWith, git, newRepository, readAllBelow } from "../git/repository.testing.ts";
 import { inRoot, manifestPath, root } from "../project.ts";
 import {
   added,
@@ -41,6 +42,18 @@ describe("the streams of a run that reads a withheld input and writes a file", (
     expect(read("accepted/demo/count/stdout.txt")).toBe("PRIVATE-1\n");
   });
 
+  test("stop publish, like the input, while the site has a copy of them", async () => {
+    await acceptCount();
+    write("../built/data/copy.txt", "PRIVATE-1\n");
+    write("../built/same-size.txt", "PUBLIC--1\n");
+    expect(await receipts("publish ../built", 2)).toMatch(
+      /copy\.txt: a copy of the withheld rows\.csv\. Nothing was published/,
+    );
+    expect(readdirSync(inRoot("../built")).sort()).toEqual(["data", "same-size.txt"]);
+    rmSync(inRoot("../built/data/copy.txt"));
+    expect(await receipts("publish ../built")).not.toContain("warning");
+  });
+
   test("are quoted by no report of a change or a failure, and by no marker", async () => {
     await acceptCount();
     write("rows.csv", "PRIVATE-2\n");
@@ -52,6 +65,31 @@ describe("the streams of a run that reads a withheld input and writes a file", (
     expect(texts[3]).toContain("standard error is withheld");
     expect(texts.join()).not.toMatch(new RegExp(`PRIVATE|${sha256(Buffer.from("PRIVATE-2\n"))}`));
   });
+});
+
+test("add and publish warn of a public stream, and publish refuses its copy once it is withheld", async () => {
+  newRepository({ "a.csv": "PRIVATE\nROW\n", "b.csv": "open\n", "c.csv": "open\n", "d.csv": "" });
+  const warning = "(stdout.txt) is public, although it reads the withheld a.csv.\n  To withhold it";
+  const flags = "--withhold a.csv --withhold b.csv --withhold d.csv";
+  expect(await receipts(`add demo/a ${flags} -- cat a.csv b.csv c.csv d.csv`)).toContain(warning);
+  await acceptWith();
+  write("../site/public-too.csv", "open\n");
+  write("../site/empty", "");
+  write("../site/result.txt", read("accepted/demo/a/stdout.txt"));
+  expect(await receipts("publish ../site")).toContain(warning);
+  await receipts("accept demo/a --withhold stdout.txt");
+  expect(await receipts("publish ../site", 2)).toContain(
+    "result.txt: a copy of the withheld stdout.txt of demo/a",
+  );
+});
+
+test("a committed file stays withheld if it is renamed after its run is removed", async () => {
+  newRepository({ "a.csv": "PRIVATE\n", "open.csv": "open\n" });
+  await added("demo/a", "wc -l a.csv", { withhold: ["a.csv"] });
+  await receipts("remove demo/a");
+  git("mv", "a.csv", "b.csv");
+  const { materials } = await added("demo/b", "wc -l b.csv open.csv");
+  expect(materials.map(({ publish }) => publish)).toEqual(["name", undefined]);
 });
 
 test("a stream with a secret value cannot be published", async () => {

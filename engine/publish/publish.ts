@@ -14,6 +14,7 @@ import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
+import { findWithheldDigests } from "../privacy/withheld-files.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { type Execution, getOutputFiles, type RunOutputs } from "../runs/execution/execution.ts";
@@ -89,7 +90,8 @@ export async function publish(
       Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
     ] as const,
   ]);
-  replacePublished(directory, files, own.formerFiles?.keys() ?? []);
+  const withheld = findWithheldDigests(rerun.after.runs, root);
+  replacePublished(directory, files, own.formerFiles?.keys() ?? [], withheld);
 
   const listed = [];
   let size = 0;

@@ -2,7 +2,8 @@ import path from "node:path";
 import { isWithheld, type Run } from "@receipts/formats/engine/manifest.ts";
 import { getOutputPath } from "../../paths/outputs.ts";
 import { hasPublishSetting } from "../../privacy/withheld-inputs.ts";
-import { inRoot } from "../../project.ts";
+import { findListedContent } from "../../privacy/withheld-list.ts";
+import { inRoot, root } from "../../project.ts";
 import { getContentDigest, readContent } from "./content.ts";
 import { findOwningDatabase } from "./databases.ts";
 import { createProjectViews, getKindOnDisk, type ProjectView } from "./project-view.ts";
@@ -51,6 +52,8 @@ export function findWithheldSuccessors(
   const digests = new Set(
     withheld.flatMap(({ name, digest }) => digest?.sha256 ?? readDigest(name) ?? []),
   );
+  const files = added.filter((name) => getKindOnDisk(name) === "file");
+  for (const name of findListedContent(files, root)) digests.add(readDigest(name) ?? name);
   // An empty file discloses nothing.
   digests.delete(getContentDigest(Buffer.alloc(0)));
   return digests.size === 0 ? [] : added.filter((name) => digests.has(readDigest(name) ?? ""));
