@@ -27,25 +27,28 @@ const timeoutMax = 2_000_000;
 const init = command({
   name: "init",
   description: "create a project in the current directory",
+  examples: [""],
   run: async () => (await import("./commands/init.ts")).init(),
 });
 
 const add = command({
   name: "add",
   description: "run a command and add it to the manifest with its inputs, outputs and tools",
-  notes: `
-Type the command after two dashes, from the directory where you normally run it:
-
-  receipts add cities/people -- python3 people.py cities.csv
-
-To change a run, add it again with the same ID and all of its flags.
-
+  examples: [
+    "cities/people -- python3 people.py cities.csv",
+    "staff/mean --withhold staff.csv -- python3 mean.py",
+  ],
+  details: `
 receipts runs it in a scratch copy of the project, and records the files that it
 reads and writes. It then runs it again in isolation with only those inputs, and
 adds it only if both results agree.`,
+  notes: `
+Type the command in the directory where you normally run it. To change a run,
+add it again with the same ID and all of its flags.`,
+  commonFlags: ["withhold", "reads", "env", "normalize", "exit"],
   operands: {
     id: { description: "the run's ID, such as cities/people" },
-    command: { description: "the program and its arguments", isVariadic: true },
+    command: { description: "the program and its arguments, after two dashes", isVariadic: true },
   },
   flags: {
     title: { valueName: "text", description: "the title shown on pages" },
@@ -126,9 +129,8 @@ export const rerunEntry = {
   name: "rerun",
   about: "rerun commands and compare their outputs with the accepted ones",
   selection: "only this run, or the runs with this prefix, such as cities/",
-  exitCodes: `
-Exit codes: 0 all runs match; 1 a run differs, fails or has no accepted result;
-2 the command could not run.`,
+  exitCodes:
+    "0 all runs match; 1 a run differs, fails or has no accepted result; 2 the command could not run",
   flags: {
     twice: {
       description:
@@ -140,11 +142,12 @@ Exit codes: 0 all runs match; 1 a run differs, fails or has no accepted result;
 const rerun = command({
   name: rerunEntry.name,
   description: rerunEntry.about,
-  notes: `
+  examples: ["", "cities/ --all"],
+  details: `
 A run's cached result is used if its inputs, programs and libraries have not
 changed since it last ran on this machine. Runs execute after those whose outputs
-they read.
-${rerunEntry.exitCodes}`,
+they read.`,
+  exitCodes: rerunEntry.exitCodes,
   operands: { id: { description: rerunEntry.selection, isOptional: true } },
   flags: {
     all: { description: "ignore cached results, as in CI" },
@@ -162,7 +165,8 @@ ${rerunEntry.exitCodes}`,
 export const accept = command({
   name: "accept",
   description: "accept the current results, for you to review and commit",
-  notes: `
+  examples: ["", "cities/people --preview"],
+  details: `
 Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
 the markers in Markdown files. Each output is also written to its place in the
 project. accepted.html shows each change, and accepted.md has the same for a pull
@@ -170,10 +174,9 @@ request; both are in .receipts/, or in build/ if the project has no .receipts/.
 Results cannot be accepted in CI.
 
 Updates the inputs and outputs of observed runs, records the installed tool
-versions, and resolves merge conflicts in the manifest.
-
-Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
-command could not run.`,
+versions, and resolves merge conflicts in the manifest.`,
+  exitCodes:
+    "0 success; 1 a run could not be accepted (the others were); 2 the command could not run",
   operands: { ids: { description: "only these runs", isVariadic: true, isOptional: true } },
   flags: {
     preview: { description: "write the two reports, but accept nothing" },
@@ -203,7 +206,8 @@ command could not run.`,
 const remove = command({
   name: "remove",
   description: "remove runs from the manifest, and delete their accepted and cached outputs",
-  notes: `
+  examples: ["cities/people"],
+  details: `
 Inputs, and files that receipts did not write, are never deleted. Remove the
 runs' markers from your Markdown files yourself.`,
   operands: { ids: { description: "the IDs of the runs", isVariadic: true } },
@@ -213,6 +217,7 @@ runs' markers from your Markdown files yourself.`,
 const list = command({
   name: "list",
   description: "list the runs and their commands",
+  examples: [""],
   flags: format,
   run: async ({ format: as }) => (await import("./commands/list.ts")).list({ json: as === "json" }),
 });
@@ -220,9 +225,10 @@ const list = command({
 const status = command({
   name: "status",
   description: "show which runs are stale and why, without executing them",
-  notes: `
-Exit codes: 0 no run is known to be stale; 1 a run is stale; 2 the command could
-not run. Use \`rerun\` to verify results and the figures in Markdown files.`,
+  examples: [""],
+  details: `
+Use \`rerun\` to verify results and the figures in Markdown files.`,
+  exitCodes: "0 no run is known to be stale; 1 a run is stale; 2 the command could not run",
   flags: format,
   run: async ({ format: as }) =>
     (await import("./commands/status.ts")).status({ json: as === "json" }),
@@ -231,6 +237,7 @@ not run. Use \`rerun\` to verify results and the figures in Markdown files.`,
 const dev = command({
   name: "dev",
   description: "watch the inputs and rerun the commands that read a changed file",
+  examples: [""],
   run: async () => (await import("./commands/dev.ts")).dev(),
 });
 
@@ -238,6 +245,7 @@ const publish = command({
   name: "publish",
   description:
     "rerun everything, then write the inputs, outputs and digests to a directory that anyone can audit",
+  examples: ["public"],
   operands: { folder: { valueName: "directory", description: "a built site, or a new directory" } },
   flags: allowUnavailable,
   run: async ({ folder: directory, "allow-unavailable": allowUnavailable }) =>
@@ -247,10 +255,10 @@ const publish = command({
 export const auditEntry = {
   name: "audit",
   description: "check every file of a published copy against its digest",
-  notes: `
-Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is
-incomplete. A rerun is incomplete if nothing was rerun, an input is withheld, or
-this machine lacks a program.`,
+  examples: ["https://example.org/", "public --rerun"],
+  details: `
+A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program.`,
+  exitCodes: "0 clean; 1 problems were found; 2 the audit could not run or is incomplete",
   operands: { place: { valueName: "location", description: "the directory or URL of the copy" } },
   flags: {
     rerun: {
@@ -282,7 +290,8 @@ const audit = command({
 const pullRequest = command({
   name: "pull-request",
   description: "in GitHub Actions, rerun everything and report the changes on the pull request",
-  notes: `
+  examples: [""],
+  details: `
 The receipts GitHub Action runs this command. It posts a comment with
 GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`,
   flags: allowUnavailable,
@@ -294,8 +303,9 @@ export const receipts: Program = {
   name: "receipts",
   version: self.version,
   description: "reruns the commands behind your published results and fails when one changes",
-  notes: `
-Exit codes: 0 success; 1 a result differs from the accepted one, or an audit
-found a problem; 2 the command could not run.`,
+  examples: ["init", "add cities/people -- python3 people.py cities.csv", "accept", "rerun"],
+  exitCodes:
+    "0 success; 1 a result differs from the accepted one, or an audit found a problem; 2 the command could not run; 3 internal error",
+  manual: "docs/receipts/",
   commands: [init, add, remove, list, status, rerun, accept, dev, publish, audit, pullRequest],
 };

@@ -21,8 +21,8 @@ export const evenly: Program<LedgerServices> = {
   name: "evenly",
   version: self.version,
   description: "Shared expenses as an append-only double-entry ledger on PostgreSQL.",
-  notes: `
-Exit codes: 0 success, 1 problems found, 2 could not run, 3 internal error.`,
+  exitCodes: "0 success; 1 problems found; 2 could not run; 3 internal error",
+  manual: "docs/evenly/",
   commands: [
     migrate,
     apply,

@@ -27,7 +27,9 @@ const amountOperands = {
   },
 } as const;
 
-const nameSyntaxNotes = `
+const sharesDescription = "who shares the expense, each optionally with =70, =+5, =2x or =60%";
+
+const nameSyntaxDetails = `
 Names can be shortened to any unique prefix. Amounts and shares follow the name:
   --paid Asha=100,Jonas   Asha paid 100.00 and Jonas the rest
   --for Asha,Jonas        split equally (default: all members of the group)
@@ -39,13 +41,18 @@ Names can be shortened to any unique prefix. Amounts and shares follow the name:
 const add = command({
   name: "add",
   description: "record an expense",
-  notes: nameSyntaxNotes,
+  examples: [
+    "Hotel 48000 JPY --paid Asha",
+    "Taxi 120 EUR --paid Asha=100,Jonas --for Mia=70,Jonas",
+    "Dinner 90 EUR --paid Mia --for Asha=2x,Jonas",
+  ],
+  details: nameSyntaxDetails,
   operands: { title: { description: "description of the expense" }, ...amountOperands },
   flags: {
     paid: { valueName: "names", description: "who paid", many: "repeated", isRequired: true },
     for: {
       valueName: "names",
-      description: "who shares the expense, and how it is split",
+      description: sharesDescription,
       many: "repeated",
     },
     ...dateFlag,
@@ -58,6 +65,7 @@ const add = command({
 const pay = command({
   name: "pay",
   description: "record a payment from one member to another",
+  examples: ["Jonas Asha 16000 JPY"],
   operands: {
     from: { description: "who paid" },
     to: { description: "who was paid" },
@@ -71,6 +79,7 @@ const pay = command({
 const forgive = command({
   name: "forgive",
   description: "write off a debt that one member owes another",
+  examples: ["Asha Jonas 0.25 EUR"],
   operands: {
     creditor: { description: "the member who forgives the debt" },
     debtor: { description: "the member who owes it" },
@@ -92,6 +101,8 @@ const entry = { description: "an entry number from `evenly log`, or an expense t
 const edit = command({
   name: "edit",
   description: "edit an entry; omitted fields keep their values",
+  examples: ["Hotel --amount 45000", "3 --for Asha,Mia"],
+  commonFlags: ["title", "amount", "paid", "for", "date"],
   operands: { entry },
   flags: {
     title: { valueName: "title", description: "new title" },
@@ -103,7 +114,7 @@ const edit = command({
     paid: { valueName: "names", description: "who paid", many: "repeated" },
     for: {
       valueName: "names",
-      description: "who shares the expense, and how it is split",
+      description: sharesDescription,
       many: "repeated",
     },
     date: { valueName: "date", description: "new date, such as 2026-10-03" },
@@ -116,6 +127,7 @@ const edit = command({
 const remove = command({
   name: "delete",
   description: "delete an entry by recording its reversal",
+  examples: ["Hotel"],
   operands: { entry },
   flags: writeFlags,
   run: async (args, context: LedgerCommandContext) =>
@@ -125,7 +137,8 @@ const remove = command({
 const undo = command({
   name: "undo",
   description: "undo the last command, or the given entry, by recording corrections",
-  notes: `
+  examples: ["", "3"],
+  details: `
 Each undo goes one command further back, and reverses all of it: every payment of settle-up --record, every row of an
 import, or a change of members or names. To redo an entry, pass the number of its reversal in \`evenly log\`.`,
   operands: { entry: { ...entry, isOptional: true } },
@@ -139,10 +152,12 @@ const { group: groupOption, ...writeFlagsWithoutGroup } = writeFlags;
 const groups = group<LedgerServices>({
   name: "group",
   description: "manage groups and their members",
+  examples: ["add Kyoto Asha Jonas Mia", "list"],
   commands: [
     command({
       name: "add",
       description: "create a group, or add members to one",
+      examples: ["Kyoto Asha Jonas Mia"],
       operands: {
         group: { description: "the group's name" },
         members: { description: "the members' names", isVariadic: true },
@@ -154,6 +169,7 @@ const groups = group<LedgerServices>({
     command({
       name: "leave",
       description: "remove a member whose balance is 0 from future expenses",
+      examples: ["Mia"],
       operands: { member: { description: "the member's name" } },
       flags: { ...dateFlag, ...writeFlags },
       run: async (args, context: LedgerCommandContext) =>
@@ -162,6 +178,7 @@ const groups = group<LedgerServices>({
     command({
       name: "list",
       description: "list groups and their members",
+      examples: [""],
       flags: locationFlags,
       run: async (args, context: LedgerCommandContext) =>
         (await import("./commands/entries.ts")).groupListCommand(context, args),
@@ -169,6 +186,7 @@ const groups = group<LedgerServices>({
     command({
       name: "rename",
       description: "rename a group, or a member if --group is given",
+      examples: ["Kyoto Japan", "Mia Maya --group Kyoto"],
       operands: {
         from: { valueName: "old", description: "the current name" },
         to: { valueName: "new", description: "the new name" },
@@ -186,6 +204,7 @@ const groups = group<LedgerServices>({
 const executeSchedules = command({
   name: "execute-schedules",
   description: "replay a model's schedules step by step on a disposable PostgreSQL server",
+  examples: ["--scenario scenario.json --model result.json\n--database postgres:///scratch"],
   flags: {
     scenario: {
       valueName: "file",
@@ -209,5 +228,6 @@ const executeSchedules = command({
 /** All commands of `evenly` in a shell, with the everyday ones first. */
 export const evenlyInShell: Program<LedgerServices> = {
   ...evenly,
+  examples: ["group add Kyoto Asha Jonas Mia", "add Hotel 48000 JPY --paid Asha", "settle-up"],
   commands: [groups, add, pay, forgive, edit, remove, undo, ...evenly.commands, executeSchedules],
 };

@@ -11,7 +11,8 @@ await runAsScript(
   command({
     name,
     description,
-    notes: `Cached results are never used. Outputs are written to artifacts/.\n${exitCodes}`,
+    notes: "Cached results are never used. Outputs are written to artifacts/.",
+    exitCodes,
     flags: {
       only: { valueName: "id", description: selection },
       shard: {

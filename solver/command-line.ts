@@ -90,21 +90,11 @@ export const admitFlags = {
 const admit = command({
   name: "admit",
   description: "decide which operations of a batch are safe to apply as one write",
-  notes: `
-The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch is a
-JSON array of {"id", "operation", "input"} in arrival order.
-
-With --carry, queued operations are decided before the batch, and the queue file is rewritten with the
-operations that are still waiting. They are decided against the specification's initial state, which must
-be the state after the previous write.
-
-Example:
-  yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
-    --batch batch-sample.json --result admission.json
-
-Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
-the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
-(the solver contradicts its own replay).`,
+  examples: ["shop/ --batch batch.json --result admission.json"],
+  exitCodes:
+    "0 decided; 1 an operation is inconclusive, or the handlers drift from the specification; 2 could not run; 3 internal error",
+  manual: "docs/admit/",
+  commonFlags: ["batch", "explain", "result"],
   operands: { paths: pathsOperand },
   flags: admitFlags,
   run: async (args, context) => (await import("./tasks/admit.ts")).admitBatch(args, context),
@@ -113,12 +103,13 @@ the handlers drift from the specification; 2 could not run, and no result was wr
 const check = command({
   name: "check",
   description: "report errors in Bosatsu packages without running them",
-  notes: `
+  examples: ["shop/"],
+  details: `
 Diagnostics go to standard error, or to standard output with --format json. Lint warnings count as errors
 unless you pass --warn. The library packages are always available; a source package with the same name
-replaces the library's.
-
-Exit codes: 0 the packages compile; 2 compilation failed, or a file could not be read.`,
+replaces the library's.`,
+  exitCodes: "0 the packages compile; 2 compilation failed, or a file could not be read",
+  manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: { ...warnFlags, ...formatFlags },
   run: async (args, context) => (await import("./tasks/check.ts")).runCheckCommand(args, context),
@@ -127,17 +118,16 @@ Exit codes: 0 the packages compile; 2 compilation failed, or a file could not be
 const evaluate = command({
   name: "eval",
   description: "print the value of a Bosatsu definition or expression",
-  notes: `
+  examples: [
+    "'add(1, 2)'",
+    "'total([1, 2]).mul(3)' ledger.bosatsu",
+    "Shop/Ledger::total shop/ --format json",
+  ],
+  details: `
 The value goes to standard output; traces and diagnostics go to standard error. An expression can use every
-name in the last file. A library name is imported automatically if exactly one package exports it.
-
-Examples:
-  yichus eval 'add(1, 2)'
-  yichus eval 'total([1, 2]).mul(3)' ledger.bosatsu
-  yichus eval Shop/Ledger::total shop/
-  yichus eval Shop/Ledger ledger.bosatsu --format json
-
-Exit codes: 0 the value was printed; 2 compilation failed, or the value does not exist.`,
+name in the last file. A library name is imported automatically if exactly one package exports it.`,
+  exitCodes: "0 the value was printed; 2 compilation failed, or the value does not exist",
+  manual: "docs/bosatsu/",
   operands: {
     value: { description: "PACKAGE::name, PACKAGE for its last value, or an expression" },
     paths: { ...pathsOperand, isOptional: true },
@@ -158,19 +148,19 @@ Exit codes: 0 the value was printed; 2 compilation failed, or the value does not
 const interleave = command({
   name: "interleave",
   description: "check properties under every interleaving of concurrent operations",
-  notes: `
+  examples: [
+    "transfers.bosatsu --scenario two.json --result result.json",
+    "transfers.bosatsu --scenario two.json --replay result.json",
+  ],
+  details: `
 The sources are handlers (Yichus/IO), properties (Yichus/Interleaving) and their imports. The scenario is
 a JSON object: "schema" is "yichus.scenario/1", "operations" is an array of {"id", "operation", "input"}
 that run concurrently, and "initial" maps cell names to initial values.
 
---replay takes a JSON array of operation ids, one per step, or an earlier result.
-
-Examples:
-  yichus interleave transfers.bosatsu --scenario two-transfers.json --result interleaving.json
-  yichus interleave transfers.bosatsu --scenario two-transfers.json --replay interleaving.json
-
-Exit codes: 0 every property holds; 1 a property is violated or inconclusive; 2 could not run, and no
-result was written.`,
+--replay takes a JSON array of operation ids, one per step, or an earlier result.`,
+  exitCodes:
+    "0 every property holds; 1 a property is violated or inconclusive; 2 could not run, and no result was written",
+  manual: "docs/interleave/",
   operands: { paths: pathsOperand },
   flags: {
     scenario: {
@@ -201,13 +191,16 @@ result was written.`,
 const test = command({
   name: "test",
   description: "run the tests of Bosatsu packages",
-  notes: `
+  examples: ["shop/"],
+  details: `
 Runs the last value of type ProgTest in each package or, if there is none, the last value of type Test.
 Tests that this value does not include are not run. Packages with neither are only counted. Test traces
 and output go to standard error. Tests get no standard input, files, processes or clock.
 
-Exit codes: 0 all assertions passed; 1 an assertion failed; 2 compilation failed, a test could not finish,
-or there are no tests. No result is written on exit code 2.`,
+No result is written on exit code 2.`,
+  exitCodes:
+    "0 all assertions passed; 1 an assertion failed; 2 compilation failed, a test could not finish, or there are no tests",
+  manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: {
     ...warnFlags,
@@ -224,12 +217,13 @@ or there are no tests. No result is written on exit code 2.`,
 const fmt = command({
   name: "fmt",
   description: "format Bosatsu source files",
-  notes: `
+  examples: ["shop/", "shop/ --check"],
+  details: `
 Indents by two spaces, normalizes spacing and collapses consecutive blank lines. Line breaks, comments and
-meaning are preserved. Prints the name of each file that changes.
-
-Exit codes: 0 the files are formatted; 1 with --check, a file needs formatting; 2 a file could not be read
-or parsed, and no file was written.`,
+meaning are preserved. Prints the name of each file that changes.`,
+  exitCodes:
+    "0 the files are formatted; 1 with --check, a file needs formatting; 2 a file could not be read or parsed, and no file was written",
+  manual: "docs/bosatsu/",
   operands: { paths: pathsOperand },
   flags: { check: { description: "list the files that need formatting, without changing them" } },
   run: async (args, context) => (await import("./tasks/fmt.ts")).formatSources(args, context),
@@ -238,12 +232,9 @@ or parsed, and no file was written.`,
 const doc = command({
   name: "doc",
   description: "generate Markdown reference documentation from Bosatsu comments",
-  notes: `
-Examples:
-  yichus doc Yichus/Spec Yichus/IO
-  yichus doc shop/ --result shop.md
-
-Exit codes: 0 success; 2 the package does not exist or does not compile.`,
+  examples: ["Yichus/Spec Yichus/IO", "shop/ --result shop.md"],
+  exitCodes: "0 success; 2 the package does not exist or does not compile",
+  manual: "docs/bosatsu/",
   operands: {
     what: {
       ...pathsOperand,
@@ -261,15 +252,12 @@ Exit codes: 0 success; 2 the package does not exist or does not compile.`,
 const run = command({
   name: "run",
   description: "run a Bosatsu program",
-  notes: `
+  examples: ["Shop/Report shop/ --args 2026 may"],
+  details: `
 The value must have type Main from Bosatsu/Prog. The program can read standard input and write to standard
-output and standard error. It has no access to files, processes, the clock or environment variables.
-
-Examples:
-  yichus run Shop/Report shop/
-  yichus run Shop/Report shop/ --args 2026 may
-
-Exit codes: the program's own, from 0 to 255; also 2 if it does not compile or cannot run.`,
+output and standard error. It has no access to files, processes, the clock or environment variables.`,
+  exitCodes: "the program's own, from 0 to 255; also 2 if it does not compile or cannot run",
+  manual: "docs/bosatsu/",
   operands: { value: valueOperand, paths: pathsOperand },
   flags: {
     args: { valueName: "arg", description: "arguments to pass to the program", many: "in a row" },
@@ -281,12 +269,13 @@ Exit codes: the program's own, from 0 to 255; also 2 if it does not compile or c
 const verifyCertificate = command({
   name: "verify-certificate",
   description: "verify an admission result independently of the solver",
-  notes: `
+  examples: ["admission.json"],
+  details: `
 Recomputes the sums, intervals, deferral reasons, orders and counts in an admission result. The checker
-uses neither the solver nor the Bosatsu evaluator, and lists the claims that only a rerun can verify.
-
-Exit codes: 0 every claim holds; 1 a claim is false, and its location is printed; 2 the file is not an
-admission result, or was written with --compact.`,
+uses neither the solver nor the Bosatsu evaluator, and lists the claims that only a rerun can verify.`,
+  exitCodes:
+    "0 every claim holds; 1 a claim is false; 2 the file is not an admission result, or was written with --compact",
+  manual: "docs/admit/",
   operands: { file: { description: "a result file from `yichus admit --result`", reads: true } },
   run: async (args, context) =>
     (await import("./tasks/verify-certificate.ts")).runVerifyCommand(args, context),
@@ -297,8 +286,8 @@ export const yichus: Program = {
   name: "yichus",
   version: self.version,
   description:
-    "Decides which operations of a batch are safe to apply as one write, finds races, and runs Bosatsu programs.",
-  notes: `
-Exit codes: 0 success; 1 a check failed or was inconclusive; 2 could not run; 3 internal error.`,
+    "Finds races, decides which operations of a batch are safe to apply as one write, and runs Bosatsu programs.",
+  manual: "docs/",
+  exitCodes: "0 success; 1 a check failed or was inconclusive; 2 could not run; 3 internal error",
   commands: [admit, check, evaluate, interleave, test, run, fmt, doc, verifyCertificate],
 };

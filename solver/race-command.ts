@@ -19,26 +19,24 @@ const widthDefault = 100;
 const applicationFlags = {
   setup: {
     valueName: "command",
-    description: "shell command that creates the application's tables and rows",
+    description: "create the application's tables and rows",
   },
   serve: {
     valueName: "command",
-    description: "shell command that starts the application on the port $PORT",
+    description: "start the application on the port $PORT",
   },
   prepare: {
     valueName: "command",
-    description:
-      "shell command that runs once after the setup, with the application at $YICHUS_URL",
+    description: "log in or add data once, at $YICHUS_URL",
   },
   scan: {
     valueName: "command",
     description:
-      "shell command, such as an API test suite, whose requests to $YICHUS_URL are recorded and raced",
+      "record and race the requests that this command, such as an API test suite, sends to $YICHUS_URL",
   },
   save: {
     valueName: "directory",
-    description:
-      "write each finding of --scan as a settings file, with its requests and rows, to this new directory",
+    description: "write each finding of --scan to this new directory",
   },
   call: {
     valueName: "call",
@@ -47,17 +45,16 @@ const applicationFlags = {
   },
   header: {
     valueName: "header",
-    description: "'Header: value' for all requests, or 'NAME: Header: value' for one",
+    description: "'Header: value', or 'NAME: Header: value'",
     many: "repeated",
   },
   rule: {
     valueName: "sql",
-    description:
-      "a query run after every interleaving: false fails the race, no row or null adds a note",
+    description: "a query that fails an interleaving by returning false",
     many: "repeated",
   },
   restart: {
-    description: "start the application again for every interleaving, to clear its memory",
+    description: "restart the application for every interleaving",
   },
   noSandbox: {
     description: "run the application without bubblewrap; it can then reach your real database",
@@ -67,8 +64,13 @@ const applicationFlags = {
 export const raceCommand = command({
   name: "race",
   description:
-    "run every interleaving of SQL transactions, or of an application's requests, on a temporary PostgreSQL server",
-  notes: `
+    "find races in an application's requests (experimental), or in SQL transactions, on a temporary PostgreSQL server",
+  examples: [
+    "--setup ./migrate --serve './serve --port $PORT'\n--scan 'npm run test:api' --save races",
+    "--setup ./migrate --serve './serve --port $PORT'\n--call 'ana: POST /buy' --call 'ben: POST /buy' --suggest",
+    "last-ticket.sql --level all",
+  ],
+  details: `
 The file is plain SQL, which psql can also run. Marker comments divide it into sections:
 
   -- race: selling the last ticket
@@ -105,30 +107,31 @@ To log in, send requests to $YICHUS_URL in --prepare, and append lines such as T
 $YICHUS_VALUES. A path, header or body can then contain {{TOKEN}}, and a command gets $TOKEN. A call that is a
 command can send several requests to $YICHUS_URL, and has the status of the last one.
 
---suggest applies each fix on the way to the server. It edits no file, and does not change the exit code.
+--suggest races the calls again with stronger isolation levels and FOR UPDATE. It applies each fix on the way to the
+server, edits no file, and does not change the exit code.
 
-A failure ends with a schedule. --replay runs that one interleaving again, for debugging. It is an error if the
+A failure ends with a schedule. --replay runs that one interleaving again, with the application's output and
+without time limits. It is an error if the
 calls or their statements have changed since, and a replay that passes says nothing about other interleavings.
 
 yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
 POSTGRES_BINDIR to choose an installation.
 
-Examples:
-  yichus race last-ticket.sql
-  yichus race last-ticket.sql --level all --result race.json
-  yichus race last-ticket.sql --level all --expect race.json
-  yichus race --setup ./migrate --serve './serve --port $PORT' --scan 'npm run test:api'
-  yichus race --setup 'python manage.py migrate' --serve 'gunicorn shop.wsgi -b 127.0.0.1:$PORT' \\
-    --call 'ana: POST /buy' --call 'ben: POST /buy' --rule 'select count(*) <= 1 from orders'
+--strict also fails when a transaction ends in a database error, such as a deadlock, when overlapping writes were
+not fully checked, or when --preemptions left interleavings out. --ignore-order assumes that nothing depends on the
+order of unsorted rows or of generated ids. In the tables of --logs, the order, serial ids and times of inserted rows
+do not matter. A --rule that returns no row or null adds a note. --header 'NAME: Header: value' applies to one call.
 
-Exit codes: 0 no interleaving breaks a rule, or none within --preemptions, or the result matches --expect,
-even if it is undecided; 1 an interleaving breaks a rule,
---strict finds a database error or unchecked interleavings, the result differs from --expect, or the race
-is undecided; 2 could not run, and no result was written, or the schedule of --replay does not fit.`,
+The exit code is also 0 if no interleaving within --preemptions breaks a rule, and the verdict then says BOUNDED, or
+if the result matches --expect, even if it is undecided. It is 2 if the schedule of --replay does not fit. No result
+is written on exit code 2.`,
+  exitCodes:
+    "0 no finding; 1 a race is broken or not decided, or differs from --expect; 2 could not run",
+  manual: "docs/race/",
+  commonFlags: ["setup", "serve", "scan", "save", "call", "rule", "level", "suggest", "report"],
   operands: {
     file: {
-      description:
-        "SQL file with the setup, transactions and rules, or a .json file with an application's settings",
+      description: "a SQL race file, or an application's .json settings",
       reads: true,
       isOptional: true,
     },
@@ -136,73 +139,66 @@ is undecided; 2 could not run, and no result was written, or the schedule of --r
   flags: {
     level: {
       valueName: "level",
-      description: "isolation level of the transactions (default: read-committed)",
+      description: "isolation level, by default read-committed",
       choices: Object.keys(levelsByFlagValue),
     },
     ...resultFlags,
     report: {
       valueName: "file",
-      description: "write a self-contained HTML page that replays the interleavings",
+      description: "write an HTML page that replays the interleavings",
       writes: true,
     },
     expect: {
       valueName: "file",
-      description: "an earlier result whose verdicts and counts must match",
+      description: "an earlier result that must match",
       reads: true,
     },
     strict: {
-      description:
-        "also fail when a transaction ends in a database error, such as a deadlock, or when overlapping writes were not fully checked or --preemptions left interleavings out",
+      description: "also fail on database errors and incomplete checks",
     },
     runs: {
       valueName: "n",
-      description: "run at most this many interleavings per isolation level",
+      description: "run limit per isolation level",
       range: [1, countMax],
       default: runsMaxDefault,
     },
     steps: {
       valueName: "n",
-      description: "run at most this many steps in one interleaving",
+      description: "step limit per interleaving",
       range: [1, countMax],
       default: stepsMaxDefault,
     },
     preemptions: {
       valueName: "n",
-      description:
-        "check only the interleavings with at most this many preemptions; the verdict says BOUNDED",
+      description: "check only interleavings with at most n preemptions",
       range: [0, countMax],
     },
     ignoreOrder: {
       valueName: "order",
-      description:
-        "assume that nothing depends on the order of unsorted rows or of generated ids, to run fewer interleavings",
+      description: "assume that this order does not matter",
       choices: ignorableOrders,
       many: "repeated",
     },
     first: {
-      description: "stop at the first interleaving that breaks a rule, without counting the others",
+      description: "stop at the first failing interleaving",
     },
     fullTrace: {
-      description: "print every step of a long failing interleaving, without folding any",
+      description: "print every step of a long interleaving",
     },
     suggest: {
-      description:
-        "after a failure, race the calls again with stronger isolation levels and FOR UPDATE, and print which fixes hold",
+      description: "after a failure, try fixes and print which hold",
     },
     replay: {
       valueName: "schedule",
-      description:
-        "run only the interleaving that a failure printed, with the application's output and without time limits",
+      description: "run only the interleaving that a failure printed",
     },
     logs: {
       valueName: "tables",
-      description:
-        "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
+      description: "comma-separated tables whose row order is ignored",
     },
     ignoreTable: {
       valueName: "table",
-      description:
-        "leave a table, such as an audit or session table, out of the comparison with serial orders",
+      description: "leave a table out of the comparison with serial orders",
       many: "repeated",
     },
     ...applicationFlags,

@@ -71,7 +71,12 @@ const tables = () => import("./admission/tables.ts");
 const admit = command({
   name: "admit",
   description: "decide which operations of a batch are safe to apply as one write",
-  notes: `
+  examples: [
+    "rules.json --batch batch.csv --database postgres:///shop\n--table accounts --key-column account --balance-column balance",
+    "shop/ --batch batch.csv --state balances.csv\n--next-state after.csv --explain",
+    "shop/ --batch batch-sample.json --result admission.json",
+  ],
+  details: `
 The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch lists
 operations in arrival order: a JSON array of {"id", "operation", "input"}, the same objects as JSON Lines,
 or CSV with one column per input field.
@@ -102,19 +107,28 @@ in a table that is created on first use, so the command is safe to retry and to 
 what it means to psql. An operation that the database rejects is named and left out, and the exit code is 1,
 unless you pass --abort-on-failure.
 
-Examples:
-  yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
-    --batch batch-sample.json --result admission.json
-  yichus admit shop/ --batch monday.json --state balances.csv --next-state balances-after.csv
-  yichus admit rules.json --batch batch.csv --database postgres:///shop \\
-    --table accounts --key-column account --balance-column balance
-
-Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
-the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
-(the solver contradicts its own replay).`,
-  operands: { paths: pathsOperand },
+No result is written on exit code 2. Exit code 3 means that the solver contradicts its own replay.`,
+  exitCodes:
+    "0 decided; 1 an operation is inconclusive or failed, or the handlers drift from the specification; 2 could not run; 3 internal error",
+  manual: "docs/admit/",
+  commonFlags: [
+    "batch",
+    "database",
+    "table",
+    "keyColumn",
+    "balanceColumn",
+    "dryRun",
+    "state",
+    "nextState",
+    "explain",
+    "result",
+  ],
+  operands: {
+    paths: { ...pathsOperand, description: "a JSON rules file, or Bosatsu files and directories" },
+  },
   flags: {
     ...admitFlags,
+    batch: { ...admitFlags.batch, description: "the operations, as CSV or JSON" },
     state: stateFlag,
     nextState: {
       valueName: "file",
@@ -140,13 +154,11 @@ the handlers drift from the specification; 2 could not run, and no result was wr
 const explain = command({
   name: "explain",
   description: "explain the verdicts of operations in an earlier result",
-  notes: `
-Accepts a full result or a --compact one. For a compact result, the reasons are recomputed.
-
-Example:
-  yichus explain admission.json t4
-
-Exit codes: 0 success; 2 the operation does not exist, or the file is not an admission result.`,
+  examples: ["admission.json t4"],
+  details: `
+Accepts a full result or a --compact one. For a compact result, the reasons are recomputed.`,
+  exitCodes: "0 success; 2 the operation does not exist, or the file is not an admission result",
+  manual: "docs/admit/",
   operands: {
     result: { description: "a result file from `yichus admit --result`", reads: true },
     ids: { valueName: "id", description: "ids of the operations to explain", isVariadic: true },
@@ -158,16 +170,12 @@ Exit codes: 0 success; 2 the operation does not exist, or the file is not an adm
 const init = command({
   name: "init",
   description: "create a project directory from a template",
-  notes: `
+  examples: ["seats"],
+  details: `
 Each template has a program, a test, a batch, initial balances and a README that suggests three first edits.
-Existing files are never overwritten.
-
-Example:
-  yichus init seats
-  cd seats
-  yichus admit . --batch batch.csv --state balances.csv --explain
-
-Exit codes: 0 created; 2 could not create the project, and nothing was written.`,
+Existing files are never overwritten.`,
+  exitCodes: "0 created; 2 could not create the project, and nothing was written",
+  manual: "docs/admit/",
   operands: { template: { description: templateNames.join(", ") } },
   flags: {
     folder: { valueName: "dir", description: "directory to create (default: the template name)" },
@@ -185,9 +193,12 @@ Exit codes: 0 created; 2 could not create the project, and nothing was written.`
 const watch = command({
   name: "watch",
   description: "rerun admit whenever an input file changes",
-  notes: `
+  examples: [". --batch batch.csv --state balances.csv"],
+  details: `
 Takes the same inputs as \`yichus admit\` and explains each operation that is not admitted. Writes no files.
 Press Ctrl-C to stop.`,
+  manual: "docs/admit/",
+  commonFlags: ["batch", "state"],
   operands: { paths: pathsOperand },
   flags: {
     ...batchFlags,
@@ -218,12 +229,13 @@ Press Ctrl-C to stop.`,
 const exportBatch = command({
   name: "export",
   description: "export a decided batch for another tool to check",
-  notes: `
+  examples: ["shop/ --batch batch.json --to tla --out Admission.tla"],
+  details: `
 Exports a decided batch of at most 20 operations, together with the expected outcome. The output is either
 a TLA+ module (save it as Admission.tla), or TigerBeetle-style accounts and transfers with the result code
-of each transfer.
-
-Exit codes: 0 exported; 2 the batch cannot be expressed for that tool, or could not run.`,
+of each transfer.`,
+  exitCodes: "0 exported; 2 the batch cannot be expressed for that tool, or could not run",
+  manual: "docs/admit/",
   operands: { paths: pathsOperand },
   flags: {
     ...batchFlags,
@@ -245,13 +257,15 @@ Exit codes: 0 exported; 2 the batch cannot be expressed for that tool, or could 
 const hunt = command({
   name: "hunt",
   description: "search for a batch on which the handlers drift from the specification",
-  notes: `
+  examples: ["shop/ --batch drift.json"],
+  details: `
 Runs generated batches through the handlers. It starts with single operations on edge cases: equal keys,
 zero, negative amounts, the exact headroom and one more, and numbers above 2^31, 2^53 and 2^63. It then tries
 random batches, which are reproducible from --seed. A batch that drifts is minimized, and --batch saves it
-for \`yichus admit\`.
-
-Exit codes: 0 no drift was found, which does not prove there is none; 1 drift was found; 2 could not run.`,
+for \`yichus admit\`.`,
+  exitCodes:
+    "0 no drift was found, which does not prove there is none; 1 drift was found; 2 could not run",
+  manual: "docs/admit/",
   operands: { paths: pathsOperand },
   flags: {
     runs: {
@@ -278,11 +292,13 @@ Exit codes: 0 no drift was found, which does not prove there is none; 1 drift wa
 const lsp = command({
   name: "lsp",
   description: "start the Bosatsu language server",
-  notes: `
+  examples: [""],
+  details: `
 An editor starts this command and communicates with it over standard input and output. The server provides
 diagnostics, hover, go to definition, references, rename, completion with auto-import, and formatting.
 For VS Code, use the extension in integrations/vscode. In other editors, configure \`yichus lsp\` as the
 language server for *.bosatsu files.`,
+  manual: "docs/bosatsu/",
   flags: {
     stdio: { description: "accepted because some editors pass it; has no effect" },
     "--clientProcessId": {
@@ -301,9 +317,11 @@ language server for *.bosatsu files.`,
 const repl = command({
   name: "repl",
   description: "evaluate Bosatsu expressions interactively",
-  notes: `
+  examples: ["", "ledger.bosatsu"],
+  details: `
 If you pass files, every name in the last one is in scope. Definitions stay in scope for later input. A line
 that ends with : or an open bracket continues until an empty line. :type EXPRESSION prints a type.`,
+  manual: "docs/bosatsu/",
   operands: { paths: { ...pathsOperand, isOptional: true } },
   run: async (args, context) => (await import("./repl/repl.ts")).runRepl(args, context),
 });
@@ -311,7 +329,9 @@ that ends with : or an open bracket continues until an empty line. :type EXPRESS
 /** All commands of `yichus` in a shell. */
 export const shellProgram: Program = {
   ...yichus,
+  examples: ["race last-ticket.sql", "init seats", "help race"],
   commands: [
+    raceCommand,
     admit,
     ...yichus.commands.filter(({ name }) => name !== admit.name),
     explain,
@@ -319,7 +339,6 @@ export const shellProgram: Program = {
     watch,
     exportBatch,
     hunt,
-    raceCommand,
     lsp,
     repl,
   ],

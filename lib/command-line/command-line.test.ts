@@ -174,15 +174,15 @@ test("-h, --help and the help command print the same text, for the program and f
 
 Does things.
 
-Options:
-  -h, --help     print this help
-  -V, --version  print the version
-  --manual       print the man page (pipe it to \`man -l -\`)
-
 Commands:
   copy <from> <file...>  copy files
   go [where]             go somewhere
   list                   lists of things
+
+Options:
+  -h, --help     print this help
+  -V, --version  print the version
+  --manual       print the man page (pipe it to \`man -l -\`)
 `);
   for (const line of ["-h", "help", "nothing --help", "help --help"]) {
     expect(await run(line)).toEqual(topLevelHelp);
@@ -199,6 +199,46 @@ Commands:
     expect(await run(line)).toEqual(subcommandHelp);
   }
   expect(await run("copy a -V")).toMatchObject({ exitCode: 0, stdout: "1.2.3\n" });
+});
+
+test("help shows examples, common flags and inherited exit codes, and leaves the details to the man page", () => {
+  const go = command({
+    name: "go",
+    description: "go somewhere",
+    examples: ["", "--fast\n--folder here"],
+    details: "A long story.",
+    commonFlags: ["fast"],
+    flags: { ...directoryFlag, fast: { description: "hurry" } },
+    run: () => 0,
+  });
+  const program = { ...sampleProgram, exitCodes: "0 done", manual: "docs/", commands: [go] };
+  expect(parseArguments(program, ["go", "--help"])).toEqual({
+    action: "text",
+    text: `Usage: tool go [options]
+
+go somewhere
+
+Examples:
+  tool go
+  tool go --fast \\
+    --folder here
+
+Options:
+  --fast  hurry
+
+Other options:
+  --folder <folder>  where it is
+  -h, --help         print this help
+
+Exit codes: 0 done.
+
+Manual: docs/ on the site, or README.md in the package.
+Full reference: tool --manual | man -l -
+`,
+  });
+  expect(parseArguments(program, ["--manual"])).toMatchObject({
+    text: expect.stringMatching(/Exit codes: 0 done\.\n.*A long story\.\n\nExamples:\n {2}tool go\n/s),
+  });
 });
 
 test("the man page lists every command and flag, and escapes a line that starts with a dot", async () => {

@@ -9,20 +9,34 @@ export type Program<Extra extends object = object> = {
   readonly version: string;
   /** A one-sentence summary of the program. */
   readonly description: string;
-  /** The text that help prints after the list of commands. */
-  readonly notes?: string | undefined;
   readonly commands: readonly Command<Extra>[];
   // A program that is a single command, such as an npm script, also has these properties.
-} & Partial<Pick<Command<Extra>, "operands" | "flags" | "run" | "invocation">>;
+} & Partial<Pick<Command<Extra>, "operands" | "flags" | "run" | "invocation">> &
+  CommandTexts;
 
-export type Command<Extra extends object = object> = {
+/** The documentation of a program or command, besides its description. */
+type CommandTexts = {
+  /** The arguments of each example, without the command itself. A line break continues the command line. */
+  readonly examples?: readonly string[];
+  /** Short text that help and the man page print after the options. */
+  readonly notes?: string | undefined;
+  /** Text that only the man page and the generated reference have. */
+  readonly details?: string;
+  /** The meaning of each exit code. Help falls back to that of the parent command. */
+  readonly exitCodes?: string;
+  /** The directory of the manual, such as `docs/race/`. Help falls back to that of the parent command. */
+  readonly manual?: string;
+};
+
+export type Command<Extra extends object = object> = CommandTexts & {
   readonly name: string;
   /** The text that the user types to start the command, such as `npm run rerun --`. Help shows it instead of `name`. */
   readonly invocation?: string;
   readonly description: string;
-  readonly notes?: string | undefined;
   readonly operands: Operands;
   readonly flags: Flags;
+  /** The flags that help lists first. The others follow under a heading of their own. */
+  readonly commonFlags?: readonly string[];
   /** The subcommands, such as `parked list` under `parked`. */
   readonly commands: readonly Command<Extra>[];
   /** Runs the command and returns the exit status. A group of commands has no `run`. */
@@ -125,25 +139,27 @@ export function command<
   const O extends Operands = EmptyRecord,
   const F extends Flags = EmptyRecord,
   Extra extends object = object,
->(definition: {
-  readonly name: string;
-  readonly description: string;
-  readonly notes?: string;
-  readonly operands?: O;
-  readonly flags?: F;
-  readonly commands?: readonly Command<Extra>[];
-  readonly run: (
-    args: ParsedArgs<O, F>,
-    context: CommandContext & Extra,
-  ) => number | Promise<number>;
-}): Command<Extra> {
+>(
+  definition: CommandTexts & {
+    readonly name: string;
+    readonly description: string;
+    readonly operands?: O;
+    readonly flags?: F;
+    readonly commonFlags?: readonly NoInfer<keyof F & string>[];
+    readonly commands?: readonly Command<Extra>[];
+    readonly run: (
+      args: ParsedArgs<O, F>,
+      context: CommandContext & Extra,
+    ) => number | Promise<number>;
+  },
+): Command<Extra> {
   const { operands = {}, flags = {}, commands = [], run, ...rest } = definition;
   return { ...rest, operands, flags, commands, run };
 }
 
 /** Defines a group of subcommands that has no action of its own. */
 export function group<Extra extends object>(
-  definition: Pick<Command<Extra>, "name" | "description" | "notes" | "commands">,
+  definition: CommandTexts & Pick<Command<Extra>, "name" | "description" | "commands">,
 ): Command<Extra> {
   return { ...definition, operands: {}, flags: {} };
 }

@@ -10,44 +10,39 @@ const widthMax = 80;
 export function formatHelp<Extra extends object>(commandPath: readonly Command<Extra>[]): string {
   const command = commandPath.at(-1);
   if (command === undefined) return "";
-  const { description, notes, operands, flags, commands, run } = command;
-  const builtIns = commandPath.length === 1 ? Object.values(builtInFlags) : [builtInFlags.help];
-  const sections: readonly (readonly [string, readonly HelpRow[]])[] = [
-    [
-      "Arguments",
-      Object.entries(operands).map(([name, operand]) => [
-        operand.valueName ?? name,
-        operand.description,
-      ]),
-    ],
-    [
-      "Options",
-      [
-        ...Object.entries(flags).map(
-          ([name, flag]): HelpRow => [formatFlag(name, flag), describeFlag(flag)],
-        ),
-        ...builtIns.map(
-          (builtInFlag): HelpRow => [builtInFlag.names.join(", "), builtInFlag.description],
-        ),
-      ],
-    ],
-    ["Commands", commands.map((subcommand) => [formatCommand(subcommand), subcommand.description])],
-  ];
+  const { description, examples, notes, operands, commands, run } = command;
+  const names = commandPath.map(({ name, invocation }) => invocation ?? name);
   const usage = [
-    ...commandPath.map(({ name, invocation }) => invocation ?? name),
+    ...names,
     "[options]",
     ...(commands.length === 0 ? [] : [run === undefined ? "<command>" : "[command]"]),
     formatOperands(operands),
   ];
+  const exitCodes = commandPath.findLast((it) => it.exitCodes !== undefined)?.exitCodes;
+  const manual = commandPath.findLast((it) => it.manual !== undefined)?.manual;
   const paragraphs = [
     `Usage: ${usage.join(" ").trimEnd()}`,
     wrapText(description, widthMax).join("\n"),
-    ...sections.flatMap(([title, rows]) =>
-      rows.length === 0 ? [] : [`${title}:\n${formatTable(rows)}`],
+    examples && formatExamples(names, examples),
+    ...listSections(command, commandPath.length === 1).map(
+      ([title, rows]) => rows.length > 0 && `${title}:\n${formatTable(rows)}`,
     ),
-    ...(notes === undefined ? [] : [notes.trim()]),
+    notes?.trim(),
+    exitCodes && formatExitCodes(exitCodes),
+    manual &&
+      `Manual: ${manual} on the site, or README.md in the package.\nFull reference: ${names[0]} --manual | man -l -`,
   ];
-  return `${paragraphs.join("\n\n")}\n`;
+  return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
+}
+
+/** Returns the examples under a heading. `names` are the words that start the command. */
+export function formatExamples(names: readonly string[], examples: readonly string[]): string {
+  const lines = examples.map((args) => `  ${[...names, args].join(" ").trimEnd()}`);
+  return ["Examples:", ...lines.map((line) => line.replaceAll("\n", " \\\n    "))].join("\n");
+}
+
+export function formatExitCodes(exitCodes: string): string {
+  return wrapText(`Exit codes: ${exitCodes}.`, widthMax).join("\n");
 }
 
 /** Returns a flag's description with its choices and its default. */
@@ -72,6 +67,30 @@ export function formatCommand<Extra extends object>({ name, operands }: Command<
 }
 
 type HelpRow = readonly [name: string, description: string];
+
+function listSections<Extra extends object>(
+  { operands, flags, commonFlags = Object.keys(flags), commands }: Command<Extra>,
+  isProgram: boolean,
+): readonly (readonly [title: string, rows: readonly HelpRow[]])[] {
+  const toRows = (names: readonly string[]) =>
+    names.flatMap((name): HelpRow[] =>
+      flags[name] === undefined ? [] : [[formatFlag(name, flags[name]), describeFlag(flags[name])]],
+    );
+  const common = toRows(commonFlags);
+  const others = toRows(Object.keys(flags).filter((name) => !commonFlags.includes(name)));
+  const builtIns = (isProgram ? Object.values(builtInFlags) : [builtInFlags.help]).map(
+    ({ names, description }): HelpRow => [names.join(", "), description],
+  );
+  return [
+    [
+      "Arguments",
+      Object.entries(operands).map(([name, it]) => [it.valueName ?? name, it.description]),
+    ],
+    ["Commands", commands.map((subcommand) => [formatCommand(subcommand), subcommand.description])],
+    ["Options", others.length === 0 ? [...common, ...builtIns] : common],
+    ["Other options", others.length === 0 ? [] : [...others, ...builtIns]],
+  ];
+}
 
 function formatTable(rows: readonly HelpRow[]): string {
   const nameWidth = Math.max(...rows.map(([name]) => name.length)) + 4;

@@ -1,10 +1,11 @@
 import type { Command, Program } from "./command-table.ts";
-import { describeFlag, formatCommand } from "./help.ts";
-import { builtInFlags, formatFlag } from "./usage.ts";
+import { describeFlag, formatCommand, formatExamples, formatExitCodes } from "./help.ts";
+import { builtInFlags, formatFlag, toRootCommand } from "./usage.ts";
 
 /** Renders the manual page of a program and all of its commands in man(7) format. */
 export function formatManPage<Extra extends object>(program: Program<Extra>): string {
-  const { name, version, description, notes, commands } = program;
+  const { name, version, description, commands } = program;
+  const text = formatTexts(toRootCommand(program), [name]);
   return [
     `.TH ${name.toUpperCase()} 1 "" "${name} ${version}"`,
     ".SH NAME",
@@ -12,7 +13,7 @@ export function formatManPage<Extra extends object>(program: Program<Extra>): st
     ".SH SYNOPSIS",
     `.B ${name}`,
     "command [options]",
-    ...(notes === undefined ? [] : [".SH DESCRIPTION", ...formatPreformatted(notes)]),
+    ...(text === "" ? [] : [".SH DESCRIPTION", ...formatPreformatted(text)]),
     ".SH OPTIONS",
     ...Object.values(builtInFlags).flatMap((builtIn) =>
       formatItem(builtIn.names.join(", "), builtIn.description),
@@ -27,7 +28,8 @@ function formatCommandSection<Extra extends object>(
   command: Command<Extra>,
   parentNames: readonly string[],
 ): readonly string[] {
-  const { name, description, notes, operands, flags, commands } = command;
+  const { name, description, operands, flags, commands } = command;
+  const text = formatTexts(command, [...parentNames, name]);
   return [
     `.SS ${escapeRoff([...parentNames, formatCommand(command)].join(" "))}`,
     escapeRoff(`${description}.`),
@@ -37,18 +39,31 @@ function formatCommandSection<Extra extends object>(
     ...Object.entries(flags).flatMap(([key, flag]) =>
       formatItem(formatFlag(key, flag), describeFlag(flag)),
     ),
-    ...(notes === undefined ? [] : [".PP", ...formatPreformatted(notes)]),
+    ...(text === "" ? [] : [".PP", ...formatPreformatted(text)]),
     ...commands.flatMap((subcommand) => formatCommandSection(subcommand, [...parentNames, name])),
   ];
+}
+
+function formatTexts<Extra extends object>(
+  { details, notes, examples, exitCodes }: Command<Extra>,
+  names: readonly string[],
+): string {
+  const paragraphs = [
+    details?.trim(),
+    notes?.trim(),
+    examples && formatExamples(names, examples),
+    exitCodes && formatExitCodes(exitCodes),
+  ];
+  return paragraphs.filter(Boolean).join("\n\n");
 }
 
 function formatItem(name: string, description: string): readonly string[] {
   return [".TP", `.B ${escapeRoff(name)}`, escapeRoff(description)];
 }
 
-/** Renders notes as a preformatted block, because their line breaks are already laid out for a terminal. */
-function formatPreformatted(notes: string): readonly string[] {
-  return [".nf", ...notes.trim().split("\n").map(escapeRoff), ".fi"];
+/** Renders text as a preformatted block, because its line breaks are already laid out for a terminal. */
+function formatPreformatted(text: string): readonly string[] {
+  return [".nf", ...text.split("\n").map(escapeRoff), ".fi"];
 }
 
 /**

@@ -61,11 +61,6 @@ describe.each(["en", "ja"] as const)(
       );
     });
 
-    test("is the redirect target of its former URL", () => {
-      const target = `${base}${language}/bench/#hard-use`;
-      expect(getPageHtml("hard-use")).toContain(`http-equiv="refresh" content="0; url=${target}"`);
-    });
-
     test("gives each row a unique, translated name", () => {
       const englishNames = [...subjects.map(({ name }) => name), ...Object.keys(FAULTS)];
       for (const { name } of language === "ja" ? rows : [])

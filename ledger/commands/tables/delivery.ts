@@ -11,6 +11,7 @@ const eventOperand = { description: "the event id" } as const satisfies Operand;
 const rebase = command({
   name: "rebase",
   description: "resume delivery after restoring the database from a dump",
+  examples: ["--database postgres:///ledger"],
   flags: locationFlags,
   run: async (args, context: LedgerCommandContext) =>
     (await import("../relay.ts")).rebaseCommand(context, args),
@@ -19,6 +20,8 @@ const rebase = command({
 export const relay = command({
   name: "relay",
   description: "deliver outbox events to the ledger in transaction order",
+  examples: ["--database postgres:///ledger --follow"],
+  commonFlags: ["database", "follow"],
   flags: {
     ...locationFlags,
     follow: { description: "keep polling until interrupted" },
@@ -44,6 +47,7 @@ export const relay = command({
 export const status = command({
   name: "status",
   description: "show the relay's lag and the transactions that block it",
+  examples: ["--database postgres:///ledger"],
   flags: {
     ...locationFlags,
     alertAfter: {
@@ -61,10 +65,12 @@ export const status = command({
 export const parked = group<LedgerServices>({
   name: "parked",
   description: "manage parked events, which could not be applied",
+  examples: ["list --database postgres:///ledger"],
   commands: [
     command({
       name: "list",
       description: "list parked events, oldest first",
+      examples: ["--database postgres:///ledger"],
       flags: { ...locationFlags, ...outputFlags },
       run: async (args, context: LedgerCommandContext) =>
         (await import("../parked.ts")).parkedListCommand(context, args),
@@ -72,6 +78,7 @@ export const parked = group<LedgerServices>({
     command({
       name: "show",
       description: "show a parked event and why it was parked",
+      examples: ["EVENT --database postgres:///ledger"],
       operands: { event: eventOperand },
       flags: { ...locationFlags, ...outputFlags },
       run: async (args, context: LedgerCommandContext) =>
@@ -80,6 +87,7 @@ export const parked = group<LedgerServices>({
     command({
       name: "retry",
       description: "retry a parked event, then the events blocked behind it",
+      examples: ["EVENT --database postgres:///ledger"],
       operands: { event: eventOperand },
       flags: { ...locationFlags, ...outputFlags },
       run: async (args, context: LedgerCommandContext) =>
@@ -88,6 +96,7 @@ export const parked = group<LedgerServices>({
     command({
       name: "drop",
       description: "skip a parked event permanently; its payload is kept",
+      examples: ["EVENT --because duplicate --database postgres:///ledger"],
       operands: { event: eventOperand },
       flags: {
         ...locationFlags,

@@ -7,9 +7,11 @@ import { eventsFlag, groupFlag, locationFlags } from "./flags.ts";
 export const exportLedger = command({
   name: "export",
   description: "export postings for another program, or a table for a spreadsheet",
-  notes: `
+  examples: ["--to hledger --names --result kyoto.journal", "--to table --group Kyoto"],
+  details: `
 The table format has one row per entry and one column per member, like a Splitwise export. Each row has the entry's
 id, so you can correct the table in a spreadsheet and read it back with \`evenly import\`.`,
+  commonFlags: ["to", "group", "result"],
   flags: {
     ...groupFlag,
     ...locationFlags,
@@ -55,12 +57,19 @@ const csvHintFlags = {
 export const importFile = command({
   name: "import",
   description: "import a CSV export of another app, or a table, into a group",
-  notes: `
-Reads the exports of Splitwise, Spliit, Spliit Cloud, Tricount, Settle Up, Cospend and IHateMoney.
+  examples: [
+    "splitwise.csv --own --group Flat",
+    "november.csv --data flat --group Flat --changed update",
+  ],
+  details: `
 With --own, --data or --database, rows are added to the group and unchanged rows from earlier imports are skipped.
-A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.
-The exit code is 1 if the result does not reconcile with the file's Total balance row.
-Without a ledger, the rows are printed as events for \`evenly apply\`.`,
+A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.`,
+  notes: `
+Reads the exports of Splitwise, Spliit, Spliit Cloud, Tricount, Settle Up,
+Cospend and IHateMoney. Without a ledger, prints events for \`evenly apply\`.`,
+  exitCodes:
+    "0 success; 1 the result does not reconcile with the file's Total balance row; 2 could not run",
+  commonFlags: ["group", "own", "data", "database", "as", "changed"],
   operands: { csv: { description: "the exported file", reads: true } },
   flags: {
     ...locationFlags,

@@ -7,6 +7,7 @@ import { eventsFlag, locationFlags, outputFlags, snapshotFlag, tamperFlag } from
 export const migrate = command({
   name: "migrate",
   description: "create a ledger, or upgrade it to the latest schema",
+  examples: ["--database postgres:///ledger"],
   flags: {
     ...locationFlags,
     schema: {
@@ -22,6 +23,7 @@ export const migrate = command({
 export const apply = command({
   name: "apply",
   description: "record events and append their journals",
+  examples: ["events.json --database postgres:///ledger"],
   operands: { events: { description: "an evenly.events/1 or evenly.events/2 file", reads: true } },
   flags: { ...locationFlags, ...outputFlags, ...snapshotFlag },
   run: async ({ events: file, ...args }, context: LedgerCommandContext) =>
@@ -31,6 +33,7 @@ export const apply = command({
 export const attempt = command({
   name: "attempt",
   description: "run a script on a new in-memory ledger and report which steps are rejected",
+  examples: ["script.json"],
   operands: { script: { description: "an evenly.script/1 file", reads: true } },
   flags: { ...outputFlags, ...snapshotFlag },
   run: async ({ script: file, ...args }, context: LedgerCommandContext) =>
@@ -40,8 +43,9 @@ export const attempt = command({
 export const verifyLedger = command({
   name: "verify-ledger",
   description: "check balances, journals, hash chains and database guards",
-  notes: `
-Exit codes: 0 clean, 1 problems found, 2 could not run (for example, the server is down).`,
+  examples: ["", "--database postgres:///ledger --anchor heads.json"],
+  exitCodes: "0 clean; 1 problems found; 2 could not run (for example, the server is down)",
+  commonFlags: ["database", "data", "anchor"],
   flags: {
     ...locationFlags,
     ...eventsFlag,
@@ -61,6 +65,7 @@ Exit codes: 0 clean, 1 problems found, 2 could not run (for example, the server 
 export const heads = command({
   name: "heads",
   description: "print the head of each group's hash chain, for verify-ledger --anchor",
+  examples: ["--database postgres:///ledger --result heads.json"],
   flags: { ...locationFlags, ...eventsFlag, ...outputFlags },
   run: async (args, context: LedgerCommandContext) =>
     (await import("../heads.ts")).headsCommand(context, args),
@@ -69,6 +74,8 @@ export const heads = command({
 export const rebuildBalances = command({
   name: "rebuild-balances",
   description: "recompute balances from the postings",
+  examples: [""],
+  commonFlags: ["database", "data"],
   operands: { group: { description: "a group id (default: all groups)", isOptional: true } },
   flags: { ...locationFlags, ...eventsFlag, ...tamperFlag, ...outputFlags, ...snapshotFlag },
   run: async (args, context: LedgerCommandContext) =>

@@ -7,6 +7,8 @@ import { asOfFlag, eventsFlag, groupFlag, locationFlags, outputFlags } from "./f
 export const balances = command({
   name: "balances",
   description: "show each member's balance",
+  examples: ["", "--group Kyoto --as-of 2026-10-03"],
+  commonFlags: ["group", "asOf"],
   flags: {
     ...groupFlag,
     ...locationFlags,
@@ -25,6 +27,8 @@ export const balances = command({
 export const paid = command({
   name: "paid",
   description: "show payments between members, excluding write-offs",
+  examples: ["--group Kyoto"],
+  commonFlags: ["group", "asOf"],
   flags: {
     ...groupFlag,
     ...locationFlags,
@@ -39,6 +43,8 @@ export const paid = command({
 export const settleUp = command({
   name: "settle-up",
   description: "find the fewest payments that settle all debts",
+  examples: ["", "--in EUR --rate JPY=0.0061", "--record"],
+  commonFlags: ["group", "in", "rate", "record"],
   flags: {
     ...groupFlag,
     in: { valueName: "currency", description: "convert all debts to this currency, using --rate" },
@@ -66,6 +72,8 @@ export const settleUp = command({
 export const feed = command({
   name: "feed",
   description: "show the activity feed, oldest first",
+  examples: ["--language ja"],
+  commonFlags: ["group", "language"],
   flags: {
     ...groupFlag,
     ...locationFlags,
@@ -85,6 +93,7 @@ export const feed = command({
 export const log = command({
   name: "log",
   description: "list entries with their numbers, newest first",
+  examples: ["--group Kyoto"],
   flags: { ...groupFlag, ...locationFlags, ...eventsFlag, ...outputFlags },
   run: async (args, context: LedgerCommandContext) =>
     (await import("../log.ts")).logCommand(context, args),
@@ -93,6 +102,7 @@ export const log = command({
 export const why = command({
   name: "why",
   description: "list the entries that make up a member's balance",
+  examples: ["Jonas"],
   operands: { member: { description: "the member's name" } },
   flags: { ...groupFlag, ...locationFlags, ...eventsFlag, ...outputFlags },
   run: async (args, context: LedgerCommandContext) =>

@@ -19,7 +19,10 @@ export type CandidateResult = {
 /** `wrapsCalls` adds to the candidate that each call runs in one transaction. */
 type CandidateOptions = RerunOptions & { readonly wrapsCalls: boolean };
 
-/** How often the calls are raced with `for update`, each time on the stale reads that have been found so far. */
+/**
+ * How often the calls are raced with `for update`, each time on the stale reads that have been found so far. The
+ * verdict is then "still fails".
+ */
 const lockRoundsMax = 4;
 
 const everyCallNote = "The lock was added wherever a call sends that query, with any values.";

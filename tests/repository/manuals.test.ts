@@ -1,0 +1,54 @@
+import { globSync, readFileSync } from "node:fs";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { expect, test } from "vitest";
+import { getOriginalFile, getTranslationFile, indexFile } from "../../site/docs/paths.ts";
+import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
+
+/** The word budget of each section. Words are counted as by `wc -w`, so code blocks count. */
+const sections = [
+  { name: "Start", wordsMax: 2400, pattern: "docs/{README,why,install,troubleshooting}.md" },
+  { name: "Races", wordsMax: 7700, pattern: "docs/race/*.md" },
+  { name: "Admission", wordsMax: 5600, pattern: "docs/admit/*.md" },
+  { name: "evenly", wordsMax: 4200, pattern: "docs/evenly/*.md" },
+  { name: "receipts", wordsMax: 5800, pattern: "docs/receipts/*.md" },
+  { name: "Bosatsu", wordsMax: 2000, pattern: "docs/{bosatsu,interleave}/*.md" },
+  { name: "Other", wordsMax: 2100, pattern: "docs/{glossary,limits,deploying}.md" },
+];
+const totalWordsMax = 30_000;
+const changelogItemsMax = 15;
+
+const files = globSync("docs/**/*.md").sort();
+const pages = files.filter((file) => file === getOriginalFile(file));
+const read = (file: string) => readFileSync(file, "utf8");
+const countWords = (names: readonly string[]) => names.map(read).join("\n").match(/\S+/g)?.length;
+
+test.each(sections)("the $name manual has at most $wordsMax words", ({ wordsMax, pattern }) => {
+  expect(countWords(globSync(pattern))).toBeLessThanOrEqual(wordsMax);
+});
+
+test(`the manuals have at most ${totalWordsMax} words in total`, () => {
+  expect(countWords(pages)).toBeLessThanOrEqual(totalWordsMax);
+});
+
+test("every manual page is in one section, and in the table of contents", () => {
+  expect(sections.flatMap(({ pattern }) => globSync(pattern)).sort()).toEqual(pages);
+  const listed = [indexFile, ...parseOutline(read(indexFile)).links.map(({ url }) => `docs/${url}`)];
+  expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
+});
+
+test("every manual page has a current Japanese version, and no other page has one", () => {
+  const getJapanese = (page: string) => getTranslationFile(page, "ja");
+  expect(files.filter((file) => file.startsWith("docs/ja/"))).toEqual(pages.map(getJapanese));
+  const outdated = pages.filter((page) => !isTranslationCurrent(read(getJapanese(page)), read(page)));
+  expect(outdated).toEqual([]);
+});
+
+test(`the changelog has at most ${changelogItemsMax} items under a heading`, () => {
+  const parts = read("CHANGELOG.md").split(/^(?=#+ )/m);
+  const counts = parts.map((part) => ({
+    start: part.slice(0, 80),
+    items: part.match(/^(?:-|\d+\.) /gm)?.length ?? 0,
+  }));
+  expect(counts.some(({ items }) => items > 0)).toBe(true);
+  expect(counts.filter(({ items }) => items > changelogItemsMax)).toEqual([]);
+});
