@@ -1,7 +1,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { expect, test } from "vitest";
-import { getOriginalFile, getTranslationFile, indexFile } from "../../site/docs/paths.ts";
+import { getOriginalFile, getPagePath, getTranslationFile, indexFile } from "../../site/docs/paths.ts";
 import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
 
 /** The word budget of each section. Words are counted as by `wc -w`, so code blocks count. */
@@ -41,6 +42,16 @@ test("every manual page has a current Japanese version, and no other page has on
   expect(files.filter((file) => file.startsWith("docs/ja/"))).toEqual(pages.map(getJapanese));
   const outdated = pages.filter((page) => !isTranslationCurrent(read(getJapanese(page)), read(page)));
   expect(outdated).toEqual([]);
+});
+
+test("every moved manual page is gone, and leads to a page or one of its headings", () => {
+  const targets = pages.flatMap((page) => [
+    getPagePath(page),
+    ...parseOutline(read(page)).headings.map(({ anchor }) => `${getPagePath(page)}#${anchor}`),
+  ]);
+  const moved = [...movedPages].filter(([former]) => former.startsWith("docs/"));
+  expect(moved).not.toEqual([]);
+  expect(moved.filter(([from, to]) => targets.includes(from) || !targets.includes(to))).toEqual([]);
 });
 
 test(`the changelog has at most ${changelogItemsMax} items under a heading`, () => {
