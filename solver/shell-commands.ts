@@ -46,7 +46,7 @@ const layoutFlags = {
 const databaseFlags = {
   database: {
     valueName: "url",
-    description: "commit the admitted operations to this PostgreSQL database",
+    description: "commit to this PostgreSQL database",
   },
   table: { valueName: "name", description: "the table of balances, as NAME or SCHEMA.NAME" },
   idsTable: {
@@ -57,11 +57,11 @@ const databaseFlags = {
     valueName: "name",
     description: "the column to increment with every change (default: lock_version)",
   },
-  noVersionColumn: { description: "increment no version column, and do not warn about one" },
+  noVersionColumn: { description: "increment no version column, without a warning" },
   abortOnFailure: {
     description: "write nothing and exit with code 2 if the database rejects an operation",
   },
-  dryRun: { description: "with --database, decide without writing to the database or the queue" },
+  dryRun: { description: "with --database, write to neither it nor the queue" },
 } as const;
 
 /** Loads the code for CSV files, state files and JSON rules, which the browser's `admit` command leaves out. */

@@ -175,9 +175,9 @@ test("-h, --help and the help command print the same text, for the program and f
 Does things.
 
 Commands:
-  copy <from> <file...>  copy files
-  go [where]             go somewhere
-  list                   lists of things
+  copy  copy files
+  go    go somewhere
+  list  lists of things
 
 Options:
   -h, --help     print this help

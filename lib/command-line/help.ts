@@ -62,10 +62,6 @@ export function describeFlag({
   return details.length === 0 ? description : `${description} (${details.join("; ")})`;
 }
 
-export function formatCommand<Extra extends object>({ name, operands }: Command<Extra>): string {
-  return `${name} ${formatOperands(operands)}`.trimEnd();
-}
-
 type HelpRow = readonly [name: string, description: string];
 
 function listSections<Extra extends object>(
@@ -86,7 +82,7 @@ function listSections<Extra extends object>(
       "Arguments",
       Object.entries(operands).map(([name, it]) => [it.valueName ?? name, it.description]),
     ],
-    ["Commands", commands.map((subcommand) => [formatCommand(subcommand), subcommand.description])],
+    ["Commands", commands.map(({ name, description }) => [name, description])],
     ["Options", others.length === 0 ? [...common, ...builtIns] : common],
     ["Other options", others.length === 0 ? [] : [...others, ...builtIns]],
   ];

@@ -1,6 +1,6 @@
 import type { Command, Program } from "./command-table.ts";
-import { describeFlag, formatCommand, formatExamples, formatExitCodes } from "./help.ts";
-import { builtInFlags, formatFlag, toRootCommand } from "./usage.ts";
+import { describeFlag, formatExamples, formatExitCodes } from "./help.ts";
+import { builtInFlags, formatFlag, formatOperands, toRootCommand } from "./usage.ts";
 
 /** Renders the manual page of a program and all of its commands in man(7) format. */
 export function formatManPage<Extra extends object>(program: Program<Extra>): string {
@@ -31,7 +31,7 @@ function formatCommandSection<Extra extends object>(
   const { name, description, operands, flags, commands } = command;
   const text = formatTexts(command, [...parentNames, name]);
   return [
-    `.SS ${escapeRoff([...parentNames, formatCommand(command)].join(" "))}`,
+    `.SS ${escapeRoff([...parentNames, name, formatOperands(operands)].join(" ").trimEnd())}`,
     escapeRoff(`${description}.`),
     ...Object.entries(operands).flatMap(([key, operand]) =>
       formatItem(operand.valueName ?? key, operand.description),
