@@ -237,7 +237,9 @@ Full reference: tool --manual | man -l -
 `,
   });
   expect(parseArguments(program, ["--manual"])).toMatchObject({
-    text: expect.stringMatching(/Exit codes: 0 done\.\n.*A long story\.\n\nExamples:\n {2}tool go\n/s),
+    text: expect.stringMatching(
+      /Exit codes: 0 done\.\n.*A long story\.\n\nExamples:\n {2}tool go\n/s,
+    ),
   });
 });
 

@@ -2,7 +2,12 @@ import { globSync, readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { expect, test } from "vitest";
-import { getOriginalFile, getPagePath, getTranslationFile, indexFile } from "../../site/docs/paths.ts";
+import {
+  getOriginalFile,
+  getPagePath,
+  getTranslationFile,
+  indexFile,
+} from "../../site/docs/paths.ts";
 import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
 
 /** The word budget of each section. Words are counted as by `wc -w`, so code blocks count. */
@@ -33,14 +38,19 @@ test(`the manuals have at most ${totalWordsMax} words in total`, () => {
 
 test("every manual page is in one section, and in the table of contents", () => {
   expect(sections.flatMap(({ pattern }) => globSync(pattern)).sort()).toEqual(pages);
-  const listed = [indexFile, ...parseOutline(read(indexFile)).links.map(({ url }) => `docs/${url}`)];
+  const listed = [
+    indexFile,
+    ...parseOutline(read(indexFile)).links.map(({ url }) => `docs/${url}`),
+  ];
   expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
 test("every manual page has a current Japanese version, and no other page has one", () => {
   const getJapanese = (page: string) => getTranslationFile(page, "ja");
   expect(files.filter((file) => file.startsWith("docs/ja/"))).toEqual(pages.map(getJapanese));
-  const outdated = pages.filter((page) => !isTranslationCurrent(read(getJapanese(page)), read(page)));
+  const outdated = pages.filter(
+    (page) => !isTranslationCurrent(read(getJapanese(page)), read(page)),
+  );
   expect(outdated).toEqual([]);
 });
 

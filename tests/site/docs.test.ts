@@ -35,9 +35,9 @@ function listLinkedFiles(text: string): string[] {
 }
 
 describe("the built documentation", () => {
-  const paths = [...files].flatMap(
-    (file) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(file)?.[1] ?? [],
-  ).filter((path) => !movedPages.has(path));
+  const paths = [...files]
+    .flatMap((file) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(file)?.[1] ?? [])
+    .filter((path) => !movedPages.has(path));
 
   test("has a separate page for each file in docs/", () => {
     const ownPaths = sources.filter((file) => file === getOriginalFile(file)).map(getPagePath);

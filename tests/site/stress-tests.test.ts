@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { mutationTargets } from "../../scripts/mutation/targets.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
-import { base, readSiteFile } from "../support/built-site.ts";
+import { readSiteFile } from "../support/built-site.ts";
 
 const files = {
   fuzz: "tests/results/fuzz.json",
