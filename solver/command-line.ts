@@ -90,7 +90,7 @@ export const admitFlags = {
 const admit = command({
   name: "admit",
   description: "decide which operations of a batch are safe to apply as one write",
-  examples: ["shop/ --batch batch.json --result admission.json"],
+  examples: ["shop/ --batch batch-sample.json --result admission.json"],
   exitCodes:
     "0 decided; 1 an operation is inconclusive, or the handlers drift from the specification; 2 could not run; 3 internal error",
   manual: "docs/admit/",
