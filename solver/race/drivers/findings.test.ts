@@ -10,6 +10,9 @@ import { renderRacePage } from "../result/page/race-page.ts";
 import { decodeResult, encodeResult } from "../result/stored-result.ts";
 import { renderRaceText } from "../result/text/text.ts";
 import { getWorstKind, isPassingRace } from "../result/verdict.ts";
+import type { ExecutedInterleaving } from "../scheduler/run-interleaving.ts";
+import type { ExploredLevel } from "../search/race-level.ts";
+import { findUntestedCall, trackCoverage } from "./coverage.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -138,16 +141,22 @@ test.for([5, ...nightly(2, 3, 4, 6, 7)])(
 );
 
 /** Returns a call that writes `getValue()` to the audit table only if the other call has overtaken it. */
-const writeIfOvertaken = (getValue: () => number) => async (pool: pg.Pool) => {
-  const { rows } = await pool.query("update t set n = n + 1 returning n");
-  const { rowCount } = await pool.query("select from t where n > $1", [rows[0].n]);
-  await pool.query("insert into audit values ($1)", [rowCount === 1 ? getValue() : 0]);
-};
+function writeIfOvertaken(getValue: () => number) {
+  let started = 0;
+  return async (pool: pg.Pool) => {
+    await pool.query("update t set n = n + 1");
+    const turn = ++started;
+    await pool.query("update t set n = n + 1");
+    await pool.query("insert into audit values ($1)", [started > turn ? getValue() : 0]);
+    await pool.query("update t set n = n + 1");
+  };
+}
 
 test("a value that varies only because of the race is still compared", async () => {
   let count = 0;
   const race = await raceFunction(writeIfOvertaken(() => ++count));
-  expect(renderRaceText(race, 100)).toMatch(/BROKEN in .*audit\.n = \d+ instead of 0/s);
+  // All interleavings that start with one step of each call fail, even after the search has seen the value vary.
+  expect(renderRaceText(race, 100)).toMatch(/BROKEN in 40 of 70 .*audit\.n = \d+ instead of 0/s);
 });
 
 test("a failure that does not recur makes the race undecided", async () => {
@@ -156,4 +165,18 @@ test("a failure that does not recur makes the race undecided", async () => {
   expect(renderRaceText(race, 100)).toMatch(
     /NOT DECIDED: .* in audit\.n, but ended differently the next time/,
   );
+});
+
+test.for<[string, string?]>([
+  ["200 200, 429 429, 429 429", "rate_limit"],
+  ["200 200, 429 429"],
+  ["200 429, 429 200, 429 200"],
+])("a passing race whose runs end with %s is refused for: %s", async ([runs, code]) => {
+  const calls = ["ana", "ben"].map((name) => ({ name, run: async () => undefined }));
+  const coverage = trackCoverage(calls, { getStatus: Number });
+  for (const run of runs.split(", ")) {
+    const ended = run.split(" ").map((value) => ({ ok: true, value }));
+    await coverage.watch(async () => [])({ ended, steps: [] } as unknown as ExecutedInterleaving);
+  }
+  expect(findUntestedCall(coverage.calls, {} as ExploredLevel, {})?.code).toBe(code);
 });
