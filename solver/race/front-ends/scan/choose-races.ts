@@ -17,10 +17,11 @@ export type ScannedRequest = RecordedRequest & {
   readonly ownTables: readonly string[];
   /** The uses of tables in its statements. */
   readonly references: readonly TableReference[];
+  readonly changedRows: readonly Rows[];
 };
 
-/** How many of the following requests are searched for partners. */
-const lookaheadMax = 20;
+/** How many of the following requests can be raced as partners. */
+export const lookaheadMax = 20;
 
 /** A number, or a long word with a digit, such as a UUID or a token. */
 const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
@@ -37,7 +38,8 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   const shapes = [...new Set(request.statements.map(({ text }) => toReadKey(text)))].sort();
   const kind = JSON.stringify([route, request.status, ownTables, shapes]);
   const hasWritten = written.length > 0 || request.lateWrite !== undefined;
-  return { ...request, hasWritten, route, kind, ownTables, references };
+  const changedRows = getChangedRows(request);
+  return { ...request, hasWritten, route, kind, ownTables, references, changedRows };
 }
 
 /** Replaces each segment of a path that looks like an id, or is one of the `values` in the request's statements. */
@@ -48,31 +50,27 @@ export function toRoute(label: string, values: ReadonlySet<string | null> = new 
 }
 
 /**
- * Returns the requests after `requests[index]` that may read or write a row that it wrote. Those that write come first,
+ * Returns the `following` requests that may read or write a row that `request` wrote. Those that write come first,
  * because only they can leave wrong data.
  */
 export function findPartners(
-  requests: readonly ScannedRequest[],
-  index: number,
+  request: ScannedRequest,
+  following: readonly ScannedRequest[],
 ): readonly ScannedRequest[] {
-  const [request, ...following] = requests.slice(index, index + 1 + lookaheadMax);
-  if (request === undefined) return [];
-  const writtenRows = getChangedRows(request);
+  const writtenRows = request.changedRows;
   const touchesRow = (other: ScannedRequest) =>
     other.references.some(
       ({ action, table, conditions }) =>
         action !== "insert" && writtenRows[table]?.some((row) => mayMatch(conditions, row)),
     ) ||
     // A trigger or a function may write a row that no statement names.
-    getChangedRows(other).some((rows, table) =>
-      rows.some((row) => writtenRows[table]?.includes(row)),
-    );
+    other.changedRows.some((rows, table) => rows.some((row) => writtenRows[table]?.includes(row)));
   const partners = following.filter(
     (other) =>
       other.before.schema === request.before.schema &&
       (other.hasWritten ? other.lateWrite === undefined : other.status < 400) &&
-      !isSameRequest(request, other) &&
-      touchesRow(other),
+      touchesRow(other) &&
+      !isSameRequest(request, other),
   );
   return partners.toSorted((one, other) => Number(other.hasWritten) - Number(one.hasWritten));
 }

@@ -1,4 +1,5 @@
-import { findPartners, type ScannedRequest } from "./choose-races.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { findPartners, lookaheadMax, type ScannedRequest } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
 import type { LeftOutRequest } from "./record.ts";
 import type { ScannedRace } from "./scan-result.ts";
@@ -19,6 +20,8 @@ type KindProgress = {
   isDecided: boolean;
   /** The kinds of request that were tried as the second of a pair. */
   readonly partners: Set<string>;
+  /** For each kind of partner that a limit excluded, the numbers of the first such pair. */
+  readonly excluded: Map<string, string>;
 };
 
 /** How many requests of one kind are tried, if their races are not decided. */
@@ -27,8 +30,11 @@ const attemptsMax = 3;
 /** How many kinds of later request each kind is tried against. */
 const partnersMax = 3;
 
-/** Races each kind of request that wrote against itself, and then against its partners. */
-export async function raceAll(requests: readonly ScannedRequest[], run: RunRace): Promise<Tally> {
+/** Races each kind of request that wrote against itself, and then against its partners. The notes say what was not raced. */
+export async function raceAll(
+  requests: readonly ScannedRequest[],
+  run: RunRace,
+): Promise<Tally & { readonly notes: readonly string[] }> {
   const counts = { raced: 0, repeated: 0, readOnly: 0, skippedPairs: 0 };
   const tally: Tally = { races: [], leftOut: [], counts };
   const kinds = new Map<string, KindProgress>();
@@ -48,18 +54,18 @@ export async function raceAll(requests: readonly ScannedRequest[], run: RunRace)
       undecidedCount: 0,
       isDecided: false,
       partners: new Set(),
+      excluded: new Map(),
     };
     kinds.set(kind, progress);
     await raceAgainstItself(request, progress, tally, race);
-    const { isDecided, partners } = progress;
-    for (const partner of isDecided ? findPartners(requests, index) : []) {
-      const isTried = partners.has(partner.kind) || kinds.get(partner.kind)?.partners.has(kind);
-      if (isTried || partners.size === partnersMax) continue;
-      partners.add(partner.kind);
-      await race([request, partner]);
-    }
+    if (progress.isDecided)
+      for (const partner of choosePartners(request, requests.slice(index + 1), progress, kinds))
+        await race([request, partner]);
   }
-  return tally;
+  const untried = [...kinds].flatMap(([kind, { excluded }]) =>
+    [...excluded].flatMap(([other, pair]) => (isTried(kinds, kind, other) ? [] : pair)),
+  );
+  return { ...tally, notes: [...getNoWriteNote(requests), ...getUntriedNote(untried)] };
 }
 
 async function raceAgainstItself(
@@ -77,4 +83,47 @@ async function raceAgainstItself(
     progress.isDecided = (await race([request, request]))?.verdict !== "undecided";
     if (!progress.isDecided) progress.undecidedCount += 1;
   }
+}
+
+/** Returns the partners that are new and within the limits, and records the choice in `progress`. */
+function choosePartners(
+  request: ScannedRequest,
+  following: readonly ScannedRequest[],
+  { partners, excluded }: KindProgress,
+  kinds: ReadonlyMap<string, KindProgress>,
+): readonly ScannedRequest[] {
+  const chosen: ScannedRequest[] = [];
+  for (const partner of findPartners(request, following)) {
+    const { kind, number } = partner;
+    if (isTried(kinds, request.kind, kind)) continue;
+    if (partners.size < partnersMax && number - request.number <= lookaheadMax) {
+      partners.add(kind);
+      chosen.push(partner);
+    } else if (!excluded.has(kind) && !kinds.get(kind)?.excluded.has(request.kind))
+      excluded.set(kind, `#${request.number}+#${number}`);
+  }
+  return chosen;
+}
+
+function isTried(kinds: ReadonlyMap<string, KindProgress>, one: string, other: string): boolean {
+  return Boolean(kinds.get(one)?.partners.has(other) || kinds.get(other)?.partners.has(one));
+}
+
+/** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */
+function getNoWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
+  const routes = requests.flatMap(({ hasWritten, status, method, route }) => {
+    const isExpected = status === 202 || !["GET", "HEAD", "OPTIONS"].includes(method);
+    return isExpected && status < 400 && !hasWritten ? route : [];
+  });
+  if (routes.length === 0) return [];
+  return [
+    `These requests succeeded without a write, and were not raced: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
+  ];
+}
+
+function getUntriedNote(pairs: readonly string[]): readonly string[] {
+  if (pairs.length === 0) return [];
+  return [
+    `${formatCount(pairs.length, "pair")} that may share a row went untried, because a request is tried against at most ${partnersMax} of the next ${lookaheadMax}: ${pairs.slice(0, 10).join(", ")}${pairs.length > 10 ? ", …" : ""}. To race a pair, put its requests next to each other in the scan command, or use --call.`,
+  ];
 }

@@ -210,10 +210,14 @@ function getMissingStatementNotes(
   repeated: RequestEffect,
 ): readonly string[] {
   const { tables } = request.before.schema.definition;
-  const sent = new Set(repeated.statements.map(({ text }) => toReadKey(text)));
+  const [recorded = [], sent = []] = [request, repeated].map(({ statements }) =>
+    statements.map(({ text }) => toReadKey(text)),
+  );
+  const count = (keys: readonly string[], key: string) =>
+    keys.filter((each) => each === key).length;
   const missing = readAccesses(request).find(
     ({ text, references }) =>
-      !sent.has(toReadKey(text)) &&
+      count(sent, toReadKey(text)) < count(recorded, toReadKey(text)) &&
       references.some(({ table }) => request.ownTables.includes(tables[table]?.name ?? "")),
   );
   if (missing === undefined) return [];

@@ -62,7 +62,7 @@ export function scanApplication(
         options,
         watched: new Set(),
       };
-      const { races, leftOut, counts } = await raceAll(requests, (pair) =>
+      const { races, leftOut, counts, notes } = await raceAll(requests, (pair) =>
         runRace(racer, pair, options),
       );
       return {
@@ -70,7 +70,7 @@ export function scanApplication(
         leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
         counts: { recorded: requests.length + recording.leftOut.length, ...counts },
         commandFailure: recording.failure,
-        notes: [...prepared.notes, ...filled.notes],
+        notes: [...prepared.notes, ...filled.notes, ...notes],
         origin: {
           initial: recording.initial,
           values: prepared.values,

@@ -39,7 +39,7 @@ export function renderScanText(scan: ScanResult, options: ScanTextOptions): stri
   return [
     ...findingTexts,
     findings.length === 0 ? "" : `\n${"-".repeat(width)}\n`,
-    renderNotes([...scan.notes, ...groupNotes(scan.races, findings)]),
+    renderNotes([...groupNotes(scan.races, findings), ...scan.notes]),
     renderLeftOut(scan),
     renderCounts(scan),
   ].join("");

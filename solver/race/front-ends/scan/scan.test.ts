@@ -6,6 +6,8 @@ import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";
 import { noSandboxVariable } from "../applications/sandbox.ts";
 import type { RaceCommandOptions } from "../command-options.ts";
+import type { ScannedRequest } from "./choose-races.ts";
+import { raceAll } from "./race-all.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -86,17 +88,45 @@ test("a scan exits with 0 if only a status differs, as after a repeated delete o
   expect(status).toBe(0);
 });
 
-test("a request that needs a session in another process's memory is not decided, and the scan goes on", async () => {
-  const { status, races, out } = await scan(runSteps("/login", "/private/kim", "/deposit/kim"));
+test("a request that needs a session in another process's memory is not decided, one that writes during the next is named, and the scan goes on", async () => {
+  const steps = runSteps("/login", "/private/kim", "/enqueue/kim", "/deposit/kim");
+  const { status, races, out } = await scan(steps);
   expect(races).toEqual([
     "not decided #2 GET /private/kim twice",
-    "good #3 GET /deposit/kim twice",
+    "good #4 GET /deposit/kim twice",
   ]);
+  expect(out).toContain("succeeded without a write, and were not raced: GET /enqueue/kim.");
+  expect(out).toMatch(/did not recur .* earlier request's background job.* update accounts/);
   expect(out).toMatch(
     /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
   );
   expect(status).toBe(1);
 });
+
+test.for<[string, string]>([
+  ["wrrrr", "1 pair that may share a row went untried"],
+  [`w${"-".repeat(20)}r`, ": #1+#22."],
+  [`w${"-".repeat(19)}r`, ""],
+])(
+  "the notes name the pairs that the limits exclude from the requests %s",
+  async ([kinds, note]) => {
+    // Each request is of its own kind: w writes a row, r reads it, and - does neither.
+    const requests = [...kinds].map((kind, index) => ({
+      ...{
+        number: index + 1,
+        kind: `${index}`,
+        method: "GET",
+        path: `/${index}`,
+        body: "",
+        status: 200,
+      },
+      ...{ before: {}, hasWritten: kind === "w", changedRows: kind === "w" ? [[["1"]]] : [] },
+      references: kind === "r" ? [{ action: "select", table: 0, conditions: [] }] : [],
+    }));
+    const { notes } = await raceAll(requests as unknown as ScannedRequest[], async () => undefined);
+    expect(notes).toEqual(note === "" ? [] : [expect.stringContaining(note)]);
+  },
+);
 
 test.for<[Partial<RaceCommandOptions>, string]>([
   [{ first: true }, "--first applies to a single race"],
