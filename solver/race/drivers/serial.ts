@@ -167,7 +167,10 @@ function describeDifference(
     const [actual, expected] = [finished, serial].map(({ executed: { ended } }, isSerial) => {
       if (isSerial && !serial.order.includes(index)) return "not running";
       const outcome = ended[index];
-      return (outcome && formatStatus?.(outcome)) ?? toFailureKey(outcome) ?? "success";
+      const [status, failure] = [outcome && formatStatus?.(outcome), toFailureKey(outcome)];
+      // Two server errors with the same status may have different causes.
+      if (status && failure && status !== failure) return `${status} (${failure})`;
+      return status ?? failure ?? "success";
     });
     const subject = `the response to ${name}`;
     if (actual !== expected)

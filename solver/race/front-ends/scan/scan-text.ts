@@ -31,11 +31,13 @@ export function renderRaceLine({ verdict, requests, runs, reason, result }: Scan
 export function renderScanText(scan: ScanResult, options: ScanTextOptions): string {
   const { width, isStrict } = options;
   const findings = listFindings(scan, isStrict);
-  const findingTexts = findings.flatMap(({ result }) =>
-    result === undefined
-      ? []
-      : `\n${"-".repeat(width)}\n${renderRaceText(result, width, isStrict, options)}`,
-  );
+  const findingTexts = findings.flatMap(({ result, verdict }) => {
+    if (result === undefined) return [];
+    const text = renderRaceText(result, width, isStrict, options);
+    // A single race is BROKEN even if only a status differs.
+    const label = verdict === "differs" ? verdictLabels.differs : "$&";
+    return `\n${"-".repeat(width)}\n${text.replace(/BROKEN(?=, not counted| in \d+ of )/g, label)}`;
+  });
   return [
     ...findingTexts,
     findings.length === 0 ? "" : `\n${"-".repeat(width)}\n`,

@@ -85,6 +85,7 @@ test("a scan exits with 0 if only a status differs, as after a repeated delete o
   const { status, races, out } = await scan(runSteps("/close/kim", "/bonus/lee"));
   expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /bonus/lee twice"]);
   expect(out).toContain("ends with HTTP 200 instead of HTTP 404");
+  expect(out).not.toContain("BROKEN");
   expect(status).toBe(0);
 });
 
@@ -188,6 +189,12 @@ if (includesNightly) {
     expect((await scan(runSteps("/limited/kim"))).out).toMatch(/not decided.*\n.*429/);
     const { races } = await scan(runSteps("/limited/kim"), { restart: true });
     expect(races).toEqual(["good #1 GET /limited/kim twice"]);
+  });
+
+  test("a server error is shown with its SQLSTATE", async () => {
+    expect((await scan(runSteps("/open/max"))).out).toContain(
+      "HTTP 500 (23505) instead of HTTP 409",
+    );
   });
 
   test("a race has a note if a cache has replaced a query of the table that it writes", async () => {
