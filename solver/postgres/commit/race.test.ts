@@ -73,6 +73,9 @@ async function withSession<Result>(
   }
 }
 
+/** One preemption exposes a missing lock. The nightly run explores every interleaving. */
+const usualSearch = includesNightly ? {} : { preemptions: 1 };
+
 const contendingBatches = {
   ana: [transfer("a", "ann", "bo", 150), transfer("both", "bo", "cy", 10)],
   ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
@@ -81,7 +84,7 @@ const contendingBatches = {
 test.for([["two transactions", []], ...nightly(["two guarded writes", ["ana", "ben"]])] as const)(
   "%s that share a balance and an operation id are serializable",
   async ([, guarded]) => {
-    const { orders } = await raceBatches(contendingBatches, { guarded });
+    const { orders } = await raceBatches(contendingBatches, { guarded, search: usualSearch });
     expect(Number(orders)).toBeGreaterThan(guarded.length === 0 ? 2 : 1);
   },
 );
@@ -199,8 +202,7 @@ function createSettlements(captureId: string, expiryId: string): Batches {
 }
 
 test("in the holds recipe, a capture that races the expiry settles the hold once", async () => {
-  const search = includesNightly ? {} : { preemptions: 1 };
-  const { orders } = await raceHolds(createSettlements("settle-h", "settle-h"), search);
+  const { orders } = await raceHolds(createSettlements("settle-h", "settle-h"), usualSearch);
   expect(Number(orders)).toBeGreaterThan(2);
 });
 

@@ -1,8 +1,9 @@
 import { fileURLToPath } from "node:url";
-import { afterAll } from "vitest";
+import { afterAll, onTestFinished } from "vitest";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import type { RaceCommandOptions } from "../../front-ends/command-options.ts";
+import { openRaceDatabase } from "../../front-ends/functions/race-database.ts";
 import { runRaceCommand } from "../../race-task.ts";
 
 type CommandRun = { readonly status: number; readonly out: string; readonly error: string };
@@ -41,6 +42,13 @@ async function runCommand(
     },
   );
   return { status, ...printed };
+}
+
+/** Works like `raceDatabase` for one test, but watches idle clients only briefly, since every candidate fix does so. */
+export async function openBrieflyWatchedDatabase() {
+  const server = await startServer();
+  onTestFinished(() => server.stop());
+  return openRaceDatabase(server.directory, 10);
 }
 
 /** Returns a race file in which both transactions run the same statements on a counter, which must end at 2. */

@@ -135,7 +135,7 @@ test.for([
 test.for([...nightly(["buy", /^rc-/]), ["expiring/users", /^rc\.c-/]] as const)(
   "the replay of an application's /%s shows its output, and fails as the race did",
   async ([route, pattern]) => {
-    const found = await runCommand(undefined, createShopFlags(route));
+    const found = await runCommand(undefined, { ...createShopFlags(route), first: true });
     const replay = findSchedule(found.out);
     expect(replay).toMatch(pattern);
     expect(found.error).not.toContain("booting");

@@ -1,13 +1,14 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
-import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
+import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceCommandOptions } from "../../front-ends/command-options.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import {
   createCommandRunner,
   createCounterFile,
   createShopFlags,
+  openBrieflyWatchedDatabase,
 } from "../replay/command.testing.ts";
 
 const runCommand = await createCommandRunner();
@@ -187,7 +188,7 @@ if (includesNightly)
   });
 
 test("the proxy adds FOR UPDATE to a statement that is already prepared, and leaves no fix behind for the next race", async () => {
-  const database = await raceDatabase();
+  const database = await openBrieflyWatchedDatabase();
   const pool = new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool.end());
   const calls = { ana: () => increment(pool), ben: () => increment(pool) };

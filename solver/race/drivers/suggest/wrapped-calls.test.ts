@@ -1,8 +1,9 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { nightly } from "../../../../tests/support/nightly.ts";
-import { expectNoRace, raceDatabase } from "../../expect-no-race.ts";
+import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
+import { openBrieflyWatchedDatabase } from "../replay/command.testing.ts";
 
 type Call = (pool: pg.Pool) => Promise<true>;
 
@@ -36,7 +37,7 @@ function createCall(...statements: readonly string[]): Call {
 
 /** Returns the verdicts of the candidates that wrap two such calls. With `proxy`, the calls share one pool. */
 async function suggest(client: string, call: Call): Promise<string> {
-  const database = client === "proxy" ? await raceDatabase() : undefined;
+  const database = client === "proxy" ? await openBrieflyWatchedDatabase() : undefined;
   const pool = database && new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool?.end());
   const run = (racePool: pg.Pool) => call(pool ?? racePool);
