@@ -9,6 +9,7 @@ import { testV8Flags } from "./tests/support/v8-flags.ts";
 const slowestFiles = [
   "engine/runs/discovery/real-results.test.ts",
   "engine/runs/discovery/observed-runs.test.ts",
+  "tests/site/take-home.test.ts",
   "tests/site/ledger-live.test.ts",
   "tests/site/pages.test.ts",
   "tests/site/audit-page.test.ts",
@@ -16,7 +17,6 @@ const slowestFiles = [
   "tests/site/firefox.test.ts",
   "tests/site/zoom.test.ts",
   "tests/site/interleavings.test.ts",
-  "tests/site/take-home.test.ts",
   "tests/deploy/author.test.ts",
   "tests/repository/repository.test.ts",
   "tests/packages/quick-starts.test.ts",
@@ -30,6 +30,8 @@ const slowestFiles = [
   "tests/deploy/not-run.test.ts",
   "solver/race/front-ends/applications/application.test.ts",
   "solver/race/front-ends/proxy/proxy.test.ts",
+  "solver/race/front-ends/scan/scan.test.ts",
+  "solver/race/front-ends/applications/sandbox.test.ts",
   "solver/race/drivers/suggest/suggest.test.ts",
   "solver/race/front-ends/applications/prepare.test.ts",
   "solver/race/scheduler/polling.test.ts",
@@ -37,8 +39,13 @@ const slowestFiles = [
   "solver/race/front-ends/files/race-transactions.test.ts",
   "ledger/store/postgres.test.ts",
   "solver/postgres/commit/race.test.ts",
+  "solver/postgres/faults.test.ts",
+  "ledger/store/pglite.test.ts",
   "ledger/commands/program.test.ts",
   "solver/bosatsu/conformance.test.ts",
+  "solver/postgres/docs.test.ts",
+  "solver/postgres/commit/rules.property.test.ts",
+  "lib/postgres/cluster-cache.test.ts",
 ];
 
 /**
@@ -48,6 +55,7 @@ const slowestFiles = [
 const nightlyFiles = [
   "ledger/delivery/upgrade.test.ts",
   "solver/race/drivers/replay/time-limits.test.ts",
+  "tests/clients/applications.test.ts",
   "tests/clients/expect-no-race.test.ts",
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",
@@ -131,8 +139,8 @@ export default defineConfig({
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,
     expect: { poll: { timeout: timeoutMs / 5 } },
-    // Tests often wait for a server or a browser, so one more worker keeps the cores busy.
-    maxWorkers: availableParallelism() + 1,
+    // Tests often wait for a server or a browser, so two more workers keep the cores busy.
+    maxWorkers: availableParallelism() + 2,
     sequence: { sequencer: SlowestFirstSequencer },
     // A file belongs to the first project that matches it. `scripts/test.ts` runs the first while the site is being built.
     projects: [

@@ -26,7 +26,7 @@ test("the built site passes the audit as a directory", async () => {
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
 });
 
-// `hosts.test.ts` and `audit-page.test.ts` also audit over HTTP.
+// `audit-page.test.ts` and, in the nightly run, `hosts.test.ts` also audit over HTTP.
 if (includesNightly) {
   test("the built site passes the audit over HTTP", async () => {
     expect(await audit(addressPlace(site.url("")))).toMatchObject({ status: 0, problems: [] });

@@ -3,7 +3,7 @@ import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
 import { base, dist, listSiteFiles } from "../support/built-site.ts";
-import { nightly } from "../support/nightly.ts";
+import { includesNightly, nightly } from "../support/nightly.ts";
 import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
@@ -24,17 +24,20 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   });
   afterAll(() => host?.stop());
 
-  test("the site passes the audit, which notes that the host does not serve 404.html", async () => {
-    const report = await audit(addressPlace(`${host.origin}${base}`));
-    expect(report.problems).toEqual([]);
-    expect(report.status).toBe(0);
-    const notServedByHost = report.notChecked.filter(
-      ({ gap: skipReason }) => skipReason === "kept by the host",
-    );
-    expect(notServedByHost.map(({ sentence: message }) => message)).toEqual([
-      "404.html: this host does not serve it. Audit a directory to check it.",
-    ]);
-  });
+  // A further host: `audit-page.test.ts` audits over HTTP, and `audit.test.ts` checks the note.
+  if (includesNightly) {
+    test("the site passes the audit, which notes that the host does not serve 404.html", async () => {
+      const report = await audit(addressPlace(`${host.origin}${base}`));
+      expect(report.problems).toEqual([]);
+      expect(report.status).toBe(0);
+      const notServedByHost = report.notChecked.filter(
+        ({ gap: skipReason }) => skipReason === "kept by the host",
+      );
+      expect(notServedByHost.map(({ sentence: message }) => message)).toEqual([
+        "404.html: this host does not serve it. Audit a directory to check it.",
+      ]);
+    });
+  }
 
   test("the audit page loads its script, and every script is served with a JavaScript media type", async () => {
     const page = await site.browser.newPage();

@@ -88,11 +88,11 @@ async function runInCleanShell(
   return { output: await text(child.stdout), status: await exited };
 }
 
-// A declared and an observed run. The next test reruns an application on PostgreSQL.
+// An observed run. The next test reruns a declared one.
 test.for([
-  "admission/escrow",
   "ledger/conversion",
   ...nightly(
+    "admission/escrow",
     "ledger/verify-clean",
     "race/last-ticket",
     "race/ledger-once",
