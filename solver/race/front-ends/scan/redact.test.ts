@@ -7,18 +7,21 @@ import { createRedactor, redactRace } from "./redact.ts";
 const headers = [
   ["authorization", "Bearer opensesame"],
   ["cookie", "session=s%3Aplain; theme=1"],
+  ["cookie", "sid=s%3Asigned.mac"],
+  ["authorization", `Basic ${btoa("admin:hunter2")}`],
   ["x-api-key", "a2V5cw=="],
-  ["content-type", "text/plain"],
+  ["content-type", "text/html"],
 ] as const;
 
 test.for<[string, string?]>([
   ["opensesame, s:plain, a2V5cw==, opensesame", "(hidden 1), (hidden 2), (hidden 3), (hidden 1)"],
+  ["signed, admin, hunter2", "(hidden 1), admin, (hidden 2)"],
   ["'9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d'", "'(hidden 1)'"],
   ["2031-02-03 04:05:06.789+00 2031-02-03T04:05:06Z", "(time) (time)"],
   ["DIWsBaLwWMKewQAWieGp qwhzkxmvbnrtplsdfgjcyeua", "(hidden 1) (hidden 2)"],
   ["requestPasswordReset PAYMENT_AUTHORIZED"],
   ["http://localhost:20123/a", "http://localhost/a"],
-  ["session 1 of text/plain on 2031-02-03"],
+  ["session 1 of text/html on 2031-02-03"],
   ["oauth2_provider_accesstoken.user_id = 100.0000000000000000"],
 ])("the redaction of %s", ([text, redacted = text]) => {
   expect(createRedactor(headers)(text)).toBe(redacted);

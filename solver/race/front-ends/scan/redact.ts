@@ -25,7 +25,7 @@ const namePartPattern = /^(?!.{24})(?:(?:[A-Z]*|[a-z]*(?:[A-Z][a-z]+)*)\d?|\d{1,
  */
 export function createRedactor(headers: HeaderList): (text: string) => string {
   const secrets = headers
-    .flatMap(([name, value]) => (publicHeaderPattern.test(name) ? [] : splitHeader(value)))
+    .flatMap(([name, value]) => (publicHeaderPattern.test(name) ? [] : splitHeader(name, value)))
     .filter(({ length }) => length >= secretCharactersMin)
     .sort((one, other) => other.length - one.length)
     .map((secret) => secret.replace(/\W/g, "\\$&"));
@@ -43,12 +43,22 @@ export function createRedactor(headers: HeaderList): (text: string) => string {
       .replace(longWordPattern, (word) => (isRandom(word) ? hide(word) : word));
 }
 
-/** Returns the credentials in a value such as `Bearer abc` or `a=1; b=2`, as sent and percent-decoded. */
-function splitHeader(value: string): readonly string[] {
-  return value
+/** Returns the credentials in a value such as `Bearer abc` or `a=1; b=2`, as sent and decoded. */
+function splitHeader(name: string, value: string): readonly string[] {
+  const basic = /^Basic (\S+)$/i.exec(value)?.[1];
+  if (basic !== undefined)
+    return [
+      basic,
+      Buffer.from(basic, "base64")
+        .toString()
+        .replace(/^[^:]*:(?=.)|:$/, ""),
+    ];
+  const values = value
     .split(/;\s*/)
     .map((part) => part.replace(/^(?:\w+ |[^=]+=(?!=|$))/, ""))
     .flatMap((part) => [part, querystring.unescape(part)]);
+  // A signed cookie joins its value and the signature, as in `s:value.signature`.
+  return name === "cookie" ? values.flatMap((each) => [each, ...each.split(/[.:|]|--/)]) : values;
 }
 
 function isRandom(word: string): boolean {
