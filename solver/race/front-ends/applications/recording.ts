@@ -25,6 +25,8 @@ export const recordingSchema = z.strictObject({
   recordedAt: z.int(),
   /** The values of the setup and the prepare command, such as a key that has signed the recorded tokens. */
   values: stringMapSchema,
+  /** The tables that the first request changed. A race that leaves one unchanged has not repeated the request. */
+  changedTables: z.array(z.string()),
   /** A dump that replaces the setup's schema. It is present only if the schema changed during the scan. */
   schema: z.optional(z.string()),
   /** The rows that replace those of the setup. */

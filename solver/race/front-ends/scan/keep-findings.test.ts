@@ -10,7 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { includesNightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";
@@ -104,6 +104,25 @@ test("a saved finding fails from another directory, and passes after a migration
   const fix = "alter table members add unique (club, token), add role text default 'guest'";
   expect(await run(finding, {}, fix)).toMatchObject({ status: 0, error: "" });
 });
+
+test.for<[string, string, string]>([
+  ['"status": 201', '"status": 200', "A never gets the recorded HTTP 200"],
+  ...nightly<[string, string, string]>([
+    '"changedTables": ["members"]',
+    '"changedTables": ["clubs"]',
+    "no longer change the table clubs",
+  ]),
+])(
+  "a saved finding does not pass if its requests do not work as recorded: %s",
+  async ([old, edited, message]) => {
+    writeFileSync(join(root, `${finding}.json`), read(finding).replace(old, edited));
+    const fix = "alter table members add unique (club, token)";
+    expect(await run(`${finding}.json`, {}, fix)).toMatchObject({
+      status: 2,
+      error: expect.stringContaining(message),
+    });
+  },
+);
 
 test("a second scan with other ids, ports and cookies gives the same result and page, and passes --expect", async () => {
   const outputs = { result: "again.json", report: "again.html", expect: "scan.json" };

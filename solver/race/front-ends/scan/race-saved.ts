@@ -4,6 +4,7 @@ import { RaceProblem } from "../../common/problem.ts";
 import { isServerError } from "../../database/session.ts";
 import type { RaceResult } from "../../result/race-result.ts";
 import type { ApplicationCall } from "../applications/calls.ts";
+import { formatStatus } from "../applications/http.ts";
 import {
   type ApplicationOptions,
   bootServers,
@@ -17,17 +18,20 @@ import { loadSchema } from "./load-state.ts";
 import { postponeExpiry } from "./postpone-expiry.ts";
 import { adaptToRecording } from "./race-requests.ts";
 import { createStateReader, type SavedState } from "./saved-states.ts";
+import { judgeRace } from "./scan-result.ts";
 
-export function raceSavedFinding(
+export async function raceSavedFinding(
   socketDirectory: string,
   settings: ApplicationSettings,
   recording: SavedRecording,
   options: ApplicationOptions,
 ): Promise<RaceResult> {
-  const statuses = settings.calls.flatMap((call) =>
-    "method" in call ? (call.recorded?.status ?? []) : [],
+  // A call that the user has added has no recorded status.
+  const recorded = settings.calls.map((call) =>
+    "method" in call ? call.recorded?.status : undefined,
   );
-  return raceApplication(socketDirectory, settings, {
+  const statuses = recorded.filter((status) => status !== undefined);
+  const race = await raceApplication(socketDirectory, settings, {
     ...options,
     adaptBackend: (backend) => ({
       ...adaptToRecording(backend, statuses),
@@ -38,6 +42,31 @@ export function raceSavedFinding(
         throw isServerError(error) ? createMisfitError(error.message) : error;
       }),
   });
+  const mayPass = !["broken", "undecided"].includes(judgeRace(race));
+  if (mayPass && options.mode?.replay === undefined) assertRepeated(race, recorded, recording);
+  return race;
+}
+
+/** Throws unless each request has worked as recorded in some interleaving. A rejected request may write too. */
+function assertRepeated(
+  { levels, tables, transactions }: RaceResult,
+  statuses: readonly (number | undefined)[],
+  { changedTables }: SavedRecording,
+): void {
+  const outcomes = levels.flatMap((level) => level.outcomes);
+  const refuse = (problem: string, pointer: string) => {
+    throw new RaceProblem(
+      `${problem}, so the finding was not tested. A session or token may have expired: scan again with --save. If the application has changed in that way, edit ${pointer} in the settings file.`,
+    );
+  };
+  for (const [index, name] of transactions.entries()) {
+    const status = statuses[index] && formatStatus(statuses[index]);
+    if (status && !outcomes.some((outcome) => outcome.statuses?.[index] === status))
+      refuse(`${name} never gets the recorded ${status}`, `/calls/${name}/status`);
+  }
+  const unchanged = changedTables.find((name) => !tables.some((table) => table.name === name));
+  if (unchanged !== undefined)
+    refuse(`The requests no longer change the table ${unchanged}`, "/recording/changedTables");
 }
 
 /** Starts the servers on the saved rows. The schema is the application's current one, so a migration can be the fix. */

@@ -94,6 +94,9 @@ function toSettingsFile(
     recordedAt: requests[0].recordedAt,
     // The setup provides a path again, and the old one may be gone.
     values: Object.fromEntries([...origin.values].filter(([, value]) => !isAbsolute(value))),
+    changedTables: requests[0].ownTables.filter((name) =>
+      result?.tables.some((table) => table.name === name),
+    ),
     ...toSavedState(state, origin.initial),
   };
   return {

@@ -55,6 +55,7 @@ export type RacedRequest = SentRequest & {
   readonly route: string;
   readonly status: number;
   readonly recordedAt: number;
+  readonly ownTables: readonly string[];
 };
 
 export function isFinding({ verdict }: ScannedRace): boolean {
