@@ -86,8 +86,10 @@ async function reportScan(
     { path: result, text: json },
     { path: report, text: page },
   ]);
-  if (expected === undefined) return scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
+  const isIncomplete = isStrict && document.commandFailed && !expected?.commandFailed;
+  if (expected === undefined)
+    return isIncomplete || scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
   const differences = compareScans(expected, document, isStrict);
   for (const { message } of differences) error(`${expect}: ${message}.\n`);
-  return differences.some(({ fails }) => fails) ? 1 : 0;
+  return isIncomplete || differences.some(({ fails }) => fails) ? 1 : 0;
 }

@@ -48,6 +48,8 @@ export type Recording = {
   readonly leftOut: readonly LeftOutRequest[];
   /** How the command failed, with the end of its output. */
   readonly failure: string | undefined;
+  /** The end of the server's output, for an error message. */
+  readonly serverOutput: string;
 };
 
 export type RecordOptions = CommandContext & {
@@ -97,21 +99,25 @@ export async function recordRequests(
     options.onRequest(number);
     queue = queue.then(() => recordRequest(recorder, server, { ...held, number, headers }));
   };
-  const ending = await withCommandServer(proxy, { ...options, headers, hold }, ({ start }) => {
-    const run = async () => {
-      // The first state takes longest, and the command may have short timeouts.
-      const initial = await options.reader.read();
-      const child = start(command);
-      const exitStatus = await child.exited;
-      hasExited = true;
-      await child.stop();
-      await queue;
-      await sleep(options.watchMs);
-      const failure = exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
-      return { initial, failure };
-    };
-    return runOutsideCalls(proxy, run, (text) => recordBackgroundStatement(recorder, text));
-  });
+  const ending = await withCommandServer(
+    proxy,
+    { ...options, headers, hold },
+    ({ start, server }) => {
+      const run = async () => {
+        // The first state takes longest, and the command may have short timeouts.
+        const initial = await options.reader.read();
+        const child = start(command);
+        const exitStatus = await child.exited;
+        hasExited = true;
+        await child.stop();
+        await queue;
+        await sleep(options.watchMs);
+        const failure = exitStatus === 0 ? undefined : `${exitStatus}.${formatOutput(child)}`;
+        return { initial, failure, serverOutput: server.formatOutput("\nThe server's") };
+      };
+      return runOutsideCalls(proxy, run, (text) => recordBackgroundStatement(recorder, text));
+    },
+  );
   const isOwn = ({ text }: SeenStatement) => !recorder.backgroundShapes.has(toStatementShape(text));
   const requests = recorder.requests.map((request) => ({
     ...request,

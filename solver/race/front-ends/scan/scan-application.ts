@@ -98,7 +98,7 @@ async function runRace(
   return race;
 }
 
-function createNoWriteError({ requests, leftOut, failure }: Recording): RaceProblem {
+function createNoWriteError({ requests, leftOut, failure, serverOutput }: Recording): RaceProblem {
   const rejected = requests.find(({ status }) => status >= 400);
   const isSilent = requests.every(({ statements }) => statements.length === 0);
   const causes = [
@@ -113,7 +113,7 @@ function createNoWriteError({ requests, leftOut, failure }: Recording): RaceProb
     "Scan a command whose requests change data.",
   ];
   return new RaceProblem(
-    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${failure}`}`,
+    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${failure}`}${serverOutput}`,
   );
 }
 

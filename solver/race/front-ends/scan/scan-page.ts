@@ -44,11 +44,12 @@ ${sections.join("")}`,
   });
 }
 
-function getHeadline({ races }: ScanResult, isStrict: boolean) {
+function getHeadline({ races, commandFailure }: ScanResult, isStrict: boolean) {
   const failing = races.filter((race) => failsScan(race, isStrict));
   if (failing.some(({ verdict }) => verdict !== "undecided"))
     return { headline: "Failed", badgeClass: "bad" };
-  if (failing.length > 0) return { headline: "Not decided", badgeClass: "unknown" };
+  if (failing.length > 0 || (isStrict && commandFailure !== undefined))
+    return { headline: "Not decided", badgeClass: "unknown" };
   return races.every(({ verdict }) => verdict === "good")
     ? { headline: "Passed", badgeClass: "good" }
     : { headline: "No wrong data found", badgeClass: "unknown" };

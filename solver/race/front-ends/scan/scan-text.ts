@@ -98,7 +98,9 @@ export function renderCounts({ races, leftOut, counts, commandFailure }: ScanRes
         ]),
     ...(commandFailure === undefined
       ? []
-      : ["The scan command failed, so some of its requests may be missing."]),
+      : [
+          "The scan command failed, so some of its requests may be missing. With --strict, that fails the scan.",
+        ]),
   ];
   return `\n${lines.join("\n")}\n`;
 }

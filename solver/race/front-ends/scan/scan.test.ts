@@ -139,6 +139,10 @@ test.for<[Partial<RaceCommandOptions>, string]>([
   ...nightly<[Partial<RaceCommandOptions>, string]>(
     [{ scan: "true" }, "The scan command sent no request to $YICHUS_URL"],
     [{ scan: "curl -s $YICHUS_URL/upload" }, "Request 1 (GET /upload) got HTTP 403"],
+    [
+      { serve: `echo no database; exec ${runFixture("bank.mjs")}`, scan: "true" },
+      "output ends with:\n  no database",
+    ],
     [{ rule: ["select x from accounts"] }, 'column "x" does not exist'],
     [{ logs: "audit" }, 'The log table "audit" is not an ordinary table'],
   ),
@@ -199,6 +203,12 @@ if (includesNightly) {
 
   test("a race has a note if a cache has replaced a query of the table that it writes", async () => {
     expect((await scan(runSteps("/cached/kim"))).out).toContain("as with a cache");
+  });
+
+  test("a failed scan command fails a scan without findings only with --strict", async () => {
+    const command = `${runSteps("/deposit/kim")}; exit 3`;
+    expect((await scan(command)).status).toBe(0);
+    expect((await scan(command, { strict: true })).status).toBe(1);
   });
 
   test("a rule that holds after one request and fails after two makes the race BROKEN", async () => {
