@@ -37,6 +37,12 @@ const slowestFiles = [
   "solver/race/scheduler/polling.test.ts",
   "solver/race/search/search.test.ts",
   "solver/race/front-ends/files/race-transactions.test.ts",
+  "solver/race/search/reduction.test.ts",
+  "solver/race/search/row-reduction.test.ts",
+  "solver/race/drivers/replay/replay.test.ts",
+  "solver/race/race-task.test.ts",
+  "solver/race/drivers/suggest/wrapped-calls.test.ts",
+  "solver/race/front-ends/scan/keep-findings.test.ts",
   "ledger/store/postgres.test.ts",
   "solver/postgres/commit/race.test.ts",
   "solver/postgres/faults.test.ts",
@@ -116,16 +122,26 @@ const largeHeap = [
 /** For tests that start many processes: each start forks the worker, at a cost that grows with its memory. */
 const smallHeap = ["--max-semi-space-size=8"];
 
-/** The projects whose tests Node loads without Vite, in the order in which they run. */
+/**
+ * For tests that wait more than half of their time, for an application or for background queries. They run last, on
+ * more workers.
+ */
+const mostlyWaiting = { maxWorkers: 2 * availableParallelism() + 2, sequence: { groupOrder: 1 } };
+
+/** The projects whose tests Node loads without Vite. Those without `scheduling` run in this order. */
 const nodeProjects: Readonly<Record<string, NodeProject>> = {
   engine: { directories: "engine", heap: smallHeap },
   site: { directories: "tests/site", heap: largeHeap },
   commands: { directories: "{bench,scripts,tests}", heap: smallHeap },
-  race: { directories: "solver/race", heap: smallHeap },
+  race: { directories: "solver/race", heap: smallHeap, scheduling: mostlyWaiting },
   others: { directories: "{integrations,ledger,lib,site,solver}", heap: largeHeap },
 };
 
-type NodeProject = { readonly directories: string; readonly heap: string[] };
+type NodeProject = {
+  readonly directories: string;
+  readonly heap: string[];
+  readonly scheduling?: typeof mostlyWaiting;
+};
 
 // Everything runs in Node, and the browser tests drive real browsers themselves. Files share one process per core, so
 // a test must restore any process state that it changes. Node loads the sources itself, as it does for users, because
@@ -158,6 +174,7 @@ function createNodeProject(name: string, index: number): TestProjectInlineConfig
     extends: true,
     test: {
       name,
+      ...nodeProjects[name]?.scheduling,
       execArgv: nodeProjects[name]?.heap ?? [],
       include: patterns.slice(index, index + 1),
       exclude: [
