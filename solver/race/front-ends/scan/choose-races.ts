@@ -30,7 +30,11 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   const accesses = readAccesses(request);
   const references = accesses.flatMap((access) => access.references);
   const values = new Set(accesses.flatMap((access) => [...access.values]));
-  const route = toRoute(request.label, values);
+  // A nested route may not use the slug of the parent row. A plain word may be stored by coincidence.
+  const isStored = (value: string) =>
+    /[^a-z_]/.test(value) &&
+    [...request.before.rows.values()].some((rows) => rows.some((row) => row.includes(value)));
+  const route = toRoute(request.label, (value) => values.has(value) || isStored(value));
   const written = getWrittenTables(request);
   const named = references.map(({ table }) => request.before.schema.definition.tables[table]?.name);
   const ownTables = written.filter((name) => named.includes(name));
@@ -42,10 +46,10 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   return { ...request, hasWritten, route, kind, ownTables, references, changedRows };
 }
 
-/** Replaces each segment of a path that looks like an id, or is one of the `values` in the request's statements. */
-export function toRoute(label: string, values: ReadonlySet<string | null> = new Set()): string {
+/** Replaces each segment of a path that looks like an id, or for which `isData` holds. */
+export function toRoute(label: string, isData = (_: string) => false): string {
   return label.replace(/(?<=\/)[^/]+/g, (segment) =>
-    idPattern.test(segment) || values.has(querystring.unescape(segment)) ? ":id" : segment,
+    idPattern.test(segment) || isData(querystring.unescape(segment)) ? ":id" : segment,
   );
 }
 

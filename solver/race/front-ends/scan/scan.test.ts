@@ -90,13 +90,14 @@ test("a scan exits with 0 if only a status differs, as after a repeated delete o
 });
 
 test("a request that needs a session in another process's memory is not decided, one that writes during the next is named, and the scan goes on", async () => {
-  const steps = runSteps("/login", "/private/kim", "/enqueue/kim", "/deposit/kim");
+  const addSlug = "insert into accounts values ('a-slug', 0)";
+  const steps = runSteps(addSlug, "/login", "/private/kim", "/enqueue/a-slug", "/deposit/kim");
   const { status, races, out } = await scan(steps);
   expect(races).toEqual([
     "not decided #2 GET /private/kim twice",
     "good #4 GET /deposit/kim twice",
   ]);
-  expect(out).toContain("succeeded without a write, and were not raced: GET /enqueue/kim.");
+  expect(out).toContain("succeeded without a write, and were not raced: GET /enqueue/:id.");
   expect(out).toMatch(/did not recur .* earlier request's background job.* update accounts/);
   expect(out).toMatch(
     /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
