@@ -181,6 +181,7 @@ if (includesNightly) {
     const { races, out } = await scan(command, {}, 500);
     expect(races).toEqual(["not decided #1 GET /late/kim twice", "good #2 GET /deposit/lee twice"]);
     expect(out).toMatch(/background jobs/);
+    expect(out).toMatch(/wrote between requests.* followed #1: update accounts/);
   });
 
   test("a code that has expired since the recording is raced with a later expiry time", async () => {
