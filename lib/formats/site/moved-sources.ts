@@ -3,5 +3,6 @@
  * The site keeps serving them at the released URL.
  */
 export const movedSources: ReadonlyMap<string, string> = new Map([
+  ["docs/evenly/verification.md", "docs/evenly/server.md"],
   ["races/claims.ts", "examples/ledger-races/claims.ts"],
 ]);
