@@ -12,6 +12,7 @@ import {
   oldestNode,
 } from "../programs/bundle.ts";
 import { bundleDeclarations } from "./declarations.ts";
+import { listManualPages } from "./manual-pages.ts";
 import {
   createNpmPackage,
   getRepositoryFields,
@@ -19,7 +20,6 @@ import {
   type PackageExports,
   readPackageJson,
 } from "./npm-package.ts";
-import { listManualPages } from "./manual-pages.ts";
 import { readDirectoryFiles } from "./read-directory.ts";
 
 type Program = (typeof downloadablePrograms)[number];

@@ -1,8 +1,8 @@
-import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { languages } from "@receipts/formats/site/languages.ts";
+import { movedPages } from "@receipts/formats/site/moved-pages.ts";
 import type { AstroIntegration } from "astro";
 import { extractSections } from "./sections.ts";
 
@@ -19,7 +19,9 @@ export function searchIndex(): AstroIntegration {
             .map((name) => name.split(path.sep).join("/"))
             .filter(
               (name) =>
-                name.endsWith("index.html") && !/^(search\/|runs\/index)/.test(name) && !movedPages.has(path.posix.dirname(name)),
+                name.endsWith("index.html") &&
+                !/^(search\/|runs\/index)/.test(name) &&
+                !movedPages.has(path.posix.dirname(name)),
             )
             .sort();
           const pages = await Promise.all(

@@ -149,7 +149,8 @@ test.each(translations.filter((file) => !file.endsWith("README.md") && isCurrent
   (file) => {
     const readStructure = (name: string) => {
       const text = readFileSync(name, "utf8");
-      return [parseOutline(text).headings.map(({ depth }) => depth), parseCodeBlocks(text)];
+      const blocks = parseCodeBlocks(text).map(({ fence, text }) => ({ fence, text }));
+      return [parseOutline(text).headings.map(({ depth }) => depth), blocks];
     };
     expect(readStructure(file)).toEqual(readStructure(getOriginalFile(file)));
   },

@@ -10,7 +10,10 @@ import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
 export async function getStaticPaths() {
   const routes = languages.map(async (language) =>
     (await listMarkdownVersions(language)).flatMap(({ path, text }) =>
-      [path, ...listFormerPaths(path)].map((twin) => ({ params: { language, twin }, props: { text } })),
+      [path, ...listFormerPaths(path)].map((twin) => ({
+        params: { language, twin },
+        props: { text },
+      })),
     ),
   );
   return (await Promise.all(routes)).flat();
@@ -21,5 +24,7 @@ export const GET: APIRoute<{ text: string }> = ({ props }) =>
   new Response(props.text, { headers: { "content-type": "text/markdown; charset=utf-8" } });
 
 function listFormerPaths(path: string): readonly string[] {
-  return [...movedPages].flatMap(([former, target]) => (target.split("#")[0] === path ? former : []));
+  return [...movedPages].flatMap(([former, target]) =>
+    target.split("#")[0] === path ? former : [],
+  );
 }

@@ -8,7 +8,7 @@ import type { UndecidedReason } from "./undecided.ts";
  */
 const harms = ["rule", "rows", "values", "error", "response"] as const;
 
-export type Harm = (typeof harms)[number];
+type Harm = (typeof harms)[number];
 
 /** The first three harms are wrong `data`. With the other two, the tables are right. */
 export type FailureKind = "data" | "error" | "response";

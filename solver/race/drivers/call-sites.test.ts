@@ -1,18 +1,13 @@
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { runInThisContext } from "node:vm";
 import pg from "pg";
 import { expect, test } from "vitest";
 import { expectNoRace, raceDatabase } from "../expect-no-race.ts";
 import type { RaceOptions } from "../front-ends/functions/types.ts";
 import { createStatementSources } from "../result/diagnosis/sources.ts";
 import { readCommentLocation } from "../sql/comment-location.ts";
-import {
-  findApplicationFrame,
-  traceQuery,
-  withCallSites,
-  withTracedThenables,
-} from "./call-sites.ts";
+import { findApplicationFrame, withCallSites, withTracedThenables } from "./call-sites.ts";
+import { createLazyQuery } from "./lazy-query.testing.ts";
 
 const schema = "create table t (n int); insert into t values (0)";
 
@@ -52,11 +47,6 @@ test("with the application's own pool, a diagnosis has the same lines, and pg is
   await expectLocations({ database, calls: { ana: call, ben: call } }).finally(() => pool.end());
   expect(getMethods()).toEqual(methods);
 });
-
-/** Creates a lazy query like Drizzle's. Its `then` has no file, so it does not count as the application's code. */
-const createLazyQuery: (text: string) => PromiseLike<void> = runInThisContext(
-  "(trace) => (text) => ({ then(resolve) { trace(text, resolve); } })",
-)(traceQuery);
 
 test("a lazy query has the line that awaits it, and no line if a function returns it", async () => {
   const returnQuery = async () => {

@@ -24,7 +24,7 @@ export type ScanResult = {
 };
 
 /** `recorded` is the sum of `raced`, `repeated`, `readOnly` and the number of left-out requests. */
-export type ScanCounts = {
+type ScanCounts = {
   readonly recorded: number;
   readonly raced: number;
   /** The requests that repeat the route and the statements of a raced one. */
