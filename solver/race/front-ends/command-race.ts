@@ -55,7 +55,8 @@ function withSavedOptions(options: InputOptions, saved: SavedRecording): InputOp
   return {
     ...options,
     levels: options.levels ?? saved.levels,
-    preemptions: options.preemptions ?? (options.mode?.replay ? undefined : preemptions),
+    // A replay needs no bound, and a bounded search cannot verify a fix.
+    preemptions: options.preemptions ?? (options.mode === undefined ? preemptions : undefined),
     runs: options.runs === runsMaxDefault ? runs : options.runs,
     steps: (options.steps ?? stepsMaxDefault) === stepsMaxDefault ? steps : options.steps,
     ignoreOrder: options.ignoreOrder?.length ? options.ignoreOrder : saved.ignoreOrder,

@@ -58,11 +58,17 @@ test("a level that fails after a serialization failure advises a retry", async (
   );
 });
 
-test("a candidate that reaches the run limit is not decided", async () => {
-  expect(await suggest(withRetries(lostUpdate), { runs: 4 })).toMatch(
-    /repeatable read +not decided: .*\n +serializable +not decided/,
-  );
-});
+test.for([
+  [{ runs: 4 }, "raise --runs"],
+  ...nightly([{ preemptions: 1 }, "remove --preemptions"] as const),
+] as const)(
+  "with %j, a candidate is not decided, and names the next step",
+  async ([flags, step]) => {
+    expect(await suggest(withRetries(lostUpdate), flags)).toMatch(
+      new RegExp(`repeatable read +not decided: .*\\n.*${step}\n +serializable +not decided`),
+    );
+  },
+);
 
 test.for([
   ...nightly("begin isolation level read committed; select n from counter;"),

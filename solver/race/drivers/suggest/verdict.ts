@@ -1,6 +1,6 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
-import { findNote, type RaceResult } from "../../result/race-result.ts";
+import { findNote, type RaceResult, type ResultPass } from "../../result/race-result.ts";
 import { formatErrorCount } from "../../result/text/format.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { formatUndecided, overlapLabel } from "../../result/text/verdict-text.ts";
@@ -34,11 +34,10 @@ export function judgeFix(race: RaceResult, isStrict: boolean): FixVerdict {
   const labelPass = (pass: RaceLevel, text: string) =>
     pass === firstPass ? text : `${text} (${overlapLabel})`;
   const incompletePass = passes.find(({ orders, undecided }) => orders === null || undecided);
-  if (incompletePass !== undefined)
-    return createNegativeVerdict(
-      "not decided",
-      labelPass(incompletePass, formatUndecided(incompletePass)),
-    );
+  if (incompletePass !== undefined) {
+    const reason = labelPass(incompletePass, formatUndecided(incompletePass));
+    return createNegativeVerdict("not decided", `${reason}${formatNextStep(incompletePass)}`);
+  }
   const notes = getRaceNotes(race);
   const vacuousReason =
     explainFailingCall(race, firstPass) ??
@@ -55,6 +54,11 @@ export function judgeFix(race: RaceResult, isStrict: boolean): FixVerdict {
   return isStrict
     ? createNegativeVerdict("still fails", `the rule holds, but in strict mode ${errors}`)
     : { kind: "holds", text: `holds, but ${errors}`, notes };
+}
+
+function formatNextStep({ undecidedCode }: ResultPass): string {
+  if (undecidedCode === "bounded") return "\nto verify it, remove --preemptions";
+  return undecidedCode === "run_limit" ? "\nto verify it, raise --runs" : "";
 }
 
 /** Returns a reason if a call has a serialization failure in every violation found, as when a rule needs all to commit. */

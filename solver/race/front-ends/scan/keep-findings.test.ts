@@ -169,7 +169,7 @@ test.for<[string, string | undefined, Partial<RaceCommandOptions>, string]>([
 if (includesNightly) {
   test("a saved finding works with --suggest and --replay", async () => {
     const { out } = await run(finding, { suggest: true });
-    expect(out).toMatch(/serializable/i);
+    expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
     const replay = /--replay (\S+)/.exec(out)?.[1];
     expect(await run(finding, { replay })).toMatchObject({
       status: 1,
