@@ -11,7 +11,9 @@ export type ScannedRequest = RecordedRequest & {
   readonly hasWritten: boolean;
   /** The method and the path, with `:id` for each segment that identifies a row. */
   readonly route: string;
-  /** Equal for requests that repeat the same route and statements, with the same kind of effect. */
+  /** Equal for requests with the same status and statements, and the same kind of effect. */
+  readonly behavior: string;
+  /** Equal for requests that repeat the same route and behavior. */
   readonly kind: string;
   /** Those of the written tables that its statements name. Another process may have written the others. */
   readonly ownTables: readonly string[];
@@ -40,16 +42,64 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   const ownTables = written.filter((name) => named.includes(name));
   // A set, because a loop sends a statement once for each row.
   const shapes = [...new Set(request.statements.map(({ text }) => toReadKey(text)))].sort();
-  const kind = JSON.stringify([route, request.status, ownTables, shapes]);
+  const behavior = JSON.stringify([request.status, ownTables, shapes]);
+  const kind = `${route} ${behavior}`;
   const hasWritten = written.length > 0 || request.lateWrite !== undefined;
   const changedRows = getChangedRows(request);
-  return { ...request, hasWritten, route, kind, ownTables, references, changedRows };
+  return { ...request, hasWritten, route, behavior, kind, ownTables, references, changedRows };
 }
 
 /** Replaces each segment of a path that looks like an id, or for which `isData` holds. */
 export function toRoute(label: string, isData = (_: string) => false): string {
   return label.replace(/(?<=\/)[^/]+/g, (segment) =>
     idPattern.test(segment) || isData(querystring.unescape(segment)) ? ":id" : segment,
+  );
+}
+
+/**
+ * Returns the writes that are raced although they may repeat an earlier one, because a limit such as a quota has a race
+ * only at the last request that it allows. They are the last of each kind, and the last on a route before each new kind
+ * of rejection. Each maps to the rejected request, as it would be if it had come first, or to `undefined`.
+ */
+export function findLastWrites(
+  requests: readonly ScannedRequest[],
+): ReadonlyMap<ScannedRequest, ScannedRequest | undefined> {
+  const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
+  const lastWrites = new Map<ScannedRequest, ScannedRequest | undefined>();
+  for (const request of lastOfKind.values())
+    if (request.hasWritten) lastWrites.set(request, undefined);
+  const lastOnRoute = new Map<string, ScannedRequest>();
+  const rejections = new Set<string>();
+  for (const request of requests) {
+    const { route, behavior, hasWritten, status } = request;
+    // A rejection may write an audit row, or have the status 200.
+    if (hasWritten && status < 400) {
+      lastOnRoute.set(route, request);
+      continue;
+    }
+    const allowed =
+      lastOnRoute.get(route) ??
+      [...lastOnRoute.values()].find((other) => fitsRoute(route, other.route));
+    if (allowed === undefined || rejections.has(`${allowed.route} ${behavior}`)) continue;
+    rejections.add(`${allowed.route} ${behavior}`);
+    lastWrites.set(allowed, lastWrites.get(allowed) ?? toRival(allowed, request));
+  }
+  return lastWrites;
+}
+
+/** Returns a rejected request that is expected to work like the allowed one. A unique key may stop two equal requests. */
+function toRival(allowed: ScannedRequest, rejected: ScannedRequest): ScannedRequest | undefined {
+  if (isSameRequest(allowed, rejected)) return undefined;
+  const { route, status, ownTables } = allowed;
+  return { ...rejected, route, status, ownTables, hasWritten: true };
+}
+
+/** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */
+function fitsRoute(path: string, route: string): boolean {
+  const [segments, pattern] = [path.split("/"), route.split("/")];
+  return (
+    segments.length === pattern.length &&
+    pattern.every((segment, index) => [":id", segments[index]].includes(segment))
   );
 }
 

@@ -49,6 +49,8 @@ export type ScannedRace = {
   readonly result: RaceResult | undefined;
   /** The scan's notes on the race, apart from those in `result`. */
   readonly notes: readonly string[];
+  /** Whether a request with the same route and statements had this verdict, so that a finding is already reported. */
+  readonly isDuplicate?: boolean | undefined;
 };
 
 export type RacedRequest = SentRequest & {
@@ -58,8 +60,8 @@ export type RacedRequest = SentRequest & {
   readonly ownTables: readonly string[];
 };
 
-export function isFinding({ verdict }: ScannedRace): boolean {
-  return verdict === "broken" || verdict === "differs";
+export function isFinding({ verdict, isDuplicate }: ScannedRace): boolean {
+  return (verdict === "broken" || verdict === "differs") && !isDuplicate;
 }
 
 /** Returns the verdict of a race in which something was tested. */

@@ -3,7 +3,13 @@ import { getRaceNotes, renderNotes } from "../../result/text/notes.ts";
 import { type ReportOptions, renderRaceText } from "../../result/text/text.ts";
 import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
 import { formatRequests } from "./race-requests.ts";
-import { failsScan, type ScannedRace, type ScanResult, type ScanVerdict } from "./scan-result.ts";
+import {
+  failsScan,
+  isFinding,
+  type ScannedRace,
+  type ScanResult,
+  type ScanVerdict,
+} from "./scan-result.ts";
 
 export type ScanTextOptions = ReportOptions & {
   readonly width: number;
@@ -51,7 +57,9 @@ export function renderScanText(scan: ScanResult, options: ScanTextOptions): stri
 export function listFindings({ races }: ScanResult, isStrict: boolean): readonly ScannedRace[] {
   return (["broken", "differs", "good"] as const).flatMap((verdict) =>
     races.filter(
-      (race) => race.verdict === verdict && (verdict !== "good" || failsScan(race, isStrict)),
+      (race) =>
+        race.verdict === verdict &&
+        (verdict === "good" ? failsScan(race, isStrict) : isFinding(race)),
     ),
   );
 }

@@ -6,8 +6,6 @@ import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";
 import { noSandboxVariable } from "../applications/sandbox.ts";
 import type { RaceCommandOptions } from "../command-options.ts";
-import type { ScannedRequest } from "./choose-races.ts";
-import { raceAll } from "./race-all.ts";
 
 let server: RaceServer;
 beforeAll(async () => {
@@ -58,8 +56,9 @@ async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, wa
 
 test("a scan races each distinct request that wrote from the state before it, although the command then drops the schema and fails", async () => {
   const steps = runSteps(
-    ...["/upload", "/deposit/kim", "/deposit/lee", "/interest/kim", "/balance/nobody"],
-    ...["truncate accounts", "/note", "drop schema public cascade"],
+    ...["/upload", "/deposit/kim", "/interest/kim", "/balance/nobody"],
+    ...["truncate accounts", "/borrow", "/borrow", "/borrow"],
+    ...["/note", "drop schema public cascade"],
   );
   const { status, races, out, error } = await scan(`${steps}; exit 3`, {
     header: ["X-Key: secret"],
@@ -68,14 +67,17 @@ test("a scan races each distinct request that wrote from the state before it, al
   expect(races).toEqual([
     "bounded #1 POST /upload twice",
     "good #2 GET /deposit/kim twice",
-    "BROKEN #2 GET /deposit/kim and #4 GET /interest/kim",
-    "bounded #4 GET /interest/kim twice",
+    "BROKEN #2 GET /deposit/kim and #3 GET /interest/kim",
+    "bounded #3 GET /interest/kim twice",
+    "bounded #5 GET /borrow twice",
+    "BROKEN #7 GET /borrow twice",
   ]);
   expect(out).toContain("Result: accounts.balance = 101. Every serial order gives 111.");
   expect(out).toContain('#1: The rule "select count(*) > 0 from files" was not checked');
-  expect(out).toContain("#6 GET /note: it changes the schema");
+  expect(out).toContain("#8 GET /note: it changes the schema");
+  expect(out).toContain("were not raced against themselves: GET /borrow (#6).");
   expect(out).toContain(
-    "6 requests recorded: 3 raced, 1 left out, 1 repeated an earlier one, 1 wrote nothing.",
+    "8 requests recorded: 5 raced, 1 left out, 1 repeated an earlier one, 1 wrote nothing.",
   );
   expect(error).toContain("the scan command failed with exit code 3");
   expect(status).toBe(1);
@@ -104,31 +106,6 @@ test("a request that needs a session in another process's memory is not decided,
   );
   expect(status).toBe(1);
 });
-
-test.for<[string, string]>([
-  ["wrrrr", "1 pair that may share a row went untried"],
-  [`w${"-".repeat(20)}r`, ": #1+#22."],
-  [`w${"-".repeat(19)}r`, ""],
-])(
-  "the notes name the pairs that the limits exclude from the requests %s",
-  async ([kinds, note]) => {
-    // Each request is of its own kind: w writes a row, r reads it, and - does neither.
-    const requests = [...kinds].map((kind, index) => ({
-      ...{
-        number: index + 1,
-        kind: `${index}`,
-        method: "GET",
-        path: `/${index}`,
-        body: "",
-        status: 200,
-      },
-      ...{ before: {}, hasWritten: kind === "w", changedRows: kind === "w" ? [[["1"]]] : [] },
-      references: kind === "r" ? [{ action: "select", table: 0, conditions: [] }] : [],
-    }));
-    const { notes } = await raceAll(requests as unknown as ScannedRequest[], async () => undefined);
-    expect(notes).toEqual(note === "" ? [] : [expect.stringContaining(note)]);
-  },
-);
 
 test.for<[Partial<RaceCommandOptions>, string]>([
   [{ first: true }, "--first applies to a single race"],
@@ -166,13 +143,15 @@ if (includesNightly) {
         "/stream",
       ),
     );
-    expect(races[0]).toMatch(/^good #\d GET \/deposit\/kim twice$/);
-    expect(races).toHaveLength(1);
+    expect(races).toEqual([
+      expect.stringMatching(/^good #\d GET \/deposit\/kim twice$/),
+      "good #5 GET /deposit/lee twice",
+    ]);
     expect(out).toContain("#4 GET /forward/lee: it did not end in time");
     expect(out).toContain("#6 GET /socket: it asks for a WebSocket");
     expect(out).toContain("#7 GET /crash/kim: it got HTTP 500");
     expect(out).toContain("#8 GET /stream: it did not end in time");
-    expect(out).toContain("1 raced, 4 left out, 1 repeated an earlier one, 2 wrote nothing.");
+    expect(out).toContain("2 raced, 4 left out, 0 repeated an earlier one, 2 wrote nothing.");
     expect(status).toBe(0);
   });
 
@@ -195,6 +174,19 @@ if (includesNightly) {
     expect((await scan(runSteps("/limited/kim"))).out).toMatch(/not decided.*\n.*429/);
     const { races } = await scan(runSteps("/limited/kim"), { restart: true });
     expect(races).toEqual(["good #1 GET /limited/kim twice"]);
+  });
+
+  test("the last request that a limit allows is raced against the first that it rejects", async () => {
+    const { races } = await scan(runSteps("/join/ana", "/join/ben", "/join/eve"));
+    expect(races.filter((race) => race.startsWith("BROKEN"))).toEqual([
+      "BROKEN #2 GET /join/ben and #3 GET /join/eve",
+    ]);
+  });
+
+  test("a status that differs for the first and the last of the same requests is explained once", async () => {
+    const { races, out } = await scan(runSteps("/close/kim", "/close/lee"));
+    expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /close/lee twice"]);
+    expect(out.match(/^#\d GET .* twice$/gm)).toEqual(["#1 GET /close/kim twice"]);
   });
 
   test("a server error is shown with its SQLSTATE", async () => {

@@ -1,0 +1,65 @@
+import { expect, test } from "vitest";
+import type { ScannedRequest } from "./choose-races.ts";
+import { raceAll } from "./race-all.ts";
+import { isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts";
+
+/**
+ * Chooses the races of requests that are given as letters. `a` and `b` write a row of their own, and `A` is a rejection
+ * on the route of `a`. `w` writes a shared row, `r` reads it, `s` too but only after `w`, and `-` does nothing. Each of the
+ * last four is of its own kind. Returns the races, such as `1 1+2`, with `!` after a finding.
+ */
+async function choose(letters: string, verdicts: Record<number, ScanVerdict> = {}) {
+  const requests = [...letters].map((letter, index) => {
+    const kind = /[ab]/i.test(letter) ? letter : `${index}`;
+    return {
+      ...{ number: index + 1, kind, route: kind.toLowerCase(), method: "GET", path: `/${index}` },
+      ...{ behavior: kind, body: "", before: {}, status: letter === "A" ? 409 : 200 },
+      ...{ hasWritten: /[abw]/.test(letter), changedRows: letter === "w" ? [[["1"]]] : [] },
+      references: /[rs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
+    };
+  });
+  const { races, ...rest } = await raceAll(requests as unknown as ScannedRequest[], async (pair) =>
+    letters[pair[1].number - 1] === "s"
+      ? undefined
+      : ({ requests: pair, verdict: verdicts[pair[1].number] ?? "good" } as unknown as ScannedRace),
+  );
+  const format = (race: ScannedRace) =>
+    [...new Set(race.requests.map(({ number }) => number))].join("+") +
+    (isFinding(race) ? "!" : "");
+  return { ...rest, races: races.map(format).join(" ") };
+}
+
+test.for<[string, Record<number, ScanVerdict>, string]>([
+  ["aaaaa", {}, "1 5"],
+  ["ababab", {}, "1 2 5 6"],
+  ["aaaA", {}, "1 3 3+4"],
+  ["aaabAaa", {}, "1 3 3+5 4 7"],
+  ["aAaAaAa", {}, "1 1+2 7"],
+  ["AaaAa", {}, "2 3 3+4 5"],
+  ["aaaA", { 1: "broken" }, "1!"],
+  ["aaaA", { 3: "broken" }, "1 3!"],
+  ["aaa", { 1: "differs", 3: "differs" }, "1! 3"],
+  ["aaa", { 1: "differs", 3: "broken" }, "1! 3!"],
+  ["aaaa", { 1: "undecided" }, "1 2 4"],
+])("the requests %s with the verdicts %j have the races %s", async ([letters, verdicts, races]) => {
+  expect((await choose(letters, verdicts)).races).toBe(races);
+});
+
+test.for([
+  ["aaaaa", ": a (#2, #3, #4)."],
+  ["wrrrr", "1 pair that may share a row went untried"],
+  [`w${"-".repeat(20)}r`, ": #1+#22."],
+  [`w${"-".repeat(19)}r`, ""],
+] as const)("the notes name what was not raced of the requests %s", async ([letters, note]) => {
+  const { notes } = await choose(letters);
+  expect(notes).toEqual(note === "" ? [] : [expect.stringContaining(note)]);
+});
+
+test("a pair that is skipped does not use up a partner, but the attempts are limited", async () => {
+  expect((await choose("wsssrrrr")).races).toBe("1 1+5 1+6 1+7");
+  expect(await choose(`w${"s".repeat(10)}r`)).toMatchObject({
+    races: "1",
+    counts: { skippedPairs: 10 },
+    notes: [expect.stringContaining(": #1+#12.")],
+  });
+});
