@@ -19,7 +19,7 @@ export const messages = {
   reset: "Reset",
   // What to do next, in each preset.
   hints: {
-    none: "Select a transfer to see why it is admitted or deferred. Then drag a slider, or try a preset.",
+    none: "Drag a slider or try a preset. Select a transfer below to see why it is admitted or deferred.",
     hot: "Transfers to D compete for the headroom below its cap. Drag the share down and up.",
     parity: "D must also stay even, so the solver searches for a safe order. Try an even amount.",
     break: "The handler now credits twice. The replay finds where it first diverges from the spec.",
