@@ -5,6 +5,7 @@ import type { RaceCommandContext, RaceCommandOptions } from "./command-options.t
 import { withApplicationInput } from "./command-race.ts";
 import { type RaceInput, readExpectedScan } from "./race-input.ts";
 import { compareScans } from "./scan/compare-scans.ts";
+import { hideRaceTokens, hideScanTokens } from "./scan/redact.ts";
 import { assertSaveDirectory, saveFindings } from "./scan/save-findings.ts";
 import { scanApplication } from "./scan/scan-application.ts";
 import { toScanDocument } from "./scan/scan-document.ts";
@@ -57,7 +58,7 @@ export async function runScan(
           error(
             `warning: scanning only the requests that were recorded, because the scan command failed with ${failure}\n`,
           ),
-        onRace: (race) => print(renderRaceLine(race)),
+        onRace: (race) => print(renderRaceLine(hideRaceTokens(race))),
       }),
   );
   const status = await reportScan(scan, expected, options, context);
@@ -81,7 +82,7 @@ async function reportScan(
     report === undefined
       ? ""
       : (await import("./scan/scan-page.ts")).renderScanPage(scan, document, isStrict, textOptions);
-  out(format === "json" ? json : renderScanText(scan, textOptions));
+  out(format === "json" ? json : renderScanText(hideScanTokens(scan), textOptions));
   write([
     { path: result, text: json },
     { path: report, text: page },

@@ -4,6 +4,7 @@ import { mayMatch } from "../../sql/conditions.ts";
 import { toReadKey } from "../../sql/literals.ts";
 import type { TableReference } from "../../sql/statement-access.ts";
 import { getWrittenTables, readAccesses } from "./effects.ts";
+import { replaceUrlTokens } from "./find-secrets.ts";
 import type { RecordedRequest } from "./record.ts";
 
 /** A recorded request, with what the choice of races needs to know about it. */
@@ -49,9 +50,9 @@ export function describeRequest(request: RecordedRequest): ScannedRequest {
   return { ...request, hasWritten, route, behavior, kind, ownTables, references, changedRows };
 }
 
-/** Replaces each segment of a path that looks like an id, or for which `isData` holds. */
+/** Replaces each segment of a path that looks like an id or a token, or for which `isData` holds. */
 export function toRoute(label: string, isData = (_: string) => false): string {
-  return label.replace(/(?<=\/)[^/]+/g, (segment) =>
+  return replaceUrlTokens(label, () => ":id").replace(/(?<=\/)[^/]+/g, (segment) =>
     idPattern.test(segment) || isData(querystring.unescape(segment)) ? ":id" : segment,
   );
 }

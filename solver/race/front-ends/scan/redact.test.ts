@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { decodeResult } from "../../result/stored-result.ts";
 import { renderRaceText } from "../../result/text/text.ts";
+import { toRoute } from "./choose-races.ts";
 import { createRedactor, redactRace } from "./redact.ts";
 
 const headers = [
@@ -13,6 +14,11 @@ const headers = [
   ["content-type", "text/html"],
 ] as const;
 
+const requests = [
+  { headers, path: "/verify?user=lena&otp=482913&token=a%2Bb%2Fc", route: "GET /verify" },
+  { headers: [], path: "/teams/blue/invites/qwhzkx", route: "POST /teams/:id/invites/:id" },
+];
+
 test.for<[string, string?]>([
   ["opensesame, s:plain, a2V5cw==, opensesame", "(hidden 1), (hidden 2), (hidden 3), (hidden 1)"],
   ["signed, admin, hunter2", "(hidden 1), admin, (hidden 2)"],
@@ -21,10 +27,23 @@ test.for<[string, string?]>([
   ["DIWsBaLwWMKewQAWieGp qwhzkxmvbnrtplsdfgjcyeua", "(hidden 1) (hidden 2)"],
   ["requestPasswordReset PAYMENT_AUTHORIZED"],
   ["http://localhost:20123/a", "http://localhost/a"],
+  ["lena 482913 a+b/c blue qwhzkx", "lena (hidden 1) (hidden 2) blue (hidden 3)"],
+  ["http://localhost:20123/reset/k3x9q2", "http://localhost/reset/(hidden 1)"],
+  ["GET /verify?page=2&code=1234.", "GET /verify?page=2&code=(hidden 1)."],
   ["session 1 of text/html on 2031-02-03"],
   ["oauth2_provider_accesstoken.user_id = 100.0000000000000000"],
 ])("the redaction of %s", ([text, redacted = text]) => {
-  expect(createRedactor(headers)(text)).toBe(redacted);
+  expect(createRedactor(requests)(text)).toBe(redacted);
+});
+
+test.for<[string, string?]>([
+  ["GET /download/DIWsBaLwWMKewQAWieGp", "GET /download/:id"],
+  ["POST /reset-password/k3x9q2/confirm", "POST /reset-password/:id/confirm"],
+  ["POST /invites/qwhzkxmvbnrtplsd", "POST /invites/:id"],
+  ["POST /v1beta1/token/refresh"],
+  ["POST /rpc/users.findPasswordResetRequestByID"],
+])("the route of %s has its words, and no token", ([label, route = label]) => {
+  expect(toRoute(label)).toBe(route);
 });
 
 test("a header's value is hidden in a race's statements, rows and differences", () => {
@@ -34,5 +53,5 @@ test("a header's value is hidden in a race's statements, rows and differences", 
   const violation = { harm: "values", closest: { order: [], differences } } as const;
   Object.assign(race.levels[0]?.outcomes[0] ?? {}, { violation });
   expect(renderRaceText(race, 100).match(/opensesame/g)).toHaveLength(3);
-  expect(JSON.stringify(redactRace(race, headers))).not.toContain("opensesame");
+  expect(JSON.stringify(redactRace(race, requests))).not.toContain("opensesame");
 });

@@ -1,89 +1,117 @@
 // Removes from a scan's result what is secret, or differs from one scan to the next.
 
-import querystring from "node:querystring";
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
-import type { HeaderList } from "../applications/parse-call.ts";
+import { findHeaderSecrets, findUrlSecrets, isRandom, replaceUrlTokens } from "./find-secrets.ts";
+import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
-/** The headers whose values describe the message or the client, and never the user. */
-const publicHeaderPattern = /^(?:host|origin|user-agent|(?:accept|content|transfer|sec)\b.*)$/;
+type Redactor = (text: string) => string;
 
-/** A shorter header value, such as a tenant's number, would also match unrelated data. */
+type SecretSource = Pick<RacedRequest, "headers" | "path" | "route">;
+
+/** A shorter value, such as a tenant's number, would also match unrelated data. */
 const secretCharactersMin = 4;
 
 const timePattern = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d(?::?\d\d)?)?/g;
 const portPattern = /(?<=\b(?:localhost|127\.0\.0\.1)):\d+/g;
 const longWordPattern = /[\w.+/$-]{16,}=*/g;
 
-/** A part of a name or a path, such as `oauth2` or `userName`. A long word with any other part counts as random. */
-const namePartPattern = /^(?!.{24})(?:(?:[A-Z]*|[a-z]*(?:[A-Z][a-z]+)*)\d?|\d{1,3})$/;
+/** A path with its query, alone or after a host, as in a stored link or an error message. */
+const urlPattern = /(^|[\s'"(=]|:\/\/[^/\s]+)(\/[a-z][a-z\d._-]*[/?][^\s'"<>()]*(?<![.,:]))/g;
 
 /**
- * Returns a function that replaces times, ports, the values of `headers` and random words in a text. Equal values get
- * the same number, so that rows can still be told apart.
+ * Returns a function that replaces times, ports, the credentials of `requests`, the tokens in other URLs and random
+ * words in a text. Equal values get the same number, so that rows can still be told apart.
  */
-export function createRedactor(headers: HeaderList): (text: string) => string {
-  const secrets = headers
-    .flatMap(([name, value]) => (publicHeaderPattern.test(name) ? [] : splitHeader(name, value)))
-    .filter(({ length }) => length >= secretCharactersMin)
-    .sort((one, other) => other.length - one.length)
-    .map((secret) => secret.replace(/\W/g, "\\$&"));
-  const secretPattern = new RegExp(`(?<!\\w)(?:${secrets.join("|") || "(?!)"})(?!\\w)`, "g");
-  const numbers = new Map<string, number>();
-  const hide = (value: string) => {
-    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
-    return `(hidden ${numbers.get(value)})`;
-  };
+export function createRedactor(requests: readonly SecretSource[]): Redactor {
+  const secretPattern = toSecretPattern(
+    requests.flatMap((request) => [
+      ...findHeaderSecrets(request.headers),
+      ...findUrlSecrets(request),
+    ]),
+  );
+  const hide = createHider();
   return (text) =>
     text
       .replace(secretPattern, hide)
       .replace(timePattern, "(time)")
       .replace(portPattern, "")
+      .replace(urlPattern, (_, start, url) => `${start}${replaceUrlTokens(url, hide)}`)
       .replace(longWordPattern, (word) => (isRandom(word) ? hide(word) : word));
 }
 
-/** Returns the credentials in a value such as `Bearer abc` or `a=1; b=2`, as sent and decoded. */
-function splitHeader(name: string, value: string): readonly string[] {
-  const basic = /^Basic (\S+)$/i.exec(value)?.[1];
-  if (basic !== undefined)
-    return [
-      basic,
-      Buffer.from(basic, "base64")
-        .toString()
-        .replace(/^[^:]*:(?=.)|:$/, ""),
-    ];
-  const values = value
-    .split(/;\s*/)
-    .map((part) => part.replace(/^(?:\w+ |[^=]+=(?!=|$))/, ""))
-    .flatMap((part) => [part, querystring.unescape(part)]);
-  // A signed cookie joins its value and the signature, as in `s:value.signature`.
-  return name === "cookie" ? values.flatMap((each) => [each, ...each.split(/[.:|]|--/)]) : values;
+function toSecretPattern(secrets: readonly string[]): RegExp {
+  const escaped = [...new Set(secrets)]
+    .filter(({ length }) => length >= secretCharactersMin)
+    .sort((one, other) => other.length - one.length)
+    .map((secret) => secret.replace(/\W/g, "\\$&"));
+  return new RegExp(`(?<!\\w)(?:${escaped.join("|") || "(?!)"})(?!\\w)`, "g");
 }
 
-function isRandom(word: string): boolean {
-  const isFraction = /^-?\d+\.\d+$/.test(word);
-  return !isFraction && !word.split(/[\W_]/).every((part) => namePartPattern.test(part));
+function createHider(): Redactor {
+  const numbers = new Map<string, number>();
+  return (value) => {
+    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
+    return `(hidden ${numbers.get(value)})`;
+  };
+}
+
+/** Prepares a scan for printing. The text keeps the values that a diagnosis needs, except for the tokens in URLs. */
+export function hideScanTokens(scan: ScanResult): ScanResult {
+  const leftOut = scan.leftOut.map((request) => ({
+    ...request,
+    label: replaceUrlTokens(request.label, createHider()),
+  }));
+  return { ...scan, races: scan.races.map(hideRaceTokens), leftOut };
+}
+
+export function hideRaceTokens(race: ScannedRace): ScannedRace {
+  const { requests, reason, result } = race;
+  const secrets = requests.flatMap(findUrlSecrets);
+  if (secrets.length === 0) return race;
+  const [pattern, hide] = [toSecretPattern(secrets), createHider()];
+  const redact = (text: string) => text.replace(pattern, hide);
+  const relabel = (request: RacedRequest) => ({ ...request, label: redact(request.label) });
+  const first = relabel(requests[0]);
+  return {
+    ...race,
+    requests: [first, requests[1] === requests[0] ? first : relabel(requests[1])],
+    reason: reason && redact(reason),
+    result: result && {
+      ...redactValues(result, redact, (rows) => rows),
+      source: { ...result.source, path: redact(result.source.path) },
+    },
+  };
+}
+
+/** Redacts a race for a report, which must be the same in every scan. */
+export function redactRace(race: RaceResult, requests: readonly SecretSource[]): RaceResult {
+  // The stored order of rows may follow a random id. Sorting must not assign numbers, so it has its own redactor.
+  const redactKey = createRedactor(requests);
+  const sortRows = (rows: RaceValue[][]) =>
+    rows
+      .map((row) => ({ row, key: redactKey(row.join("\0")).replace(/\(hidden \d+\)/g, "") }))
+      .sort((one, other) => compareKeys(one.key, other.key))
+      .map(({ row }) => row);
+  return redactValues(race, createRedactor(requests), sortRows);
 }
 
 /** Redacts the values of a race. Its names and its SQL outside literals stay. */
-export function redactRace(race: RaceResult, headers: HeaderList): RaceResult {
-  const redact = createRedactor(headers);
+function redactValues(
+  race: RaceResult,
+  redact: Redactor,
+  sortRows: (rows: RaceValue[][]) => RaceValue[][],
+): RaceResult {
   const redactValue = (value: RaceValue) => (typeof value === "string" ? redact(value) : value);
   const redactRows = (rows: RaceValue[][]) => rows.map((row) => row.map(redactValue));
   const redactResponse = (response: RaceResponse) =>
     "rows" in response && response.rows
       ? { ...response, rows: redactRows(response.rows) }
       : response;
-  // The stored order of rows may follow a random id. Sorting must not assign numbers, so it has its own redactor.
-  const redactKey = createRedactor(headers);
-  const sortRows = (rows: RaceValue[][]) =>
-    rows
-      .map((row) => ({ row, key: redactKey(row.join("\0")).replace(/\(hidden \d+\)/g, "") }))
-      .sort((one, other) => compareKeys(one.key, other.key))
-      .map(({ row }) => row);
-  const redactPass = <Pass extends Pick<ResultPass, "outcomes">>(pass: Pass) => ({
+  const redactPass = <Pass extends Pick<ResultPass, "outcomes" | "undecided">>(pass: Pass) => ({
     ...pass,
+    undecided: pass.undecided && redact(pass.undecided),
     outcomes: pass.outcomes.map((outcome) => redactDifferences(outcome, redact)),
   });
   const statements = race.statements.map(({ text, parameters, ...statement }) => ({
@@ -104,10 +132,7 @@ export function redactRace(race: RaceResult, headers: HeaderList): RaceResult {
   };
 }
 
-function redactDifferences(
-  outcome: ResultOutcome,
-  redact: (text: string) => string,
-): ResultOutcome {
+function redactDifferences(outcome: ResultOutcome, redact: Redactor): ResultOutcome {
   const { violation } = outcome;
   if (violation?.closest === undefined) return outcome;
   const { order, differences } = violation.closest;

@@ -2,14 +2,13 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { countErrors, getWorstKind } from "../../result/verdict.ts";
-import type { HeaderList } from "../applications/parse-call.ts";
 import { toRoute } from "./choose-races.ts";
 import { createRedactor } from "./redact.ts";
-import type { ScannedRace, ScanResult } from "./scan-result.ts";
+import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
 /** Returns the document `yichus.scan/1`. */
 export function toScanDocument(scan: ScanResult): Scan {
-  const redact = createRedactor(listHeaders(scan));
+  const redact = createRedactor(listRequests(scan));
   // Further lines quote the application's output.
   const toText = (text: string) => redact(text.replace(/\n.*/s, ""));
   return {
@@ -26,8 +25,8 @@ export function toScanDocument(scan: ScanResult): Scan {
   };
 }
 
-export function listHeaders({ races }: ScanResult): HeaderList {
-  return races.flatMap(({ requests }) => requests.flatMap(({ headers }) => headers));
+export function listRequests({ races }: ScanResult): readonly RacedRequest[] {
+  return races.flatMap(({ requests }) => requests);
 }
 
 /** Names a race by its routes, as in `POST /cart and POST /orders/:id/pay`. */

@@ -4,7 +4,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { renderEntry, renderPage, renderRaceSections } from "../../result/page/race-page.ts";
 import type { ReportOptions } from "../../result/text/text.ts";
 import { redactRace } from "./redact.ts";
-import { formatRoutes, listHeaders } from "./scan-document.ts";
+import { formatRoutes, listRequests } from "./scan-document.ts";
 import { failsScan, type ScanResult } from "./scan-result.ts";
 import { listFindings, renderCounts, verdictLabels } from "./scan-text.ts";
 
@@ -30,7 +30,7 @@ export function renderScanPage(
     const [id, title] = [`finding-${index + 1}`, formatRoutes(requests)];
     // The digest covers the values of --header.
     const source = { path: title, sha256: "0".repeat(64) };
-    const race = { ...redactRace(result, listHeaders(scan)), source };
+    const race = { ...redactRace(result, listRequests(scan)), source };
     return `<h1 id="${id}">Finding ${index + 1}: ${escapeHtmlContent(title)}</h1>
 ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
   });
