@@ -26,7 +26,11 @@ const boundedHeadline =
 test.for([
   [{ preemptions: 0 }, 0, `committed   ${boundedHeadline}\n`],
   [{ preemptions: 0, strict: true }, 1, `FAILED (--strict): ${boundedHeadline}\n`],
-  [{ preemptions: 1 }, 1, "BROKEN, not counted: bounded to 1 preemption\n"],
+  [
+    { preemptions: 1 },
+    1,
+    "BROKEN with at most 1 preemption; interleavings with more were not checked\n",
+  ],
   [{ preemptions: 9 }, 1, "BROKEN in 12 of 14 interleavings\n"],
 ] as const)(
   "a lost update with %o exits with %i and prints %s",

@@ -34,6 +34,8 @@ function formatPlainVerdict(race: RaceResult, pass: ResultPass, isStrict: boolea
   const verdict = judgePass(pass);
   if (verdict === "undecided") return `NOT DECIDED: ${formatUndecided(pass)}`;
   if (verdict !== "broken") return formatPassingVerdict(race, pass, isStrict);
+  if (pass.undecidedCode === "bounded")
+    return `BROKEN with at most ${formatCount(pass.preemptions ?? 0, "preemption")}; interleavings with more were not checked`;
   return pass.orders === null
     ? `BROKEN, not counted: ${formatUndecided(pass)}`
     : `BROKEN in ${pass.broken} of ${pass.orders} interleavings`;
