@@ -89,7 +89,8 @@ describe("published schemas", () => {
 function* generateInvalidVariants(document: Record<string, unknown>): Generator<unknown> {
   for (const field of Object.keys(document)) {
     const { [field]: _, ...withoutField } = document;
-    if (field !== "schema") yield { ...document, [field]: true };
+    const mistyped = typeof document[field] === "boolean" ? "true" : true;
+    if (field !== "schema") yield { ...document, [field]: mistyped };
     yield withoutField;
   }
   yield { ...document, one: "more" };
