@@ -46,6 +46,8 @@ export const scanSchema = z.strictObject({
   }),
   /** Whether the scan command exited with an error, so that requests may be missing. */
   commandFailed: z.boolean(),
+  /** Whether the application wrote while no recorded request was running, so that those writes were not raced. */
+  wroteBetweenRequests: z.boolean(),
   notes: z.array(z.string()),
 });
 

@@ -4,7 +4,7 @@ import type { CommandSettings } from "./applications/parse-call.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
 import { withApplicationInput } from "./command-race.ts";
 import { type RaceInput, readExpectedScan } from "./race-input.ts";
-import { compareScans } from "./scan/compare-scans.ts";
+import { compareScans, isIncomplete } from "./scan/compare-scans.ts";
 import { hideRaceTokens, hideScanTokens } from "./scan/redact.ts";
 import { assertSaveDirectory, saveFindings } from "./scan/save-findings.ts";
 import { scanApplication } from "./scan/scan-application.ts";
@@ -87,10 +87,10 @@ async function reportScan(
     { path: result, text: json },
     { path: report, text: page },
   ]);
-  const isIncomplete = isStrict && document.commandFailed && !expected?.commandFailed;
+  const hasGap = isStrict && isIncomplete(document, expected);
   if (expected === undefined)
-    return isIncomplete || scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
+    return hasGap || scan.races.some((race) => failsScan(race, isStrict)) ? 1 : 0;
   const differences = compareScans(expected, document, isStrict);
   for (const { message } of differences) error(`${expect}: ${message}.\n`);
-  return isIncomplete || differences.some(({ fails }) => fails) ? 1 : 0;
+  return hasGap || differences.some(({ fails }) => fails) ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { expect, test } from "vitest";
-import { compareScans } from "./compare-scans.ts";
+import { compareScans, isIncomplete } from "./compare-scans.ts";
 
 /** Builds a scan from races such as `broken a+b rule`, numbering the requests from `first`. */
 function createScan(text: string, first: number): Scan {
@@ -20,7 +20,15 @@ function createScan(text: string, first: number): Scan {
     };
   });
   const counts = { recorded: 0, raced: 0, repeated: 0, readOnly: 0, skippedPairs: 0 };
-  return { schema: "yichus.scan/1", races, leftOut: [], counts, commandFailed: false, notes: [] };
+  return {
+    schema: "yichus.scan/1",
+    races,
+    leftOut: [],
+    counts,
+    commandFailed: false,
+    wroteBetweenRequests: false,
+    notes: [],
+  };
 }
 
 test.for([
@@ -57,5 +65,19 @@ test.for([
       return differences.length > 0 ? "warns" : "passes";
     };
     expect([judge(false), judge(true)]).toEqual(ends);
+  },
+);
+
+test.for(["commandFailed", "wroteBetweenRequests"])(
+  "a scan with %s is incomplete, unless the expected scan records that",
+  (gap) => {
+    const complete = createScan("good a", 1);
+    const scan = { ...complete, [gap]: true };
+    expect([undefined, complete, scan].map((earlier) => isIncomplete(scan, earlier))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+    expect(isIncomplete(complete, scan)).toBe(false);
   },
 );

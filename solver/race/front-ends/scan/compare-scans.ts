@@ -31,6 +31,13 @@ export function compareScans(
   });
 }
 
+/** Returns whether a scan missed requests or writes in a way that the `earlier` one did not. That fails a strict scan. */
+export function isIncomplete(current: Scan, earlier?: Scan): boolean {
+  return (["commandFailed", "wroteBetweenRequests"] as const).some(
+    (gap) => current[gap] && !earlier?.[gap],
+  );
+}
+
 function toKey({ requests: [first, second] }: ScanEntry): string {
   return formatRoutes(first.route <= second.route ? [first, second] : [second, first]);
 }

@@ -1,5 +1,4 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
-import { urlVariable } from "../applications/environment.ts";
 import { findLastWrites, findPartners, lookaheadMax, type ScannedRequest } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
 import type { LeftOutRequest } from "./record.ts";
@@ -82,7 +81,6 @@ export async function raceAll(
   );
   const { races, leftOut, repeats } = tally;
   const notes = [
-    ...getLateWriteNote(requests),
     ...getNoWriteNote(requests),
     ...getRepeatNote(repeats),
     ...getUntriedNote(untried),
@@ -145,14 +143,6 @@ async function race(
 
 function isTried(kinds: ReadonlyMap<string, KindProgress>, one: string, other: string): boolean {
   return Boolean(kinds.get(one)?.partners.has(other) || kinds.get(other)?.partners.has(one));
-}
-
-function getLateWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
-  const first = requests.find(({ lateWrite }) => lateWrite !== undefined);
-  if (first === undefined) return [];
-  return [
-    `The application wrote between requests, and those writes were not raced. Run background jobs inline, and send every request to $${urlVariable}, even if a link names another port. The first followed #${first.number}: ${first.lateWrite}`,
-  ];
 }
 
 /** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */

@@ -40,12 +40,16 @@ export type RecordedRequest = SentRequest &
 
 export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
 
+export type StrayWrite = { readonly number: number; readonly shape: string };
+
 export type Recording = {
   /** The state in which the command started. */
   readonly initial: SavedState;
   /** The requests that can be sent again. */
   readonly requests: readonly RecordedRequest[];
   readonly leftOut: readonly LeftOutRequest[];
+  /** The first write of the application that belongs to no recorded request, with the request that preceded it. */
+  readonly strayWrite: StrayWrite | undefined;
   /** How the command failed, with the end of its output. */
   readonly failure: string | undefined;
   /** The end of the server's output, for an error message. */
@@ -124,7 +128,11 @@ export async function recordRequests(
     statements: request.statements.filter(isOwn),
     lateWrite: recorder.lateWrites.get(request.number),
   }));
-  return { requests, leftOut: recorder.leftOut, ...ending };
+  // A write before the first request belongs to the server's start.
+  const [strayWrite] = [...recorder.lateWrites].flatMap(([number, shape]) =>
+    number === 0 ? [] : { number, shape },
+  );
+  return { requests, leftOut: recorder.leftOut, strayWrite, ...ending };
 }
 
 function recordBackgroundStatement(recorder: Recorder, text: string): void {
@@ -209,6 +217,8 @@ function listHeaders({ headers }: IncomingMessage): HeaderList {
 function assertRepeatable(request: RecordedRequest): void {
   const { before, after, statements, status } = request;
   if (after.schema !== before.schema) throw new RaceProblem("it changes the schema");
+  if (after.fileVersion !== before.fileVersion && statements.length > 0)
+    throw new RaceProblem("it truncates or recreates a table, which a race cannot undo");
   if (getWrittenTables(request).length === 0) return;
   if (status >= 500) throw new RaceProblem(`it got ${formatStatus(status)} even alone`);
   if (

@@ -19,6 +19,8 @@ export type SavedState = {
   readonly rows: ReadonlyMap<string, Rows>;
   /** The arguments of `setval`, by the SQL name of a sequence. */
   readonly sequences: ReadonlyMap<string, string>;
+  /** Changes when a table is truncated, or dropped and created again. Only a state that was read has it. */
+  readonly fileVersion?: string;
 };
 
 /** States with equal schemas share this object, even if the schema was dropped and created again between them. */
@@ -61,6 +63,8 @@ const getVersionSql = (table: string) =>
 const catalogVersionSql = `select concat_ws(',',
   (select sum(hashtext(concat(oid, relname, relnamespace, relrowsecurity, relispopulated, relacl))) from pg_class),
   ${schemaCatalogs.split(" ").map((name) => `(${getVersionSql(`pg_${name}`)})`)})`;
+
+const fileVersionSql = `select sum(relfilenode::bigint)::text from pg_class where relkind = 'r' and relpersistence <> 't'`;
 
 const retryMs = 10;
 
@@ -115,7 +119,10 @@ async function readChanges(
   if (snapshot === last?.snapshot) return last;
   // Waiting for a lock could end in a deadlock whose victim is the user's command.
   await client.query("begin isolation level repeatable read; set local lock_timeout = '1ms'");
-  const [catalogVersion = ""] = await readValues(client, [catalogVersionSql]);
+  const [catalogVersion = "", fileVersion = ""] = await readValues(client, [
+    catalogVersionSql,
+    fileVersionSql,
+  ]);
   const previous = catalogVersion === last?.catalogVersion ? last : undefined;
   const definition = previous?.definition ?? (await readSchema(client, []));
   const { tables, relations } = definition;
@@ -146,6 +153,7 @@ async function readChanges(
       ]),
     ),
     sequences: new Map(names.map((name, index) => [name, positions[index] ?? ""])),
+    fileVersion,
   };
   return { state, definition, snapshot, catalogVersion, tableVersions };
 }

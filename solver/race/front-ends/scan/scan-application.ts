@@ -70,7 +70,8 @@ export function scanApplication(
         leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
         counts: { recorded: requests.length + recording.leftOut.length, ...counts },
         commandFailure: recording.failure,
-        notes: [...prepared.notes, ...filled.notes, ...notes],
+        wroteBetweenRequests: recording.strayWrite !== undefined,
+        notes: [...prepared.notes, ...filled.notes, ...getStrayWriteNote(recording), ...notes],
         origin: {
           initial: recording.initial,
           values: prepared.values,
@@ -96,6 +97,11 @@ async function runRace(
   const race = await raceRequests({ ...racer, options }, pair);
   if (race !== undefined) onRace(race);
   return race;
+}
+
+function getStrayWriteNote({ strayWrite }: Recording): readonly string[] {
+  if (strayWrite === undefined) return [];
+  return [`The first write between requests followed #${strayWrite.number}: ${strayWrite.shape}`];
 }
 
 function createNoWriteError({ requests, leftOut, failure, serverOutput }: Recording): RaceProblem {

@@ -21,6 +21,7 @@ export function toScanDocument(scan: ScanResult): Scan {
     })),
     counts: scan.counts,
     commandFailed: scan.commandFailure !== undefined,
+    wroteBetweenRequests: scan.wroteBetweenRequests,
     notes: scan.notes.map(toText),
   };
 }

@@ -3,6 +3,7 @@ import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { renderEntry, renderPage, renderRaceSections } from "../../result/page/race-page.ts";
 import type { ReportOptions } from "../../result/text/text.ts";
+import { isIncomplete } from "./compare-scans.ts";
 import { redactRace } from "./redact.ts";
 import { formatRoutes, listRequests } from "./scan-document.ts";
 import { failsScan, type ScanResult } from "./scan-result.ts";
@@ -35,7 +36,7 @@ export function renderScanPage(
 ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
   });
   return renderPage({
-    ...getHeadline(scan, isStrict),
+    ...getHeadline(scan, document, isStrict),
     title: `a scan of ${formatCount(document.counts.recorded, "request")}`,
     source: "--scan",
     body: `<dl class="summary">
@@ -44,13 +45,13 @@ ${sections.join("")}`,
   });
 }
 
-function getHeadline({ races, commandFailure }: ScanResult, isStrict: boolean) {
+function getHeadline({ races }: ScanResult, document: Scan, isStrict: boolean) {
   const failing = races.filter((race) => failsScan(race, isStrict));
   if (failing.some(({ verdict }) => verdict !== "undecided"))
     return { headline: "Failed", badgeClass: "bad" };
-  if (failing.length > 0 || (isStrict && commandFailure !== undefined))
+  if (failing.length > 0 || (isStrict && isIncomplete(document)))
     return { headline: "Not decided", badgeClass: "unknown" };
-  return races.every(({ verdict }) => verdict === "good")
+  return races.every(({ verdict }) => verdict === "good") && !isIncomplete(document)
     ? { headline: "Passed", badgeClass: "good" }
     : { headline: "No wrong data found", badgeClass: "unknown" };
 }

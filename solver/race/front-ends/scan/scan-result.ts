@@ -14,6 +14,8 @@ export type ScanResult = {
   readonly counts: ScanCounts;
   /** How the scan command failed, with the end of its output. */
   readonly commandFailure: string | undefined;
+  /** Whether the application wrote while no recorded request was running: in a job, or for a request to its own port. */
+  readonly wroteBetweenRequests: boolean;
   readonly notes: readonly string[];
   /** What is needed to repeat a race. `initial` is the state in which the scan command started. */
   readonly origin: {
@@ -24,7 +26,7 @@ export type ScanResult = {
 };
 
 /** `recorded` is the sum of `raced`, `repeated`, `readOnly` and the number of left-out requests. */
-type ScanCounts = {
+export type ScanCounts = {
   readonly recorded: number;
   readonly raced: number;
   /** The requests that repeat the route and the statements of a raced one. */

@@ -2,6 +2,7 @@ import { formatCount } from "@receipts/formats/text/plural.ts";
 import { getRaceNotes, renderNotes } from "../../result/text/notes.ts";
 import { type ReportOptions, renderRaceText } from "../../result/text/text.ts";
 import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
+import { urlVariable } from "../applications/environment.ts";
 import { formatRequests } from "./race-requests.ts";
 import {
   failsScan,
@@ -42,7 +43,7 @@ export function renderScanText(scan: ScanResult, options: ScanTextOptions): stri
     const text = renderRaceText(result, width, isStrict, options);
     // A single race is BROKEN even if only a status differs.
     const label = verdict === "differs" ? verdictLabels.differs : "$&";
-    return `\n${"-".repeat(width)}\n${text.replace(/BROKEN(?=, not counted| in \d+ of )/g, label)}`;
+    return `\n${"-".repeat(width)}\n${text.replace(/BROKEN(?=, not counted| with at most \d| in \d+ of )/g, label)}`;
   });
   return [
     ...findingTexts,
@@ -90,7 +91,8 @@ function renderLeftOut({ leftOut }: ScanResult): string {
   return lines.length === 0 ? "" : `\nLeft out:\n${lines.join("")}`;
 }
 
-export function renderCounts({ races, leftOut, counts, commandFailure }: ScanResult): string {
+export function renderCounts(scan: ScanResult): string {
+  const { races, leftOut, counts, commandFailure, wroteBetweenRequests } = scan;
   const { recorded, raced, repeated, readOnly, skippedPairs } = counts;
   const verdicts = Object.entries(verdictLabels).flatMap(([verdict, label]) => {
     const count = races.filter((race) => race.verdict === verdict).length;
@@ -109,6 +111,11 @@ export function renderCounts({ races, leftOut, counts, commandFailure }: ScanRes
       : [
           "The scan command failed, so some of its requests may be missing. With --strict, that fails the scan.",
         ]),
+    ...(wroteBetweenRequests
+      ? [
+          `The application wrote between requests, and those writes were not raced. Send every request to $${urlVariable}, even if a link names another port, and run background jobs inline. With --strict, such a write fails the scan.`,
+        ]
+      : []),
   ];
   return `\n${lines.join("\n")}\n`;
 }

@@ -57,7 +57,7 @@ async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, wa
 test("a scan races each distinct request that wrote from the state before it, although the command then drops the schema and fails", async () => {
   const steps = runSteps(
     ...["/upload", "/deposit/kim", "/interest/kim", "/balance/nobody"],
-    ...["truncate accounts", "/borrow", "/borrow", "/borrow"],
+    ...["/reset", "/borrow", "/borrow", "/borrow"],
     ...["/note", "drop schema public cascade"],
   );
   const { status, races, out, error } = await scan(`${steps}; exit 3`, {
@@ -69,15 +69,16 @@ test("a scan races each distinct request that wrote from the state before it, al
     "good #2 GET /deposit/kim twice",
     "BROKEN #2 GET /deposit/kim and #3 GET /interest/kim",
     "bounded #3 GET /interest/kim twice",
-    "bounded #5 GET /borrow twice",
-    "BROKEN #7 GET /borrow twice",
+    "bounded #6 GET /borrow twice",
+    "BROKEN #8 GET /borrow twice",
   ]);
   expect(out).toContain("Result: accounts.balance = 101. Every serial order gives 111.");
   expect(out).toContain('#1: The rule "select count(*) > 0 from files" was not checked');
-  expect(out).toContain("#8 GET /note: it changes the schema");
-  expect(out).toContain("were not raced against themselves: GET /borrow (#6).");
+  expect(out).toContain("#5 GET /reset: it truncates or recreates a table");
+  expect(out).toContain("#9 GET /note: it changes the schema");
+  expect(out).toContain("were not raced against themselves: GET /borrow (#7).");
   expect(out).toContain(
-    "8 requests recorded: 5 raced, 1 left out, 1 repeated an earlier one, 1 wrote nothing.",
+    "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.",
   );
   expect(error).toContain("the scan command failed with exit code 3");
   expect(status).toBe(1);
@@ -91,19 +92,18 @@ test("a scan exits with 0 if only a status differs, as after a repeated delete o
   expect(status).toBe(0);
 });
 
-test("a request that needs a session in another process's memory is not decided, one that writes during the next is named, and the scan goes on", async () => {
+test("a request that needs a session in another process's memory is not decided, writes during the next request or between requests are named, and the scan goes on", async () => {
   const addSlug = "insert into accounts values ('a-slug', 0)";
-  const steps = runSteps(addSlug, "/login", "/private/kim", "/enqueue/a-slug", "/deposit/kim");
+  const steps = runSteps(addSlug, "/login", "/private/kim", "/enqueue/a-slug", "/link/kim");
   const { status, races, out } = await scan(steps);
-  expect(races).toEqual([
-    "not decided #2 GET /private/kim twice",
-    "good #4 GET /deposit/kim twice",
-  ]);
+  expect(races).toEqual(["not decided #2 GET /private/kim twice", "good #4 GET /link/kim twice"]);
   expect(out).toContain("succeeded without a write, and were not raced: GET /enqueue/:id.");
   expect(out).toMatch(/did not recur .* earlier request's background job.* update accounts/);
   expect(out).toMatch(
     /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
   );
+  expect(out).toContain("between requests followed #4: update accounts");
+  expect(out).toMatch(/wrote between requests.* \$YICHUS_URL.* --strict.*\n$/);
   expect(status).toBe(1);
 });
 
@@ -160,7 +160,7 @@ if (includesNightly) {
     const { races, out } = await scan(command, {}, 500);
     expect(races).toEqual(["not decided #1 GET /late/kim twice", "good #2 GET /deposit/lee twice"]);
     expect(out).toMatch(/background jobs/);
-    expect(out).toMatch(/wrote between requests.* followed #1: update accounts/);
+    expect(out).toMatch(/between requests followed #1: update accounts/);
   });
 
   test("a code that has expired since the recording is raced with a later expiry time", async () => {
@@ -203,6 +203,22 @@ if (includesNightly) {
     const command = `${runSteps("/deposit/kim")}; exit 3`;
     expect((await scan(command)).status).toBe(0);
     expect((await scan(command, { strict: true })).status).toBe(1);
+  });
+
+  test("a request to the server's own port fails a scan without findings only with --strict, and a test's own write does not", async () => {
+    expect((await scan(runSteps("/link/kim"))).status).toBe(0);
+    expect(await scan(runSteps("/link/kim"), { strict: true })).toMatchObject({
+      races: ["good #1 GET /link/kim twice"],
+      status: 1,
+    });
+    const command = runSteps("/deposit/kim", "update accounts set balance = 0");
+    expect((await scan(command, { strict: true })).status).toBe(0);
+  });
+
+  test("a request that truncates in a DO block is left out", async () => {
+    const { status, out } = await scan(runSteps("/wipe", "/deposit/kim"));
+    expect(out).toContain("#1 GET /wipe: it truncates or recreates a table");
+    expect(status).toBe(0);
   });
 
   test("a rule that holds after one request and fails after two makes the race BROKEN", async () => {
