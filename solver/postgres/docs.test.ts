@@ -86,6 +86,59 @@ test("the holds recipe prints the verdicts that the docs show, and settles each 
   ).toEqual([["h1 80 capture 30 0"], ["h2 50 expire 0 0"], ["h3 70 release 0 0"], ["h4 70 0"]]);
 });
 
+test.for(["on_hold", ...nightly("available")])(
+  "the holds recipe, adapted as the docs say to money and the balance column %s, keeps every column exact",
+  async (balanceColumn) => {
+    const db = await createDatabase(`${readCodeBlock("recipes", "sql", "## Holds")}
+      alter table credits alter available type numeric(10, 2),
+        add on_hold numeric(10, 2) default 0, add total numeric(10, 2) default 100`);
+    const rules = JSON.parse(readCodeBlock("recipes", "json", "## Holds"));
+    const hasAvailable = balanceColumn === "available";
+    const variant = hasAvailable ? "### Holds on your own" : "If it has only `total`";
+    const text = JSON.stringify({
+      ...(hasAvailable ? rules : JSON.parse(readCodeBlock("recipes", "json", variant))),
+      writes: [...rules.writes, readCodeBlock("recipes", "sql", variant)],
+    });
+    const sources = [{ path: "holds.json", text }];
+    const admitter = await db.open({ table: "credits", balanceColumn, scale: 2, sources });
+    const steps = [
+      ["reserve", "h1", "80.50", { seconds: 600 }, "admitted"],
+      ["expire", "h1", "80.50", {}, "operation"],
+      ["capture", "h1", "80.50", { used: "80.51" }, "operation"],
+      ["capture", "h1", "80.50", { used: "1.005" }, "operation"],
+      ["capture", "h1", "80.50", { used: "-1" }, "refused"],
+      ["capture", "h1", "80.50", {}, "operation"],
+      ["capture", "h1", "80.50", { used: "30.20" }, "admitted"],
+      ["capture", "h1", "80.5", { used: "30.2" }, "already applied"],
+      ["reserve", "h2", "69.81", { seconds: 0 }, "deferred"],
+      ["reserve", "h2", "69.80", { seconds: 0 }, "admitted"],
+      ["expire", "h2", "69.80", {}, "admitted"],
+      ["reserve", "h3", "5.55", { seconds: 600 }, "admitted"],
+      ["capture", "h3", "0", { used: "5.55" }, "operation"],
+      ["release", "h3", "5.55", {}, "admitted"],
+      ["reserve", "h4", "9.80", { seconds: 600 }, "admitted"],
+    ] as const;
+    const groups = steps.map(([operation, hold, held, fields]) => {
+      const id = `${operation === "reserve" ? "reserve" : "settle"}-${hold}`;
+      return [[id, operation, { hold, account: "ann", held, ...fields }]] as const;
+    });
+    expect(await submitGroups(admitter, groups)).toBe(steps.map((step) => step[4]).join(" "));
+    const available = hasAvailable ? "available" : "total - on_hold";
+    expect(
+      await db.sql(
+        `select ${available}, on_hold, (select sum(used) from settlements) from credits`,
+      ),
+    ).toEqual([["60.00", "9.80", "30.20"]]);
+
+    const input = { hold: "h5", account: "ann", held: "1" };
+    await expect(admitter.submit({ id: "r5", operation: "reserve", input })).rejects.toThrow(
+      "The input has no value for seconds. Pass one, or read an optional note as nullif(input ->> 'seconds', '').",
+    );
+    const { reasons } = await admitter.submit({ id: "settle-h1", operation: "release", input });
+    expect(reasons[0]).toMatch(/"held":"80\.50".*"used":"30\.20"/);
+  },
+);
+
 const createCart = (quantities: Record<string, number>) => ({
   items: Object.entries(quantities).map(([sku, quantity]) => ({ sku, quantity })),
 });
@@ -172,50 +225,4 @@ if (includesNightly) {
     const shell = { directory: createProject(), environment: { ...process.env, PATH } };
     expect(followGuide(blocks, shell)).toEqual(blocks);
   });
-
-  test.for(["available", "on_hold"])(
-    "the holds recipe, adapted as the docs say to money and the balance column %s, keeps every column current",
-    async (balanceColumn) => {
-      const read = (language: string) =>
-        readCodeBlock("recipes", language, "## Holds").replaceAll(/\bint\b(?! \*)/g, "numeric");
-      const db = await createDatabase(
-        `${read("sql")} alter table credits add on_hold numeric default 0, add total numeric default 100`,
-      );
-      const rules = JSON.parse(read("json"));
-      const settle = { takes: ["account"], amount: "held", notes: ["hold", "used"] };
-      const adapted =
-        balanceColumn === "available"
-          ? { writes: [...rules.writes, readCodeBlock("recipes", "sql", "### Holds on your own")] }
-          : {
-              operations: {
-                reserve: { adds: ["account"], amount: "held", notes: ["hold", "seconds"] },
-                capture: settle,
-                release: { ...settle, notes: ["hold"] },
-              },
-              limits: { "enough credits": { atMost: { sql: "total" } } },
-              writes: [
-                ...rules.writes.map((sql: string) => sql.replace(/-?delta/, "-($&)")),
-                `update credits set total = total - used from (select account, sum((input ->> 'used')::numeric) as used
-                  from admitted where operation = 'capture' group by account) as a where a.account = credits.account`,
-              ],
-            };
-      const sources = [{ path: "holds.json", text: JSON.stringify({ ...rules, ...adapted }) }];
-      const admitter = await db.open({ table: "credits", balanceColumn, scale: 2, sources });
-      const hold = (id: string, held: string) => ({ hold: id, account: "ann", held });
-      const outcomes = await submitGroups(admitter, [
-        [["r1", "reserve", { ...hold("h1", "80.50"), seconds: 60 }]],
-        [["s1", "capture", { ...hold("h1", "80.50"), used: "80.51" }]],
-        [["s1", "capture", { ...hold("h1", "80.50"), used: "30.25" }]],
-        [["r2", "reserve", { ...hold("h2", "69.76"), seconds: 60 }]],
-        [["r3", "reserve", { ...hold("h3", "69.75"), seconds: 60 }]],
-        [["s3", "release", hold("h3", "69.75")]],
-        [["r4", "reserve", { ...hold("h4", "9.75"), seconds: 60 }]],
-      ]);
-      expect(outcomes).toBe("admitted operation admitted deferred admitted admitted admitted");
-      const available = balanceColumn === "available" ? "available" : "total - on_hold";
-      expect(await db.sql(`select ${available}, on_hold from credits`)).toEqual([
-        ["60.00", "9.75"],
-      ]);
-    },
-  );
 }

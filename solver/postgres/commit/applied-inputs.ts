@@ -9,6 +9,8 @@ import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
 // The ids table stores each amount in minor units of the scale that the table was first used with. A run with another
 // scale stores decimal numbers, which have a point. So every record can be read at any scale.
 
+const minorUnitsPattern = /^-?\d+$/;
+
 export type InputFormat = {
   readonly model: TableModel;
   readonly scale: number;
@@ -35,7 +37,27 @@ export function encodeDecimalInput(format: InputFormat, entry: BatchEntry): stri
     if (typeof amount !== "string") return amount;
     return scale === 0 ? `${amount}.0` : formatScaledNumber(BigInt(amount), { scale });
   });
-  return JSON.stringify(decimal, (_, value: unknown) => {
+  return stringifyInput(decimal);
+}
+
+/** Returns a recorded input for a message, with its amounts as they were submitted instead of in minor units. */
+export function formatRecordedInput(
+  { recordedScale: scale, amountFields }: InputFormat,
+  operation: string,
+  recorded: string,
+): string {
+  const amounts = amountFields.get(operation);
+  const json = readExactJson(recorded);
+  if (amounts === undefined || !json.ok) return recorded;
+  const toDecimal = (amount: ExactJson) =>
+    typeof amount === "string" && minorUnitsPattern.test(amount)
+      ? formatScaledNumber(BigInt(amount), { scale })
+      : amount;
+  return stringifyInput(mapAmounts(json.value, amounts, toDecimal));
+}
+
+function stringifyInput(input: ExactJson): string {
+  return JSON.stringify(input, (_, value: unknown) => {
     if (typeof value === "bigint") return Number(value);
     return value instanceof Map ? Object.fromEntries(value) : value;
   });
@@ -66,7 +88,7 @@ function rereadInput(
   const createError = () => createInputError("The recorded input does not fit the operation.");
   const rescale = (amount: ExactJson): ExactJson => {
     if (typeof amount !== "string") return amount;
-    const isUnits = /^-?\d+$/.test(amount);
+    const isUnits = minorUnitsPattern.test(amount);
     const minorUnits = isUnits ? parseUnits(amount, 0) : undefined;
     const decimal = minorUnits === undefined ? amount : formatUnits(minorUnits, recordedScale);
     const units = parseUnits(decimal, scale);

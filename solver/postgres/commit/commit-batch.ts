@@ -22,7 +22,7 @@ import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
 import type { TableFacts } from "../table/table-facts.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
-import { type InputFormat, isSameInput } from "./applied-inputs.ts";
+import { formatRecordedInput, type InputFormat, isSameInput } from "./applied-inputs.ts";
 import { applyWriteSet, verifyBalances } from "./apply-writes.ts";
 import { findBrokenLimits } from "./broken-limits.ts";
 import {
@@ -370,7 +370,8 @@ function partitionByAppliedIds(
     else if (operation === handler && isSameInput(inputFormat, entry, input ?? "null"))
       alreadyApplied.add(entry);
     else {
-      const message = `The id ${quoteInput(id)} was already applied with other contents (${operation} ${input}), and is not applied again. Check whether this is a retry of that operation.`;
+      const recorded = formatRecordedInput(inputFormat, operation ?? "", input ?? "null");
+      const message = `The id ${quoteInput(id)} was already applied with other contents (${operation} ${recorded}), and is not applied again. Check whether this is a retry of that operation.`;
       if (failsOnIdConflict) throw new IdConflictError(message, id);
       idConflicts.set(entry, message);
     }

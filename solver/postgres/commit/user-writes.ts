@@ -90,9 +90,28 @@ export async function runUserWrites(
 ): Promise<void> {
   if (statements.length > 0) {
     const values = [JSON.stringify(toLegRows(operations))];
-    await session(...statements.map((text): SqlStatement => ({ text, values, isUserCode: true })));
+    const writes = statements.map((text): SqlStatement => ({ text, values, isUserCode: true }));
+    await session(...writes).catch((error: unknown) => {
+      throw explainEmptyNotes(error, operations);
+    });
   }
   if (callback !== undefined) await runCallback(connection, callback, operations);
+}
+
+/** Names the empty fields of the input if a write failed to cast an empty string. Returns any other error unchanged. */
+function explainEmptyNotes(error: unknown, operations: readonly AdmittedOperation[]): unknown {
+  const isEmptyCast =
+    error instanceof QueryFailure &&
+    error.sqlState?.startsWith("22") &&
+    error.message.includes('""');
+  const fields = operations.flatMap(({ input }) => Object.entries(input ?? {}));
+  const names = [...new Set(fields.filter(([, value]) => value === "").map(([name]) => name))];
+  if (!isEmptyCast || names.length === 0) return error;
+  return new AdmissionError(
+    "operation",
+    `PostgreSQL rejected the write: ${error.message}. The input has no value for ${names.join(", ")}. Pass one, or read an optional note as nullif(input ->> '${names[0]}', '').`,
+    { cause: error.cause },
+  );
 }
 
 async function runCallback(
