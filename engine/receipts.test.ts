@@ -82,7 +82,10 @@ describe("a new project", () => {
     write("cities.csv", table);
     write("people.py", script);
     write("shapes.py", "def bar(height): return f'<rect height=\"{height}\"/>'\n");
-    await receipts("add", "cities/people", "--", "python3", "-S", "people.py", "cities.csv");
+    const command = ["python3", "-S", "people.py", "cities.csv"];
+    expect((await receipts("add", "cities/people", "--", ...command)).output).toContain(
+      "To keep one private: npx --no -- receipts accept cities/people --withhold FILE",
+    );
     const [run] = JSON.parse(read("deploy-manifest.json")).runs;
     const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
     expect(names(run.materials)).toEqual(["cities.csv", "people.py", "shapes.py"]);
@@ -93,6 +96,7 @@ describe("a new project", () => {
     ]);
     expect(run.tools).toEqual([{ name: "python3", version: expect.stringMatching(/^3\.\d+$/) }]);
     expect((await receipts("rerun")).output).toContain("unknown: cities/people");
+    expect((await receipts("accept")).output).toMatch(/^new +cities\/people exit 0/m);
   });
 
   test("rerun rejects a changed cell, and shows its location and both values", async () => {

@@ -68,7 +68,8 @@ export async function accept(
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
     twice: true,
-    onCompared: (each) => printLine(formatProgressLine(each)),
+    onCompared: (each) =>
+      printLine(formatProgressLine(each, 0, each.verdict === "unknown" ? "new" : each.verdict)),
   });
   const unknown = ids.filter((id) => !rerun.comparisons.some(({ run }) => run.id === id));
   if (unknown.length > 0) {
@@ -84,11 +85,8 @@ export async function accept(
     printLine(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return reportRejected(rejected);
   }
-  for (const each of comparisons) {
-    const { run, verdict } = each;
-    if (verdict === "unknown") printLine(`new: ${run.id}`);
-    else if (verdict !== "good") printLine(`\n${formatFindings(each)}`);
-  }
+  const changed = comparisons.filter(({ verdict }) => verdict !== "unknown" && verdict !== "good");
+  for (const each of changed) printLine(`\n${formatFindings(each)}`);
   const executed = measured.after.runs.filter(({ id }) => executions.has(id));
   for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
   for (const line of formatOutputWarnings({ ...accepted, before: after })) printLine(line);

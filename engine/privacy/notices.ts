@@ -40,11 +40,14 @@ export function formatFileLists(runs: readonly Run[]): readonly string[] {
   ];
 }
 
-/** Returns the lines that name the withheld inputs of a new run. `runs` includes it. */
+/** Returns the lines that name the withheld inputs of a new run, or say how to withhold one. `runs` includes it. */
 export function formatWithheldInputs(run: Run, runs: readonly Run[]): readonly string[] {
   const { inputs, outputs, exposed } = findWithheldFiles(runs, root);
   const names = run.materials.map(({ name }) => name).filter((name) => inputs.has(name));
-  if (names.length === 0) return [];
+  if (names.length === 0) {
+    const advice = `Publishing this run makes its inputs public. To keep one private: ${formatAcceptCommand(run.id, "--withhold")} FILE`;
+    return run.materials.length === 0 ? [] : [advice];
+  }
   // `add` has recorded these as settings, so their first cause says more.
   const causes = findPrivateFiles(names, root);
   const lines = names

@@ -35,6 +35,15 @@ export function getResultValue(name: string, bytes: Uint8Array, pointer: string)
       reason: `${name} has several columns with the heading in ${pointer}. Rename one`,
     };
   }
+  if (!isJsonName(name) && !isTableName(name) && Array.isArray(document)) {
+    const subject = name === "stdout.txt" ? `standard output (${name})` : name;
+    const range =
+      document.length === 1 ? "only the pointer /0" : `the pointers /0 to /${document.length - 1}`;
+    return {
+      ok: false,
+      reason: `${subject} is read as lines, and has ${range}. To select a JSON value, make the command write a .json file, as in sh -c 'COMMAND > result.json'`,
+    };
+  }
   const parts = pointer.split("/");
   while (parts.length > 1 && getAtPointer(document, parts.join("/")) === undefined) parts.pop();
   const deepestPointer = parts.join("/");
@@ -50,7 +59,7 @@ const ambiguous = Symbol("ambiguous");
 
 /** Parses a result by its file extension. Throws `UnreadableResultError`. */
 function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
-  if (name.endsWith(".json")) return parseJsonResult(name, bytes);
+  if (isJsonName(name)) return parseJsonResult(name, bytes);
   if (!isTableName(name)) return decodeTerminalText(name, bytes).replace(/\n$/, "").split("\n");
   const [rawHeading = [], ...rows] = parseTableResult(name, bytes);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
@@ -80,6 +89,10 @@ export function parseJsonResult(
     if (!(error instanceof SyntaxError)) throw error;
     throw new UnreadableResultError(`${name}:${error.message}. Make the command write valid JSON`);
   }
+}
+
+function isJsonName(name: string): boolean {
+  return name.endsWith(".json");
 }
 
 export function isTableName(name: string): boolean {

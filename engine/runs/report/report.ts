@@ -60,10 +60,14 @@ export function formatToolNotes(comparisons: readonly RunComparison[]): readonly
 }
 
 /** Returns the line to print when a run ends; ids are padded to `width`. */
-export function formatProgressLine(comparison: RunComparison, width = 0): string {
-  const { run, exitCode, verdict } = comparison;
+export function formatProgressLine(
+  comparison: RunComparison,
+  width = 0,
+  label: string = comparison.verdict,
+): string {
+  const { run, exitCode } = comparison;
   const ended = exitCode === undefined ? "not run" : `exit ${exitCode}`;
-  return `${verdict.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${formatDigests(comparison).join("  ")}`;
+  return `${label.padEnd(8)} ${run.id.padEnd(width)} ${ended}  ${formatDigests(comparison).join("  ")}`;
 }
 
 /** Formats a run's findings for a terminal, with the command that accepts the change. */
