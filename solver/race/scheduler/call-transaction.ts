@@ -22,6 +22,24 @@ type CallTransaction = {
   error: unknown;
   /** Whether the call has sent another query after that error. */
   hasIgnoredError: boolean;
+  /** The first serialization failure or deadlock, even if a savepoint has undone it. */
+  conflict: unknown;
+  /** The code of the first error that an object of the client's session may have caused by its absence. */
+  sessionErrorCode: string | undefined;
+};
+
+const conflictCodes = ["40001", "40P01"];
+
+/** The errors for a missing prepared statement, cursor, temporary schema, temporary table or sequence value. */
+const sessionErrorCodes = ["26000", "34000", "3F000", "42P01", "55000"];
+
+const initialState: Readonly<CallTransaction> = {
+  session: undefined,
+  inner: undefined,
+  error: undefined,
+  hasIgnoredError: false,
+  conflict: undefined,
+  sessionErrorCode: undefined,
 };
 
 const savepoint = "savepoint yichus_inner";
@@ -34,12 +52,7 @@ export function wrapCall(
 ): Controls & Pick<SchedulerControls, "transact"> {
   if (wrapping === undefined) return { ...controls, transact: (attempt) => attempt() };
   const { begin, refuse } = wrapping;
-  const state: CallTransaction = {
-    session: undefined,
-    inner: undefined,
-    error: undefined,
-    hasIgnoredError: false,
-  };
+  const state: CallTransaction = { ...initialState };
   const submit = (statement: ScheduledStatement) => {
     const { session, query, openingSql } = statement;
     const isOutside = session.state() === "none" && openingSql === undefined;
@@ -60,17 +73,21 @@ export function wrapCall(
   const transact = async <Value>(work: () => Promise<Value>): Promise<Value> => {
     const result = work();
     const [{ status }] = await Promise.allSettled([result]);
-    const { session, error, hasIgnoredError } = state;
-    Object.assign(state, { session: undefined, inner: undefined, hasIgnoredError: false });
+    const { session, error, hasIgnoredError, conflict, sessionErrorCode } = state;
+    Object.assign(state, initialState);
     if (session === undefined || controls.isOver()) return result;
     const code = session.state() === "failed" ? getSqlState(error) : undefined;
-    const needsRetry = code === "40001" || code === "40P01";
+    const needsRetry = conflict !== undefined;
     const hasSucceeded = status === "fulfilled";
     if (code !== undefined && !needsRetry && (hasSucceeded || hasIgnoredError))
       controls.fail(refuse(`${name} catches error ${code}, which would abort the transaction`));
-    await endTransaction(session, hasSucceeded, controls);
-    // Whatever the call has answered, its work is lost.
-    if (needsRetry) throw error;
+    else if (sessionErrorCode !== undefined)
+      controls.fail(
+        refuse(`${name} gets error ${sessionErrorCode}, and may need an object of its own session`),
+      );
+    await endTransaction(session, hasSucceeded && !needsRetry, controls);
+    // Whatever the call has answered, its work is lost. Its own retries keep the snapshot and the locks that conflict.
+    if (needsRetry) throw conflict;
     return result;
   };
   return { ...controls, submit, transact };
@@ -109,6 +126,9 @@ function redirect(
     const reply = await send();
     const [, result] = reply;
     if (result.ok) return reply;
+    const code = getSqlState(result.error) ?? "";
+    if (conflictCodes.includes(code)) state.conflict ??= result.error;
+    if (sessionErrorCodes.includes(code)) state.sessionErrorCode ??= code;
     if (wasAborted) state.hasIgnoredError = true;
     else Object.assign(state, { error: result.error, hasIgnoredError: false });
     // An error aborts the client's transaction too.

@@ -5,7 +5,7 @@ import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import { openBrieflyWatchedDatabase } from "../replay/command.testing.ts";
 
-type Call = (pool: pg.Pool) => Promise<true>;
+type Call = (pool: pg.Pool) => Promise<boolean>;
 
 const schema = "create table t (n int primary key); insert into t values (0)";
 
@@ -74,6 +74,10 @@ const cases = {
     fixed,
   ],
   "a caught serialization failure fails the call": [[`${write} -- caught`], fixed],
+  "a missing object of the session makes the fix not applicable": [
+    [write, "begin", "execute prepared_at_connect -- caught", "rollback"],
+    /serializable +not applicable: \w+ gets error 26000/,
+  ],
   "the client's own isolation level makes the fix not applicable": [
     ["begin", "set transaction isolation level read committed", write, "commit"],
     /serializable +not applicable: \w+ gives its own transaction a level/,
@@ -85,6 +89,63 @@ const rows = Object.entries(cases).flatMap(([title, [statements, expected]], ind
     const row = { client, title, statements, expected };
     return index === clientIndex ? [row] : nightly(row);
   }),
+);
+
+/** Increments in its own transaction after an autocommit read, and gives up quietly if two attempts fail. */
+const retryInside: Call = async (pool) => {
+  const { rows } = await pool.query("select n from t");
+  const client = await pool.connect();
+  let isDone = false;
+  for (let attempt = 0; attempt < 2 && !isDone; attempt += 1) {
+    await client.query("begin");
+    isDone = await client.query(write, [rows[0].n + 1]).then(Boolean, () => false);
+    await client.query(isDone ? "commit" : "rollback");
+  }
+  client.release();
+  return isDone;
+};
+
+test.for(["pool", ...nightly("proxy")])(
+  "a wrapped call (%s) needs a retry although it has caught the serialization failure of its own transaction",
+  async (client) => {
+    expect(await suggest(client, retryInside)).toMatch(fixed);
+  },
+);
+
+/** Reads through a server-side cursor, as Django's `iterator()` does. psycopg 3 also describes the cursor. */
+function createCursorCall(describes: boolean): Call {
+  return async (pool) => {
+    const client = await pool.connect();
+    try {
+      await client.query("declare c no scroll cursor with hold for select n from t");
+      if (describes) await describeCursor(client);
+      const { rows } = await client.query("fetch forward 100 from c");
+      await client.query("close c");
+      await client.query(write, [rows[0].n + 1]);
+      return true;
+    } finally {
+      client.release();
+    }
+  };
+}
+
+function describeCursor(client: pg.PoolClient): Promise<void> {
+  return new Promise((handleReadyForQuery, handleError) => {
+    const submit = (connection: pg.Connection) => {
+      connection.describe({ type: "P", name: "c" }, false);
+      connection.sync();
+    };
+    client.query({ submit, handleRowDescription: () => {}, handleReadyForQuery, handleError });
+  });
+}
+
+test.for([true, ...nightly(false)])(
+  "a call with a server-side cursor can be wrapped (described: %s)",
+  async (describes) => {
+    expect(await suggest("proxy", createCursorCall(describes))).toMatch(
+      /committed +still fails\n.*read +holds, but \d+ need a retry/,
+    );
+  },
 );
 
 test.for(rows)("in a wrapped call ($client), $title", async ({ client, statements, expected }) => {

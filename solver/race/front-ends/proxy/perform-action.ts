@@ -51,7 +51,7 @@ export async function performAction(
   const { upstream } = channel;
   const { step, text, values } = action;
   await applyLevel(channel);
-  if (step === "nothing") return upstream.exchange(action.request);
+  if (step === "nothing") return exchangeWithoutStatement(channel, action);
   if (step === "prepare") return prepare(channel, action);
   const isPipelined = end !== "sync" && end !== "query" && upstream.state() === "none";
   if (isPipelined && canRunInBlock(text, end)) {
@@ -59,9 +59,10 @@ export async function performAction(
     channel.transaction = { ...noTransaction, isImplicit: true, openingSql: "begin" };
   }
   const { isImplicit } = channel.transaction;
-  // The transaction that wraps a call needs the client's savepoints.
+  // The transaction that wraps a call needs the client's savepoints, and has its cursors.
   const isForwarded =
-    channel.proxy.wrapping && isCommand(describeStatement(text).command, "savepoint", "release");
+    channel.proxy.wrapping &&
+    isCommand(describeStatement(text).command, "savepoint", "release", "close");
   const isVisible = isForwarded || (await isVisibleToOthers(channel, action));
   const serverMessages = await (isVisible
     ? runVisible(channel, action)
@@ -72,6 +73,18 @@ export async function performAction(
   if (reason !== undefined) reportUndecided(channel, reason);
   recordSettings(channel, text, values);
   recordSetup(channel, text);
+  return serverMessages;
+}
+
+/** Sends a unit that runs no statement. It may describe a cursor, which a wrapped call has declared in its transaction. */
+async function exchangeWithoutStatement(
+  channel: ProxyChannel,
+  { request }: UnitAction,
+): Promise<ServerMessages> {
+  const describesCursor = request.map(getMessageType).join("") === "DS";
+  const callSession = describesCursor ? await getCallSession(channel) : undefined;
+  const serverMessages = await (callSession ?? channel).upstream.exchange(request);
+  if (serverMessages.some(isError)) refuseWrapping(channel, "uses a cursor");
   return serverMessages;
 }
 
