@@ -322,7 +322,9 @@ test("timestamps are marked as varying between runs, and other values are not", 
 if (includesNightly)
   test("without a rule, every interleaving must be serializable", async () => {
     const { rules, levels } = await raceSql(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
-    expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
+    expect(rules).toEqual([
+      { name: "it ends as if one had gone after the other", sql: null, builtIn: "serial" },
+    ]);
     expect(levels.map(summarizeLevel)).toEqual(expectedOutcomes.doctors);
   });
 
