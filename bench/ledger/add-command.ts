@@ -33,7 +33,7 @@ export const addCommandBenchmark: BenchmarkDefinition = {
       better: "less",
       reference: {
         en: "A script that opens the same directory with PGlite's default settings and runs one query",
-        ja: "同じディレクトリを PGlite の既定の設定で開き、クエリを 1 つ実行するスクリプト",
+        ja: "同じディレクトリを PGlite のデフォルトの設定で開き、クエリを 1 つ実行するスクリプト",
       },
       target: { of: "ratio", limit: 1.3 },
     },
