@@ -80,6 +80,11 @@ export async function importCommand(
       ...formatTotalWarnings(file, parsed.value),
     ]),
   );
+  if (options.result === undefined) {
+    context.error(
+      "nothing was stored in a ledger: pass --own for the default ledger, --data FOLDER or --database URL, or run `evenly apply` on these events\n",
+    );
+  }
   return parsed.value.sums.every(matchesStatedTotal) ? 0 : 1;
 }
 

@@ -97,7 +97,7 @@ function getEditedPayers(
   }
   return apiFailure(
     "payer_sum",
-    "the expense has several payers: specify how much each paid of the new amount",
+    "the expense has several payers: specify how much each paid of the new amount with --paid",
   );
 }
 
@@ -117,7 +117,7 @@ function getEditedSplit(
   if (!isFixed || isSameAmount(previousTotal, total)) return success(split);
   return apiFailure(
     "exact_sum",
-    "the expense was split by exact amounts: specify how to split the new amount",
+    "the expense was split by exact amounts: specify how to split the new amount with --for",
   );
 }
 
