@@ -271,7 +271,7 @@ A rerun is incomplete if nothing was rerun, an input is withheld, or this machin
     manifest: {
       valueName: "sha256",
       description:
-        "the expected digest of deploy-manifest.json; covers inputs and outputs, but no pages",
+        "the expected digest of the published manifest; covers inputs and outputs, but no pages",
     },
     execution: {
       valueName: "sha256",

@@ -232,7 +232,10 @@ describe("figures in Markdown", () => {
   test("are written by accept, and fail a rerun when they are stale", async () => {
     await acceptedProject();
     write("README.md", text);
-    await receipts("accept");
+    write("people.awk", `${awkScript}\n`);
+    expect((await receipts("accept")).output).toMatch(
+      /^changed +cities.*^changed: cities.*^README.md:1: updated /ms,
+    );
     expect(
       read("README.md"),
     ).toBe(`All have <!-- receipts cities/people people.json /people -->1818353<!-- /receipts --> people.

@@ -28,7 +28,9 @@ test.for([
   writeFileSync(inRoot("shop.md"), Buffer.from("<!-- Receipts -->\ncafé", "latin1"));
   const stale = [expect.stringContaining("is 99; the text says 12")];
   expect(await check("a/b", false)).toEqual({ stale, errors: [], warnings: [] });
-  await check("a/b", true);
+  expect((await check("a/b", true)).stale).toEqual([
+    expect.stringContaining(": updated a/b stdout.txt /0 from 12 to 99"),
+  ]);
   expect(read(name)).toBe(text.replace("12", "99"));
 });
 

@@ -67,8 +67,12 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   const isMdx = format === "mdx";
   const broken = format === "rest" ? [] : findMarkerWarnings(write ? text : before, { isMdx });
   // When writing, a stale figure is reported as a change, and a file with an error has none.
+  const updates =
+    errors.length > 0
+      ? []
+      : stale.map(({ line, message, update }) => ({ line, message: update ?? message }));
   return {
-    stale: write && errors.length > 0 ? [] : withLocations(stale),
+    stale: withLocations(write ? updates : stale),
     errors: withLocations(errors),
     warnings: withLocations([...examples, ...broken], "warning: "),
   };

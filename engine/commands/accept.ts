@@ -68,8 +68,7 @@ export async function accept(
     provider,
     only: (id) => ids.length === 0 || ids.includes(id),
     twice: true,
-    onCompared: (each) =>
-      printLine(formatProgressLine(each, 0, each.verdict === "unknown" ? "new" : each.verdict)),
+    onCompared: (each) => printLine(formatProgressLine(each, 0, getLabel(each))),
   });
   const unknown = ids.filter((id) => !rerun.comparisons.some(({ run }) => run.id === id));
   if (unknown.length > 0) {
@@ -86,7 +85,7 @@ export async function accept(
     return reportRejected(rejected);
   }
   const changed = comparisons.filter(({ verdict }) => verdict !== "unknown" && verdict !== "good");
-  for (const each of changed) printLine(`\n${formatFindings(each)}`);
+  for (const each of changed) printLine(`\n${formatFindings(each, getLabel(each))}`);
   const executed = measured.after.runs.filter(({ id }) => executions.has(id));
   for (const line of formatNewlyWithheld(executed, after.runs)) printLine(line);
   for (const line of formatOutputWarnings({ ...accepted, before: after })) printLine(line);
@@ -103,6 +102,12 @@ export async function accept(
   );
   for (const message of errors) printError(message);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
+}
+
+/** Returns the word for a run's verdict. When accepting, a new or changed result is no failure. */
+function getLabel({ verdict }: RunComparison): string {
+  if (verdict === "unknown") return "new";
+  return verdict === "bad" ? "changed" : verdict;
 }
 
 function withProjectPaths(settings: AcceptSettings, ids: readonly string[]): AcceptSettings {

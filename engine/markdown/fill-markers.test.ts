@@ -213,6 +213,7 @@ test("a stale table is reported with its first changed row", async () => {
     {
       line: 1,
       message: "cities/people table.csv has | Nara | 19 | where the text has | Nara | 20 |",
+      update: "updated cities/people table.csv",
     },
   ]);
 });

@@ -12,10 +12,13 @@ const shownMax = 60;
 
 type MarkerOutputs = ReadonlyMap<string, Uint8Array | "withheld"> | "unknown run" | "not accepted";
 
+/** `update` describes the correction. A figure whose run has no accepted result gets none. */
+type StaleFigure = MarkerProblem & { readonly update?: string };
+
 type FillResult = {
   /** The text with current figures. It is unchanged if there is an error. */
   readonly text: string;
-  readonly stale: readonly MarkerProblem[];
+  readonly stale: readonly StaleFigure[];
   readonly errors: readonly MarkerProblem[];
 };
 
@@ -70,7 +73,7 @@ async function fillPage<Found extends CommentPair>(
   const found = dialect.find(text);
   if (found.errors.length > 0) return { text, stale: [], errors: found.errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
-  const stale: MarkerProblem[] = [];
+  const stale: StaleFigure[] = [];
   const errors: MarkerProblem[] = [];
   const changed = new Set<Found>();
   let [filled, copied] = ["", 0];
@@ -91,7 +94,11 @@ async function fillPage<Found extends CommentPair>(
     const control = describeControlCharacter(marker, value);
     if (control !== undefined) errors.push({ line, message: control });
     else if (value !== shown && !dialect.shows(content.value, marker, text)) {
-      stale.push({ line, message: describeDifference(marker, value, shown) });
+      stale.push({
+        line,
+        message: describeDifference(marker, value, shown),
+        update: describeUpdate(marker, value, shown),
+      });
       changed.add(marker);
       filled += `${text.slice(copied, start)}${value.replaceAll("\n", lineEnding)}`;
       copied = end;
@@ -183,6 +190,12 @@ function describeDifference(marker: CommentPair, value: string, shown: string): 
   );
   if (index === -1) return `${formatTarget(marker)} differs from the text in its spacing`;
   return `${formatTarget(marker)} has ${abbreviate(now[index] ?? "")} where the text has ${abbreviate(before[index] ?? "")}`;
+}
+
+function describeUpdate(marker: CommentPair, value: string, shown: string): string {
+  const update = `updated ${formatTarget(marker)}`;
+  if (marker.pointer === undefined) return update;
+  return `${update} from ${abbreviate(shown)} to ${abbreviate(value)}`;
 }
 
 function listLines(block: string): readonly string[] {

@@ -155,6 +155,9 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
   const report = await audit(await placeOf(out));
   expect(report.problems).toEqual([]);
   expect(report.notChecked[0]?.sentence).toContain("Withheld inputs of demo/a: .env.");
+  expect(report.notChecked.find(({ gap }) => gap === "origin")?.sentence).toContain(
+    "digest of the published deploy-manifest.json",
+  );
   expect(await runReceipts(root, ["audit", out, "--rerun"])).toMatchObject({
     status: 2,
     output: expect.stringContaining("demo/a was not rerun: the publisher withheld .env."),

@@ -10,7 +10,7 @@ Checks a published copy against its deploy-manifest.json, SHA256SUMS and executi
 changed, missing and extra files, and lists what it did not check. By default it audits the directory
 that contains this program.
 
-  --manifest SHA256   the expected digest of deploy-manifest.json, for example from a checkout;
+  --manifest SHA256   the expected digest of the published deploy-manifest.json;
                       covers the inputs and outputs of runs, but no pages
   --execution SHA256  the expected digest of execution.json, for example a signed one; covers every file
   --save DIR          also save each file that the audit reads in DIR, which must not exist yet

@@ -12,7 +12,7 @@ export function listGaps(
   const all: NotChecked[] = [
     {
       gap: "origin",
-      sentence: `Whether the manifest is the project's: anyone who can change every file can also replace every digest. Compare sha256 ${report.manifest} with ${manifestName} in a checkout, or pass that file's digest with --manifest.`,
+      sentence: `Whether the manifest is the project's: anyone who can change every file can also replace every digest. Compare sha256 ${report.manifest} with a digest of the published ${manifestName} that you trust, such as one from the publisher, or pass that digest with --manifest. The manifest in a checkout can differ, for example if a file is withheld.`,
     },
     {
       gap: "signature",

@@ -89,8 +89,11 @@ export function formatFinding({ part, name, message }: RerunFinding): string {
 }
 
 /** Returns the explanation without the advice to accept. */
-export function formatFindings({ run, verdict, findings }: RunComparison): string {
-  const lines = [`${verdict}: ${run.id}`, `  ${formatCommand(run)}`];
+export function formatFindings(
+  { run, verdict, findings }: RunComparison,
+  label: string = verdict,
+): string {
+  const lines = [`${label}: ${run.id}`, `  ${formatCommand(run)}`];
   return [...lines, ...findings.flatMap(formatFindingLines)].join("\n");
 }
 
