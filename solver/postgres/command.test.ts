@@ -320,7 +320,7 @@ const failures: readonly (readonly [problem: string, FailureCase, message: strin
   ["a partial unique index", { sql: "create unique index on accounts (note) where balance > 99", flags: { "key-column": "note" } }, "may contain duplicates"],
   ["a duplicate in a child table", { sql: "create table child () inherits (accounts); insert into child values ('ann', 1)" }, 'several rows with the key "ann"'],
   ["a floating-point balance", { sql: "alter table accounts alter balance type real" }, "has the type real"],
-  ["decimal places without --scale", { sql: `${alterToNumericSql}(9, 2)` }, "declare them with --scale 2"],
+  ["decimal places without --scale", { sql: `${alterToNumericSql}(9, 2)` }, "declare them with --scale 2 (scale: 2)"],
   ["a scale that the column would round", { flags: { scale: "2" } }, "would round a scale of 2"],
   ["a balance with a fraction", { sql: `${alterToNumericSql}; update accounts set balance = 200.5` }, "is 200.5, which has more than 0 decimal places"],
   ["a NaN balance", { sql: `${alterToNumericSql}; update accounts set balance = 'NaN'` }, "is NaN; set it"],

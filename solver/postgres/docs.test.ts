@@ -84,6 +84,12 @@ test("the holds recipe prints the verdicts that the docs show, and settles each 
     await db.sql(`select concat_ws(' ', id, h.held, outcome, used, available)
       from holds as h join credits using (account) left join settlements on hold = id order by id`),
   ).toEqual([["h1 80 capture 30 0"], ["h2 50 expire 0 0"], ["h3 70 release 0 0"], ["h4 70 0"]]);
+  await expect(db.sql("update settlements set used = held + 1")).rejects.toThrow(
+    "used_within_hold",
+  );
+  await expect(db.sql("update settlements set is_due = false")).rejects.toThrow(
+    "expires_only_when_due",
+  );
 });
 
 test.for(["on_hold", ...nightly("available")])(

@@ -389,7 +389,7 @@ function parseBalances(
     const balance = typeof text === "string" ? parseUnits(text, scale) : undefined;
     if (balance === undefined) {
       const fix = /\d/.test(text ?? "")
-        ? `, which has more than ${scale} decimal places; raise --scale`
+        ? `, which has more than ${scale} decimal places; raise --scale (scale)`
         : "; set it to a number";
       const message = `The balance of ${quoteInput(key)} in ${name} is ${text ?? "NULL"}${fix}.`;
       throw new AdmissionError("operation", message);

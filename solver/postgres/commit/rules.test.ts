@@ -234,7 +234,7 @@ p5,ann,a/b%2F,EUR,1,-1
     [
       "account",
       { pay },
-      'pass --key-column currency,account and write the keys in the rules as "currency/account"',
+      'pass --key-column currency,account (keyColumn) and write the keys in the rules as "currency/account"',
     ],
     ["account,currency", { spend: { takes: ["account"] } }, 'write them as "account/currency"'],
     ["account,account", { pay }, "named twice"],

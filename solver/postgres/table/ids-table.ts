@@ -153,7 +153,7 @@ async function adopt(
   }
   if (isDryRun) return undefined;
   if (comment === null && (await tryStatement(session, statement)) === undefined) return undefined;
-  return `Warning: ${sql} does not record its table and scale, so retries would not be recognized after a change of --scale. The owner can run: ${statement};`;
+  return `Warning: ${sql} does not record its table and scale, so retries would not be recognized after a change of scale. The owner can run: ${statement};`;
 }
 
 /** Returns a warning if the ids table belongs to another column. A column that no longer exists was renamed. */
@@ -169,7 +169,7 @@ async function checkRecordedTarget(
   if (other?.columns.some(({ name }) => name === record.column) !== true) return undefined;
   const sql = quoteIdentifier(ids.schema, ids.name);
   const moved = { ...createRecord(table, ids.schema), scale: record.scale };
-  return `Warning: ${sql} has the applied ids of ${quoteIdentifier(...path, record.column)}, so an id that was applied there counts as applied here. Name another table with --ids-table, or, if the balances have moved to ${table.sql}, run: ${formatCommentSql(sql, moved)};`;
+  return `Warning: ${sql} has the applied ids of ${quoteIdentifier(...path, record.column)}, so an id that was applied there counts as applied here. Name another table with --ids-table (idsTable), or, if the balances have moved to ${table.sql}, run: ${formatCommentSql(sql, moved)};`;
 }
 
 /** Returns the server's message if the statement fails. */
@@ -195,7 +195,7 @@ function checkIdsTable(
   if (!isTable || requiredColumns.length < 3 || id?.isUnique !== true || !id.isDeterministic) {
     throw new AdmissionError(
       "setup",
-      `${sql} exists but is not a table of applied ids; choose another name with --ids-table.`,
+      `${sql} exists but is not a table of applied ids; choose another name with --ids-table (idsTable).`,
     );
   }
   requirePrivilege("select", requiredColumns, sql);

@@ -90,5 +90,5 @@ function formatMissingIndex(
   if (wider === undefined) {
     return `${subject} may contain duplicates; use the primary key instead, or run: create unique index on ${table} (${quote(names)}).`;
   }
-  return `${subject} cannot identify a row, because the unique key is (${quote(wider)}); pass --key-column ${wider.join(",")} and write the keys in the rules as "${wider.join("/")}".`;
+  return `${subject} cannot identify a row, because the unique key is (${quote(wider)}); pass --key-column ${wider.join(",")} (keyColumn) and write the keys in the rules as "${wider.join("/")}".`;
 }

@@ -115,7 +115,7 @@ function checkKeyLength(keyColumns: readonly CatalogColumn[], rules: Rules | und
   if (rules === undefined || rules.keyLength === keyColumns.length) return;
   const names = keyColumns.map(({ name }) => name);
   throw createSetupError(
-    `The keys in the rules have ${formatCount(rules.keyLength, "part")}, but the table's key has ${formatCount(names.length, "column")}; write them as "${names.join("/")}", or change --key-column.`,
+    `The keys in the rules have ${formatCount(rules.keyLength, "part")}, but the table's key has ${formatCount(names.length, "column")}; write them as "${names.join("/")}", or change --key-column (keyColumn).`,
   );
 }
 
@@ -130,12 +130,12 @@ function checkScale(balance: CatalogColumn, table: string, scale: number | undef
   if (decimalPlaces === "any") return scale ?? 0;
   if (scale === undefined && decimalPlaces > 0) {
     throw createSetupError(
-      `${column} has ${decimalPlaces} decimal places; declare them with --scale ${decimalPlaces}.`,
+      `${column} has ${decimalPlaces} decimal places; declare them with --scale ${decimalPlaces} (scale: ${decimalPlaces}).`,
     );
   }
   if ((scale ?? 0) > decimalPlaces) {
     throw createSetupError(
-      `${column} has ${decimalPlaces} decimal places and would round a scale of ${scale ?? 0}; lower --scale, and give amounts in the column's own unit.`,
+      `${column} has ${decimalPlaces} decimal places and would round a scale of ${scale ?? 0}; lower --scale (scale), and give amounts in the column's own unit.`,
     );
   }
   return scale ?? 0;
