@@ -11,7 +11,7 @@ export async function readIgnoredTables(
     const found = await observer
       .query<{ oids: number[] }>(
         `select oid || array(select relid::oid from pg_partition_tree(oid)) as oids
-        from pg_class where oid = to_regclass($1) and relkind in ('r', 'p')`,
+        from pg_class where oid = coalesce(to_regclass($1), to_regclass(quote_ident($1))) and relkind in ('r', 'p')`,
         [name],
       )
       .catch((error: unknown) => {

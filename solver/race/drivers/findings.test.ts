@@ -22,6 +22,7 @@ afterAll(() => server.stop());
 
 const setup = `create table t (id int primary key, n int); insert into t values (1, 0);
   create table carts (id serial primary key, note text);
+  create table "Options" (name text, value text); insert into "Options" values ('count', '0'), ('token', '');
   create table audit (n int); create table names (name text primary key);`;
 
 /** Races two copies of a transaction, in which NAME stands for its name. */
@@ -109,6 +110,21 @@ test.for<[string, string, string, string?]>([
     expected,
   );
 });
+
+const writeToken = `update "Options" set value = gen_random_uuid() where name = 'token';`;
+const readCount = `select value::int as n from "Options" where name = 'count';`;
+
+test.for<[string, string[], FailureKind?]>([
+  [`${readCount} update "Options" set value = /*n*/0 + 1 where name = 'count';`, [], "data"],
+  [`${readCount} update "Options" set value = /*n*/0 + 1 where name = 'count';`, ["Options"]],
+  [`update "Options" set value = value::int + 1 where name = 'count';`, []],
+])(
+  "beside a token in another row, `%s` with the ignored tables %j has the failure %s",
+  async ([sql, ignoredTables, kind]) => {
+    const race = await raceSql(`${sql} ${writeToken}`, { ignoredTables, stopsAtWrongData: true });
+    expect([getWorstKind(race), isPassingRace(race)]).toEqual([kind, kind === undefined]);
+  },
+);
 
 test("an ignored table that does not exist is an error", async () => {
   await expect(raceSql(auditedEdit, { ignoredTables: ["audits"] })).rejects.toThrow(

@@ -8,7 +8,7 @@ import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import {
   type ColumnLocation,
   locateColumn,
-  maskValue,
+  maskComparedValue,
   toRaceResponse,
 } from "../scheduler/varying.ts";
 import type { Fact } from "../search/renaming.ts";
@@ -100,7 +100,7 @@ function toFact(
     keys.map(([varyingKeys, key], index): RaceValue | 0 => {
       const value = row[index] ?? null;
       const id = nameId(key, value);
-      if (id === undefined) return maskValue(value, varyingKeys, key);
+      if (id === undefined) return maskComparedValue(value, varyingKeys, key);
       ids.push(id);
       return 0;
     }),

@@ -10,7 +10,8 @@ import type { ExecutedStep, SentStatement } from "./executed-step.ts";
 /**
  * The values that differ between runs, such as timestamps. `columns` holds keys for table columns, and `positions`
  * holds keys for positions in a statement. Where only a part of a JSON document or an array varies, the key is
- * followed by a NUL character and that part's path.
+ * followed by a NUL character and that part's path. Where a whole value varies, it is also recorded with `long` or `short`
+ * in place of a path.
  */
 export type VaryingValues = {
   readonly columns: Set<string>;
@@ -19,6 +20,11 @@ export type VaryingValues = {
 
 /** The set of `VaryingValues` and the key under which a column is recorded as varying. */
 export type ColumnLocation = readonly [Set<string>, string];
+
+/** A time, even in whole seconds, and a token have at least this many characters. */
+const longValueLengthMin = 10;
+
+const counterOrFlagPattern = /^(?:-?\d{1,5}(?:\.\d\d?)?|true|false)$/;
 
 export function createVaryingValues(): VaryingValues {
   return { columns: new Set(), positions: new Set() };
@@ -36,6 +42,21 @@ export function maskValue(value: string | null, keys: ReadonlySet<string>, key: 
   if (keys.has(key)) return { varies: true };
   if (!keys.has(`${key}\0`)) return value;
   return maskPaths(value, (path) => keys.has(`${key}\0${path}`));
+}
+
+/**
+ * Masks a value for the comparison with serial orders. A counter or a flag stays if only long values vary in its column,
+ * as in a key-value table that holds a time in another row.
+ */
+export function maskComparedValue(
+  value: string | null,
+  keys: ReadonlySet<string>,
+  key: string,
+): RaceValue {
+  const onlyLongValuesVary = keys.has(`${key}\0long`) && !keys.has(`${key}\0short`);
+  return onlyLongValuesVary && counterOrFlagPattern.test(value ?? "")
+    ? value
+    : maskValue(value, keys, key);
 }
 
 /** Returns a statement's text with the varying values replaced. */
@@ -226,6 +247,7 @@ function compareRows(one: Rows, other: Rows, locate: (column: number) => ColumnL
 function recordDifference([keys, key]: ColumnLocation, one: unknown, other: unknown): void {
   const paths =
     typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
-  if (!paths) keys.add(key);
+  const isLong = [one, other].every((value) => String(value).length >= longValueLengthMin);
+  if (!paths) keys.add(key).add(`${key}\0${isLong ? "long" : "short"}`);
   else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
 }
