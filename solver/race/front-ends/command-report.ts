@@ -1,13 +1,14 @@
 import { getPasses, isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { findFailingSchedule } from "../drivers/replay/replay.ts";
-import type { PageOptions } from "../result/page/race-page.ts";
 import type { RaceResult } from "../result/race-result.ts";
 import { encodeResult } from "../result/stored-result.ts";
 import { compareRaces } from "../result/text/compare.ts";
-import { renderRaceText } from "../result/text/text.ts";
+import { type ReportOptions, renderRaceText } from "../result/text/text.ts";
 import { hasStrictFailure, isBoundedPass, isPassingRace } from "../result/verdict.ts";
+import type { CallSettings } from "./applications/parse-call.ts";
 import type { SavedRecording } from "./applications/recording.ts";
 import type { RaceCommandContext, RaceCommandOptions } from "./command-options.ts";
+import { redactSavedRace } from "./scan/redact.ts";
 import { judgeRace } from "./scan/scan-result.ts";
 
 /** Writes and prints the result, and returns the exit status. */
@@ -15,18 +16,21 @@ export async function reportResult(
   race: RaceResult,
   expectedRace: RaceResult | undefined,
   options: RaceCommandOptions & {
-    readonly reportOptions: PageOptions;
+    readonly reportOptions: ReportOptions & { readonly calls: readonly CallSettings[] };
     readonly recording: SavedRecording | undefined;
   },
   context: RaceCommandContext,
 ): Promise<number> {
-  const { result, report, expect, strict = false, reportOptions } = options;
+  const { result, report, expect, strict = false, reportOptions, recording } = options;
+  // The requests of a saved finding carry the credentials that its scan has hidden.
+  const shared = recording ? redactSavedRace(race, reportOptions.calls) : race;
+  const pageOptions = recording ? { ...reportOptions, calls: [] } : reportOptions;
   // A result contains every table of the setup, so encoding it can take longer than the race.
-  const json = result !== undefined || options.format === "json" ? encodeResult(race) : "";
+  const json = result !== undefined || options.format === "json" ? encodeResult(shared) : "";
   const page =
     report === undefined
       ? ""
-      : (await import("../result/page/race-page.ts")).renderRacePage(race, strict, reportOptions);
+      : (await import("../result/page/race-page.ts")).renderRacePage(shared, strict, pageOptions);
   context.write([
     { path: result, text: json },
     { path: report, text: page },

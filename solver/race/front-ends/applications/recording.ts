@@ -27,6 +27,8 @@ export const recordingSchema = z.strictObject({
   values: stringMapSchema,
   /** The tables that the first request changed. A race that leaves one unchanged has not repeated the request. */
   changedTables: z.array(z.string()),
+  /** Whether one request makes the application reject the other. A race without a rejection has not met that check. */
+  hasRejection: z.optional(z.boolean()),
   /** A dump that replaces the setup's schema. It is present only if the schema changed during the scan. */
   schema: z.optional(z.string()),
   /** The rows that replace those of the setup. */

@@ -26,6 +26,12 @@ export type ScannedRequest = RecordedRequest & {
 /** How many of the following requests can be raced as partners. */
 export const lookaheadMax = 20;
 
+/** How many kinds of later request each kind is raced against. */
+export const partnersMax = 3;
+
+/** How many partners, or possible causes of a rejection, are tried, including those from whose state a pair does not work. */
+export const triedPartnersMax = 10;
+
 /** A number, or a long word with a digit, such as a UUID or a token. */
 const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
 
@@ -58,45 +64,34 @@ export function toRoute(label: string, isData = (_: string) => false): string {
 }
 
 /**
- * Returns the writes that are raced although they may repeat an earlier one, because a limit such as a quota has a race
- * only at the last request that it allows. They are the last of each kind, and the last on a route before each new kind
- * of rejection. Each maps to the rejected request, as it would be if it had come first, or to `undefined`.
+ * Returns the `earlier` writes because of which a request may have been rejected, the latest first. A check, such as that
+ * of a quota, has a race only with the write that makes it fail.
  */
-export function findLastWrites(
-  requests: readonly ScannedRequest[],
-): ReadonlyMap<ScannedRequest, ScannedRequest | undefined> {
-  const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
-  const lastWrites = new Map<ScannedRequest, ScannedRequest | undefined>();
-  for (const request of lastOfKind.values())
-    if (request.hasWritten) lastWrites.set(request, undefined);
-  const lastOnRoute = new Map<string, ScannedRequest>();
-  const rejections = new Set<string>();
-  for (const request of requests) {
-    const { route, behavior, hasWritten, status } = request;
-    // A rejection may write an audit row, or have the status 200.
-    if (hasWritten && status < 400) {
-      lastOnRoute.set(route, request);
-      continue;
-    }
-    const allowed =
-      lastOnRoute.get(route) ??
-      [...lastOnRoute.values()].find((other) => fitsRoute(route, other.route));
-    if (allowed === undefined || rejections.has(`${allowed.route} ${behavior}`)) continue;
-    rejections.add(`${allowed.route} ${behavior}`);
-    lastWrites.set(allowed, lastWrites.get(allowed) ?? toRival(allowed, request));
-  }
-  return lastWrites;
+export function findRejectionCauses(
+  request: ScannedRequest,
+  earlier: readonly ScannedRequest[],
+): readonly ScannedRequest[] {
+  if (isAcceptedWrite(request) || request.statements.length === 0) return [];
+  const writes = earlier.filter(
+    (other) => isAcceptedWrite(other) && other.before.schema === request.before.schema,
+  );
+  // The check may be in a function or a view, so that no statement names its rows.
+  const isOnRoute = (other: ScannedRequest) => fitsRoute(request.route, other.route);
+  if (hasSafeMethod(request) && !writes.some(isOnRoute)) return [];
+  return writes.filter((other) => isOnRoute(other) || touchesRowOf(request, other)).reverse();
 }
 
-/** Returns a rejected request that is expected to work like the allowed one. A unique key may stop two equal requests. */
-function toRival(allowed: ScannedRequest, rejected: ScannedRequest): ScannedRequest | undefined {
-  if (isSameRequest(allowed, rejected)) return undefined;
-  const { route, status, ownTables } = allowed;
-  return { ...rejected, route, status, ownTables, hasWritten: true };
+/** A rejection may write an audit row, or have the status 200. */
+export function isAcceptedWrite({ hasWritten, status }: ScannedRequest): boolean {
+  return hasWritten && status < 400;
+}
+
+export function hasSafeMethod({ method }: ScannedRequest): boolean {
+  return ["GET", "HEAD", "OPTIONS"].includes(method);
 }
 
 /** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */
-function fitsRoute(path: string, route: string): boolean {
+export function fitsRoute(path: string, route: string): boolean {
   const [segments, pattern] = [path.split("/"), route.split("/")];
   return (
     segments.length === pattern.length &&
@@ -112,22 +107,30 @@ export function findPartners(
   request: ScannedRequest,
   following: readonly ScannedRequest[],
 ): readonly ScannedRequest[] {
-  const writtenRows = request.changedRows;
-  const touchesRow = (other: ScannedRequest) =>
-    other.references.some(
-      ({ action, table, conditions }) =>
-        action !== "insert" && writtenRows[table]?.some((row) => mayMatch(conditions, row)),
-    ) ||
-    // A trigger or a function may write a row that no statement names.
-    other.changedRows.some((rows, table) => rows.some((row) => writtenRows[table]?.includes(row)));
   const partners = following.filter(
     (other) =>
       other.before.schema === request.before.schema &&
       (other.hasWritten ? other.lateWrite === undefined : other.status < 400) &&
-      touchesRow(other) &&
+      touchesRowOf(other, request) &&
       !isSameRequest(request, other),
   );
   return partners.toSorted((one, other) => Number(other.hasWritten) - Number(one.hasWritten));
+}
+
+/** Returns whether a request may read or write a row that `writer` wrote. */
+function touchesRowOf(
+  { references, changedRows }: ScannedRequest,
+  writer: ScannedRequest,
+): boolean {
+  const writtenRows = writer.changedRows;
+  return (
+    references.some(
+      ({ action, table, conditions }) =>
+        action !== "insert" && writtenRows[table]?.some((row) => mayMatch(conditions, row)),
+    ) ||
+    // A trigger or a function may write a row that no statement names.
+    changedRows.some((rows, table) => rows.some((row) => writtenRows[table]?.includes(row)))
+  );
 }
 
 /** Returns, for each table, the old and the new versions of the rows that a request changed. */
@@ -138,7 +141,7 @@ function getChangedRows({ before, after }: RecordedRequest): readonly Rows[] {
   });
 }
 
-function isSameRequest(one: RecordedRequest, other: RecordedRequest): boolean {
+export function isSameRequest(one: RecordedRequest, other: RecordedRequest): boolean {
   const toText = ({ method, path, headers, body }: RecordedRequest) =>
     JSON.stringify([method, path, headers, body.toString("latin1")]);
   return toText(one) === toText(other);

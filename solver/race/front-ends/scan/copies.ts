@@ -36,7 +36,11 @@ export type Copies = {
 };
 
 /** What a request did when it was sent alone. `mismatch` says how that differs from the recording, and what to do. */
-export type Trial = { readonly effect: RequestEffect; readonly mismatch: string | undefined };
+export type Trial = {
+  readonly effect: RequestEffect;
+  readonly status: number | undefined;
+  readonly mismatch: string | undefined;
+};
 
 const memoryAdvice =
   "It may depend on a token that has expired, or on a session or key in the memory of one process. Keep those in the database or the environment, and let tokens outlast the scan.";
@@ -123,17 +127,18 @@ export async function tryAlone(
     return pending;
   };
   const response = await collectStatements(proxy, statements, send);
-  if (response.status === undefined) server.markLost();
+  const { status } = response;
+  if (status === undefined) server.markLost();
   const effect = { before, after: await reader.read(), statements };
   const subject = `Sent again alone, request ${request.number}`;
-  if (response.status !== request.status) {
-    const advice = response.status === 429 ? "Turn rate limits off." : memoryAdvice;
+  if (status !== request.status) {
+    const advice = status === 429 ? "Turn rate limits off." : memoryAdvice;
     const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${advice}`;
-    return { effect, mismatch };
+    return { effect, status, mismatch };
   }
   copies.isUsed = true;
   const difference = compareWrites(request, effect, state === request.before);
-  return { effect, mismatch: difference && `${subject} ${difference}` };
+  return { effect, status, mismatch: difference && `${subject} ${difference}` };
 }
 
 function compareWrites(

@@ -6,22 +6,46 @@ import { isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts"
 /**
  * Chooses the races of requests that are given as letters. `a` and `b` write a row of their own, and `A` is a rejection
  * on the route of `a`. `w` writes a shared row, `r` reads it, `s` too but only after `w`, and `-` does nothing. Each of the
- * last four is of its own kind. Returns the races, such as `1 1+2`, with `!` after a finding.
+ * last four is of its own kind. `R` is a rejection that reads the shared row. A rejected request works only before the
+ * request numbered `cause`. Returns the races, such as `1 1+2`, with `!` after a finding.
  */
-async function choose(letters: string, verdicts: Record<number, ScanVerdict> = {}) {
+async function choose(
+  letters: string,
+  verdicts: Record<number, ScanVerdict> = {},
+  cause = Infinity,
+) {
   const requests = [...letters].map((letter, index) => {
     const kind = /[ab]/i.test(letter) ? letter : `${index}`;
     return {
-      ...{ number: index + 1, kind, route: kind.toLowerCase(), method: "GET", path: `/${index}` },
-      ...{ behavior: kind, body: "", before: {}, status: letter === "A" ? 409 : 200 },
+      ...{
+        number: index + 1,
+        kind,
+        route: kind.toLowerCase(),
+        method: letter === "R" ? "POST" : "GET",
+        path: `/${index}`,
+      },
+      ...{
+        behavior: kind,
+        body: "",
+        before: {},
+        statements: [{}],
+        status: /[AR]/.test(letter) ? 409 : 200,
+      },
       ...{ hasWritten: /[abw]/.test(letter), changedRows: letter === "w" ? [[["1"]]] : [] },
-      references: /[rs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
+      references: /[rRs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
     };
   });
-  const { races, ...rest } = await raceAll(requests as unknown as ScannedRequest[], async (pair) =>
-    letters[pair[1].number - 1] === "s"
-      ? undefined
-      : ({ requests: pair, verdict: verdicts[pair[1].number] ?? "good" } as unknown as ScannedRace),
+  const { races, ...rest } = await raceAll(
+    requests as unknown as ScannedRequest[],
+    async (pair, task) =>
+      letters[pair[1].number - 1] === "s" ||
+      task === "confirmRejection" ||
+      (task === "raceIfAccepted" && pair[0].number > cause)
+        ? undefined
+        : ({
+            requests: pair,
+            verdict: verdicts[pair[1].number] ?? "good",
+          } as unknown as ScannedRace),
   );
   const format = (race: ScannedRace) =>
     [...new Set(race.requests.map(({ number }) => number))].join("+") +
@@ -33,9 +57,9 @@ test.for<[string, Record<number, ScanVerdict>, string]>([
   ["aaaaa", {}, "1 5"],
   ["ababab", {}, "1 2 5 6"],
   ["aaaA", {}, "1 3 3+4"],
-  ["aaabAaa", {}, "1 3 3+5 4 7"],
+  ["aaabAaa", {}, "1 4 3+5 3 7"],
   ["aAaAaAa", {}, "1 1+2 7"],
-  ["AaaAa", {}, "2 3 3+4 5"],
+  ["AaaAa", {}, "2 3+4 3 5"],
   ["aaaA", { 1: "broken" }, "1!"],
   ["aaaA", { 3: "broken" }, "1 3!"],
   ["aaa", { 1: "differs", 3: "differs" }, "1! 3"],
@@ -43,6 +67,22 @@ test.for<[string, Record<number, ScanVerdict>, string]>([
   ["aaaa", { 1: "undecided" }, "1 2 4"],
 ])("the requests %s with the verdicts %j have the races %s", async ([letters, verdicts, races]) => {
   expect((await choose(letters, verdicts)).races).toBe(races);
+});
+
+test.for<[string, number, string]>([
+  ["aaA", 1, "1 2 1+3"],
+  ["aaaaA", 2, "1 4 2+5 2"],
+  ["wbR", 1, "1 2 1+3"],
+])(
+  "of the requests %s, the rejected one is raced against #%i, which caused that",
+  async ([letters, cause, races]) => {
+    expect((await choose(letters, {}, cause)).races).toBe(races);
+  },
+);
+
+test("a rejected request whose cause is too far back is named", async () => {
+  const { races, notes } = await choose(`${"a".repeat(11)}A`, {}, 1);
+  expect([races, notes.at(-1)]).toEqual(["1 11", expect.stringContaining("succeed: a (#12).")]);
 });
 
 test.for([
@@ -60,6 +100,6 @@ test("a pair that is skipped does not use up a partner, but the attempts are lim
   expect(await choose(`w${"s".repeat(10)}r`)).toMatchObject({
     races: "1",
     counts: { skippedPairs: 10 },
-    notes: [expect.stringContaining(": #1+#12.")],
+    notes: [expect.stringContaining("skipped: #1+#2, "), expect.stringContaining(": #1+#12.")],
   });
 });

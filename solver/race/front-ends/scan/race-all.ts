@@ -1,11 +1,29 @@
-import { formatCount } from "@receipts/formats/text/plural.ts";
-import { findLastWrites, findPartners, lookaheadMax, type ScannedRequest } from "./choose-races.ts";
+import {
+  findPartners,
+  findRejectionCauses,
+  fitsRoute,
+  isSameRequest,
+  lookaheadMax,
+  partnersMax,
+  type ScannedRequest,
+  triedPartnersMax,
+} from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
 import type { LeftOutRequest } from "./record.ts";
 import type { ScanCounts, ScannedRace, ScanResult, ScanVerdict } from "./scan-result.ts";
+import {
+  getNoWriteNote,
+  getRejectionNote,
+  getRepeatNote,
+  getSkippedNote,
+  getUntriedNote,
+} from "./unraced-notes.ts";
 
-/** Returns `undefined` if the second request does not work from the state before the first. */
-type RunRace = (pair: RequestPair) => Promise<ScannedRace | undefined>;
+/** What to do with a pair: the name of a function in `race-requests.ts` or `race-rejected.ts`. */
+export type PairTask = "raceRequests" | "raceIfAccepted" | "confirmRejection";
+
+/** Returns `undefined` if the task gives no race, as when the second request does not work before the first. */
+type RunRace = (pair: RequestPair, task: PairTask) => Promise<ScannedRace | undefined>;
 
 /** What a scan has done so far. */
 type Tally = {
@@ -13,14 +31,20 @@ type Tally = {
   readonly kinds: Map<string, KindProgress>;
   readonly races: ScannedRace[];
   readonly leftOut: LeftOutRequest[];
-  readonly repeats: ScannedRequest[];
-  readonly counts: { raced: number; readOnly: number; skippedPairs: number };
+  readonly repeats: Set<ScannedRequest>;
+  /** A key for each kind of rejection, with the kind of write that it was raced against. */
+  readonly rejections: Set<string>;
+  /** The rejected requests that did not write from any earlier state that was tried. */
+  readonly unexplained: ScannedRequest[];
+  /** The numbers of the pairs whose later request does not work before the earlier one. */
+  readonly skipped: string[];
+  readonly counts: { raced: number; readOnly: number };
 };
 
 /** What has been done about the requests with the same route and statements. */
 type KindProgress = {
   undecidedCount: number;
-  /** The verdicts of the decided races among requests of this kind, and against a rejected one. */
+  /** The verdicts of the decided races among requests of this kind, and against a rejected one on their route. */
   readonly verdicts: Set<ScanVerdict>;
   /** How many partners were raced. The others did not work from the state before the request. */
   partnerCount: number;
@@ -30,21 +54,12 @@ type KindProgress = {
   readonly excluded: Map<string, string>;
 };
 
-/** How many requests of one kind are tried, if their races are not decided. The others are left out. */
+/** How many requests of one kind are tried, if their races are not decided or their rejections have no known cause. */
 const attemptsMax = 3;
-
-/** How many kinds of later request each kind is raced against. */
-const partnersMax = 3;
-
-/** How many kinds of later request each kind is tried against, including those that do not work before it. */
-const triedPartnersMax = 10;
-
-/** How many requests or pairs a note lists. */
-const listedMax = 10;
 
 /**
  * Races each kind of request that wrote against itself, from its first and its last states, and against its partners.
- * The notes say what was not raced.
+ * Races each kind of rejected request against the write that caused the rejection. The notes say what was not raced.
  */
 export async function raceAll(
   requests: readonly ScannedRequest[],
@@ -54,11 +69,15 @@ export async function raceAll(
     readonly counts: Omit<ScanCounts, "recorded">;
   }
 > {
-  const counts = { raced: 0, readOnly: 0, skippedPairs: 0 };
+  const counts = { raced: 0, readOnly: 0 };
   const kinds = new Map<string, KindProgress>();
-  const tally: Tally = { run, kinds, races: [], leftOut: [], repeats: [], counts };
-  const lastWrites = findLastWrites(requests);
+  const tally: Tally = {
+    ...{ run, kinds, races: [], leftOut: [], repeats: new Set(), counts },
+    ...{ rejections: new Set(), unexplained: [], skipped: [] },
+  };
+  const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {
+    await raceRejected(request, findRejectionCauses(request, requests.slice(0, index)), tally);
     if (!request.hasWritten) {
       counts.readOnly += 1;
       continue;
@@ -68,24 +87,27 @@ export async function raceAll(
       ...{ partners: new Set(), excluded: new Map() },
     };
     kinds.set(request.kind, progress);
-    await raceAgainstItself(request, lastWrites.has(request), progress, tally);
-    const { verdicts } = progress;
-    if (verdicts.size === 0) continue;
-    const rival = lastWrites.get(request);
-    if (rival !== undefined && !verdicts.has("broken"))
-      await race(tally, [request, rival], verdicts);
+    await raceAgainstItself(request, lastOfKind.get(request.kind) === request, progress, tally);
+    if (progress.verdicts.size === 0) continue;
     await racePartners(request, requests.slice(index + 1), progress, tally);
   }
   const untried = [...kinds].flatMap(([kind, { excluded }]) =>
     [...excluded].flatMap(([other, pair]) => (isTried(kinds, kind, other) ? [] : pair)),
   );
-  const { races, leftOut, repeats } = tally;
+  const { races, leftOut, repeats, skipped } = tally;
   const notes = [
     ...getNoWriteNote(requests),
-    ...getRepeatNote(repeats),
+    ...getRepeatNote([...repeats]),
+    ...getRejectionNote(tally.unexplained),
+    ...getSkippedNote(skipped),
     ...getUntriedNote(untried),
   ];
-  return { races, leftOut, counts: { ...counts, repeated: repeats.length }, notes };
+  return {
+    races,
+    leftOut,
+    counts: { ...counts, skippedPairs: skipped.length, repeated: repeats.size },
+    notes,
+  };
 }
 
 async function raceAgainstItself(
@@ -97,7 +119,7 @@ async function raceAgainstItself(
   const { leftOut, repeats, counts } = tally;
   const { number, label } = request;
   const { verdicts } = progress;
-  if (verdicts.has("broken") || (verdicts.size > 0 && !isLast)) repeats.push(request);
+  if (verdicts.has("broken") || (verdicts.size > 0 && !isLast)) repeats.add(request);
   else if (verdicts.size === 0 && progress.undecidedCount === attemptsMax)
     leftOut.push({ number, label, reason: `${attemptsMax} requests like it were not decided` });
   else {
@@ -105,6 +127,37 @@ async function raceAgainstItself(
     const result = await race(tally, [request, request], verdicts);
     if (result?.verdict === "undecided") progress.undecidedCount += 1;
   }
+}
+
+/** Races a rejected request against the first of the candidates before which it works. */
+async function raceRejected(
+  rejected: ScannedRequest,
+  candidates: readonly ScannedRequest[],
+  tally: Tally,
+): Promise<void> {
+  if (candidates.length === 0) return;
+  const missCount = tally.unexplained.filter(({ kind }) => kind === rejected.kind).length;
+  for (const cause of missCount < attemptsMax ? candidates.slice(0, triedPartnersMax) : [])
+    if (await raceAgainstCause([cause, rejected], tally)) return;
+  tally.unexplained.push(rejected);
+}
+
+/** Races a write against a rejected request and against itself. Returns false if the cause must be an earlier write. */
+async function raceAgainstCause(pair: RequestPair, tally: Tally): Promise<boolean> {
+  const { kinds, rejections, repeats } = tally;
+  const [cause, rejected] = pair;
+  const progress = kinds.get(cause.kind);
+  if (!progress?.verdicts.size) return false;
+  // A unique key may stop two equal requests, but not two different ones.
+  const isCopy = isSameRequest(cause, rejected);
+  const key = `${isCopy} ${cause.kind} ${rejected.kind}`;
+  const known = fitsRoute(rejected.route, cause.route) ? progress.verdicts : new Set<ScanVerdict>();
+  if (rejections.has(key) || known.has("broken")) return true;
+  if (!isCopy && (await race(tally, pair, known, "raceIfAccepted")) === undefined) return false;
+  rejections.add(key);
+  if (repeats.delete(cause)) await raceAgainstItself(cause, true, progress, tally);
+  if (!known.has("broken")) await race(tally, pair, known, "confirmRejection");
+  return true;
 }
 
 /** Races the partners that are new and within the limits, and records the others in `progress`. */
@@ -123,58 +176,26 @@ async function racePartners(
     if (hasRoom && number - request.number <= lookaheadMax) {
       partners.add(kind);
       if ((await race(tally, [request, partner])) !== undefined) progress.partnerCount += 1;
+      else tally.skipped.push(`#${request.number}+#${number}`);
     } else if (!excluded.has(kind) && !kinds.get(kind)?.excluded.has(request.kind))
       excluded.set(kind, `#${request.number}+#${number}`);
   }
 }
 
-/** Runs a race and counts it. `known` holds the verdicts that would repeat an earlier finding, and gets this one. */
+/** Runs a race and records it. `known` holds the verdicts that would repeat an earlier finding, and gets this one. */
 async function race(
-  { run, races, counts }: Tally,
+  { run, races }: Tally,
   pair: RequestPair,
   known?: Set<ScanVerdict>,
+  task: PairTask = "raceRequests",
 ): Promise<ScannedRace | undefined> {
-  const result = await run(pair);
-  if (result === undefined) counts.skippedPairs += 1;
-  else races.push({ ...result, isDuplicate: known?.has(result.verdict) });
-  if (result !== undefined && result.verdict !== "undecided") known?.add(result.verdict);
+  const result = await run(pair, task);
+  if (result === undefined) return undefined;
+  races.push({ ...result, isDuplicate: known?.has(result.verdict) });
+  if (result.verdict !== "undecided") known?.add(result.verdict);
   return result;
 }
 
 function isTried(kinds: ReadonlyMap<string, KindProgress>, one: string, other: string): boolean {
   return Boolean(kinds.get(one)?.partners.has(other) || kinds.get(other)?.partners.has(one));
-}
-
-/** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */
-function getNoWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
-  const routes = requests.flatMap(({ hasWritten, status, method, route }) => {
-    const isExpected = status === 202 || !["GET", "HEAD", "OPTIONS"].includes(method);
-    return isExpected && status < 400 && !hasWritten ? route : [];
-  });
-  if (routes.length === 0) return [];
-  return [
-    `These requests succeeded without a write, and were not raced: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
-  ];
-}
-
-function getRepeatNote(repeats: readonly ScannedRequest[]): readonly string[] {
-  if (repeats.length === 0) return [];
-  const routes = [...new Set(repeats.map(({ route }) => route))].map((name) => {
-    const numbers = repeats.flatMap(({ route, number }) => (route === name ? `#${number}` : []));
-    return `${name} (${formatList(numbers)})`;
-  });
-  return [
-    `These requests repeat the route and statements of a raced one, and were not raced against themselves: ${routes.join(", ")}.`,
-  ];
-}
-
-function getUntriedNote(pairs: readonly string[]): readonly string[] {
-  if (pairs.length === 0) return [];
-  return [
-    `${formatCount(pairs.length, "pair")} that may share a row went untried, because a request is raced against at most ${partnersMax} of the next ${lookaheadMax}, in ${triedPartnersMax} attempts: ${formatList(pairs)}. To race a pair, put its requests next to each other in the scan command, or use --call.`,
-  ];
-}
-
-function formatList(items: readonly string[]): string {
-  return `${items.slice(0, listedMax).join(", ")}${items.length > listedMax ? ", …" : ""}`;
 }

@@ -94,11 +94,16 @@ async function attemptRace(
     ];
     return judgeRun(run, notes);
   } catch (error) {
-    if (!(error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error)))
-      throw error;
     copies.isUsed = true;
-    return createUndecided(error.message, "race");
+    return toUndecided(error);
   }
+}
+
+/** Turns an expected error into an undecided attempt, and throws any other. */
+export function toUndecided(error: unknown): Attempt {
+  if (error instanceof RaceProblem || error instanceof UndecidedError || isServerError(error))
+    return createUndecided(error.message, "race");
+  throw error;
 }
 
 /** Sends each request alone to its copy. Also finds the rules that are false without any concurrency. */
@@ -196,7 +201,11 @@ function judgeRun({ race, runs, untested }: RaceRun, notes: readonly string[]): 
   );
 }
 
-function createUndecided(reason: string, end: NonNullable<Attempt["end"]>, runs = 0): Attempt {
+export function createUndecided(
+  reason: string,
+  end: NonNullable<Attempt["end"]>,
+  runs = 0,
+): Attempt {
   return { verdict: "undecided", reason, runs, result: undefined, notes: [], end };
 }
 

@@ -18,7 +18,7 @@ import { loadSchema } from "./load-state.ts";
 import { postponeExpiry } from "./postpone-expiry.ts";
 import { adaptToRecording } from "./race-requests.ts";
 import { createStateReader, type SavedState } from "./saved-states.ts";
-import { judgeRace } from "./scan-result.ts";
+import { hasOtherStatus, judgeRace } from "./scan-result.ts";
 
 export async function raceSavedFinding(
   socketDirectory: string,
@@ -51,12 +51,12 @@ export async function raceSavedFinding(
 function assertRepeated(
   { levels, tables, transactions }: RaceResult,
   statuses: readonly (number | undefined)[],
-  { changedTables }: SavedRecording,
+  { changedTables, hasRejection }: SavedRecording,
 ): void {
   const outcomes = levels.flatMap((level) => level.outcomes);
   const refuse = (problem: string, pointer: string) => {
     throw new RaceProblem(
-      `${problem}, so the finding was not tested. A session or token may have expired: scan again with --save. If the application has changed in that way, edit ${pointer} in the settings file.`,
+      `${problem}, so the finding was not tested. A session, a token or the period of a limit may have expired: scan again with --save. If the application has changed in that way, edit ${pointer} in the settings file.`,
     );
   };
   for (const [index, name] of transactions.entries()) {
@@ -64,6 +64,8 @@ function assertRepeated(
     if (status && !outcomes.some((outcome) => outcome.statuses?.[index] === status))
       refuse(`${name} never gets the recorded ${status}`, `/calls/${name}/status`);
   }
+  if (hasRejection && !hasOtherStatus(outcomes, statuses))
+    refuse("Neither request is rejected after the other any more", "/recording/hasRejection");
   const unchanged = changedTables.find((name) => !tables.some((table) => table.name === name));
   if (unchanged !== undefined)
     refuse(`The requests no longer change the table ${unchanged}`, "/recording/changedTables");

@@ -3,6 +3,7 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
+import type { CallSettings } from "../applications/parse-call.ts";
 import { findHeaderSecrets, findUrlSecrets, isRandom, replaceUrlTokens } from "./find-secrets.ts";
 import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
@@ -95,6 +96,15 @@ export function redactRace(race: RaceResult, requests: readonly SecretSource[]):
       .sort((one, other) => compareKeys(one.key, other.key))
       .map(({ row }) => row);
   return redactValues(race, createRedactor(requests), sortRows);
+}
+
+/** Redacts the race of a saved finding, whose title has the routes, as the scan would. */
+export function redactSavedRace(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
+  const routes = race.title?.match(/[A-Z]+ \/\S*/g) ?? [];
+  const requests = calls.flatMap((call, index) =>
+    "method" in call ? { ...call, route: routes[index] ?? routes[0] ?? "" } : [],
+  );
+  return redactRace(race, requests);
 }
 
 /** Redacts the values of a race. Its names and its SQL outside literals stay. */

@@ -10,12 +10,20 @@ import {
 } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { joinScalarLists } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
+import { hasError } from "../../result/verdict.ts";
 import type { RecordedCall, SavedRecording } from "../applications/recording.ts";
 import type { SavedState } from "./saved-states.ts";
 import { formatRoutes } from "./scan-document.ts";
-import { isFinding, type RacedRequest, type ScannedRace, type ScanResult } from "./scan-result.ts";
+import {
+  hasOtherStatus,
+  isFinding,
+  type RacedRequest,
+  type ScannedRace,
+  type ScanResult,
+} from "./scan-result.ts";
 
 type SavedOptions = Pick<
   SavedRecording,
@@ -88,6 +96,10 @@ function toSettingsFile(
   const { setup, prepare, serve, rules, logs, ignoredTables, restart } = origin.getSettings(state);
   // A rule that is false without concurrency was not checked.
   const checked = rules.filter(({ name }) => result?.rules.some((rule) => rule.name === name));
+  const statuses = requests.map(({ status }) => status);
+  const correctOutcomes = (result?.levels ?? [])
+    .flatMap(({ outcomes }) => outcomes)
+    .filter((outcome) => !isBroken(outcome) && !hasError(outcome));
   const recording: SavedRecording = {
     verdict: verdict === "broken" ? verdict : "differs",
     ...options,
@@ -97,6 +109,7 @@ function toSettingsFile(
     changedTables: requests[0].ownTables.filter((name) =>
       result?.tables.some((table) => table.name === name),
     ),
+    hasRejection: hasOtherStatus(correctOutcomes, statuses),
     ...toSavedState(state, origin.initial),
   };
   return {

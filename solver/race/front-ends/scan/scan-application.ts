@@ -12,7 +12,8 @@ import { getUnreachableHint } from "../applications/sandbox.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import { describeRequest, type ScannedRequest } from "./choose-races.ts";
 import { openCopies } from "./copies.ts";
-import { raceAll } from "./race-all.ts";
+import { type PairTask, raceAll } from "./race-all.ts";
+import { confirmRejection, raceIfAccepted } from "./race-rejected.ts";
 import { formatRequests, type Racer, type RequestPair, raceRequests } from "./race-requests.ts";
 import { type Recording, recordRequests } from "./record.ts";
 import {
@@ -30,6 +31,8 @@ export type ScanOptions = Omit<ApplicationOptions, "onRun"> & {
   /** Called when a race has ended. */
   readonly onRace: (race: ScannedRace) => void;
 };
+
+const pairTasks = { raceRequests, raceIfAccepted, confirmRejection };
 
 /** Starts an application, records the requests of the scan command, races those that wrote, and stops it. */
 export function scanApplication(
@@ -62,8 +65,8 @@ export function scanApplication(
         options,
         watched: new Set(),
       };
-      const { races, leftOut, counts, notes } = await raceAll(requests, (pair) =>
-        runRace(racer, pair, options),
+      const { races, leftOut, counts, notes } = await raceAll(requests, (pair, task) =>
+        runRace(racer, pair, task, options),
       );
       return {
         races,
@@ -88,13 +91,14 @@ export function scanApplication(
 async function runRace(
   racer: Racer,
   pair: RequestPair,
+  task: PairTask,
   { onStage, onRace }: ScanOptions,
 ): Promise<ScannedRace | undefined> {
   const stage = `racing ${formatRequests(pair)}`;
   const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
   onStage?.(stage);
   const options = { ...racer.options, onStage: undefined, onRun };
-  const race = await raceRequests({ ...racer, options }, pair);
+  const race = await pairTasks[task]({ ...racer, options }, pair);
   if (race !== undefined) onRace(race);
   return race;
 }

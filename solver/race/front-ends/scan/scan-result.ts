@@ -1,6 +1,7 @@
 import { getPasses } from "@receipts/formats/solver/race-graph.ts";
-import type { RaceResult, ResultPass } from "../../result/race-result.ts";
+import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { getWorstKind, hasStrictFailure, judgePass } from "../../result/verdict.ts";
+import { formatStatus } from "../applications/http.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { RaceValues } from "../applications/values.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
@@ -90,6 +91,16 @@ export function findUnfinishedPass({ levels }: RaceResult): ResultPass | undefin
         pass.undecidedCode !== "bounded" &&
         (levels.includes(pass) || pass.undecidedCode !== "run_limit"),
     );
+}
+
+/** Returns whether a call ever ends with another status than its recorded one. */
+export function hasOtherStatus(
+  outcomes: readonly ResultOutcome[],
+  recorded: readonly (number | undefined)[],
+): boolean {
+  return outcomes.some(({ statuses }) =>
+    recorded.some((status, index) => status && statuses?.[index] !== formatStatus(status)),
+  );
 }
 
 /** Returns whether a race makes the scan exit with 1. */

@@ -92,6 +92,19 @@ test("a scan exits with 0 if only a status differs, as after a repeated delete o
   expect(status).toBe(0);
 });
 
+test("a rejected request is raced against the write that caused the rejection, even on another route and before other writes", async () => {
+  const { races } = await scan(runSteps("/join/ana", "/invite/ben", "/deposit/kim", "/join/eve"));
+  expect(races.filter((race) => race.startsWith("BROKEN"))).toEqual([
+    "BROKEN #2 GET /invite/ben and #4 GET /join/eve",
+  ]);
+});
+
+test("a limit that no longer rejects the recorded request is not decided", async () => {
+  const { status, out } = await scan(runSteps("/rent", "/rent", "/rent"));
+  expect(out).toMatch(/not decided +#2 .*\n.* request 3 is no longer rejected/);
+  expect(status).toBe(1);
+});
+
 test("a request that needs a session in another process's memory is not decided, writes during the next request or between requests are named, and the scan goes on", async () => {
   const addSlug = "insert into accounts values ('a-slug', 0)";
   const steps = runSteps(addSlug, "/login", "/private/kim", "/enqueue/a-slug", "/link/kim");

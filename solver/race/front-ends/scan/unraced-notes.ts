@@ -1,0 +1,68 @@
+// The notes that name what a scan did not race.
+
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import {
+  hasSafeMethod,
+  lookaheadMax,
+  partnersMax,
+  type ScannedRequest,
+  triedPartnersMax,
+} from "./choose-races.ts";
+
+/** How many requests or pairs a note lists. */
+const listedMax = 10;
+
+/** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */
+export function getNoWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
+  const routes = requests.flatMap((request) => {
+    const { hasWritten, status, route } = request;
+    const isExpected = status === 202 || !hasSafeMethod(request);
+    return isExpected && status < 400 && !hasWritten ? route : [];
+  });
+  if (routes.length === 0) return [];
+  return [
+    `These requests succeeded without a write, and were not raced: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
+  ];
+}
+
+export function getRepeatNote(repeats: readonly ScannedRequest[]): readonly string[] {
+  if (repeats.length === 0) return [];
+  return [
+    `These requests repeat the route and statements of a raced one, and were not raced against themselves: ${formatByRoute(repeats)}.`,
+  ];
+}
+
+/** Leaves out the requests with a status below 400, which `getNoWriteNote` names. */
+export function getRejectionNote(unexplained: readonly ScannedRequest[]): readonly string[] {
+  const requests = unexplained.filter(({ status }) => status >= 400);
+  if (requests.length === 0) return [];
+  return [
+    `No earlier state was found in which these rejected requests succeed: ${formatByRoute(requests)}. If another request causes the rejection, put the two next to each other in the scan command, after both logins.`,
+  ];
+}
+
+export function getSkippedNote(pairs: readonly string[]): readonly string[] {
+  if (pairs.length === 0) return [];
+  return [
+    `These pairs were skipped: ${formatList(pairs)}. If the later request only lacks its session, log in before the earlier one.`,
+  ];
+}
+
+export function getUntriedNote(pairs: readonly string[]): readonly string[] {
+  if (pairs.length === 0) return [];
+  return [
+    `${formatCount(pairs.length, "pair")} that may share a row went untried, because a request is raced against at most ${partnersMax} of the next ${lookaheadMax}, in ${triedPartnersMax} attempts: ${formatList(pairs)}. To race a pair, put its requests next to each other in the scan command, or use --call.`,
+  ];
+}
+
+function formatByRoute(requests: readonly ScannedRequest[]): string {
+  const routes = [...new Set(requests.map(({ route }) => route))].map((name) => {
+    const numbers = requests.flatMap(({ route, number }) => (route === name ? `#${number}` : []));
+    return `${name} (${formatList(numbers)})`;
+  });
+  return routes.join(", ");
+}
+
+function formatList(items: readonly string[]): string {
+  return `${items.slice(0, listedMax).join(", ")}${items.length > listedMax ? ", …" : ""}`;
+}
