@@ -21,7 +21,7 @@ type ChartOptions = {
 };
 
 /** Neighbouring series have different markers, so that colour is not the only cue. */
-const shapes = ["circle", "square", "cross"] as const;
+const shapes = ["circle", "square", "cross", "triangle"] as const;
 
 /** Renders the chart as SVG. The style sheet supplies the colours for both themes. */
 export function renderGrowthChart(curve: LineChart, options: ChartOptions): MarkupElement {
@@ -151,6 +151,8 @@ function renderMarker(seriesIndex: number, x: number, y: number): MarkupElement 
       return element("rect", { class: "point", x: x - 4, y: y - 4, width: 8, height: 8 });
     case "cross":
       return element("path", { class: "point", d: `M${x - 4} ${y - 4}l8 8m0 -8l-8 8` });
+    case "triangle":
+      return element("path", { class: "point", d: `M${x} ${y - 5}l5 9h-10z` });
     default:
       return element("circle", { class: "point", cx: x, cy: y, r: 4.5 });
   }

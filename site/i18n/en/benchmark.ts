@@ -8,7 +8,7 @@ export const messages = {
   title: "Benchmarks",
   description:
     "How the solver, the race checker, the ledger and this site compare with other tools and with their own targets.",
-  lede: "How fast each program is beside another way to do the same job, including where it loses.",
+  lede: "The speed of each program compared with an alternative, including where it loses.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
   auditLink: "See what the audit covers",

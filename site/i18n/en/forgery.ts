@@ -96,7 +96,8 @@ export const messages: ForgeryMessages = {
         "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
     },
   ],
-  provenance: "PostgreSQL and the verifier printed these lines when this site was built.",
+  provenance:
+    "Each attempt shows what PostgreSQL or the verifier printed when this site was built.",
   runs: "The runs behind each step",
   liveLink: "Forge it yourself in this tab",
   correction: {

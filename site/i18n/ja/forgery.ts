@@ -52,7 +52,7 @@ export const messages: ForgeryMessages = {
         "Mikaの手元のダイジェスト1つで十分でした。所有者の手が届かない場所に保管してください。",
     },
   ],
-  provenance: "サイトのビルド時に、PostgreSQLと検証プログラムが表示した内容です。",
+  provenance: "試すたびに、サイトのビルド時のPostgreSQLや検証プログラムの出力を表示します。",
   runs: "各ステップの実行",
   liveLink: "このタブで改ざんを試す",
   correction: {
