@@ -13,11 +13,11 @@ import { poolSizeMax, withDurableServer } from "./durable-server.ts";
 
 const accountCount = 10_000;
 const trialSeconds = 0.8;
+const inFlightCounts = [1, 16, 100, 1000];
 
 type Workload = {
   readonly name: string;
   readonly source: Source;
-  readonly inFlightCounts: readonly number[];
   readonly percentiles: readonly Percentile[];
   /** The fraction of transfers that go to a single hot account. */
   readonly hotShare: number;
@@ -32,7 +32,6 @@ const bosatsuPath = "transfer.bosatsu";
 
 const bosatsuSettings = {
   source: { path: bosatsuPath, text: getTemplateFiles("transfer").get(bosatsuPath) ?? "" },
-  inFlightCounts: [1, 16, 100, 1000],
   percentiles: ["p50", "p99"],
 } as const;
 
@@ -69,7 +68,6 @@ const workloads: readonly Workload[] = [
     name: "rules-hot",
     hotShare: 0.9,
     title: { en: "JSON rules, 90% to one account", ja: "JSON ルール、90% が1つの口座宛て" },
-    inFlightCounts: [16, 1000],
     targets: { 16: 7, 1000: 20 },
   },
   {
@@ -77,7 +75,6 @@ const workloads: readonly Workload[] = [
     name: "rules-uniform",
     hotShare: 0,
     title: { en: "JSON rules, uniform accounts", ja: "JSON ルール、口座は一様" },
-    inFlightCounts: [1, 100, 1000],
     targets: { 1: 0.75, 100: 3.5, 1000: 4 },
   },
 ];
@@ -90,7 +87,7 @@ export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map(
   name: `postgres-${workload.name}`,
   slow: true,
   roundsMax: 5,
-  figures: workload.inFlightCounts.flatMap((inFlight) => createFigurePlans(workload, inFlight)),
+  figures: inFlightCounts.flatMap((inFlight) => createFigurePlans(workload, inFlight)),
   measure: (rounds) => measureWorkload(workload, rounds),
 }));
 
@@ -186,7 +183,7 @@ async function compareWithBaseline(
     if (verdict !== "admitted") throw new Error(`a transfer is ${verdict}: ${reasons.join(" ")}`);
   };
   const figures: Record<string, Sample[]> = {};
-  for (const inFlight of workload.inFlightCounts.toReversed()) {
+  for (const inFlight of inFlightCounts.toReversed()) {
     // The first round opens connections and warms up the code.
     for (let round = 0; round <= rounds; round += 1) {
       const [reference, value] = [
