@@ -41,7 +41,9 @@ async function raceBatches(
     withSession(pool, async (unedited) => {
       if (tables === undefined) throw new Error("the schema has not run");
       const session: QuerySession = (...statements) =>
-        unedited(...statements.map((each) => ({ ...each, text: editSql(each.text) })));
+        unedited(
+          ...statements.map((each) => ({ ...each, text: withoutLockTimeout(editSql(each.text)) })),
+        );
       const connection = {
         getSession: async () => session,
         queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
@@ -59,6 +61,11 @@ async function raceBatches(
     });
   const calls = Object.entries(batches).map(([name, batch]) => [name, createCall(name, batch)]);
   return expectNoRace({ schema, calls: Object.fromEntries(calls), ...search });
+}
+
+/** The race pauses its calls, so on a busy machine a short lock wait would expire. */
+function withoutLockTimeout(sql: string): string {
+  return sql.replace(/lock_timeout = \d+/, "lock_timeout = 0");
 }
 
 async function withSession<Result>(
