@@ -35,6 +35,8 @@ export const triedPartnersMax = 10;
 /** A number, or a long word with a digit, such as a UUID or a token. */
 const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
 
+const fieldNamePattern = /(?<=")[\w-]+(?="\s*:)|(?<=[?&])[^?&=]+(?==)|(?<=; name=")[^"]+/g;
+
 export function describeRequest(request: RecordedRequest): ScannedRequest {
   const accesses = readAccesses(request);
   const references = accesses.flatMap((access) => access.references);
@@ -115,6 +117,20 @@ export function findPartners(
       !isSameRequest(request, other),
   );
   return partners.toSorted((one, other) => Number(other.hasWritten) - Number(one.hasWritten));
+}
+
+/**
+ * Returns a key that is equal for pairs that need only one race. Two requests of one kind also differ by the fields that
+ * they send: a handler that saves the whole row loses an update only if they change different ones.
+ */
+export function toPairKey(one: ScannedRequest, other: ScannedRequest): string {
+  const fields = one.kind === other.kind ? [one, other].map(listFieldNames) : [];
+  return JSON.stringify([[one.kind, other.kind].sort(), fields.sort()]);
+}
+
+/** Returns the names in a request's query, and in its body as JSON or a form. */
+function listFieldNames({ path, body }: ScannedRequest): string {
+  return [...new Set(`${path}&${body}`.match(fieldNamePattern))].sort().join();
 }
 
 /** Returns whether a request may read or write a row that `writer` wrote. */

@@ -80,6 +80,21 @@ test.for<[string, number, string]>([
   },
 );
 
+test.for([
+  ['{"title": "x"}', '{"title": "y"}', '{"title": "z"}', '{"status": "x"}'],
+  ["post[title]=x", "post[title]=y", "post[title]=z", "post[status]=x"],
+])("edits such as %s are raced once for each pair of fields", async (bodies) => {
+  const edit = { kind: "edit", path: "/", status: 200, hasWritten: true, before: {} };
+  const rows = { references: [], changedRows: [[["1"]]] };
+  const requests = bodies.map((body, index) => ({ ...edit, ...rows, body, number: index + 1 }));
+  const { races } = await raceAll(
+    requests as unknown as ScannedRequest[],
+    async (pair) => ({ requests: pair, verdict: "good" }) as unknown as ScannedRace,
+  );
+  const pairs = races.map(({ requests: [one, other] }) => `${one.number}+${other.number}`);
+  expect(pairs).toEqual(["1+1", "1+2", "1+4", "4+4"]);
+});
+
 test("a rejected request whose cause is too far back is named", async () => {
   const { races, notes } = await choose(`${"a".repeat(11)}A`, {}, 1);
   expect([races, notes.at(-1)]).toEqual(["1 11", expect.stringContaining("succeed: a (#12).")]);

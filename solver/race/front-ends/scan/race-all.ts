@@ -6,6 +6,7 @@ import {
   lookaheadMax,
   partnersMax,
   type ScannedRequest,
+  toPairKey,
   triedPartnersMax,
 } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
@@ -29,6 +30,10 @@ type RunRace = (pair: RequestPair, task: PairTask) => Promise<ScannedRace | unde
 type Tally = {
   readonly run: RunRace;
   readonly kinds: Map<string, KindProgress>;
+  /** The keys of the pairs that were tried. */
+  readonly tried: Set<string>;
+  /** For the key of each pair that a limit excluded, the numbers of the first such pair. */
+  readonly excluded: Map<string, string>;
   readonly races: ScannedRace[];
   readonly leftOut: LeftOutRequest[];
   readonly repeats: Set<ScannedRequest>;
@@ -48,10 +53,7 @@ type KindProgress = {
   readonly verdicts: Set<ScanVerdict>;
   /** How many partners were raced. The others did not work from the state before the request. */
   partnerCount: number;
-  /** The kinds of request that were tried as the second of a pair. */
-  readonly partners: Set<string>;
-  /** For each kind of partner that a limit excluded, the numbers of the first such pair. */
-  readonly excluded: Map<string, string>;
+  triedCount: number;
 };
 
 /** How many requests of one kind are tried, if their races are not decided or their rejections have no known cause. */
@@ -73,7 +75,13 @@ export async function raceAll(
   const kinds = new Map<string, KindProgress>();
   const tally: Tally = {
     ...{ run, kinds, races: [], leftOut: [], repeats: new Set(), counts },
-    ...{ rejections: new Set(), unexplained: [], skipped: [] },
+    ...{
+      rejections: new Set(),
+      unexplained: [],
+      skipped: [],
+      tried: new Set(),
+      excluded: new Map(),
+    },
   };
   const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {
@@ -83,18 +91,18 @@ export async function raceAll(
       continue;
     }
     const progress = kinds.get(request.kind) ?? {
-      ...{ undecidedCount: 0, verdicts: new Set(), partnerCount: 0 },
-      ...{ partners: new Set(), excluded: new Map() },
+      undecidedCount: 0,
+      verdicts: new Set(),
+      partnerCount: 0,
+      triedCount: 0,
     };
     kinds.set(request.kind, progress);
     await raceAgainstItself(request, lastOfKind.get(request.kind) === request, progress, tally);
     if (progress.verdicts.size === 0) continue;
     await racePartners(request, requests.slice(index + 1), progress, tally);
   }
-  const untried = [...kinds].flatMap(([kind, { excluded }]) =>
-    [...excluded].flatMap(([other, pair]) => (isTried(kinds, kind, other) ? [] : pair)),
-  );
-  const { races, leftOut, repeats, skipped } = tally;
+  const { races, leftOut, repeats, skipped, tried, excluded } = tally;
+  const untried = [...excluded].flatMap(([key, pair]) => (tried.has(key) ? [] : pair));
   const notes = [
     ...getNoWriteNote(requests),
     ...getRepeatNote([...repeats]),
@@ -152,7 +160,11 @@ async function raceAgainstCause(pair: RequestPair, tally: Tally): Promise<boolea
   const isCopy = isSameRequest(cause, rejected);
   const key = `${isCopy} ${cause.kind} ${rejected.kind}`;
   const known = fitsRoute(rejected.route, cause.route) ? progress.verdicts : new Set<ScanVerdict>();
-  if (rejections.has(key) || known.has("broken")) return true;
+  // A rejection with the status 200 may have been raced as a partner.
+  const earlier = tally.races.find(
+    ({ requests }) => requests[1] === rejected && requests[0] === cause,
+  );
+  if (rejections.has(key) || known.has("broken") || earlier?.verdict === "broken") return true;
   if (!isCopy && (await race(tally, pair, known, "raceIfAccepted")) === undefined) return false;
   rejections.add(key);
   if (repeats.delete(cause)) await raceAgainstItself(cause, true, progress, tally);
@@ -160,25 +172,27 @@ async function raceAgainstCause(pair: RequestPair, tally: Tally): Promise<boolea
   return true;
 }
 
-/** Races the partners that are new and within the limits, and records the others in `progress`. */
+/** Races the partners that are new and within the limits, and records the others. */
 async function racePartners(
   request: ScannedRequest,
   following: readonly ScannedRequest[],
   progress: KindProgress,
   tally: Tally,
 ): Promise<void> {
-  const { kinds } = tally;
-  const { partners, excluded } = progress;
+  const { tried, excluded, skipped } = tally;
   for (const partner of findPartners(request, following)) {
-    const { kind, number } = partner;
-    if (isTried(kinds, request.kind, kind)) continue;
-    const hasRoom = progress.partnerCount < partnersMax && partners.size < triedPartnersMax;
-    if (hasRoom && number - request.number <= lookaheadMax) {
-      partners.add(kind);
-      if ((await race(tally, [request, partner])) !== undefined) progress.partnerCount += 1;
-      else tally.skipped.push(`#${request.number}+#${number}`);
-    } else if (!excluded.has(kind) && !kinds.get(kind)?.excluded.has(request.kind))
-      excluded.set(kind, `#${request.number}+#${number}`);
+    const key = toPairKey(request, partner);
+    if (tried.has(key)) continue;
+    const numbers = `#${request.number}+#${partner.number}`;
+    const hasRoom = progress.partnerCount < partnersMax && progress.triedCount < triedPartnersMax;
+    if (!hasRoom || partner.number - request.number > lookaheadMax) {
+      excluded.set(key, excluded.get(key) ?? numbers);
+      continue;
+    }
+    progress.triedCount += 1;
+    if ((await race(tally, [request, partner])) === undefined) skipped.push(numbers);
+    else progress.partnerCount += 1;
+    tried.add(key);
   }
 }
 
@@ -194,8 +208,4 @@ async function race(
   races.push({ ...result, isDuplicate: known?.has(result.verdict) });
   if (result.verdict !== "undecided") known?.add(result.verdict);
   return result;
-}
-
-function isTried(kinds: ReadonlyMap<string, KindProgress>, one: string, other: string): boolean {
-  return Boolean(kinds.get(one)?.partners.has(other) || kinds.get(other)?.partners.has(one));
 }

@@ -1,8 +1,10 @@
+import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import { RaceProblem, UndecidedError } from "../../common/problem.ts";
 import { isServerError } from "../../database/session.ts";
 import type { RaceBackend, RaceRun } from "../../drivers/backend.ts";
 import { findFalseRules, type SqlRule } from "../../drivers/sql-rules.ts";
 import { formatUndecided } from "../../result/text/verdict-text.ts";
+import { countErrors } from "../../result/verdict.ts";
 import { omitSelectLists } from "../../sql/brief-statement.ts";
 import { toReadKey, toStatementShape } from "../../sql/literals.ts";
 import { createRequestCall } from "../applications/calls.ts";
@@ -90,6 +92,7 @@ async function attemptRace(
     if (last.mismatch !== undefined) return createUndecided(last.mismatch, "race", run.runs);
     const notes = [
       ...falseRules.map(formatRuleNote),
+      ...getRetryNote(run),
       ...getMissingStatementNotes(request, last.effect),
     ];
     return judgeRun(run, notes);
@@ -207,6 +210,15 @@ export function createUndecided(
   runs = 0,
 ): Attempt {
   return { verdict: "undecided", reason, runs, result: undefined, notes: [], end };
+}
+
+/** The default rule accepts a serialization failure, and the line of a race does not show it. */
+function getRetryNote({ race }: RaceRun): readonly string[] {
+  const errors = race.levels.flatMap(getPasses).flatMap(countErrors);
+  if (!errors.some(({ code }) => code === "40001")) return [];
+  return [
+    "A request can end with a serialization failure (40001), and needs a retry. With --strict, that fails the scan.",
+  ];
 }
 
 function formatRuleNote({ name }: SqlRule): string {

@@ -40,7 +40,7 @@ export type RecordedRequest = SentRequest &
 
 export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
 
-export type StrayWrite = { readonly number: number; readonly shape: string };
+type StrayWrite = { readonly number: number; readonly shape: string };
 
 export type Recording = {
   /** The state in which the command started. */

@@ -110,7 +110,9 @@ test("a request that needs a session in another process's memory is not decided,
   const steps = runSteps(addSlug, "/login", "/private/kim", "/enqueue/a-slug", "/link/kim");
   const { status, races, out } = await scan(steps);
   expect(races).toEqual(["not decided #2 GET /private/kim twice", "good #4 GET /link/kim twice"]);
-  expect(out).toContain("succeeded without a write, and were not raced: GET /enqueue/:id.");
+  expect(out).toContain(
+    "succeeded without a write, and were not raced against themselves: GET /enqueue/:id.",
+  );
   expect(out).toMatch(/did not recur .* earlier request's background job.* update accounts/);
   expect(out).toMatch(
     /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
@@ -200,6 +202,11 @@ if (includesNightly) {
     const { races, out } = await scan(runSteps("/close/kim", "/close/lee"));
     expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /close/lee twice"]);
     expect(out.match(/^#\d GET .* twice$/gm)).toEqual(["#1 GET /close/kim twice"]);
+  });
+
+  test("a passing race names a serialization failure that the application did not retry", async () => {
+    const { status, out } = await scan(runSteps("/tip/kim"), { levels: ["serializable"] });
+    expect([status, out]).toEqual([0, expect.stringContaining("serialization failure (40001)")]);
   });
 
   test("a server error is shown with its SQLSTATE", async () => {

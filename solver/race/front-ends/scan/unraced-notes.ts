@@ -21,7 +21,7 @@ export function getNoWriteNote(requests: readonly ScannedRequest[]): readonly st
   });
   if (routes.length === 0) return [];
   return [
-    `These requests succeeded without a write, and were not raced: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
+    `These requests succeeded without a write, and were not raced against themselves: ${[...new Set(routes)].join(", ")}. If one writes in a background job, run the job inline.`,
   ];
 }
 
