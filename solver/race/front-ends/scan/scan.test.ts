@@ -209,6 +209,10 @@ if (includesNightly) {
     expect([status, out]).toEqual([0, expect.stringContaining("serialization failure (40001)")]);
   });
 
+  test("the window of a duplicate row leaves out the steps after which only a status differs", async () => {
+    expect((await scan(runSteps("/reserve"))).out).toMatch(/fails when .* A's steps? 2/);
+  });
+
   test("a server error is shown with its SQLSTATE", async () => {
     expect((await scan(runSteps("/open/max"))).out).toContain(
       "HTTP 500 (23505) instead of HTTP 409",

@@ -52,7 +52,11 @@ export function findWindow(
     const isSamePath = sent.every(
       ({ statement }, index) => statement.text === steps[ownSteps[index] ?? -1]?.statement.text,
     );
-    return execution !== undefined && isSamePath && isSameFailure(outcome, execution.end);
+    if (execution === undefined || !isSamePath) return false;
+    // The default rule also fails where only a status differs, which is not the failure being explained.
+    return (
+      isSameFailure(outcome, execution.end) && toStatuses(outcome) === toStatuses(execution.end)
+    );
   };
   let [low, high] = [preempted.length, preempted.length];
   while (low > 1 && failsAt(low - 1)) low -= 1;
@@ -67,6 +71,10 @@ export function findWindow(
     isEndKnown: high + 1 === ownSteps.length || runWithPreemption(high + 1) !== undefined,
     earlierExecution,
   };
+}
+
+function toStatuses({ statuses }: RaceEnd): string | undefined {
+  return statuses?.toSorted().join();
 }
 
 /** Returns whether an interleaving fails in the same way as `failure`, although possibly in another call. */
