@@ -16,12 +16,12 @@ import {
 } from "../tasks/admit.ts";
 import { reportErrors } from "../tasks/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
-import type { CommitTarget } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";
 import { commitWithoutFaults, type IsolatedOutcome } from "./commit/isolate-faults.ts";
 import type { TableModel } from "./commit/model.ts";
 import { openTarget } from "./commit/open-target.ts";
 import { asAdmissionError } from "./commit/solver-errors.ts";
+import type { CommitTarget } from "./commit/target.ts";
 import { AdmissionError } from "./error.ts";
 
 type DatabaseFlags = AdmitFlags & {

@@ -2,10 +2,10 @@ import { setTimeout } from "node:timers/promises";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import { encodeAppliedInput } from "./applied-inputs.ts";
-import type { CommitTarget } from "./commit-batch.ts";
 import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
 import { sumByKey } from "./key-totals.ts";
 import type { BatchEntry } from "./model.ts";
+import type { CommitTarget } from "./target.ts";
 
 // A guarded write commits a whole batch in one statement, in which the server tests the bounds. It succeeds only if
 // `commitBatch` would admit every operation, and leaves every other verdict to `commitBatch`.

@@ -1,7 +1,8 @@
 import { AdmissionError, IdConflictError, LockTimeoutError, nameOperation } from "../error.ts";
 import { bisect } from "./bisect.ts";
-import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
+import { type CommitOutcome, commitBatch } from "./commit-batch.ts";
 import type { BatchEntry } from "./model.ts";
+import type { CommitTarget } from "./target.ts";
 
 /**
  * The maximum number of a batch's own operations that are set aside. More than that points to a common cause. Nothing

@@ -13,11 +13,11 @@ import { checkUrlSchema } from "../table/url-schema.ts";
 import { chooseVersionColumn } from "../table/version-column.ts";
 import type { AdmitterOptions } from "../types.ts";
 import type { InputFormat } from "./applied-inputs.ts";
-import type { CommitTarget } from "./commit-batch.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
 import type { TableModel } from "./model.ts";
 import { createSerialNotice, inspectSharedRows } from "./shared-rows.ts";
 import { asAdmissionError } from "./solver-errors.ts";
+import type { CommitTarget } from "./target.ts";
 import { prepareUserWrites } from "./user-writes.ts";
 
 type TargetOptions = TableOptions &

@@ -6,10 +6,10 @@ import { expectNoRace } from "../../race/expect-no-race.ts";
 import { accountsTableSql, transfer } from "../database.testing.ts";
 import type { Operation } from "../index.ts";
 import { createSession, type QuerySession } from "../session.ts";
-import type { CommitTarget } from "./commit-batch.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import { inspectTarget } from "./open-target.ts";
 import { compileRules, settle, targetSettings } from "./paths.testing.ts";
+import type { CommitTarget } from "./target.ts";
 
 type Batches = Readonly<Record<string, readonly Operation[]>>;
 

@@ -1,6 +1,6 @@
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
-import type { CommitTarget } from "../commit/commit-batch.ts";
 import { createGuardedWriter } from "../commit/guarded-write.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError } from "../error.ts";
 import { createFundingWaits, takeReleased } from "./funding-waits.ts";
 import {

@@ -13,8 +13,8 @@ import type {
 import { listLegs } from "../../admission/program/legs.ts";
 import type { AdmissionProgram } from "../../admission/program/program.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import type { DecidedStep } from "../commit/commit-batch.ts";
 import type { BatchEntry } from "../commit/model.ts";
+import type { DecidedStep } from "../commit/steps.ts";
 import { listBalancesAfterWrite } from "./retry-deferred.ts";
 import type { Submission } from "./submission.ts";
 

@@ -1,6 +1,6 @@
 import { bisect } from "../commit/bisect.ts";
-import type { CommitTarget } from "../commit/commit-batch.ts";
 import { computeScope } from "../commit/scope.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { LockTimeoutError } from "../error.ts";
 import { findLockedKeys } from "./locked-keys.ts";
 import type { Submission } from "./submission.ts";

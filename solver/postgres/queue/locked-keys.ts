@@ -1,5 +1,5 @@
-import type { CommitTarget } from "../commit/commit-batch.ts";
 import { transact } from "../commit/retry.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
 import * as sql from "../table/statements.ts";
 

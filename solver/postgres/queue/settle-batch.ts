@@ -1,12 +1,9 @@
 import { bisect } from "../commit/bisect.ts";
-import {
-  type CommitOutcome,
-  type CommitTarget,
-  commitBatch,
-  type DecidedStep,
-} from "../commit/commit-batch.ts";
+import { type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
 import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
 import { asAdmissionError } from "../commit/solver-errors.ts";
+import type { DecidedStep } from "../commit/steps.ts";
+import type { CommitTarget } from "../commit/target.ts";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
 import { type FundingWaits, holdFundable } from "./funding-waits.ts";
 import { findRetryable } from "./retry-deferred.ts";

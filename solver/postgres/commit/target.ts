@@ -1,0 +1,36 @@
+import type { DatabaseConnection } from "../connection.ts";
+import type { IdsTable } from "../table/ids-table.ts";
+import type { PaddedKeys } from "../table/padded-keys.ts";
+import type { BalanceTable } from "../table/table.ts";
+import type { TableFacts } from "../table/table-facts.ts";
+import type { InputFormat } from "./applied-inputs.ts";
+import type { DecisionSettings } from "./decide-rows.ts";
+import type { TableModel } from "./model.ts";
+import type { UserWrites } from "./user-writes.ts";
+
+/** Everything that the batches of one table share. */
+export type CommitTarget = DecisionSettings & {
+  readonly connection: DatabaseConnection;
+  readonly model: TableModel;
+  readonly table: BalanceTable;
+  /** The table of applied ids. Undefined only in a dry run before the table has been created. */
+  readonly ids: IdsTable | undefined;
+  readonly facts: TableFacts;
+  readonly inputFormat: InputFormat;
+  readonly userWrites: UserWrites | undefined;
+  /** Undefined if the program creates no keys. */
+  readonly paddedKeys: PaddedKeys | undefined;
+  /** Replaces the connection's `lock_timeout`. */
+  readonly lockWaitMs?: number | undefined;
+  readonly isDryRun: boolean;
+  /** Whether the whole batch fails if one of its ids was already applied to a different operation or input. */
+  readonly failsOnIdConflict: boolean;
+  /** Called whenever operations have to be decided one at a time. */
+  readonly onSerial: () => void;
+  /** Set once a transaction has changed the value of a rule on one of its rows. All later ones are then serial. */
+  readonly ruleValues: { haveChanged: boolean };
+};
+
+export function runsUserCode({ userWrites, facts, ids }: CommitTarget): boolean {
+  return userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers === true;
+}
