@@ -65,7 +65,7 @@ export function formatTooManyDecimals(
 ): string {
   const [, decimals = ""] = normalized.split(".");
   return scale === undefined
-    ? `${quoteTruncated(text)} is not an integer; for decimal amounts, pass --scale ${decimals.length}`
+    ? `${quoteTruncated(text)} is not an integer; for decimal amounts, pass --scale ${decimals.length} (the option scale)`
     : `${quoteTruncated(text)} ${scale === 0 ? "is not an integer" : `has more decimal places than --scale ${scale}`}`;
 }
 

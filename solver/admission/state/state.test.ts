@@ -130,7 +130,7 @@ test.each([
   ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" appears twice.'],
   [
     "account,balance\nA,5.5\n",
-    'state: row 2: column "balance": "5.5" is not an integer; for decimal amounts, pass --scale 1.',
+    'state: row 2: column "balance": "5.5" is not an integer; for decimal amounts, pass --scale 1 (the option scale).',
   ],
   ["account,free\nA,NaN\nB,60\n", 'state: row 2: column "free": "NaN" is not an integer.'],
   ["account,balance\nA,n/a\nB,60\n", 'state: row 2: column "balance": "n/a" is not an integer.'],
