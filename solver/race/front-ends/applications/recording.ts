@@ -29,6 +29,8 @@ export const recordingSchema = z.strictObject({
   changedTables: z.array(z.string()),
   /** Whether one request makes the application reject the other. A race without a rejection has not met that check. */
   hasRejection: z.optional(z.boolean()),
+  /** The writes that such a rejection prevents. They also reveal one that has the recorded status. */
+  skippedWrites: z.optional(z.array(z.strictObject({ call: z.string(), table: z.string() }))),
   /** A dump that replaces the setup's schema. It is present only if the schema changed during the scan. */
   schema: z.optional(z.string()),
   /** The rows that replace those of the setup. */

@@ -98,10 +98,10 @@ test("a saved finding is private, has no absolute path, and keeps the rules, the
   });
 });
 
-test("a saved finding fails from another directory, hides its tokens in a result and a report, and passes after a migration has fixed it", async () => {
+test("a saved finding fails from another directory, hides its tokens in its output, and passes after a migration has fixed it", async () => {
   const broken = await run(finding, { result: "saved.json", report: "saved.html" });
   expect(read(finding)).toMatch(/pin[\da-f]{4}/);
-  expect(`${read("saved.json")}${read("saved.html")}`).not.toMatch(/pin[\da-f]{4}/);
+  expect(`${broken.out}${read("saved.json")}${read("saved.html")}`).not.toMatch(/pin[\da-f]{4}/);
   expect(broken).toMatchObject({ status: 1, out: expect.stringContaining("BROKEN") });
   const fix = "alter table members add unique (club, token), add role text default 'guest'";
   expect(await run(finding, {}, fix)).toMatchObject({ status: 0, error: "" });
@@ -126,12 +126,22 @@ test.for<[string, string, string]>([
   },
 );
 
-test("a saved finding does not pass once its requests are no longer rejected, as when a limit's period has ended", async () => {
-  const evade = `create function evade() returns trigger language plpgsql as $$ begin new.token := ''; return new; end $$
-    create trigger evade before insert on members for each row execute function evade()`;
+/** Hides each new row from the application's check, as the end of a limit's period would. */
+const evade = `create function evade() returns trigger language plpgsql as $$ begin new.token := ''; return new; end $$
+  create trigger evade before insert on members for each row execute function evade()`;
+
+test("a saved finding does not pass once its requests are no longer rejected", async () => {
   expect(await run(finding, {}, evade)).toMatchObject({
     status: 2,
     error: expect.stringContaining("Neither request is rejected"),
+  });
+});
+
+test("a saved finding notices that a rejection with the success status is gone", async () => {
+  await run(undefined, { ...scanFlags, serve: "sh club serve 201", save: "quiet" });
+  expect(await run(finding.replace("races/found", "quiet"), {}, evade)).toMatchObject({
+    status: 2,
+    error: expect.stringContaining("now changes members even after the other request"),
   });
 });
 

@@ -19,6 +19,7 @@ import { postponeExpiry } from "./postpone-expiry.ts";
 import { adaptToRecording } from "./race-requests.ts";
 import { createStateReader, type SavedState } from "./saved-states.ts";
 import { hasOtherStatus, judgeRace } from "./scan-result.ts";
+import { writesWhenLast } from "./skipped-writes.ts";
 
 export async function raceSavedFinding(
   socketDirectory: string,
@@ -49,10 +50,11 @@ export async function raceSavedFinding(
 
 /** Throws unless each request has worked as recorded in some interleaving. A rejected request may write too. */
 function assertRepeated(
-  { levels, tables, transactions }: RaceResult,
+  race: RaceResult,
   statuses: readonly (number | undefined)[],
-  { changedTables, hasRejection }: SavedRecording,
+  { changedTables, hasRejection, skippedWrites = [] }: SavedRecording,
 ): void {
+  const { levels, tables, transactions } = race;
   const outcomes = levels.flatMap((level) => level.outcomes);
   const refuse = (problem: string, pointer: string) => {
     throw new RaceProblem(
@@ -66,6 +68,12 @@ function assertRepeated(
   }
   if (hasRejection && !hasOtherStatus(outcomes, statuses))
     refuse("Neither request is rejected after the other any more", "/recording/hasRejection");
+  const write = skippedWrites.find((each) => writesWhenLast(race, each));
+  if (write !== undefined)
+    refuse(
+      `${write.call} now changes ${write.table} even after the other request`,
+      "/recording/skippedWrites",
+    );
   const unchanged = changedTables.find((name) => !tables.some((table) => table.name === name));
   if (unchanged !== undefined)
     refuse(`The requests no longer change the table ${unchanged}`, "/recording/changedTables");

@@ -58,6 +58,11 @@ function createHider(): Redactor {
   };
 }
 
+function createSecretHider(secrets: readonly string[]): Redactor {
+  const [pattern, hide] = [toSecretPattern(secrets), createHider()];
+  return (text) => text.replace(pattern, hide);
+}
+
 /** Prepares a scan for printing. The text keeps the values that a diagnosis needs, except for the tokens in URLs. */
 export function hideScanTokens(scan: ScanResult): ScanResult {
   const leftOut = scan.leftOut.map((request) => ({
@@ -71,8 +76,7 @@ export function hideRaceTokens(race: ScannedRace): ScannedRace {
   const { requests, reason, result } = race;
   const secrets = requests.flatMap(findUrlSecrets);
   if (secrets.length === 0) return race;
-  const [pattern, hide] = [toSecretPattern(secrets), createHider()];
-  const redact = (text: string) => text.replace(pattern, hide);
+  const redact = createSecretHider(secrets);
   const relabel = (request: RacedRequest) => ({ ...request, label: redact(request.label) });
   const first = relabel(requests[0]);
   return {
@@ -98,13 +102,26 @@ export function redactRace(race: RaceResult, requests: readonly SecretSource[]):
   return redactValues(race, createRedactor(requests), sortRows);
 }
 
-/** Redacts the race of a saved finding, whose title has the routes, as the scan would. */
+/** Redacts the race of a saved finding for a result or a report, as the scan would. */
 export function redactSavedRace(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
+  return redactRace(race, listSavedRequests(race, calls));
+}
+
+/** Prepares the race of a saved finding for printing, as `hideScanTokens` would. */
+export function hideSavedTokens(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
+  const secrets = listSavedRequests(race, calls).flatMap(findUrlSecrets);
+  return redactValues(race, createSecretHider(secrets), (rows) => rows);
+}
+
+/** The title of a saved finding has its routes. */
+function listSavedRequests(
+  race: RaceResult,
+  calls: readonly CallSettings[],
+): readonly SecretSource[] {
   const routes = race.title?.match(/[A-Z]+ \/\S*/g) ?? [];
-  const requests = calls.flatMap((call, index) =>
+  return calls.flatMap((call, index) =>
     "method" in call ? { ...call, route: routes[index] ?? routes[0] ?? "" } : [],
   );
-  return redactRace(race, requests);
 }
 
 /** Redacts the values of a race. Its names and its SQL outside literals stay. */

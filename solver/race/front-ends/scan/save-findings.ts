@@ -24,6 +24,7 @@ import {
   type ScannedRace,
   type ScanResult,
 } from "./scan-result.ts";
+import { findSkippedWrites } from "./skipped-writes.ts";
 
 type SavedOptions = Pick<
   SavedRecording,
@@ -110,6 +111,7 @@ function toSettingsFile(
       result?.tables.some((table) => table.name === name),
     ),
     hasRejection: hasOtherStatus(correctOutcomes, statuses),
+    skippedWrites: result && findSkippedWrites(result),
     ...toSavedState(state, origin.initial),
   };
   return {
