@@ -78,7 +78,7 @@ test.each([
   ],
   [
     '{"operations": {"a": {"adds": ["k"]}}, "newKeys": 0.25}',
-    ' at /newKeys: "0.25" is not an integer; for decimal amounts, pass --scale 2',
+    ' at /newKeys: "0.25" is not an integer; for decimal amounts, pass --scale 2 (the option scale)',
   ],
 ])("rejects the invalid rules %s and reports the location", (text, message) => {
   expect(readDeclaration(text)).toEqual({ ok: false, error: message });
