@@ -24,6 +24,11 @@ type FigureRequest = {
   readonly product?: string | undefined;
 };
 
+type FormattedFigures = Map<string, ReturnType<typeof formatFigure>>;
+
+/** The figures of each output, by kind and pointer. Titles contain figures, and most pages list titles. */
+const formattedFigures = new WeakMap<Buffer, FormattedFigures>();
+
 /**
  * Reads and formats one value from a run's output. Fails the build if the pointer matches nothing, or matches a value
  * of the wrong type. `where` is the location in the page that the error message reports.
@@ -40,11 +45,11 @@ export function loadFigure(
     failBuild(location, `<Figure run="${run.id}" at="${at}">: ${error}`);
   const selected = selectFigureFile(run, name);
   const file = selected.ok ? selected.value : fail(selected.error);
-  const figure = formatFigure(
-    { name: file, bytes: readArtifactBytes(run, file, location) },
-    at,
-    kind,
-  );
+  const bytes = readArtifactBytes(run, file, location);
+  const figures: FormattedFigures = formattedFigures.get(bytes) ?? new Map();
+  const key = `${kind} ${at}`;
+  const figure = figures.get(key) ?? formatFigure({ name: file, bytes }, at, kind);
+  formattedFigures.set(bytes, figures.set(key, figure));
   return {
     text: figure.ok ? figure.value : fail(figure.error),
     // Only a JSON output has an anchor for each value.
