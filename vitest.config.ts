@@ -150,7 +150,7 @@ export default defineConfig({
   test: {
     environment: "node",
     execArgv: [...testV8Flags, "--import=./tests/support/with-empty-cluster.ts"],
-    setupFiles: ["tests/support/fixed-seed.ts"],
+    setupFiles: ["tests/support/fixed-seed.ts", "tests/support/share-compile-cache.ts"],
     isolate: false,
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,

@@ -7,10 +7,10 @@ import { inRoot } from "../paths.ts";
 export const compilerPath = "node_modules/typescript-native/bin/tsc";
 
 /**
- * Limits the compiler to one type checker. With several, each one infers the same schema types again, which doubles
+ * Limits the compiler to one thread. With several, each type checker infers the same schema types again, which doubles
  * the CPU time.
  */
-export const singleCheckerArgs = ["--checkers", "1"];
+export const singleCheckerArgs = ["--singleThreaded"];
 
 /** The checks that need no test runner: the tool and its arguments, quickest first. */
 export const checks: readonly (readonly [tool: string, ...args: readonly string[]])[] = [

@@ -14,6 +14,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { nightly } from "../../tests/support/nightly.ts";
 import { connect } from "./database/session.ts";
 
 /** These tests run the real program as a child process, in its own temporary directory. */
@@ -100,7 +101,7 @@ const withoutCache = { XDG_CACHE_HOME: "/dev/null" };
 /** Each case has a signal, a description of when it is sent, and a function that detects that moment. */
 const signalCases = [
   ["SIGINT", "while initdb creates the data directory", hasDataDirectory],
-  ["SIGTERM", "while the race runs", isSleeping],
+  ...nightly(["SIGTERM", "while the race runs", isSleeping]),
   ["SIGKILL", "while the race runs", isSleeping],
 ] as const;
 

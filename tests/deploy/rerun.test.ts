@@ -68,14 +68,16 @@ describe("rerunning after a change to something other than the inputs", () => {
     expect(status).toBe(1);
   });
 
-  test("a program change that alters the result makes the run bad and reports the JSON pointer", () => {
-    const { status, output } = rerunWith("solver/admission/result/result.ts", (text) =>
-      text.replaceAll("yichus.admission/1", "yichus.admission/9"),
-    );
-    expect(output).toContain("1 run, 1 bad");
-    expect(output).toContain('/schema: "yichus.admission/1" → "yichus.admission/9"');
-    expect(status).toBe(1);
-  });
+  // `observed-runs.test.ts` changes another program.
+  if (includesNightly)
+    test("a program change that alters the result makes the run bad and reports the JSON pointer", () => {
+      const { status, output } = rerunWith("solver/admission/result/result.ts", (text) =>
+        text.replaceAll("yichus.admission/1", "yichus.admission/9"),
+      );
+      expect(output).toContain("1 run, 1 bad");
+      expect(output).toContain('/schema: "yichus.admission/1" → "yichus.admission/9"');
+      expect(status).toBe(1);
+    });
 
   if (includesNightly)
     test("a program or lock file change that keeps the result leaves the run good", () => {
@@ -233,11 +235,13 @@ describe("a machine without PostgreSQL", () => {
     expect(new Map(nonEmpty)).toEqual(checkedIn);
   });
 
-  test("reports a run that needs PostgreSQL as bad (differing) when its inputs have changed", () => {
-    const scenario = path.join(copy.directory, "content/demos/interleaving/outbox/by-id.json");
-    writeFileSync(scenario, `${readFileSync(scenario, "utf8")} `);
-    const { status, output } = copy.run("rerun.ts", ...only);
-    expect(output).toContain("1 bad");
-    expect(status).toBe(1);
-  });
+  // `compare.test.ts` checks this verdict without the script.
+  if (includesNightly)
+    test("reports a run that needs PostgreSQL as bad (differing) when its inputs have changed", () => {
+      const scenario = path.join(copy.directory, "content/demos/interleaving/outbox/by-id.json");
+      writeFileSync(scenario, `${readFileSync(scenario, "utf8")} `);
+      const { status, output } = copy.run("rerun.ts", ...only);
+      expect(output).toContain("1 bad");
+      expect(status).toBe(1);
+    });
 });

@@ -75,9 +75,12 @@ function build(cwd = directory, ...args: readonly string[]) {
 }
 
 function runReceipts(...args: readonly string[]): void {
-  const { PATH, HOME } = process.env;
+  const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
   const bin = installedPath("receipts/bin/receipts.mjs");
-  execFileSync(process.execPath, [bin, ...args], { cwd: directory, env: { PATH, HOME } });
+  execFileSync(process.execPath, [bin, ...args], {
+    cwd: directory,
+    env: { PATH, HOME, NODE_COMPILE_CACHE },
+  });
 }
 
 const readBuiltFile = (name: string) => readFileSync(path.join(directory, "dist", name));

@@ -94,6 +94,7 @@ export function createReaderEnvironment() {
   const environment = {
     HOME: home,
     PATH: [bin, path.dirname(readerNode), ...systemPath].join(path.delimiter),
+    NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
     POSTGRES_BINDIR: process.env["POSTGRES_BINDIR"],
     npm_config_prefix: home,
     npm_config_offline: "true",

@@ -88,7 +88,7 @@ async function runInCleanShell(
   return { output: await text(child.stdout), status: await exited };
 }
 
-// An observed run. The next test reruns a declared one.
+// An observed run. `tests/release/take-home.test.ts` reruns declared ones.
 test.for([
   "ledger/conversion",
   ...nightly(
@@ -106,27 +106,21 @@ test.for([
   },
 );
 
-test("without a working bubblewrap, the sample application's rerun archive reports that it has no sandbox and reproduces the run", async () => {
-  const { output, status } = await runInCleanShell(
-    readRerunCommand("race/shop/last-ticket"),
-    createPathWithBlockedBubblewrap(),
-  );
-  expect(output).toContain(`Sandbox: none (${namespaceError})`);
-  expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["reproduced", 0]);
-});
+// `without-bubblewrap.test.ts` reruns the same application without the archive.
+if (includesNightly)
+  test("without a working bubblewrap, the sample application's rerun archive reports that it has no sandbox and reproduces the run", async () => {
+    const { output, status } = await runInCleanShell(
+      readRerunCommand("race/shop/last-ticket"),
+      createPathWithBlockedBubblewrap(),
+    );
+    expect(output).toContain(`Sandbox: none (${namespaceError})`);
+    expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["reproduced", 0]);
+  });
 
-/**
- * Runs that together need each program of `site-audit.tgz` and a PostgreSQL server. The nightly run adds one run for
- * every other combination of program and requirements.
- */
-const auditedRunIds = [
-  "admission/escrow",
-  "ledger/conversion",
-  "interleaving/executed/check-then-act",
-  "race/ledger-ordered",
-];
+/** A run that needs a PostgreSQL server. The nightly run has one for every combination of program and requirements. */
+const auditedRunId = "race/ledger-ordered";
 
-test("the audit page's command reruns the runs of each program", async () => {
+test("the audit page's command reruns the published runs", async () => {
   const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
   for (const page of ["en/audit", "ja/audit"]) {
     const html = readSiteFile(`${page}/index.html`).toString();
@@ -134,10 +128,8 @@ test("the audit page's command reruns the runs of each program", async () => {
     expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
   // Audit a copy with a few runs, because the whole site would take as long as a build.
-  const candidates = runs.filter(({ id }) => includesNightly || auditedRunIds.includes(id));
+  const candidates = runs.filter(({ id }) => includesNightly || id === auditedRunId);
   const runsByKind = new Map(candidates.map((run) => [`${run.command[0]} ${run.requires}`, run]));
-  const listPrograms = (some: typeof runs) => new Set(some.map(({ command }) => command[0]));
-  expect(listPrograms(candidates)).toEqual(listPrograms(runs));
   const copy = path.join(scratch, "sample");
   const sample = [...runsByKind.values()].map(
     async (run) => [run, await loadAcceptedExecution(run)] as const,

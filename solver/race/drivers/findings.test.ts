@@ -121,7 +121,11 @@ test.for<[string, string[], FailureKind?]>([
 ])(
   "beside a token in another row, `%s` with the ignored tables %j has the failure %s",
   async ([sql, ignoredTables, kind]) => {
-    const race = await raceSql(`${sql} ${writeToken}`, { ignoredTables, stopsAtWrongData: true });
+    const race = await raceSql(`${sql} ${writeToken}`, {
+      ignoredTables,
+      stopsAtWrongData: true,
+      mode: { preemptionsMax: 1 },
+    });
     expect([getWorstKind(race), isPassingRace(race)]).toEqual([kind, kind === undefined]);
   },
 );

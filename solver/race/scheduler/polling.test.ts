@@ -145,13 +145,13 @@ test.for([
     { preemptions: 0 },
     "a loop does not end",
   ],
-  [
+  ...nightly([
     "the same with more steps",
     "table stock",
     320,
     { preemptions: 0, steps: 2100 },
     "BOUNDED: no violation",
-  ],
+  ]),
   ...nightly([
     "the same in every interleaving",
     "table stock",

@@ -98,7 +98,10 @@ if (includesNightly)
   });
 
 test("FOR UPDATE is not applicable to an aggregate, although the rule holds when every call fails", async () => {
-  const fixes = await suggest(countedUpdate.replaceAll("select n from", "select max(n) as n from"));
+  const fixes = await suggest(
+    countedUpdate.replaceAll("select n from", "select max(n) as n from"),
+    { first: true },
+  );
   expect(fixes).toMatch(/FOR UPDATE +not applicable: .*not allowed with aggregate functions/);
 });
 

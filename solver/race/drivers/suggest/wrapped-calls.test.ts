@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { nightly } from "../../../../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
 import { openBrieflyWatchedDatabase } from "../replay/command.testing.ts";
@@ -35,13 +35,19 @@ function createCall(...statements: readonly string[]): Call {
   };
 }
 
-/** Returns the verdicts of the candidates that wrap two such calls. With `proxy`, the calls share one pool. */
-async function suggest(client: string, call: Call): Promise<string> {
+/** Returns the verdicts of the candidates that wrap two calls. With `proxy`, the calls share one pool. */
+async function suggest(client: string, call: Call, other = call): Promise<string> {
   const database = client === "proxy" ? await openBrieflyWatchedDatabase() : undefined;
   const pool = database && new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool?.end());
-  const run = (racePool: pg.Pool) => call(pool ?? racePool);
-  const options = { schema, rule, calls: { ana: run, ben: run }, first: true, suggest: true };
+  const bind = (each: Call) => (racePool: pg.Pool) => each(pool ?? racePool);
+  const options = {
+    schema,
+    rule,
+    calls: { ana: bind(call), ben: bind(other) },
+    first: true,
+    suggest: true,
+  };
   const race = expectNoRace({ ...options, ...(database && { database }) });
   const message = await race.then(String, String);
   return message.slice(message.indexOf("With each call in one transaction"));
@@ -142,7 +148,9 @@ function describeCursor(client: pg.PoolClient): Promise<void> {
 test.for([true, ...nightly(false)])(
   "a call with a server-side cursor can be wrapped (described: %s)",
   async (describes) => {
-    expect(await suggest("proxy", createCursorCall(describes))).toMatch(
+    const call = createCursorCall(describes);
+    const increment: Call = (pool) => pool.query("update t set n = n + 1").then(Boolean);
+    expect(await suggest("proxy", call, includesNightly ? call : increment)).toMatch(
       /committed +still fails\n.*read +holds, but \d+ need a retry/,
     );
   },

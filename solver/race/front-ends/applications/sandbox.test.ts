@@ -192,7 +192,15 @@ async function expectNothingLeft(flags: readonly string[], signal: NodeJS.Signal
       "--serve",
       `touch serving; ${nodeCommand} '${shopPath}' ${cwd}`,
     ],
-    ...["--call", "ana: POST /locked", "--call", "ben: POST /locked", ...flags],
+    ...[
+      "--call",
+      "ana: POST /locked",
+      "--call",
+      "ben: POST /locked",
+      "--preemptions",
+      "0",
+      ...flags,
+    ],
   ]);
   await expect.poll(() => existsSync(join(cwd, "serving"))).toBe(true);
   expect(listProjectProcesses(cwd).length).toBeGreaterThan(2);

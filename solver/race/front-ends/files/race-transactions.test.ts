@@ -89,9 +89,7 @@ const expectedOutcomes = {
 
 test.for([
   "doctors",
-  "lost-update",
-  "transfer",
-  ...nightly("last-ticket", "voucher", "voucher-key"),
+  ...nightly("lost-update", "transfer", "last-ticket", "voucher", "voucher-key"),
 ] as const)("the demo race file %s.sql has the expected outcomes", async (name) => {
   const result = await raceDemo(name);
   expect(result.levels.map(summarizeLevel)).toEqual(expectedOutcomes[name]);

@@ -1,5 +1,6 @@
 import type pg from "pg";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { nightly } from "../../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
 import type { RaceOptions } from "./types.ts";
 
@@ -54,7 +55,11 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
     suggestion,
   ],
   ["passes if its class is expected", { rule, expectedErrors: [ConflictError] }, /^passed$/],
-  ["passes if its message is expected", { rule, expectedErrors: ["stale"] }, /^passed$/],
+  ...nightly([
+    "passes if its message is expected",
+    { rule, expectedErrors: ["stale"] },
+    /^passed$/,
+  ]),
   ["passes without a rule if a pattern matches", { expectedErrors: [/stale/g] }, /^passed$/],
   [
     "fails if it is expected but the rule is broken",

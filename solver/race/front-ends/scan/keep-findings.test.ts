@@ -24,6 +24,8 @@ const tables = `create table clubs (id uuid primary key)
 create table members (club uuid, token text, url text, since timestamptz default now())\n`;
 const scanFlags = { setup: "sh club migrate", serve: "sh club serve", scan: "sh club visit" };
 const rule = "select count(*) < 9 from members";
+/** The serial orders show whether the requests work as recorded. */
+const serialOnly = { preemptions: 0 };
 const finding = "project/races/found/post-clubs-id-join-twice.json";
 
 let server: RaceServer;
@@ -119,7 +121,7 @@ test.for<[string, string, string]>([
   async ([old, edited, message]) => {
     writeFileSync(join(root, `${finding}.json`), read(finding).replace(old, edited));
     const fix = "alter table members add unique (club, token)";
-    expect(await run(`${finding}.json`, {}, fix)).toMatchObject({
+    expect(await run(`${finding}.json`, serialOnly, fix)).toMatchObject({
       status: 2,
       error: expect.stringContaining(message),
     });
@@ -131,7 +133,7 @@ const evade = `create function evade() returns trigger language plpgsql as $$ be
   create trigger evade before insert on members for each row execute function evade()`;
 
 test("a saved finding does not pass once its requests are no longer rejected", async () => {
-  expect(await run(finding, {}, evade)).toMatchObject({
+  expect(await run(finding, serialOnly, evade)).toMatchObject({
     status: 2,
     error: expect.stringContaining("Neither request is rejected"),
   });
@@ -139,7 +141,7 @@ test("a saved finding does not pass once its requests are no longer rejected", a
 
 test("a saved finding notices that a rejection with the success status is gone", async () => {
   await run(undefined, { ...scanFlags, serve: "sh club serve 201", save: "quiet" });
-  expect(await run(finding.replace("races/found", "quiet"), {}, evade)).toMatchObject({
+  expect(await run(finding.replace("races/found", "quiet"), serialOnly, evade)).toMatchObject({
     status: 2,
     error: expect.stringContaining("now changes members even after the other request"),
   });
