@@ -130,6 +130,7 @@ test("the audit page's command reruns the published runs", async () => {
   // Audit a copy with a few runs, because the whole site would take as long as a build.
   const candidates = runs.filter(({ id }) => includesNightly || id === auditedRunId);
   const runsByKind = new Map(candidates.map((run) => [`${run.command[0]} ${run.requires}`, run]));
+  expect(candidates.map(({ id }) => id)).toContain(auditedRunId);
   const copy = path.join(scratch, "sample");
   const sample = [...runsByKind.values()].map(
     async (run) => [run, await loadAcceptedExecution(run)] as const,
