@@ -41,7 +41,7 @@ export function scheduleStatement(
   if (caller?.isRunning !== true)
     return abandon(new UnattributedStatementError(channel.owner ?? "the application", text));
   if (isDdl(text) && !definesOnlyTemporaryFunctions(text)) {
-    const message = `${caller.name} changes the schema, which cannot be undone while it stays connected. Move this statement to the setup: ${text}`;
+    const message = `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`;
     return abandon(new UndecidedError({ code: "schema_changed", message }));
   }
   proxy.isShared ||= channel.owner === undefined;
