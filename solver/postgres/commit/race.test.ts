@@ -117,7 +117,8 @@ const lastSeat = {
 };
 
 test("two services that sell the last seat from different rows are serializable", async () => {
-  expect(Number((await raceBatches(lastSeat.batches, lastSeat)).orders)).toBeGreaterThan(1);
+  const { orders } = await raceBatches(lastSeat.batches, { ...lastSeat, search: usualSearch });
+  expect(Number(orders)).toBeGreaterThan(1);
 });
 
 function sell(id: string, tier: string): Operation {

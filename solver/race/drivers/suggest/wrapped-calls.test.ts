@@ -35,8 +35,14 @@ function createCall(...statements: readonly string[]): Call {
   };
 }
 
-/** Returns the verdicts of the candidates that wrap two calls. With `proxy`, the calls share one pool. */
-async function suggest(client: string, call: Call, other = call): Promise<string> {
+const increment: Call = (pool) => pool.query("update t set n = n + 1").then(Boolean);
+
+/**
+ * Races a call against an increment, or against itself in the nightly run, and returns the verdicts of the candidates
+ * that wrap the calls. With `proxy`, the calls share one pool.
+ */
+async function suggest(client: string, call: Call): Promise<string> {
+  const other = includesNightly ? call : increment;
   const database = client === "proxy" ? await openBrieflyWatchedDatabase() : undefined;
   const pool = database && new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool?.end());
@@ -149,8 +155,7 @@ test.for([true, ...nightly(false)])(
   "a call with a server-side cursor can be wrapped (described: %s)",
   async (describes) => {
     const call = createCursorCall(describes);
-    const increment: Call = (pool) => pool.query("update t set n = n + 1").then(Boolean);
-    expect(await suggest("proxy", call, includesNightly ? call : increment)).toMatch(
+    expect(await suggest("proxy", call)).toMatch(
       /committed +still fails\n.*read +holds, but \d+ need a retry/,
     );
   },
