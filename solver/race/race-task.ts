@@ -17,6 +17,7 @@ import { createRerunOptions, raceInput } from "./front-ends/command-race.ts";
 import { reportResult } from "./front-ends/command-report.ts";
 import { assertScanFlags, runScan } from "./front-ends/command-scan.ts";
 import { type RaceInput, readExpectedRace, readInput } from "./front-ends/race-input.ts";
+import { createTokenHider, hideValues } from "./front-ends/scan/redact.ts";
 import { createStatementSources } from "./result/diagnosis/sources.ts";
 import type { Schedule } from "./scheduler/schedule.ts";
 
@@ -32,8 +33,10 @@ export async function runRaceCommand(
   options: RaceCommandOptions,
   context: RaceCommandContext,
 ): Promise<number> {
+  let hide = (text: string) => text;
   try {
     const input = readInput(path, options, context);
+    hide = createInputHider(input);
     assertScanFlags(options);
     const schedule = readReplayFlag(options, input);
     assertSuggestFlags(options);
@@ -58,13 +61,20 @@ export async function runRaceCommand(
       context,
     );
     const rerunOptions = createRerunOptions(input, options, context);
-    if (options.suggest) await suggestFixes(race, { ...rerunOptions, sources, print: context.out });
+    if (options.suggest)
+      await suggestFixes(race, { ...rerunOptions, sources, hide, print: context.out });
     return status;
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
-    context.error(formatProblem(error, path));
+    context.error(hide(formatProblem(error, path)));
     return 2;
   }
+}
+
+/** Only a saved finding has tokens to hide. The user has written any other request. */
+function createInputHider(input: RaceInput): (text: string) => string {
+  const { title, calls = [], recording } = "settings" in input ? input.settings : {};
+  return createTokenHider(title, recording === undefined ? [] : calls);
 }
 
 function formatProblem({ line, message }: RaceProblem, path: string | undefined): string {
@@ -92,10 +102,15 @@ async function runReplay(
   options: RaceCommandOptions,
   context: RaceCommandContext,
 ): Promise<number> {
-  const print = "settings" in input ? context.error : undefined;
+  const hide = createInputHider(input);
+  const print = "settings" in input ? (text: string) => context.error(hide(text)) : undefined;
   if (isSandboxed()) print?.(sandboxDebuggerNote);
   const rerunOptions = createRerunOptions(input, options, context);
-  const { isPassing, text } = await replayRace({ schedule, print }, rerunOptions);
+  const rerun: typeof rerunOptions.rerun = async (level, mode) => {
+    const result = await rerunOptions.rerun(level, mode);
+    return { ...result, race: hideValues(result.race, hide) };
+  };
+  const { isPassing, text } = await replayRace({ schedule, print }, { ...rerunOptions, rerun });
   context.out(text);
   return isPassing ? 0 : 1;
 }

@@ -15,13 +15,16 @@ export type SuggestOptions = RerunOptions & {
   /** Receives the text in parts, since each candidate takes as long as a race. */
   readonly print: (text: string) => void;
   readonly sources: StatementSources;
+  /** Replaces the secrets in a text before it is shortened or printed. */
+  readonly hide?: (text: string) => string;
 };
 
 const labelWidth = "repeatable read".length + 2;
 
 /** Races the calls of a failed race again with each candidate fix, and prints the verdicts. */
 export async function suggestFixes(race: RaceResult, options: SuggestOptions): Promise<void> {
-  const { print, isStrict } = options;
+  const { isStrict, hide = String } = options;
+  const print = (text: string) => options.print(hide(text));
   const failure = findFirstFailure(race, isStrict);
   if (failure === undefined) return print("\nNo fix was tried, because no interleaving failed.\n");
   const analysis = analyzeFailure(race, failure);
@@ -69,10 +72,13 @@ function hasSeveralTransactions(analysis: FailureAnalysis): boolean {
 
 function renderCandidate(
   { label, verdict, lockedReads }: CandidateResult,
-  { width, sources }: SuggestOptions,
+  { width, sources, hide = String }: SuggestOptions,
 ): string {
   const indent = " ".repeat(labelWidth + 2);
-  const lock = (read: TracedStatement) => ({ ...read, text: addForUpdate(read.text) ?? read.text });
+  const lock = (read: TracedStatement) => ({
+    text: hide(addForUpdate(read.text) ?? read.text),
+    parameters: read.parameters.map((value) => (typeof value === "string" ? hide(value) : value)),
+  });
   const format = distinguishStatements(lockedReads.map(lock), Math.max(40, width - indent.length));
   const readLines = lockedReads.map((read) => {
     const location = locateStatement(read, sources);

@@ -105,12 +105,16 @@ test("a saved finding fails from another directory, hides its tokens in its outp
   expect(read(finding)).toMatch(/pin[\da-f]{4}/);
   expect(`${broken.out}${read("saved.json")}${read("saved.html")}`).not.toMatch(/pin[\da-f]{4}/);
   expect(broken).toMatchObject({ status: 1, out: expect.stringContaining("BROKEN") });
+  const replayed = await run(finding, { replay: /--replay (\S+)/.exec(broken.out)?.[1] });
+  expect(replayed).toMatchObject({ status: 1, error: expect.stringContaining("?code=(hidden") });
+  expect(`${replayed.out}${replayed.error}`).not.toMatch(/pin[\da-f]{4}/);
   const fix = "alter table members add unique (club, token), add role text default 'guest'";
   expect(await run(finding, {}, fix)).toMatchObject({ status: 0, error: "" });
 });
 
 test.for<[string, string, string]>([
   ['"status": 201', '"status": 200', "A never gets the recorded HTTP 200"],
+  ['"call": "A"', '"call": "renamed"', "No serial order ends with a call named renamed"],
   ...nightly<[string, string, string]>([
     '"changedTables": ["members"]',
     '"changedTables": ["clubs"]',
@@ -195,6 +199,7 @@ if (includesNightly) {
   test("a saved finding works with --suggest and --replay", async () => {
     const { out } = await run(finding, { suggest: true });
     expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
+    expect(out).toMatch(/club = '\(hidden \d\)'.* for update/);
     const replay = /--replay (\S+)/.exec(out)?.[1];
     expect(await run(finding, { replay })).toMatchObject({
       status: 1,

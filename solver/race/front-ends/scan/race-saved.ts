@@ -68,12 +68,16 @@ function assertRepeated(
   }
   if (hasRejection && !hasOtherStatus(outcomes, statuses))
     refuse("Neither request is rejected after the other any more", "/recording/hasRejection");
-  const write = skippedWrites.find((each) => writesWhenLast(race, each));
-  if (write !== undefined)
+  for (const write of skippedWrites) {
+    const writes = writesWhenLast(race, write);
+    if (writes === false) continue;
     refuse(
-      `${write.call} now changes ${write.table} even after the other request`,
+      writes
+        ? `${write.call} now changes ${write.table} even after the other request`
+        : `No serial order ends with a call named ${write.call}`,
       "/recording/skippedWrites",
     );
+  }
   const unchanged = changedTables.find((name) => !tables.some((table) => table.name === name));
   if (unchanged !== undefined)
     refuse(`The requests no longer change the table ${unchanged}`, "/recording/changedTables");

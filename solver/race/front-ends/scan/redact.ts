@@ -84,7 +84,7 @@ export function hideRaceTokens(race: ScannedRace): ScannedRace {
     requests: [first, requests[1] === requests[0] ? first : relabel(requests[1])],
     reason: reason && redact(reason),
     result: result && {
-      ...redactValues(result, redact, (rows) => rows),
+      ...hideValues(result, redact),
       source: { ...result.source, path: redact(result.source.path) },
     },
   };
@@ -104,21 +104,28 @@ export function redactRace(race: RaceResult, requests: readonly SecretSource[]):
 
 /** Redacts the race of a saved finding for a result or a report, as the scan would. */
 export function redactSavedRace(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
-  return redactRace(race, listSavedRequests(race, calls));
+  return redactRace(race, listSavedRequests(race.title, calls));
 }
 
-/** Prepares the race of a saved finding for printing, as `hideScanTokens` would. */
-export function hideSavedTokens(race: RaceResult, calls: readonly CallSettings[]): RaceResult {
-  const secrets = listSavedRequests(race, calls).flatMap(findUrlSecrets);
-  return redactValues(race, createSecretHider(secrets), (rows) => rows);
+/** Returns a function that hides the tokens of a saved finding's URLs in printed text, as `hideScanTokens` would. */
+export function createTokenHider(
+  title: string | undefined,
+  calls: readonly CallSettings[],
+): Redactor {
+  return createSecretHider(listSavedRequests(title, calls).flatMap(findUrlSecrets));
+}
+
+/** Prepares a race for printing. Hiding must come first, because the text shortens and wraps values. */
+export function hideValues(race: RaceResult, hide: Redactor): RaceResult {
+  return redactValues(race, hide, (rows) => rows);
 }
 
 /** The title of a saved finding has its routes. */
 function listSavedRequests(
-  race: RaceResult,
+  title: string | undefined,
   calls: readonly CallSettings[],
 ): readonly SecretSource[] {
-  const routes = race.title?.match(/[A-Z]+ \/\S*/g) ?? [];
+  const routes = title?.match(/[A-Z]+ \/\S*/g) ?? [];
   return calls.flatMap((call, index) =>
     "method" in call ? { ...call, route: routes[index] ?? routes[0] ?? "" } : [],
   );
