@@ -38,11 +38,14 @@ function createCall(...statements: readonly string[]): Call {
 const increment: Call = (pool) => pool.query("update t set n = n + 1").then(Boolean);
 
 /**
- * Races a call against an increment, or against itself in the nightly run, and returns the verdicts of the candidates
- * that wrap the calls. With `proxy`, the calls share one pool.
+ * Returns the verdicts of the candidates that wrap two calls. By default, the second call is an increment, except in
+ * the nightly run. With `proxy`, the calls share one pool.
  */
-async function suggest(client: string, call: Call): Promise<string> {
-  const other = includesNightly ? call : increment;
+async function suggest(
+  client: string,
+  call: Call,
+  other = includesNightly ? call : increment,
+): Promise<string> {
   const database = client === "proxy" ? await openBrieflyWatchedDatabase() : undefined;
   const pool = database && new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool?.end());
@@ -120,7 +123,7 @@ const retryInside: Call = async (pool) => {
 test.for(["pool", ...nightly("proxy")])(
   "a wrapped call (%s) needs a retry although it has caught the serialization failure of its own transaction",
   async (client) => {
-    expect(await suggest(client, retryInside)).toMatch(fixed);
+    expect(await suggest(client, retryInside, retryInside)).toMatch(fixed);
   },
 );
 
