@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { type TestProject, testProjects } from "./scripts/test-projects.ts";
 import { testV8Flags } from "./tests/support/v8-flags.ts";
 
 /** The slowest test files of each project, slowest first. */
@@ -94,7 +95,7 @@ class SlowestFirstSequencer extends BaseSequencer {
       return index === -1 ? slowestFiles.length : index;
     };
     const getProjectRank = ({ project }: TestSpecification) =>
-      Object.keys(nodeProjects).indexOf(project.name);
+      testProjects.findIndex(({ name }) => name === project.name);
     return (await super.sort(files)).sort(
       (left, right) =>
         getProjectRank(left) - getProjectRank(right) || getRank(left) - getRank(right),
@@ -108,9 +109,6 @@ class SlowestFirstSequencer extends BaseSequencer {
  */
 const timeoutMs = 600_000;
 
-/** Test files that mock a module, which requires Vite. */
-const viteOnlyFiles = ["solver/bosatsu/package-interface.test.ts"];
-
 /** A larger heap needs fewer full garbage collections. */
 const largeHeap = [
   "--min-semi-space-size=32",
@@ -119,29 +117,10 @@ const largeHeap = [
   "--no-memory-reducer",
 ];
 
-/** For tests that start many processes: each start forks the worker, at a cost that grows with its memory. */
 const smallHeap = ["--max-semi-space-size=8"];
 
-/**
- * For tests that wait more than half of their time, for an application or for background queries. They run last, on
- * more workers.
- */
+/** A runner of several projects runs the tests that mostly wait last, on more workers. */
 const mostlyWaiting = { maxWorkers: 2 * availableParallelism() + 2, sequence: { groupOrder: 1 } };
-
-/** The projects whose tests Node loads without Vite. Those without `scheduling` run in this order. */
-const nodeProjects: Readonly<Record<string, NodeProject>> = {
-  engine: { directories: "engine", heap: smallHeap },
-  site: { directories: "tests/site", heap: largeHeap },
-  commands: { directories: "{bench,scripts,tests}", heap: smallHeap },
-  race: { directories: "solver/race", heap: smallHeap, scheduling: mostlyWaiting },
-  others: { directories: "{integrations,ledger,lib,site,solver}", heap: largeHeap },
-};
-
-type NodeProject = {
-  readonly directories: string;
-  readonly heap: string[];
-  readonly scheduling?: typeof mostlyWaiting;
-};
 
 // Everything runs in Node, and the browser tests drive real browsers themselves. Files share one process per core, so
 // a test must restore any process state that it changes. Node loads the sources itself, as it does for users, because
@@ -158,32 +137,21 @@ export default defineConfig({
     // Tests often wait for a server or a browser, so two more workers keep the cores busy.
     maxWorkers: availableParallelism() + 2,
     sequence: { sequencer: SlowestFirstSequencer },
-    // A file belongs to the first project that matches it. `scripts/test.ts` runs the first while the site is being built.
-    projects: [
-      ...Object.keys(nodeProjects).map(createNodeProject),
-      { extends: true, test: { name: "vite", include: viteOnlyFiles } },
-    ],
+    projects: testProjects.map(createProject),
   },
 });
 
-function createNodeProject(name: string, index: number): TestProjectInlineConfiguration {
-  const patterns = Object.values(nodeProjects).map(
-    ({ directories }) => `${directories}/**/*.test.ts`,
-  );
+function createProject(project: TestProject, index: number): TestProjectInlineConfiguration {
+  const patterns = testProjects.map(({ files }) => `${files}.test.ts`);
   return {
     extends: true,
     test: {
-      name,
-      ...nodeProjects[name]?.scheduling,
-      execArgv: nodeProjects[name]?.heap ?? [],
+      name: project.name,
+      ...(project.mostlyWaits && mostlyWaiting),
+      execArgv: project.heap === "large" ? largeHeap : smallHeap,
       include: patterns.slice(index, index + 1),
-      exclude: [
-        "**/node_modules/**",
-        ...patterns.slice(0, index),
-        ...viteOnlyFiles,
-        ...excludedFiles,
-      ],
-      experimental: { viteModuleRunner: false, nodeLoader: false },
+      exclude: ["**/node_modules/**", ...patterns.slice(0, index), ...excludedFiles],
+      experimental: project.needsVite ? {} : { viteModuleRunner: false, nodeLoader: false },
     },
   };
 }

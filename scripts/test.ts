@@ -14,6 +14,7 @@ import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { type FileDurations, formatSlowestFiles } from "./test-durations.ts";
 import { getTestEnvironment } from "./test-environment.ts";
 import { installBuildPrograms, installTestPrograms } from "./test-programs.ts";
+import { type TestProject, testProjects } from "./test-projects.ts";
 import {
   forbidsSkips,
   getBubblewrapHint,
@@ -23,8 +24,8 @@ import {
 } from "./test-report.ts";
 
 // Runs everything that a change must pass. The site is built from scratch under a base path, and then Vitest runs
-// every suite, including the linters and the browser tests. The engine's tests need no site, so a second
-// runner starts them during the build. With arguments, a single runner starts after the build and receives them.
+// every suite, including the linters and the browser tests. The engine's tests need no site, so they
+// start during the build. With arguments, a single runner starts after the build and receives them.
 
 const siteDirectory = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
@@ -38,8 +39,11 @@ type RunnerResult = ProcessResult & {
 };
 
 type RunOptions = {
-  /** Collects the output for the caller, since two programs would garble each other's output on a terminal. */
-  readonly captureOutput?: boolean;
+  /**
+   * Keeps the process off the terminal, where two programs would garble each other's output. Its output is printed as it
+   * arrives, or collected for the caller.
+   */
+  readonly output?: "forward" | "collect";
   readonly signal?: AbortSignal;
 };
 
@@ -68,7 +72,9 @@ async function testEverything(args: readonly string[]): Promise<number> {
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
   );
   await installActionlint();
-  const earlyRunners = isFullRun ? [runEngineTests(controller.signal)] : [];
+  const earlyRunners = testProjects
+    .filter(({ name }) => isFullRun && name === "engine")
+    .map((project) => runProject(project, { output: "collect", signal: controller.signal }));
   const buildResult = await pendingBuild;
   if (buildResult.status !== 0) {
     controller.abort();
@@ -77,18 +83,33 @@ async function testEverything(args: readonly string[]): Promise<number> {
   }
   process.env["CHROME_PATH"] = requireChromium();
   process.env["FIREFOX_PATH"] = findBrowser(firefox) ?? "";
-  const mainRunner = runTests("test", isFullRun ? ["--project=!engine"] : args);
+
   return printSummary(
-    await Promise.all([...earlyRunners, mainRunner]),
+    await Promise.all([...earlyRunners, ...startMainRunners(args)]),
     forbidsSkips(process.env, args),
   );
 }
 
-/** Runs the engine's tests, which use the CPU time that the build leaves idle. */
-function runEngineTests(signal: AbortSignal): Promise<RunnerResult> {
-  const workers = Math.ceil(availableParallelism() / 2);
-  const args = ["--project=engine", `--maxWorkers=${workers}`];
-  return runTests("engine-test", args, { captureOutput: true, signal });
+/** Starts the tests that run after the build. */
+function startMainRunners(args: readonly string[]): readonly Promise<RunnerResult>[] {
+  if (args.length > 0) return [runTests("test", args)];
+  // With the nightly tests, the projects differ too much in length to run side by side.
+  if (process.env["TEST_ALL"] !== undefined) return [runTests("test", ["--project=!engine"])];
+  return testProjects
+    .filter(({ name }) => name !== "engine")
+    .map((project) => runProject(project, { output: "forward" }));
+}
+
+/**
+ * Runs a project on a few workers of its own. A single runner would spread each project over all of its workers, and
+ * each of them would load and optimise the same code, and start its own browsers and servers.
+ */
+function runProject(
+  { name, mostlyWaits }: TestProject,
+  options: RunOptions,
+): Promise<RunnerResult> {
+  const workers = Math.ceil(availableParallelism() / (mostlyWaits ? 1 : 2));
+  return runTests(`${name}-test`, [`--project=${name}`, `--maxWorkers=${workers}`], options);
 }
 
 /** Runs the test runner, which writes `build/<name>-report.json` and `build/<name>-durations.json`. */
@@ -143,19 +164,19 @@ function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): num
   return runners.every(({ status, report }) => status === 0 && report?.success) ? 0 : 1;
 }
 
-function run(
-  args: readonly string[],
-  { captureOutput = false, signal }: RunOptions = {},
-): Promise<ProcessResult> {
+function run(args: readonly string[], { output, signal }: RunOptions = {}): Promise<ProcessResult> {
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    stdio: captureOutput ? ["ignore", "pipe", "pipe"] : "inherit",
+    stdio: output === undefined ? "inherit" : ["ignore", "pipe", "pipe"],
   });
   killOnExit(child, "TERM");
   signal?.addEventListener("abort", () => child.kill());
   const chunks: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr]) {
-    stream?.on("data", (chunk: Buffer) => chunks.push(chunk));
+    stream?.on("data", (chunk: Buffer) => {
+      if (output === "collect") chunks.push(chunk);
+      else process.stdout.write(chunk);
+    });
   }
   return new Promise((resolve, reject) => {
     child.on("error", reject);
