@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, lstatSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, lstatSync, mkdirSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import { resolveRealPath } from "../paths/real-path.ts";
 
 // Finds the repository that answers for a file, and runs git there. Files are absolute paths without links.
@@ -14,6 +15,9 @@ type Question<Answer> = (
   git: GitRunner,
   names: readonly string[],
 ) => ReadonlyMap<string, Answer> | undefined;
+
+/** The empty repository of this process, since one command asks many questions. */
+let emptyRepository: string | undefined;
 
 /** Returns the path of each link on the way to a file, followed by its real path. The file need not exist. */
 export function listResolvedPaths(name: string, root: string): readonly string[] {
@@ -74,7 +78,7 @@ export function askAboutRules<Answer>(
     [...groups].flatMap(([top, members]) => {
       const names = members.map((file) => path.relative(top, file));
       const own = findRepository(top) === top ? ask(createGitRunner(top), names) : undefined;
-      const answers = own ?? withEmptyRepository(top, (git) => ask(git, names));
+      const answers = own ?? ask(openEmptyRepository(top), names);
       if (answers === undefined) return members.map((file) => [file, fallback] as const);
       return [...answers].map(([name, answer]) => [path.join(top, name), answer] as const);
     }),
@@ -120,20 +124,19 @@ export function runGit(cwd: string, args: readonly string[], input: string | Buf
   return spawnSync("git", args, { cwd, env, input, maxBuffer: Infinity });
 }
 
-/** Applies the rule files of a working tree through an empty temporary repository. */
-function withEmptyRepository<Result>(top: string, work: (git: GitRunner) => Result): Result {
-  const empty = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
-  try {
-    createGitRunner(empty)(["init", "--quiet", "--bare", "--template="]);
-    mkdirSync(path.join(empty, "info"), { recursive: true });
-    for (const name of ["info/exclude", "info/attributes"]) {
-      const file = path.join(top, ".git", name);
-      if (existsSync(file)) copyFileSync(file, path.join(empty, name));
-    }
-    return work(createGitRunner(top, [`--git-dir=${empty}`, `--work-tree=${top}`]));
-  } finally {
-    rmSync(empty, { recursive: true, force: true });
+/** Returns a runner that applies the rule files of a working tree through an empty repository, until the next call. */
+function openEmptyRepository(top: string): GitRunner {
+  if (emptyRepository === undefined || !existsSync(path.join(emptyRepository, "HEAD"))) {
+    emptyRepository = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-rules-"));
+    createGitRunner(emptyRepository)(["init", "--quiet", "--bare", "--template="]);
+    mkdirSync(path.join(emptyRepository, "info"), { recursive: true });
   }
+  for (const name of ["info/exclude", "info/attributes"]) {
+    const [file, copy] = [path.join(top, ".git", name), path.join(emptyRepository, name)];
+    rmSync(copy, { force: true });
+    if (existsSync(file)) copyFileSync(file, copy);
+  }
+  return createGitRunner(top, [`--git-dir=${emptyRepository}`, `--work-tree=${top}`]);
 }
 
 function isLink(file: string): boolean {

@@ -54,6 +54,14 @@ test.for(["a repository", "a repository that git cannot open"])(
   },
 );
 
+test("the local rules of a repository that git cannot open do not apply to the next project", () => {
+  createFiles();
+  write(".git/HEAD", "damaged");
+  expect(findPrivateFiles(["local.csv"], root).size).toBe(1);
+  write("../other/local.csv", "");
+  expect(findPrivateFiles(["local.csv"], inRoot("../other")).size).toBe(0);
+});
+
 test("without a repository, attributes still apply and no file is tracked", () => {
   createFiles();
   fs.rmSync(inRoot(".git"), { recursive: true });
