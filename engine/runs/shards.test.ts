@@ -49,7 +49,7 @@ function edit(file: string, from: string | RegExp, to: string): void {
 }
 
 test("joined shards have the manifest's order and reproduce its text", async () => {
-  const { comparisons, after, sameText, executions } = await joinedAfter(() => undefined);
+  const { comparisons, after, sameText, executions } = await joinShards(saved, () => undefined);
   expect(comparisons.map(({ run, verdict }) => [run.id, verdict])).toEqual(
     manifest.runs.map(({ id }) => [id, "good"]),
   );
@@ -129,7 +129,7 @@ test.for([
 
 test("a single shard is joined from the directory into which it was unpacked", async () => {
   const all = mkdtempSync(path.join(scratch, "one-"));
-  const executions = new Map((await joinedAfter(() => undefined)).executions);
+  const executions = new Map((await joinShards(saved, () => undefined)).executions);
   await saveShard(all, { executions, before: manifest });
   const { comparisons } = await joinShards(all, () => undefined);
   expect(comparisons.every(({ verdict }) => verdict === "good")).toBe(true);

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { runLedgerCommand } from "./ledger-commands.ts";
 
 const read = (file: string): string => readFileSync(file, "utf8");
@@ -19,7 +20,7 @@ test("every ledger run that needs no server is marked as repeatable in a browser
   expect(ledgerRuns.filter(({ browser }) => browser?.worker !== "ledger")).toEqual([]);
 });
 
-test.each(sampleRuns)(
+test.each(includesNightly ? sampleRuns : sampleRuns.slice(0, 1))(
   "the browser's command runner reproduces the expected outputs of the ledger run $id",
   async (run) => {
     // A manifest lists a run's inputs under `materials` and its outputs under `products`.

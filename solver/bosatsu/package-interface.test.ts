@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { includesNightly } from "../../tests/support/nightly.ts";
 import { compile } from "./compile.ts";
 import { evaluate } from "./evaluate/evaluate.ts";
 import { createLibraryExternals } from "./evaluate/externals.ts";
@@ -56,7 +57,9 @@ test("compiling with precompiled interfaces gives the same results as without", 
   vi.doMock("./library/interfaces.ts", () => ({ libraryInterfaces: interfaces }));
   const { compile: compileWithInterfaces } = await import("./compile.ts");
   const directory = join(import.meta.dirname, "../../content/demos/language");
-  const demos = readdirSync(directory).map((name): Source => {
+  // The build compiles every demo with the interfaces.
+  const names = includesNightly ? readdirSync(directory) : ["library-json.bosatsu"];
+  const demos = names.map((name): Source => {
     return { path: name, text: readFileSync(join(directory, name), "utf8") };
   });
   const invalidSource: Source = {

@@ -15,9 +15,11 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
+import { runInProcess } from "../../tests/support/run-in-process.ts";
+import { shellProgram } from "../shell-commands.ts";
 import { connect } from "./database/session.ts";
 
-/** These tests run the real program as a child process, in its own temporary directory. */
+/** These tests run the real program in its own temporary directory. */
 
 const mainPath = fileURLToPath(new URL("../main.ts", import.meta.url));
 const demosDirectory = fileURLToPath(new URL("../../content/demos/race/", import.meta.url));
@@ -46,10 +48,11 @@ test("a broken rule makes the command print the simplest failing interleaving an
   });
 });
 
-test("--expect warns when the results match because neither race was decided", () => {
-  const race = ["last-ticket.sql", "--runs", "1"];
-  runRaceCommand(...race, "--result", "undecided.json");
-  expect(runRaceCommand(...race, "--expect", "undecided.json")).toMatchObject({
+test("--expect warns when the results match because neither race was decided", async () => {
+  const race = (...flags: readonly string[]) =>
+    runInProcess(shellProgram, {}, ["race", "last-ticket.sql", "--runs", "1", ...flags], directory);
+  await race("--result", "undecided.json");
+  expect(await race("--expect", "undecided.json")).toMatchObject({
     status: 0,
     stderr: expect.stringContaining("the race is not decided"),
   });

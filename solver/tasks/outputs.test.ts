@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import {
   cpSync,
   linkSync,
@@ -14,8 +13,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { runInProcess } from "../../tests/support/run-in-process.ts";
+import { shellProgram } from "../shell-commands.ts";
 
-// Runs commands as processes in a directory with the files of two demos. An output never overwrites an input or
+// Runs commands in a directory with the files of two demos. An output never overwrites an input or
 // another output, and a command writes all of its outputs or none.
 
 const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -42,10 +43,7 @@ const snapshotFiles = (): ReadonlyMap<string, string> =>
   );
 
 function yichus(commandLine: string) {
-  return spawnSync(process.execPath, [resolvePath("../main.ts"), ...commandLine.split(" ")], {
-    cwd: directory,
-    encoding: "utf8",
-  });
+  return runInProcess(shellProgram, {}, commandLine.split(" "), directory);
 }
 
 const ledger = "ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu";
@@ -59,9 +57,9 @@ describe("a conflicting or unwritable output is rejected, and no file changes", 
     [`${admit} --carry x.json --result x.json`, "it is used for two outputs"],
     [`${admit} --carry none/q.json --result r.json`, "no such file or directory"],
     [`interleave ${account} --scenario apart.json --result ./apart.json`, "the input apart.json"],
-  ])("rejects: yichus %s", (commandLine, message) => {
+  ])("rejects: yichus %s", async (commandLine, message) => {
     const before = snapshotFiles();
-    const { status, stdout, stderr } = yichus(commandLine);
+    const { status, stdout, stderr } = await yichus(commandLine);
     expect({ status, stdout, stderr }).toEqual({
       status: 2,
       stdout: "",
@@ -71,12 +69,12 @@ describe("a conflicting or unwritable output is rejected, and no file changes", 
   });
 });
 
-test("interleave can write its result into the source directory repeatedly, but not over a source file", () => {
+test("interleave can write its result into the source directory repeatedly, but not over a source file", async () => {
   mkdirSync(join(directory, "all"));
   for (const name of account.split(" "))
     renameSync(join(directory, name), join(directory, "all", name));
   const commandLine = "interleave all --scenario apart.json --result all/r.json";
-  expect([yichus(commandLine).status, yichus(commandLine).status]).toEqual([1, 1]);
-  const { stderr } = yichus(commandLine.replace("all/r.json", "linked/all/account.bosatsu"));
+  expect([(await yichus(commandLine)).status, (await yichus(commandLine)).status]).toEqual([1, 1]);
+  const { stderr } = await yichus(commandLine.replace("all/r.json", "linked/all/account.bosatsu"));
   expect(stderr).toContain("it would overwrite the input all/account.bosatsu;");
 });

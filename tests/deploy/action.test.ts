@@ -19,6 +19,7 @@ import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
 import { installedPackages } from "../release/installed-packages.ts";
+import { includesNightly } from "../support/nightly.ts";
 
 // Runs the steps of this repository's GitHub Action in a separate sample project, against a local mock of the GitHub
 // API.
@@ -160,13 +161,26 @@ type ActionOptions = {
   readonly token?: string;
   readonly repository?: string;
   readonly event?: string;
+  readonly usesNpx?: boolean;
   readonly inputs?: Readonly<Record<string, string>>;
 };
+
+/** Returns the action with a direct call of the installed command, because npx takes longer than the command. */
+function readActionWithoutNpx(): ReturnType<typeof readAction> {
+  const text = JSON.stringify(readAction(root));
+  return JSON.parse(text.replace("npx --no -- ", `${project}/node_modules/.bin/`));
+}
 
 /** Runs the action for one of the pull requests, and returns its outputs, summary and log. */
 function runOnPullRequest(
   name: string,
-  { token = "writes", repository, event = "pull_request", inputs }: ActionOptions = {},
+  {
+    token = "writes",
+    repository,
+    event = "pull_request",
+    inputs,
+    usesNpx = includesNightly,
+  }: ActionOptions = {},
 ) {
   git("checkout", "--quiet", "--force", `merge-${name}`);
   const files = mkdtempSync(path.join(scratch, "files-"));
@@ -175,7 +189,7 @@ function runOnPullRequest(
   const pull_request = { number: 7, head, base: { ref: "trunk" } };
   writeFileSync(eventFile, JSON.stringify({ pull_request }));
   const { ok, outputs } = runAction(
-    readAction(root),
+    usesNpx ? readAction(root) : readActionWithoutNpx(),
     { token, ...inputs },
     {
       directory: project,
@@ -186,6 +200,7 @@ function runOnPullRequest(
       environment: {
         PATH: process.env["PATH"] ?? "",
         HOME: files,
+        NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"] ?? "",
         CI: "true",
         GITHUB_ACTIONS: "true",
         GITHUB_API_URL: apiUrl,
@@ -243,7 +258,7 @@ test("a run that the runner cannot execute fails the job, unless allow-unavailab
 });
 
 test("a project in a subdirectory gets annotation paths from the repository root, and a comment that names it", async () => {
-  const { log } = runOnPullRequest("subdirectory", { inputs: { folder: "one" } });
+  const { log } = runOnPullRequest("subdirectory", { inputs: { folder: "one" }, usesNpx: true });
   expect(log).toContain("file=one/accepted/sales/sum/sum.json,line=2");
   const [comment] = (await fetchMockState()).comments;
   expect(comment?.body).toMatch(/^<!-- receipts: results of one in .*\n## Results in `one`\n/);

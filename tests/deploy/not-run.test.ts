@@ -10,7 +10,7 @@ import { copyRepository, getInheritedEnv, root } from "../support/repository-cop
 // Tests the pages of a build that did not execute the runs shown on the home page and in a post's opening figure.
 
 const notRunIds = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
-const copy = copyRepository("not-run");
+const copy = copyRepository("checkout");
 let server: ChildProcess | undefined;
 let origin = "";
 let reproducedCount = 0;

@@ -1,25 +1,25 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { includesNightly, nightly } from "../support/nightly.ts";
-import {
-  copyRepository,
-  type RepositoryCopy,
-  readFileTree,
-  root,
-} from "../support/repository-copy.ts";
+import { copyRepository, readFileTree, root } from "../support/repository-copy.ts";
 
 const batchPath = "content/demos/admission/batch-sample.json";
 
-/** The copy of the running `describe` block. */
-let copy: RepositoryCopy;
-afterAll(() => copy.remove());
+const environment: Record<string, string> = {};
+const copy = copyRepository("checkout", environment);
+afterAll(copy.remove);
 
-function useFreshCopy(environment: Readonly<Record<string, string>> = {}): void {
+/** Gives the running `describe` block the original manifest and no artifacts. */
+function useFreshManifest(): void {
   beforeAll(() => {
-    copy = copyRepository("checkout", environment);
+    copyFileSync(
+      path.join(root, "deploy-manifest.json"),
+      path.join(copy.directory, "deploy-manifest.json"),
+    );
+    rmSync(path.join(copy.directory, "artifacts"), { recursive: true, force: true });
   });
 }
 
@@ -44,7 +44,7 @@ function keepOnlyRuns(directory: string, ...ids: readonly string[]): void {
 
 // A run's verdict is `good` if its outputs match the accepted (recorded) outputs, and `bad` if they differ.
 describe("rerunning after a change to something other than the inputs", () => {
-  useFreshCopy();
+  useFreshManifest();
 
   /** Reruns the run while one file of the copy is changed, and returns the result. */
   function rerunWith(name: string, change: (text: string) => string) {
@@ -90,7 +90,7 @@ describe("rerunning after a change to something other than the inputs", () => {
 });
 
 describe("rerun with an invalid manifest", () => {
-  useFreshCopy();
+  useFreshManifest();
   const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
 
   test.each([
@@ -120,8 +120,7 @@ describe("rerun with an invalid manifest", () => {
 });
 
 describe("a changed amount in the sample batch", () => {
-  const environment: Record<string, string> = {};
-  useFreshCopy(environment);
+  useFreshManifest();
   const original = readFileSync(path.join(root, batchPath), "utf8");
   const before = /"amount": "?(\d+)"?/.exec(original)?.[1] ?? "";
   const after = String(Number(before) + 1);
@@ -220,7 +219,11 @@ describe("a changed amount in the sample batch", () => {
 });
 
 describe("a machine without PostgreSQL", () => {
-  useFreshCopy({ POSTGRES_BINDIR: "/nowhere" });
+  useFreshManifest();
+  beforeAll(() => {
+    environment["POSTGRES_BINDIR"] = "/nowhere";
+    return () => delete environment["POSTGRES_BINDIR"];
+  });
   const only = ["--only", "interleaving/executed/"];
 
   test("reports each run that needs PostgreSQL as unavailable, and uses its accepted outputs", () => {

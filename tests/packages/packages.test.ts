@@ -104,7 +104,7 @@ describe.each(programs)("%s, installed from its package into an empty directory"
       "--typeRoots",
       path.resolve("node_modules/@types"),
     ];
-    const language = ["--strict", "--target", "es2022", "--module", "nodenext"];
+    const language = ["--strict", "--target", "es2022", "--lib", "es2022", "--module", "nodenext"];
     const run = (...args: readonly string[]) => {
       // The example reads files from this directory.
       const options = { cwd: path.join(packageDirectory(), "example"), encoding: "utf8" } as const;

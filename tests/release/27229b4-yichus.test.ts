@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump, fixtureLines } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { nightly, startPostgres } from "./support.ts";
+import { includesNightly, nightly, startPostgres } from "./support.ts";
 
 const { run } = installedPackages("yichus");
 
@@ -90,11 +90,13 @@ describe("a race of release 27229b4", () => {
     expect(listLines(yichus("race deposit.sql", 1).stdout)).toEqual(["9", "17", "10"]);
   });
 
-  // A schedule that no longer fits exits with code 2.
-  test.each(fixtureLines("27229b4/yichus/race/schedules.txt"))(
-    "still fails with its stored schedule: %s",
-    (args) => {
-      openFixture("race").yichus(`race ${args}`, 1);
-    },
+  // Every second schedule adds an option to the one before it.
+  const schedules = fixtureLines("27229b4/yichus/race/schedules.txt").filter(
+    (_, index) => includesNightly || index % 2 === 1,
   );
+
+  // A schedule that no longer fits exits with code 2.
+  test.each(schedules)("still fails with its stored schedule: %s", (args) => {
+    openFixture("race").yichus(`race ${args}`, 1);
+  });
 });

@@ -4,7 +4,7 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { copyOfFixture, fixturePath, fixtureText, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { nightly } from "./support.ts";
+import { includesNightly, nightly } from "./support.ts";
 
 const { run } = installedPackages("receipts");
 
@@ -82,9 +82,11 @@ describe("a copy published by release e06da01", () => {
     expect(receipts("audit ../published", 1)).toContain(file);
   });
 
-  test("exits with code 2 from audit --rerun, because one run has a withheld input", () => {
-    const report = openProject().receipts("audit ../published --rerun --format json", 2);
-    const problems = JSON.stringify(JSON.parse(report).problems);
-    expect([...new Set(problems.match(/\b(?:sales|staff)\/\w+/g))]).toEqual(["staff/bonus"]);
-  });
+  // A further version of the copy that `27229b4-receipts.test.ts` reruns.
+  if (includesNightly)
+    test("exits with code 2 from audit --rerun, because one run has a withheld input", () => {
+      const report = openProject().receipts("audit ../published --rerun --format json", 2);
+      const problems = JSON.stringify(JSON.parse(report).problems);
+      expect([...new Set(problems.match(/\b(?:sales|staff)\/\w+/g))]).toEqual(["staff/bonus"]);
+    });
 });

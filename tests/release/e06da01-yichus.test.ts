@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump, fixtureText } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { nightly, startPostgres } from "./support.ts";
+import { includesNightly, nightly, startPostgres } from "./support.ts";
 
 const { run } = installedPackages("yichus");
 
@@ -115,10 +115,12 @@ test.each([
   },
 );
 
-test("the application settings of release e06da01 still find the race", () => {
-  const { status, stdout, stderr } = openFixture("application").yichus(
-    "race shop.json --no-sandbox --first",
-  );
-  expect(status, stderr).toBe(1);
-  expect(stdout).toContain("one ticket is sold once");
-});
+// A further version of the settings that `27229b4-yichus.test.ts` races.
+if (includesNightly)
+  test("the application settings of release e06da01 still find the race", () => {
+    const { status, stdout, stderr } = openFixture("application").yichus(
+      "race shop.json --no-sandbox --first",
+    );
+    expect(status, stderr).toBe(1);
+    expect(stdout).toContain("one ticket is sold once");
+  });

@@ -8,7 +8,7 @@ const cards = listSiteFiles().filter((name) => /^cards\/.*\.png$/.test(name));
 function renderPixels(name: string): readonly number[] {
   const png = readSiteFile(name).toString("base64");
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="158"><image width="300" height="158" href="data:image/png;base64,${png}"/></svg>`;
-  const { pixels } = new Resvg(svg).render();
+  const { pixels } = new Resvg(svg, { font: { loadSystemFonts: false } }).render();
   return Array.from({ length: pixels.length / 4 }, (_, index) => pixels.readUIntBE(index * 4, 3));
 }
 

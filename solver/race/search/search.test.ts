@@ -317,8 +317,11 @@ test("a lost update is found within five runs with the `first` option, and a sea
 test("onViolation is called once while a long race is still running", async () => {
   const earlyResults: RaceResult[] = [];
   const onViolation = (result: RaceResult) => void earlyResults.push(result);
+  const call = sendStatements(...Array(4).fill("update c set n = n + 1"));
   const options = {
-    ...createTenStatementRace((readValue) => `${readValue + 1}`),
+    schema: counterSchema,
+    calls: { ana: call, ben: call },
+    rule: () => false,
     runs: 22,
     onViolation,
   };

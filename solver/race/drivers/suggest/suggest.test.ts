@@ -47,7 +47,7 @@ Unverified: Compute the new value in the UPDATE itself, or repeat the value that
 });
 
 test("a fix that needs a retry still fails with --strict", async () => {
-  const fixes = await suggest(countedUpdate, { strict: true });
+  const fixes = await suggest(countedUpdate, { strict: true, first: true });
   expect(fixes).toMatch(/repeatable read +still fails: .* in strict mode 22 need a retry/);
   expect(fixes).toMatch(/FOR UPDATE +holds in all/);
 });
@@ -127,9 +127,9 @@ if (includesNightly)
 
 test("a candidate is not decided if it makes one call fail in every interleaving", async () => {
   const guard = "select 1 / (current_setting('transaction_isolation') <> 'serializable')::int;";
-  expect(await suggest(countedUpdate.replace("commit;", `${guard} commit;`))).toMatch(
-    /serializable +not decided: ana fails in every interleaving/,
-  );
+  expect(
+    await suggest(countedUpdate.replace("commit;", `${guard} commit;`), { first: true }),
+  ).toMatch(/serializable +not decided: ana fails in every interleaving/);
 });
 
 test("no fix is tried if the race passes, or if a serial order fails too", async () => {
@@ -200,7 +200,11 @@ test("the proxy adds FOR UPDATE to a statement that is already prepared, and lea
   const database = await openBrieflyWatchedDatabase();
   const pool = new pg.Pool({ connectionString: database.url });
   onTestFinished(() => pool.end());
-  const calls = { ana: () => increment(pool), ben: () => increment(pool) };
+  const incrementAtOnce = () => pool.query("update counter set n = n + 1").then(Boolean);
+  const calls = {
+    ana: () => increment(pool),
+    ben: includesNightly ? () => increment(pool) : incrementAtOnce,
+  };
   const message = await getMessage({ ...counterRace, database, calls, suggest: true });
   expect(getFixes(message)).toMatch(/repeatable read +holds, but \d+ need a retry/);
   expect(getFixes(message)).toMatch(/FOR UPDATE +holds in all/);

@@ -99,10 +99,11 @@ const cases = {
   ],
 } as const;
 
+// `npm test` has the first two cases, and the test of cursors wraps a call through the proxy.
 const rows = Object.entries(cases).flatMap(([title, [statements, expected]], index) =>
-  ["proxy", "pool"].flatMap((client, clientIndex) => {
+  ["proxy", "pool"].flatMap((client) => {
     const row = { client, title, statements, expected };
-    return index === clientIndex ? [row] : nightly(row);
+    return index < 2 && client === "pool" ? [row] : nightly(row);
   }),
 );
 

@@ -105,6 +105,14 @@ const sendStatements =
     }
   };
 
+/** A purchase with few interleavings. */
+const orderOnce = (...statementsBefore: readonly string[]) =>
+  sendStatements(
+    ...statementsBefore,
+    "insert into orders select 'x' where not exists (table orders)",
+    "commit",
+  );
+
 test.for([
   ...nightly(
     ["a check-then-write race", forBothCalls(buyTicket()), "read committed"],
@@ -218,12 +226,12 @@ test("the configured isolation level still applies after RESET ALL, but a level 
   const raceAfterStatement = (text: string) =>
     runRace({
       isolation: "serializable",
-      calls: forBothCalls(buyTicket({ statementsBeforeRead: [text, "begin"] })),
+      calls: forBothCalls(orderOnce(text, "begin")),
     });
-  expect(getCounts(await raceAfterStatement("reset all"))).toEqual(["0 of 24"]);
+  expect(getCounts(await raceAfterStatement("reset all"))).toEqual(["0 of 6"]);
   const setLevelSql = "set session characteristics as transaction isolation level read committed";
   const overridden = await raceAfterStatement(setLevelSql);
-  expect(getCounts(overridden)).toEqual(["22 of 24"]);
+  expect(getCounts(overridden)).toEqual(["4 of 6"]);
   expect(getNotes(overridden).join()).toContain("(read committed), which overrides serializable");
 });
 
@@ -242,11 +250,9 @@ test.for([
   "an isolation level that a client gets from %s applies, even after RESET ALL",
   async ([, sql, options]) => {
     const pool = createPool(database.url, options);
-    const calls = forBothCalls((_, name) =>
-      buyTicket({ statementsBeforeRead: ["reset all", "begin"] })(pool, name),
-    );
+    const calls = forBothCalls(() => orderOnce("reset all", "begin")(pool));
     const result = await runRace({ schema: `${schema}; ${sql}`, calls });
-    expect(getCounts(result)).toEqual(["0 of 24"]);
+    expect(getCounts(result)).toEqual(["0 of 6"]);
     expect(getNotes(result).join()).toContain("(serializable), which overrides read committed");
   },
 );
@@ -408,15 +414,15 @@ test("a shared client keeps its connections from one race to the next, and may r
   const overrides = { schema: () => pool.query(schema) };
   const broken = await runRace({
     ...overrides,
-    calls: forBothCalls((_, name) => buyTicket()(pool, name)),
+    calls: forBothCalls(() => orderOnce("begin")(pool)),
   });
   const fixed = await runRace({
     ...overrides,
-    calls: forBothCalls((_, name) => buyTicket({ lock: "for update" })(pool, name)),
+    calls: forBothCalls(() => orderOnce("begin", "select from stock for update")(pool)),
   });
   expect([getCounts(broken), getCounts(fixed), pool.totalCount]).toEqual([
-    ["22 of 24"],
-    ["0 of 8"],
+    ["4 of 6"],
+    ["0 of 6"],
     2,
   ]);
 });
@@ -452,7 +458,7 @@ test("a call's parallel queries run in one fixed order, and the result has a not
 });
 
 test.for([
-  ["in every interleaving", () => true],
+  ...nightly(["in every interleaving", () => true]),
   ["only when the calls overlap", (other: number) => other === 2],
 ] as const)(
   "a statement sent just after a call returns (%s) is included in the race, and the result has a note about it",
