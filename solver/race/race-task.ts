@@ -57,7 +57,7 @@ export async function runRaceCommand(
     const status = await reportResult(
       race,
       expectedRace,
-      { ...options, reportOptions, recording },
+      { ...options, reportOptions, recording, hide },
       context,
     );
     const rerunOptions = createRerunOptions(input, options, context);

@@ -2,14 +2,18 @@ import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../expect-no-race.ts";
-import type { RaceCommandOptions } from "../../front-ends/command-options.ts";
+import type { RaceCommandContext, RaceCommandOptions } from "../../front-ends/command-options.ts";
+import { createRerunOptions, raceInput } from "../../front-ends/command-race.ts";
 import type { RaceOptions } from "../../front-ends/functions/types.ts";
+import { readInput } from "../../front-ends/race-input.ts";
+import { createStatementSources } from "../../result/diagnosis/sources.ts";
 import {
   createCommandRunner,
   createCounterFile,
   createShopFlags,
   openBrieflyWatchedDatabase,
 } from "../replay/command.testing.ts";
+import { suggestFixes } from "./suggest-fixes.ts";
 
 const runCommand = await createCommandRunner();
 
@@ -47,7 +51,7 @@ Unverified: Compute the new value in the UPDATE itself, or repeat the value that
 });
 
 test("a fix that needs a retry still fails with --strict", async () => {
-  const fixes = await suggest(countedUpdate, { strict: true, first: true });
+  const fixes = await suggest(countedUpdate, { strict: true });
   expect(fixes).toMatch(/repeatable read +still fails: .* in strict mode 22 need a retry/);
   expect(fixes).toMatch(/FOR UPDATE +holds in all/);
 });
@@ -127,9 +131,38 @@ if (includesNightly)
 
 test("a candidate is not decided if it makes one call fail in every interleaving", async () => {
   const guard = "select 1 / (current_setting('transaction_isolation') <> 'serializable')::int;";
-  expect(
-    await suggest(countedUpdate.replace("commit;", `${guard} commit;`), { first: true }),
-  ).toMatch(/serializable +not decided: ana fails in every interleaving/);
+  expect(await suggest(countedUpdate.replace("commit;", `${guard} commit;`))).toMatch(
+    /serializable +not decided: ana fails in every interleaving/,
+  );
+});
+
+// The nightly run suggests fixes for a saved finding, whose tokens are hidden in this way.
+test("a token is hidden in a suggested statement, even where the statement is shortened", async () => {
+  const token = "secret".repeat(30);
+  const sql = lostUpdate.replaceAll("from counter;", `from counter where '${token}' <> '';`);
+  let text = "";
+  const print = (part: string) => {
+    text += part;
+  };
+  const flags = { call: [], header: [], rule: [], restart: false, noSandbox: false };
+  const options = { ...flags, levels: undefined, runs: 100, format: "text" } as const;
+  const context: RaceCommandContext = {
+    read: () => ({ ok: true, value: Buffer.from(sql) }),
+    write: () => undefined,
+    out: print,
+    error: print,
+    progress: () => undefined,
+    width: 100,
+  };
+  const input = readInput("race.sql", options, context);
+  await suggestFixes(await raceInput(input, options, context), {
+    ...createRerunOptions(input, options, context),
+    sources: createStatementSources(),
+    hide: (part) => part.replaceAll(token, "(hidden)"),
+    print,
+  });
+  expect(text).toContain("where '(hidden)' <> '' for update");
+  expect(text).not.toContain("secret");
 });
 
 test("no fix is tried if the race passes, or if a serial order fails too", async () => {

@@ -200,6 +200,7 @@ if (includesNightly) {
     const { out } = await run(finding, { suggest: true });
     expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
     expect(out).toMatch(/club = '\(hidden \d\)'.* for update/);
+    expect(new Set(out.match(/club = '\(hidden \d\)'/g)).size).toBe(1);
     const replay = /--replay (\S+)/.exec(out)?.[1];
     expect(await run(finding, { replay })).toMatchObject({
       status: 1,
