@@ -76,6 +76,7 @@ async function runInCleanShell(
     cwd: home,
     env: {
       HOME: home,
+      NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
       PATH: pathEntries.join(path.delimiter),
       npm_config_registry: `${server.origin}/no-registry/`,
       // The default since npm 12.
@@ -118,7 +119,7 @@ if (includesNightly)
   });
 
 /** A run that needs a PostgreSQL server. The nightly run has one for every combination of program and requirements. */
-const auditedRunId = "race/ledger-ordered";
+const auditedRunId = "interleaving/executed/check-then-act";
 
 test("the audit page's command reruns the published runs", async () => {
   const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
