@@ -67,7 +67,7 @@ export function hasBubblewrap(profile: SandboxProfile = "executable"): boolean {
 
 /** Returns why bubblewrap cannot start this kind of run here; undefined if it can. */
 export function findBubblewrapProblem(profile: SandboxProfile): string | undefined {
-  const key = JSON.stringify([profile, process.env["PATH"]]);
+  const key = JSON.stringify([profile, root, process.env["PATH"]]);
   if (!problems.has(key)) problems.set(key, probe(profile));
   return problems.get(key);
 }
