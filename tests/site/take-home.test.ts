@@ -194,7 +194,7 @@ test("rerunning a downloaded archive reports the first line at which an output d
 
 test.for([
   ["an output", "expected/conversion.json", "116000", "116001"],
-  ...nightly(["an input", "inputs/content/demos/ledger/conversion/exchange.json", "0.58", "0.59"]),
+  ["an input", "inputs/content/demos/ledger/conversion/exchange.json", "0.58", "0.59"],
 ] as const)(
   "the archive of an observed run fails when %s was changed",
   async ([, name, from, to]) => {
