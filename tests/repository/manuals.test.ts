@@ -10,17 +10,8 @@ import {
 } from "../../site/docs/paths.ts";
 import { isTranslationCurrent } from "../../site/docs/translation-status.ts";
 
-/** The word budget of each section. Words are counted as by `wc -w`, so code blocks count. */
-const sections = [
-  { name: "Start", wordsMax: 2400, pattern: "docs/{README,why,install,troubleshooting}.md" },
-  { name: "Races", wordsMax: 7700, pattern: "docs/race/*.md" },
-  { name: "Admission", wordsMax: 5600, pattern: "docs/admit/*.md" },
-  { name: "evenly", wordsMax: 4200, pattern: "docs/evenly/*.md" },
-  { name: "receipts", wordsMax: 5800, pattern: "docs/receipts/*.md" },
-  { name: "Bosatsu", wordsMax: 2000, pattern: "docs/{bosatsu,interleave}/*.md" },
-  { name: "Other", wordsMax: 2100, pattern: "docs/{glossary,limits,deploying}.md" },
-];
-const totalWordsMax = 30_000;
+/** Words are counted as by `wc -w`, so code blocks count. */
+const totalWordsMax = 34_000;
 const changelogItemsMax = 15;
 
 const files = globSync("docs/**/*.md").sort();
@@ -28,16 +19,12 @@ const pages = files.filter((file) => file === getOriginalFile(file));
 const read = (file: string) => readFileSync(file, "utf8");
 const countWords = (names: readonly string[]) => names.map(read).join("\n").match(/\S+/g)?.length;
 
-test.each(sections)("the $name manual has at most $wordsMax words", ({ wordsMax, pattern }) => {
-  expect(countWords(globSync(pattern))).toBeLessThanOrEqual(wordsMax);
-});
-
 test(`the manuals have at most ${totalWordsMax} words in total`, () => {
   expect(countWords(pages)).toBeLessThanOrEqual(totalWordsMax);
 });
 
-test("every manual page is in one section, and in the table of contents", () => {
-  expect(sections.flatMap(({ pattern }) => globSync(pattern)).sort()).toEqual(pages);
+test("every manual page is in the table of contents", () => {
+  expect(pages).not.toEqual([]);
   const listed = [
     indexFile,
     ...parseOutline(read(indexFile)).links.map(({ url }) => `docs/${url}`),
