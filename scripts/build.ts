@@ -215,7 +215,6 @@ async function executeRuns(
   assertInputsArePublic(manifest.runs);
   if (shardDirectory === undefined) await installRequirements(manifest.runs);
   const ids = manifest.runs.map(({ id }) => id);
-  // `followed` returns the callbacks that print the progress of these runs.
   const { started: onStarted, compared: onCompared } = createProgress(ids, printLine);
   return shardDirectory === undefined
     ? rerunAll({
@@ -233,7 +232,7 @@ async function executeRuns(
 /** Prints the runs that differ from their accepted results. Returns whether the site may be rendered. */
 async function reportRuns(rerun: RerunResult): Promise<boolean> {
   await reportToWorkflow(rerun.comparisons);
-  // `judged` holds each run's comparison with its accepted result. The verdict "good" means identical.
+  // The verdict "good" means that the run reproduced its accepted result.
   const failed = rerun.comparisons.filter(
     ({ verdict }) => !["good", "unavailable"].includes(verdict),
   );

@@ -53,7 +53,10 @@ async function countTransactions(pool: pg.Pool, database: string, limits: object
   const rules = { operations: { buy: { adds: ["sku"] } }, limits };
   const { submit, close } = await openAdmitter({
     sources: [{ path: "rules.json", text: JSON.stringify(rules) }],
-    ...{ database, table: "items", keyColumn: "sku", balanceColumn: "sold" },
+    database,
+    table: "items",
+    keyColumn: "sku",
+    balanceColumn: "sold",
     onNotice: () => undefined,
   });
   const readState = async (): Promise<{ readonly id: string; readonly sold: number }> =>

@@ -91,8 +91,8 @@ function formatValue(json: string | undefined): string {
   return json === undefined ? "nothing" : formatCode(truncate(json, 80));
 }
 
-export function truncate(escapeMarkdown: string, max: number): string {
-  return escapeMarkdown.length > max ? `${escapeMarkdown.slice(0, max - 1)}…` : escapeMarkdown;
+export function truncate(text: string, max: number): string {
+  return text.length > max ? `${text.slice(0, max - 1)}…` : text;
 }
 
 /** Returns a Markdown code span that is safe inside a table cell. */

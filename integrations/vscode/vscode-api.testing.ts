@@ -75,7 +75,12 @@ export function createFakeVscode(directory: string, file: string, text: string) 
   const api = createStub({
     __esModule: true,
     version: "1.200.0",
-    ...{ Position, Range, TextEdit, WorkspaceEdit, Diagnostic, CancellationTokenSource },
+    Position,
+    Range,
+    TextEdit,
+    WorkspaceEdit,
+    Diagnostic,
+    CancellationTokenSource,
     Uri: { parse: parseUri, file: toUri },
     env: { appName: "Test", language: "en" },
     window: createStub({

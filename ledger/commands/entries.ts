@@ -84,7 +84,10 @@ export function editCommand(
   const { entry, group, title } = args;
   const { date } = args.date === undefined ? args : withLocalDate(context, args);
   const input: EditInput = {
-    ...{ entry, group, title, date },
+    entry,
+    group,
+    title,
+    date,
     amount: amount.length === 0 ? undefined : amount.join(" "),
     paid: paid.length === 0 ? undefined : paid,
     for: sharedWith.length === 0 ? undefined : sharedWith,

@@ -132,8 +132,16 @@ function convertBill(
   const [payers, sharers] = [toWeights(bill.payers), toWeights(bill.sharers)];
   const exactShares = divide(total, sharers);
   const netRow: ParsedRow = {
-    ...{ row, day, currency, exponent, digits: billDigits, cost: total },
-    ...{ description: bill.title, category: "", paidBy: "", id: undefined },
+    row,
+    day,
+    currency,
+    exponent,
+    digits: billDigits,
+    cost: total,
+    description: bill.title,
+    category: "",
+    paidBy: "",
+    id: undefined,
     net: subtract(divide(total, payers), exactShares),
   };
   const common = { row, day, currency, title: bill.title || "Expense" };

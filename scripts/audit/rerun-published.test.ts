@@ -37,7 +37,6 @@ beforeAll(async () => {
 /** Publishes an execution as if it were genuine, and audits the copy as a user would. */
 async function publishAndAudit(execution: Execution, modifyCopy?: (directory: string) => void) {
   const directory = mkdtempSync(path.join(scratch, "copy-"));
-  // `rowOf` returns the manifest entry with the digests of this execution.
   const acceptedRun = { ...withDigests(manifestRun, execution), exitCode: execution.exitCode };
   await publishCopy(directory, [[acceptedRun, execution]]);
   modifyCopy?.(directory);

@@ -24,7 +24,10 @@ test.for([
     const project = { name: "machine", version: "1.0.0", optionalDependencies };
     const entries = Object.keys(optionalDependencies).map((name) => `node_modules/${name}`);
     const lock = {
-      ...{ name: "machine", version: "1.0.0", lockfileVersion, requires: true },
+      name: "machine",
+      version: "1.0.0",
+      lockfileVersion,
+      requires: true,
       packages: { "": project, ...Object.fromEntries(entries.map((key) => [key, packages[key]])) },
     };
     writeFileSync(path.join(directory, "package.json"), JSON.stringify(project));

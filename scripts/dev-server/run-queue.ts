@@ -27,7 +27,7 @@ export function openRunQueue(pages: LivePages): RunQueue {
 
   const execute = async (ids: ReadonlySet<string>, signal?: AbortSignal) => {
     const failed: RunComparison[] = [];
-    // `row` is the run's manifest entry. The verdict "good" means that the output matches the accepted result, and
+    // The verdict "good" means that the output matches the accepted result, and
     // "fail" that the command did not finish as declared.
     const report = (comparison: RunComparison) => {
       pending.delete(comparison.run.id);

@@ -84,8 +84,17 @@ export async function startEditor(
   await connection.sendNotification("initialized", {});
 
   return {
-    ...{ server, exited, connection, tempDirectory, problems, registeredMethods, warnings },
-    ...{ toPath, toUri, toRelativePath, write },
+    server,
+    exited,
+    connection,
+    tempDirectory,
+    problems,
+    registeredMethods,
+    warnings,
+    toPath,
+    toUri,
+    toRelativePath,
+    write,
     open: (name: string, text: string) =>
       connection.sendNotification("textDocument/didOpen", {
         textDocument: { uri: toUri(name), languageId: "bosatsu", version: 1, text },

@@ -37,7 +37,11 @@ export function countFailures({
   return {
     fault,
     groups: seeds,
-    ...{ events, struck, failed, unheard, untimely },
+    events,
+    struck,
+    failed,
+    unheard,
+    untimely,
     lost: count("lost", "waiting"),
     doubled: count("doubled", "balance"),
     verify: count("verify"),

@@ -40,7 +40,6 @@ export function buildTimeline({ view, state, steps, start }: PlayerState): reado
     getLevel(race, state.level).orders === null || alwaysFails(view, start);
   let previousValues = formatWatchedValues(watchedColumns, getCommittedTables(race, race.initial));
   return steps.map((step) => {
-    // `who` is the index of a transaction, and `answers` lists PostgreSQL's responses in this step.
     pendingStatements[step.participantIndex] = step.statement;
     const boxes = race.transactions.map((_, participantIndex): StepBox | undefined => {
       const answer = step.responses.find(

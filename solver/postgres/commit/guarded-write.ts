@@ -59,7 +59,9 @@ export function createGuardedWriter(target: CommitTarget): GuardedWriter | undef
   if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
   const tables = { rules, table, ids, lockWaitMs };
   return {
-    ...{ target, tables, buildStatement: prepareGuardedStatement(tables) },
+    target,
+    tables,
+    buildStatement: prepareGuardedStatement(tables),
     summedKeys: new Set(rules.bounds.flatMap(({ sumOf = [] }) => sumOf)),
     lastProbe: undefined,
     skips: { remaining: 0, next: 0 },

@@ -78,8 +78,18 @@ export async function inspectTarget(
     if (isSerial || (isDryRun && rules?.writes.length)) onSerial();
   }
   return {
-    ...{ model, table, facts, ids, searchBound, mode, replay },
-    ...{ isDryRun, failsOnIdConflict, lockWaitMs, userWrites, onSerial },
+    model,
+    table,
+    facts,
+    ids,
+    searchBound,
+    mode,
+    replay,
+    isDryRun,
+    failsOnIdConflict,
+    lockWaitMs,
+    userWrites,
+    onSerial,
     ruleValues: { haveChanged: false },
     inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
     paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,

@@ -14,11 +14,15 @@ import { openTarget } from "./open-target.ts";
 // Helpers that run one batch at a time, and show whether it took the guarded write or the transaction.
 
 export const targetSettings = {
-  ...{ table: "accounts", keyColumn: "account", balanceColumn: "balance" },
+  table: "accounts",
+  keyColumn: "account",
+  balanceColumn: "balance",
   searchBound: 8,
   mode: "greedy",
   replay: "all",
-  ...{ isDryRun: false, failsOnIdConflict: false, onNotice: () => undefined },
+  isDryRun: false,
+  failsOnIdConflict: false,
+  onNotice: () => undefined,
 } as const;
 
 export async function compileRules(overrides: object, scale?: number) {

@@ -50,8 +50,16 @@ async function raceLevels(backend: RaceBackend, settings: RaceSettings): Promise
     const checker = createChecker(backend, { level, varying, ignoredOids }, rules);
     const coverage = trackCoverage(calls, backend.coverage);
     const explored = await backend.explore({
-      ...{ level, varying, runsMax, isExhaustive, before, connectionsMax },
-      ...{ stopsAtFirst, stopsAtWrongData, formatStatus, getViolation: checker.getViolation },
+      level,
+      varying,
+      runsMax,
+      isExhaustive,
+      before,
+      connectionsMax,
+      stopsAtFirst,
+      stopsAtWrongData,
+      formatStatus,
+      getViolation: checker.getViolation,
       checkRules: coverage.watch(checker.checkRules),
       onOutcome: checker.onOutcome,
       onRun: (runs) => onRun?.(level, runs),

@@ -34,7 +34,9 @@ export function raceInput(
       ((partial: RaceResult) => warn(`${renderRaceText(partial, width, false, reportOptions)}\n`));
     const fileOptions = {
       ...getCommonOptions(input, options, context),
-      ...{ logs: getLogs(options), onViolation, sources: reportOptions?.sources },
+      logs: getLogs(options),
+      onViolation,
+      sources: reportOptions?.sources,
       ignoredTables: options.ignoreTable,
     };
     return withServer((socketDirectory) => raceFile(socketDirectory, input.file, fileOptions));

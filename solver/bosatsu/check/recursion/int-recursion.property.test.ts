@@ -114,7 +114,7 @@ test("property: when the termination check accepts a recursion on an Int, every 
         if (isDecreasing) outcome.falselyRejected += 1;
       }
     }),
-    { numRuns: 500, seed: 9 },
+    { numRuns: 500 },
   );
   expect(outcome.falselyRejected).toBe(0);
   expect(outcome.accepted).toBeGreaterThan(80);

@@ -240,7 +240,7 @@ test("property: a structural recursion that the termination check accepts termin
         expect(alwaysTerminates, program).toBe(true);
       },
     ),
-    { numRuns: 600, seed: 9 },
+    { numRuns: 600 },
   );
   expect(outcome.accepted).toBeGreaterThan(30);
   expect(outcome.nonTerminating).toBeGreaterThan(60);

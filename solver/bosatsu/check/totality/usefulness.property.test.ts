@@ -189,7 +189,7 @@ const domains: readonly (readonly [string, Domain])[] = [
 
 for (const [name, { type, values, pattern }] of domains) {
   const rows = fc.array(withUnions(pattern), { maxLength: 5 });
-  const options = { numRuns: includesNightly ? 300 : 100, seed: 20 };
+  const options = { numRuns: includesNightly ? 300 : 100 };
 
   test(`property: a match on ${name} is reported as non-exhaustive if and only if some value matches no pattern`, () => {
     fc.assert(

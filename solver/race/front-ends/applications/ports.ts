@@ -19,7 +19,7 @@ const loopbackHosts = ["127.0.0.1", "::1"];
  */
 const [portMin, portCount] = [20_000, 5000];
 
-/** Reserves an unused port for a server. The search begins at `firstInstancePort`. */
+/** Reserves an unused port for a server. The search begins at `firstPort`. */
 export async function reservePort(
   firstPort = portMin + randomInt(portCount),
 ): Promise<PortReservation> {

@@ -71,7 +71,10 @@ export function parseRecordedCall(
   const bytes = base64 === undefined ? Buffer.from(body ?? "") : Buffer.from(base64, "base64");
   return {
     ...parseCall(name, `${method} ${path}`, []),
-    ...{ method, path, body: "", recorded: { bytes, status } },
+    method,
+    path,
+    body: "",
+    recorded: { bytes, status },
     // The user may have edited the body.
     headers: headers.map(([key, value]) => [
       key,

@@ -93,7 +93,12 @@ async function createRaceState(
     await resetSessions(proxy);
   };
   const raceState: ProxyRaceState = {
-    ...{ proxy, dbState, options, pacing, idleStatements, before },
+    proxy,
+    dbState,
+    options,
+    pacing,
+    idleStatements,
+    before,
     calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
     constantTables: await watchConstantTables(dbState),
     failed: new Set(),

@@ -16,7 +16,9 @@ function createScan(text: string, first: number): Scan {
       ignoredTables: [],
       brokenRules: details.filter((word) => word.startsWith("rule")),
       errors: details.filter((word) => word === "40P01"),
-      ...{ reason: null, runs: first, notes: [] },
+      reason: null,
+      runs: first,
+      notes: [],
     };
   });
   const counts = { recorded: 0, raced: 0, repeated: 0, readOnly: 0, skippedPairs: 0 };

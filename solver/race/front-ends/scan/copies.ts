@@ -58,7 +58,11 @@ export async function openCopies(
   };
   const { schema } = await reader.read();
   return {
-    ...{ proxy, reader, watchMs, idleStatements: [], isUsed: false },
+    proxy,
+    reader,
+    watchMs,
+    idleStatements: [],
+    isUsed: false,
     pair: [await openCopy("A"), await openCopy("B")],
     schema: { saved: schema, live: schema },
   };

@@ -17,21 +17,18 @@ async function choose(
   const requests = [...letters].map((letter, index) => {
     const kind = /[ab]/i.test(letter) ? letter : `${index}`;
     return {
-      ...{
-        number: index + 1,
-        kind,
-        route: kind.toLowerCase(),
-        method: letter === "R" ? "POST" : "GET",
-        path: `/${index}`,
-      },
-      ...{
-        behavior: kind,
-        body: "",
-        before: {},
-        statements: [{}],
-        status: /[AR]/.test(letter) ? 409 : 200,
-      },
-      ...{ hasWritten: /[abw]/.test(letter), changedRows: letter === "w" ? [[["1"]]] : [] },
+      number: index + 1,
+      kind,
+      route: kind.toLowerCase(),
+      method: letter === "R" ? "POST" : "GET",
+      path: `/${index}`,
+      behavior: kind,
+      body: "",
+      before: {},
+      statements: [{}],
+      status: /[AR]/.test(letter) ? 409 : 200,
+      hasWritten: /[abw]/.test(letter),
+      changedRows: letter === "w" ? [[["1"]]] : [],
       references: /[rRs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
     };
   });

@@ -74,14 +74,17 @@ export async function raceAll(
   const counts = { raced: 0, readOnly: 0 };
   const kinds = new Map<string, KindProgress>();
   const tally: Tally = {
-    ...{ run, kinds, races: [], leftOut: [], repeats: new Set(), counts },
-    ...{
-      rejections: new Set(),
-      unexplained: [],
-      skipped: [],
-      tried: new Set(),
-      excluded: new Map(),
-    },
+    run,
+    kinds,
+    races: [],
+    leftOut: [],
+    repeats: new Set(),
+    counts,
+    rejections: new Set(),
+    unexplained: [],
+    skipped: [],
+    tried: new Set(),
+    excluded: new Map(),
   };
   const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {

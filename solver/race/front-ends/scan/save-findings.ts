@@ -115,10 +115,17 @@ function toSettingsFile(
     ...toSavedState(state, origin.initial),
   };
   return {
-    ...{ title: formatRoutes(requests), directory, setup, prepare, serve },
+    title: formatRoutes(requests),
+    directory,
+    setup,
+    prepare,
+    serve,
     calls: { A: toRecordedCall(requests[0]), B: toRecordedCall(requests[1]) },
     rules: Object.fromEntries(checked.map(({ name, text }) => [name, text])),
-    ...{ logs, ignoreTables: ignoredTables, restart, recording },
+    logs,
+    ignoreTables: ignoredTables,
+    restart,
+    recording,
   };
 }
 

@@ -51,7 +51,10 @@ export function scanApplication(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
         {
-          ...{ ...prepared, serve, reader, watchMs: 2 * watchMs },
+          ...prepared,
+          serve,
+          reader,
+          watchMs: 2 * watchMs,
           onRequest: (count) => onStage?.(`recording request ${count}`),
         },
       );

@@ -29,8 +29,15 @@ async function scan(command: string, flags: Partial<RaceCommandOptions> = {}, wa
   const status = await runRaceCommand(
     undefined,
     {
-      ...{ serve: `exec ${runFixture("bank.mjs")}`, scan: command, call: [], header: [], rule: [] },
-      ...{ levels: undefined, runs: runsMaxDefault, restart: false, noSandbox: false },
+      serve: `exec ${runFixture("bank.mjs")}`,
+      scan: command,
+      call: [],
+      header: [],
+      rule: [],
+      levels: undefined,
+      runs: runsMaxDefault,
+      restart: false,
+      noSandbox: false,
       format: "text",
       ...flags,
     },

@@ -43,7 +43,9 @@ export function renderRacePage(
     (isPassingRace(race, isStrict) ? getQualifiedHeadline(race) : undefined) ??
     headlines[badgeClass];
   return renderPage({
-    ...{ headline, badgeClass, source: race.source.path },
+    headline,
+    badgeClass,
+    source: race.source.path,
     title: race.title || `the race between ${race.transactions.join(" and ")}`,
     body: `${renderSummary(report, getRaceNotes(race), options)}
 ${renderRaceSections(race, isStrict, options)}`,
