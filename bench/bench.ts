@@ -1,4 +1,4 @@
-import { runAsScript } from "../scripts/run-command.ts";
+import { runAsScript } from "../scripts/common/run-command.ts";
 import { benchCommand } from "./command.ts";
 
 await runAsScript(benchCommand);

@@ -6,7 +6,7 @@ import { format } from "node:util";
 import { add, addPeople, balances, edit, migrate, open, orThrow, settle, why } from "evenly";
 import pg from "pg";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { findFreePort } from "../scripts/free-port.ts";
+import { findFreePort } from "../scripts/servers/free-port.ts";
 import type { PostgresServer } from "../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
 import { runEvenly } from "./testing/evenly.ts";

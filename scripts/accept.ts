@@ -1,4 +1,4 @@
 import { accept } from "receipts/command-line.ts";
-import { runAsScript } from "./run-command.ts";
+import { runAsScript } from "./common/run-command.ts";
 
 await runAsScript(accept);

@@ -3,8 +3,8 @@ import { CannotRunError } from "@receipts/command-line/context.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry } from "receipts/command-line.ts";
 import { createCertificateCheck } from "./audit/certificates.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { runtimeProvider } from "./programs/provider.ts";
-import { runAsScript } from "./run-command.ts";
 
 // The `npm run audit` script. It runs `receipts audit`, and also verifies the certificates inside this site's results
 // and the signatures of its deploy workflow.

@@ -35,7 +35,8 @@ import {
   rerunAll,
   UnusableFileError,
 } from "receipts/runs/index.ts";
-import { findWithheldInputsProblem } from "./git-checks.ts";
+import { findWithheldInputsProblem } from "./common/git-checks.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { buildAllPackages } from "./pack/all-packages.ts";
 import { readBuiltPages } from "./pages/built-pages.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
@@ -47,7 +48,6 @@ import { type RetainedAssets, retainAssets } from "./pages/retained-assets.ts";
 import { collectSiteExtras } from "./pages/site-extras.ts";
 import { runtimeProvider } from "./programs/provider.ts";
 import { generateReferencePages } from "./reference/reference-pages.ts";
-import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { buildDownloads, hashDownloads } from "./take-home/files.ts";
 

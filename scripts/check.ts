@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { checks, resolveTool } from "./checks/static-checks.ts";
-import { inRoot } from "./paths.ts";
+import { inRoot } from "./common/paths.ts";
 
 // Runs the checks in order, and stops at the first failure.
 const failed = checks.find(([tool, ...args]) => {

@@ -3,6 +3,8 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { tryParseJson } from "receipts/runs/index.ts";
 import * as z from "zod";
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
 import {
   type Dependencies,
   listDependencies,
@@ -10,8 +12,6 @@ import {
   readDependencyFiles,
 } from "./dependencies/direct.ts";
 import { findFloatingVersionsInRepository } from "./dependencies/floating-versions.ts";
-import { inRoot } from "./paths.ts";
-import { runAsScript } from "./run-command.ts";
 
 const auditSchema = z.object({
   vulnerabilities: z.record(z.string(), z.object({ severity: z.string() })),

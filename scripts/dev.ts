@@ -11,10 +11,10 @@ import {
   showAcceptedResults,
   watchFiles,
 } from "receipts/runs/index.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { createLivePages } from "./dev-server/live-pages.ts";
 import { openRunQueue } from "./dev-server/run-queue.ts";
 import { runtimeProvider } from "./programs/provider.ts";
-import { runAsScript } from "./run-command.ts";
 
 await runAsScript(
   command({

@@ -6,12 +6,12 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { z } from "zod";
-import { findOrInstallBrowser } from "./browser.ts";
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { installOnDemand } from "./dependencies/install-on-demand.ts";
+import { findOrInstallBrowser } from "./install/browser.ts";
 import { samplePagePaths } from "./pages/page-kinds.ts";
 import { startPreview } from "./pages/preview.ts";
-import { inRoot } from "./paths.ts";
-import { runAsScript } from "./run-command.ts";
 
 const categories = ["performance", "accessibility", "best-practices", "seo"] as const;
 type Scores = Readonly<Record<(typeof categories)[number], number>>;

@@ -3,6 +3,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
 import {
   findUnknownTitles,
   formatOutcome,
@@ -14,8 +16,6 @@ import {
 } from "./mutation/outcome.ts";
 import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/targets.ts";
 import { readTrials } from "./mutation/trials.ts";
-import { inRoot } from "./paths.ts";
-import { runAsScript } from "./run-command.ts";
 
 const names = mutationTargets.map(({ name }) => name);
 

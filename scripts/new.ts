@@ -8,9 +8,9 @@ import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { acceptedDirectory, inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/index.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { createDemoPlan, createPostPlan, listPostFiles, type ScaffoldPlan } from "./new/plan.ts";
 import { findFirstFigure, isUnacceptedAddition, selectPostRun } from "./new/post-run.ts";
-import { runAsScript } from "./run-command.ts";
 
 await runAsScript(
   command({

@@ -3,9 +3,9 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { getPackageFileName } from "@receipts/formats/site/downloads.ts";
 import project from "../package.json" with { type: "json" };
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { buildAllPackages } from "./pack/all-packages.ts";
-import { inRoot } from "./paths.ts";
-import { runAsScript } from "./run-command.ts";
 
 await runAsScript(
   command({

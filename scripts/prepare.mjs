@@ -8,7 +8,7 @@ import {
   isAtLeast,
   isFallbackNode,
   minimumNodeForBuild,
-} from "./node-runtime.mjs";
+} from "./common/node-runtime.mjs";
 
 // npm runs this script in two cases: after it installs a checkout's packages, and before it packs a checkout in order
 // to install this repository as a git dependency. It sets `npm_package_resolved` only in the second case. `npx` in a

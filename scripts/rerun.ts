@@ -1,7 +1,7 @@
 import { command } from "@receipts/command-line/command-table.ts";
 import { rerunEntry } from "receipts/command-line.ts";
 import { rerunProject } from "receipts/commands/rerun.ts";
-import { runAsScript } from "./run-command.ts";
+import { runAsScript } from "./common/run-command.ts";
 
 // `receipts rerun --all`, with the flags that this site's workflows use to shard runs across machines.
 

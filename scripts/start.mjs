@@ -11,7 +11,7 @@ import {
   getUserNode,
   minimumNodeForBuild,
   minimumNodeForTests,
-} from "./node-runtime.mjs";
+} from "./common/node-runtime.mjs";
 
 const [, launcher = "", script = "", ...args] = process.argv;
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "
 import os from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { inRoot } from "./paths.ts";
+import { inRoot } from "./common/paths.ts";
 import { formatSlowestFiles } from "./test-durations.ts";
 
 test("the reporter writes a duration for every file of a real run, including one that fails to load", () => {

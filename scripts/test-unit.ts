@@ -5,12 +5,12 @@ import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { chromium, findBrowser } from "./browser.ts";
-import { inRoot } from "./paths.ts";
-import { runAsScript } from "./run-command.ts";
+import { inRoot } from "./common/paths.ts";
+import { runAsScript } from "./common/run-command.ts";
+import { chromium, findBrowser } from "./install/browser.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { getTestEnvironment } from "./test-environment.ts";
-import { listTestFiles, needsBuiltSite } from "./test-files.ts";
+import { getTestEnvironment } from "./testing/test-environment.ts";
+import { listTestFiles, needsBuiltSite } from "./testing/test-files.ts";
 
 await runAsScript(
   command({

@@ -5,23 +5,23 @@ import path from "node:path";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { formatNotFoundMessage } from "@receipts/postgres/installations.ts";
-import { installActionlint } from "./actionlint.ts";
-import { detectMachine } from "./allowed-skips.ts";
-import { findBrowser, firefox, requireChromium } from "./browser.ts";
-import { findCloneProblem } from "./git-checks.ts";
-import { inRoot } from "./paths.ts";
+import { findCloneProblem } from "./common/git-checks.ts";
+import { inRoot } from "./common/paths.ts";
+import { installActionlint } from "./install/actionlint.ts";
+import { findBrowser, firefox, requireChromium } from "./install/browser.ts";
+import { installBuildPrograms, installTestPrograms } from "./install/test-programs.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { type FileDurations, formatSlowestFiles } from "./test-durations.ts";
-import { getTestEnvironment } from "./test-environment.ts";
-import { installBuildPrograms, installTestPrograms } from "./test-programs.ts";
 import { type TestProject, testProjects } from "./test-projects.ts";
+import { detectMachine } from "./testing/allowed-skips.ts";
+import { getTestEnvironment } from "./testing/test-environment.ts";
 import {
   forbidsSkips,
   getBubblewrapHint,
   reportSchema,
   summarizeTests,
   type VitestReport,
-} from "./test-report.ts";
+} from "./testing/test-report.ts";
 
 // Runs everything that a change must pass. The site is built from scratch under a base path, and then Vitest runs
 // every suite, including the linters and the browser tests. The engine's tests need no site, so they

@@ -4,7 +4,7 @@ import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { runAsScript } from "./run-command.ts";
+import { runAsScript } from "./common/run-command.ts";
 import { dryRunWorkflow } from "./workflow/dry-run.ts";
 import { listWorkflows } from "./workflow/workflow-file.ts";
 

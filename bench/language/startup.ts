@@ -1,4 +1,4 @@
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";

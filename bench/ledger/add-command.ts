@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { compareExecution, execute, readManifest } from "receipts/runs/index.ts";
 import { shortRunOptions } from "receipts/runs/programs/index.ts";
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { toNodeProgram } from "../../scripts/programs/provider.ts";
 import {

@@ -2,8 +2,8 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { inRoot } from "../../scripts/paths.ts";
-import { runAsScript } from "../../scripts/run-command.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { runAsScript } from "../../scripts/common/run-command.ts";
 import { extensionFileName, packExtension } from "./archive.ts";
 
 await runAsScript(

@@ -1,6 +1,6 @@
 import type { Migration } from "../store/migrate.ts";
 
-/** Written by scripts/migrations.ts from the files in this folder: change those instead. */
+/** Written by scripts/generate/migrations.ts from the files in this folder: change those instead. */
 export const migrationSources: readonly Migration[] = [
   {
     name: "0001_journals_and_postings.sql",

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { auditorFile, bundleAuditor } from "./bundle.ts";
 
-test("the committed audit.mjs matches its sources (regenerate it with `node scripts/auditor.ts`)", async () => {
+test("the committed audit.mjs matches its sources (regenerate it with `node scripts/generate/auditor.ts`)", async () => {
   expect(readFileSync(auditorFile, "utf8")).toBe(await bundleAuditor());
 });
 

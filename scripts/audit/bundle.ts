@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { build, type Plugin } from "esbuild";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /**
  * The path of the bundled auditor. The bundle is committed, so that a checkout can audit and publish without a build
@@ -11,7 +11,7 @@ export const auditorFile = inRoot("engine", "audit", "audit.mjs");
 const banner = `// Audits a published copy: checks every file against the copy's manifest and checksum lists.
 // It has no dependencies, and runs in Node 20 or newer (\`node audit.mjs DIRECTORY|URL\`) and in a browser
 // (\`import { addressPlace, audit } from "./audit.mjs"\`).
-// Generated from engine/audit/standalone/ by \`node scripts/auditor.ts\`. Do not edit.
+// Generated from engine/audit/standalone/ by \`node scripts/generate/auditor.ts\`. Do not edit.
 `;
 
 /**

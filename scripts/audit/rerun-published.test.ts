@@ -8,7 +8,7 @@ import { auditText, folderPlace } from "receipts/audit/standalone/index.ts";
 import { type Execution, execute, readManifest, withDigests } from "receipts/runs/index.ts";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { publishCopy } from "../../engine/publish/copy.testing.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { runtimeProvider } from "../programs/provider.ts";
 import { createCertificateCheck } from "./certificates.ts";
 

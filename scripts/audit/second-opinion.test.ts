@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** Tests second_opinion.py, a Python script that independently recomputes the published results. */
 const hasPython = spawnSync("python3", ["--version"]).status === 0;

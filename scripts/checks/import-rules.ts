@@ -1,4 +1,4 @@
-// The import rules of ARCHITECTURE.md. After a change, run `node scripts/start.mjs scripts/import-rules.ts` to
+// The import rules of ARCHITECTURE.md. After a change, run `node scripts/start.mjs scripts/generate/import-rules.ts` to
 // regenerate the configuration that biome.json extends.
 
 import { posix } from "node:path";

@@ -3,7 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import path from "node:path";
 import { printError } from "@receipts/command-line/terminal.ts";
 import { sync } from "astro";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { type ConvertedFile, convertPage, mapDiagnosticsToPages } from "./convert-page.ts";
 import { compilerPath, singleCheckerArgs } from "./static-checks.ts";
 

@@ -1,4 +1,4 @@
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /**
  * The path of the native TypeScript compiler, which checks this project in a fifth of the time of the JavaScript one.

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { listDependencies, readDependencyFiles } from "./direct.ts";
 
 const lock = {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** A direct dependency of one of our workspaces. */
 type DirectDependency = {

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import semver from "semver";
 import * as z from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { lockSchema } from "./direct.ts";
 
 // Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install and rejects a

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 // Packages that only one command needs are left out of the main install. They have a separate directory with a lock
 // file, and are installed when that command first runs.

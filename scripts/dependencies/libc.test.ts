@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 // The optional packages that contain executables are built for glibc, although their own package.json files do not
 // declare that. These tests check that our lock file restricts them to glibc.

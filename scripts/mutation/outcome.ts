@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { decodeMutation, encodeMutation } from "@receipts/formats/site/stress-tests.ts";
 import { z } from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import type { Mutant } from "./mutants.ts";
 import type { LoadedTarget } from "./targets.ts";
 import type { Trial } from "./trials.ts";

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { type InstrumentedSource, instrument, type Mutant } from "./mutants.ts";
 
 /** A mutation testing target: a group of critical source files, and the tests that must detect their mutants. */

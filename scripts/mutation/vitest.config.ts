@@ -1,7 +1,7 @@
 import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { inRoot, root } from "../paths.ts";
+import { inRoot, root } from "../common/paths.ts";
 import { loadTarget } from "./targets.ts";
 
 // Runs the tests of one target on its instrumented files. try-mutants.ts activates the mutants.

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import type { FigureProps } from "./post-run.ts";
 
 /** The files to write, by path relative to the repository root, and the updated manifest. */

@@ -1,6 +1,6 @@
 import { gzipSync } from "fflate";
 import { packTar } from "modern-tar";
-import { cached, readSources } from "../cache.ts";
+import { cached, readSources } from "../common/cache.ts";
 
 const packerSources = readSources("package-lock.json", "scripts/pack/archive.ts");
 

@@ -2,8 +2,8 @@ import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { cacheWithStableInputs, readSources } from "../cache.ts";
-import { inRoot } from "../paths.ts";
+import { cacheWithStableInputs, readSources } from "../common/cache.ts";
+import { inRoot } from "../common/paths.ts";
 import { bundleDeclarations } from "./declarations.ts";
 import { createNpmPackage, type NpmPackage, readPackageJson } from "./npm-package.ts";
 

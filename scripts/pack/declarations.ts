@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { compilerPath, singleCheckerArgs } from "../checks/static-checks.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /**
  * Returns one self-contained declaration file for each module, given by its path relative to the repository root. The

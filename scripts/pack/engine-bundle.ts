@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build } from "esbuild";
-import { inRoot, root } from "../paths.ts";
+import { inRoot, root } from "../common/paths.ts";
 
 /** The engine reads `Dirent.parentPath`, which Node 20.12 added. The bundle refuses to start on an older Node. */
 export const oldestNode = "20.12";

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { bundleEngine, oldestNode } from "./engine-bundle.ts";
 import { createNpmPackage, type NpmPackage } from "./npm-package.ts";
 import { readDirectoryFiles } from "./read-directory.ts";

@@ -1,6 +1,6 @@
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { bundleProgram } from "../programs/bundle.ts";
 import { bundleEngine } from "./engine-bundle.ts";
 import { renderThirdPartyNotice } from "./third-party.ts";

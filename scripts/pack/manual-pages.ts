@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** Returns the files of the pages in these directories of docs/, in the order of the documentation's index. */
 export function listManualPages(directories: readonly string[]): readonly string[] {

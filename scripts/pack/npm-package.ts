@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parseRepositoryUrl } from "@receipts/formats/site/repository-url.ts";
 import * as z from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { createArchive } from "./archive.ts";
 import { assembleReadme } from "./readme.ts";
 import { renderThirdPartyNotice } from "./third-party.ts";

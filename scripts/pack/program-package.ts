@@ -3,8 +3,8 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { downloadablePrograms } from "@receipts/formats/site/downloads.ts";
-import { cacheWithStableInputs, readSources } from "../cache.ts";
-import { inRoot } from "../paths.ts";
+import { cacheWithStableInputs, readSources } from "../common/cache.ts";
+import { inRoot } from "../common/paths.ts";
 import {
   bundleAsCommonJs,
   bundleProgram,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import * as z from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 const manifestSchema = z.object({
   name: z.string(),

@@ -1,6 +1,6 @@
 import { languages } from "@receipts/formats/site/languages.ts";
 import { chromium } from "playwright-core";
-import { findOrInstallBrowser } from "../browser.ts";
+import { findOrInstallBrowser } from "../install/browser.ts";
 import { runAxe } from "./axe.ts";
 import { samplePagePaths } from "./page-kinds.ts";
 import { startPreview } from "./preview.ts";

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { preview } from "astro";
-import { findFreePort } from "../free-port.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
+import { findFreePort } from "../servers/free-port.ts";
 
 /** A built site, served on this machine until it is stopped. */
 export type PreviewServer = {

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** Renders the pages with Astro into `outDirectory`. Returns Astro's exit code. */
 export function renderSite(outDirectory: string): Promise<number> {

@@ -3,7 +3,7 @@ import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
 import type { ProjectFiles } from "receipts/publish/index.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
 const formerVersions = ["0.1.0", "0.4.0", "0.5.0"];

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import type { AstroIntegration } from "astro";
 import type { Plugin } from "vite";
-import { siteFonts } from "../fonts.ts";
+import { inRoot } from "../common/paths.ts";
+import { siteFonts } from "../generate/fonts.ts";
 import { renderThirdPartyNotice } from "../pack/third-party.ts";
-import { inRoot } from "../paths.ts";
 
 const introduction = `Third-party licences
 

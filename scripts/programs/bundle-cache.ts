@@ -4,8 +4,8 @@ import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { deserialize, serialize } from "node:v8";
-import { cacheWithStableInputs, readSources } from "../cache.ts";
-import { inRoot, root } from "../paths.ts";
+import { cacheWithStableInputs, readSources } from "../common/cache.ts";
+import { inRoot, root } from "../common/paths.ts";
 import { type BundledProgram, bundleDirectory, bundleProgram } from "./bundle.ts";
 import { prepareBytecode } from "./prepare-bytecode.ts";
 

@@ -6,8 +6,8 @@ import { promisify } from "node:util";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import type { SiteProgram } from "@receipts/formats/site/run-tools.ts";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { cacheWithStableInputs, readSources } from "../cache.ts";
-import { inRoot, root } from "../paths.ts";
+import { cacheWithStableInputs, readSources } from "../common/cache.ts";
+import { inRoot, root } from "../common/paths.ts";
 import { getEmptyClusterTar } from "./empty-cluster.ts";
 
 /** The entry points of the programs that a run in the manifest may name. */

@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { cached, readSources } from "../cache.ts";
-import { inRoot } from "../paths.ts";
+import { cached, readSources } from "../common/cache.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** Returns a tar archive of an empty PGlite cluster. On a cache miss, starts a process that creates it. */
 export function getEmptyClusterTar(): Promise<Buffer> {

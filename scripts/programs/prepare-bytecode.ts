@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { globSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { shortRunOptions } from "receipts/runs/programs/index.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 const sampleArgs = [
   "ledger.bosatsu",

@@ -2,6 +2,6 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { bundlePlayer, playerFile } from "./bundle.ts";
 
-test("the committed race player matches its sources (regenerate it with `node scripts/start.mjs scripts/race-player.ts`)", async () => {
+test("the committed race player matches its sources (regenerate it with `node scripts/start.mjs scripts/generate/race-player.ts`)", async () => {
   expect(readFileSync(playerFile, "utf8")).toBe(await bundlePlayer());
 });

@@ -1,5 +1,5 @@
 import { build } from "esbuild";
-import { inRoot, root } from "../paths.ts";
+import { inRoot, root } from "../common/paths.ts";
 
 /**
  * The path of the bundled widget that steps through a race report. The bundle is committed, because the solver imports

@@ -4,7 +4,7 @@ import { documentSchemas } from "@receipts/formats/documents.ts";
 import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import { unpackTar } from "modern-tar";
 import { receipts } from "receipts/command-line.ts";
-import { cached, readSources } from "../cache.ts";
+import { cached, readSources } from "../common/cache.ts";
 import type { NpmPackage } from "../pack/npm-package.ts";
 import { renderCommandReference } from "./commands.ts";
 import { renderFormatReference } from "./formats.ts";

@@ -18,7 +18,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { nightly } from "../../tests/support/nightly.ts";
-import { inRoot, root } from "../paths.ts";
+import { inRoot, root } from "../common/paths.ts";
 
 // Interrupts commands while a server that they started is running. No process or directory may remain.
 

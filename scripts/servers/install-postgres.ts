@@ -7,9 +7,9 @@ import {
   findInstallation,
   type Installation,
 } from "@receipts/postgres/installations.ts";
-import { hasMicromamba, installCondaPackage } from "../conda-packages.ts";
-import { canInstallPackages, disableService, installPackages } from "../debian-packages.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
+import { hasMicromamba, installCondaPackage } from "../install/conda-packages.ts";
+import { canInstallPackages, disableService, installPackages } from "../install/debian-packages.ts";
 
 const condaPackage = "postgresql=18.6";
 

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { findFreePort } from "../free-port.ts";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
+import { findFreePort } from "./free-port.ts";
 
 /** Debian's packages are unpacked here, because installing them would start a system-wide server. */
 export const unpackedNginx = inRoot("build", "debian", "nginx");

@@ -16,8 +16,8 @@ import {
   type InputContent,
   type RunOutputs,
 } from "receipts/runs/index.ts";
+import { inRoot, root } from "../common/paths.ts";
 import { createArchive } from "../pack/archive.ts";
-import { inRoot, root } from "../paths.ts";
 import { readPackageFiles } from "../servers/npm-packages.ts";
 import type { ProgramBuild } from "./program-build.ts";
 

@@ -4,12 +4,12 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { siteAuditPrograms } from "@receipts/formats/site/downloads.ts";
 import { getNpmRequirements } from "@receipts/formats/site/run-requirements.ts";
+import { inRoot } from "../common/paths.ts";
 import { createArchive } from "../pack/archive.ts";
 import { bundleEngine, oldestNode } from "../pack/engine-bundle.ts";
 import { readPackageJson } from "../pack/npm-package.ts";
 import { readDirectoryFiles } from "../pack/read-directory.ts";
 import { renderThirdPartyNotice } from "../pack/third-party.ts";
-import { inRoot } from "../paths.ts";
 import { bundleProgram } from "../programs/bundle.ts";
 import { readPackageFiles } from "../servers/npm-packages.ts";
 

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 import {
   type ExpressionContext,
   evaluateExpression,

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
-import { inRoot } from "../paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 const scalars = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 const permissionsSchema = z.record(z.string(), z.enum(["read", "write", "none"]));

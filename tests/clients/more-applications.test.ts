@@ -1,4 +1,4 @@
-import { django, jdbc, psql, rails, sqlAlchemy } from "../../scripts/test-programs.ts";
+import { django, jdbc, psql, rails, sqlAlchemy } from "../../scripts/install/test-programs.ts";
 import { testLastTicket } from "./last-ticket.ts";
 
 const djangoCommand = "/usr/bin/python3 -B -m django";

@@ -15,7 +15,7 @@ import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engi
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { State } from "../../engine/workflow/mock-github.testing.ts";
-import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
+import { findActionlint, lintWorkflows } from "../../scripts/install/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
 import { installedPackages } from "../release/installed-packages.ts";

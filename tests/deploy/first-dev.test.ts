@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { findFreePort } from "../../scripts/free-port.ts";
+import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { copyRepository, getInheritedEnv } from "../support/repository-copy.ts";
 
 test('the first npm run dev serves the accepted results marked as "not run", and executes an edited run before the others', async () => {

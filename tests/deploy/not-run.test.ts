@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { findFreePort } from "../../scripts/free-port.ts";
+import { findFreePort } from "../../scripts/servers/free-port.ts";
 import { nightly } from "../support/nightly.ts";
 import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 

@@ -4,7 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { findCloneProblem, findWithheldInputsProblem } from "../../scripts/git-checks.ts";
+import { findCloneProblem, findWithheldInputsProblem } from "../../scripts/common/git-checks.ts";
 import { copyRepository, root } from "../support/repository-copy.ts";
 
 // Tests the scripts in a copy of the repository that has no .git directory, like a ZIP download.

@@ -15,7 +15,11 @@ import { provenanceType, testResultType } from "receipts/publish/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { getCommentMarker } from "../../engine/workflow/comment.ts";
-import { actionlintPackage, findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
+import {
+  actionlintPackage,
+  findActionlint,
+  lintWorkflows,
+} from "../../scripts/install/actionlint.ts";
 import { dryRunWorkflow } from "../../scripts/workflow/dry-run.ts";
 import { runShellScript, runStep, shouldRun } from "../../scripts/workflow/steps.ts";
 import {

@@ -2,7 +2,7 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { encodeFaults } from "@receipts/formats/site/stress-tests.ts";
-import { runAsScript } from "../../scripts/run-command.ts";
+import { runAsScript } from "../../scripts/common/run-command.ts";
 import { listInstallations } from "../../scripts/servers/postgres.ts";
 import { FAULTS } from "./fault-catalog.ts";
 import { UnsupportedFaultError } from "./fault-environment.ts";

@@ -2,7 +2,7 @@ import { command } from "@receipts/command-line/command-table.ts";
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { encodeFuzz } from "@receipts/formats/site/stress-tests.ts";
-import { runAsScript } from "../../scripts/run-command.ts";
+import { runAsScript } from "../../scripts/common/run-command.ts";
 import { type FuzzResult, type FuzzSubject, fuzz } from "./subject.ts";
 
 await runAsScript(

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { test } from "vitest";
-import { django, psql, rails } from "../../scripts/test-programs.ts";
+import { django, psql, rails } from "../../scripts/install/test-programs.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 import { type CodeBlock, parseCodeBlocks } from "./code-blocks.ts";

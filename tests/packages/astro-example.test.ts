@@ -17,7 +17,7 @@ import path from "node:path";
 import semver from "semver";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts";
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
 import { openBrowser } from "../site/support/browser.ts";
 import { getPackage } from "./packed.ts";
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
+import { psql } from "../../scripts/install/test-programs.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { psql } from "../../scripts/test-programs.ts";
 import { includesNightly, nightly } from "../support/nightly.ts";
 import { checkQuickStart, createReaderEnvironment } from "./check-quick-start.ts";
 import { parseCodeBlocks } from "./code-blocks.ts";

@@ -1,5 +1,5 @@
 import { test } from "vitest";
-import { mkdocsAndJupyter } from "../../scripts/test-programs.ts";
+import { mkdocsAndJupyter } from "../../scripts/install/test-programs.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 import { getPackage } from "./packed.ts";
 

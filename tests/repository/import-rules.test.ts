@@ -13,8 +13,8 @@ import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { importRules } from "../../scripts/checks/import-rules.ts";
 import { resolveTool } from "../../scripts/checks/static-checks.ts";
-import { generatedFile, renderBiomeConfig } from "../../scripts/import-rules.ts";
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
+import { generatedFile, renderBiomeConfig } from "../../scripts/generate/import-rules.ts";
 
 // Each entry has a file, an import that is forbidden in it, and part of the expected linter message. The files are
 // created in a directory that otherwise contains only the linter's configuration.

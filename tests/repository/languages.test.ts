@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
 import { expect, test } from "vitest";
-import { inRoot } from "../../scripts/paths.ts";
+import { inRoot } from "../../scripts/common/paths.ts";
 
 /**
  * The files outside the translation catalogues that may mention the code of a translated language, each with its

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "nod
 import os from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { japaneseFont, requireChromium } from "../../scripts/browser.ts";
+import { japaneseFont, requireChromium } from "../../scripts/install/browser.ts";
 import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import { samplePagePaths } from "../../scripts/pages/page-kinds.ts";
 import { base, dist } from "../support/built-site.ts";

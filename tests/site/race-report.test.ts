@@ -5,8 +5,8 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
+import { inRoot } from "../../scripts/common/paths.ts";
 import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
-import { inRoot } from "../../scripts/paths.ts";
 import { renderRacePage } from "../../solver/race/result/page/race-page.ts";
 import {
   buildDecidedRace,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { siteFonts } from "../../scripts/fonts.ts";
+import { siteFonts } from "../../scripts/generate/fonts.ts";
 import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 
 const readNotices = () => readSiteFile("THIRD-PARTY.txt").toString();

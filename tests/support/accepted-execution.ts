@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Execution, readAcceptedOutputs, readInputs } from "receipts/runs/index.ts";
-import { root } from "../../scripts/paths.ts";
+import { root } from "../../scripts/common/paths.ts";
 
 /** Returns a run's accepted (recorded) outputs as if the run had just been executed. `materials` holds its inputs. */
 export async function loadAcceptedExecution(run: Run): Promise<Execution> {

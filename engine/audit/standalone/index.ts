@@ -1,7 +1,7 @@
 // biome-ignore-all lint/performance/noBarrelFile: these values are the released exports of audit.mjs.
 
 // The modules in this directory run in Node 20 and in a browser, and import nothing from outside it.
-// `node scripts/auditor.ts` bundles them into ../audit.mjs.
+// `node scripts/generate/auditor.ts` bundles them into ../audit.mjs.
 
 export { audit } from "./audit.ts";
 export { sha256Of, withoutCarriageReturns } from "./bytes.ts";

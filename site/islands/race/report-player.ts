@@ -1,4 +1,4 @@
-// The script of the page that `yichus race --report` writes. `scripts/race-player.ts` bundles it for the solver.
+// The script of the page that `yichus race --report` writes. `scripts/generate/race-player.ts` bundles it for the solver.
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import type { StepChoices } from "../../views/race/interleavings.ts";
 import {

@@ -1,6 +1,6 @@
 import type { Source } from "../tree/source.ts";
 
-/** Written by scripts/library.ts from the packages in this folder: change those instead. */
+/** Written by scripts/generate/library.ts from the packages in this folder: change those instead. */
 export const librarySources: readonly Source[] = [
   {
     path: "library/char.bosatsu",

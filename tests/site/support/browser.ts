@@ -1,6 +1,6 @@
 import { lstatSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
-import { requireChromium } from "../../../scripts/browser.ts";
+import { requireChromium } from "../../../scripts/install/browser.ts";
 import { testV8Flags } from "../../support/v8-flags.ts";
 
 /** How long a test waits for a page to show something. A busy machine may need all of it. */

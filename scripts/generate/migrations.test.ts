@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { migrationSources } from "../ledger/migrations/sources.ts";
+import { migrationSources } from "../../ledger/migrations/sources.ts";
 import { migrationSourcesPath, renderMigrationSources } from "./migrations.ts";
 
-test("the migrations' sources.ts is up to date with scripts/migrations.ts", () => {
+test("the migrations' sources.ts is up to date with scripts/generate/migrations.ts", () => {
   expect(readFileSync(migrationSourcesPath, "utf8")).toBe(renderMigrationSources());
 });
 

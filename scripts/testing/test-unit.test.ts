@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { inRoot } from "./paths.ts";
+import { inRoot } from "../common/paths.ts";
 import { listTestFiles, needsBuiltSite } from "./test-files.ts";
 
 function runUnitTests(args: readonly string[], directory = ".") {

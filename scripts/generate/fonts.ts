@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import subsetFont from "subset-font";
-import { inRoot } from "./paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 // Generates site/fonts/ from the fonts' npm packages. Only the characters that Latin prose and code use are kept, so
 // that both files stay small. Japanese text uses the reader's own fonts.

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
-import { importRules } from "./checks/import-rules.ts";
-import { inRoot } from "./paths.ts";
+import { importRules } from "../checks/import-rules.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** The generated configuration that biome.json extends. */
 export const generatedFile = "scripts/checks/import-rules.generated.json";

@@ -1,6 +1,6 @@
 import { globSync } from "node:fs";
 import path from "node:path";
-import { inRoot } from "./paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /** The tests that read the built site or the `artifacts/` of its build. An entry is a file or a directory. */
 const siteTests = [

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
  * this script after adding a migration.
  */
 
-const directory = join(dirname(fileURLToPath(import.meta.url)), "../ledger/migrations");
+const directory = join(dirname(fileURLToPath(import.meta.url)), "../../ledger/migrations");
 
 export const migrationSourcesPath = join(directory, "sources.ts");
 
@@ -22,7 +22,7 @@ export function renderMigrationSources(): string {
   });
   return [
     `import type { Migration } from "../store/migrate.ts";\n\n`,
-    "/** Written by scripts/migrations.ts from the files in this folder: change those instead. */\n",
+    "/** Written by scripts/generate/migrations.ts from the files in this folder: change those instead. */\n",
     `export const migrationSources: readonly Migration[] = [\n${entries.join("")}];\n`,
   ].join("");
 }

@@ -60,7 +60,7 @@ export function summarizeTests(
     failures: tests.filter(({ status }) => status === "failed").map(describeFailure),
     unlistedSkips: unlisted.map(
       ({ file, title }) =>
-        `${file}: "${title}" was skipped in CI. Make it run, or list it in scripts/allowed-skips.ts.`,
+        `${file}: "${title}" was skipped in CI. Make it run, or list it in scripts/testing/allowed-skips.ts.`,
     ),
     line: counts.join(", "),
   };

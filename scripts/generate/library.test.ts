@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { librarySources } from "../solver/bosatsu/library/sources.ts";
+import { librarySources } from "../../solver/bosatsu/library/sources.ts";
 import { renderLibrarySources, sourcesPath } from "./library.ts";
 
-test("the Bosatsu library's sources.ts is up to date with scripts/library.ts", () => {
+test("the Bosatsu library's sources.ts is up to date with scripts/generate/library.ts", () => {
   expect(readFileSync(sourcesPath, "utf8")).toBe(renderLibrarySources());
 });
 

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { findProgram } from "receipts/runs/programs/index.ts";
+import { inRoot } from "../common/paths.ts";
 import { hasMicromamba, installCondaPackage } from "./conda-packages.ts";
-import { inRoot } from "./paths.ts";
 
 /** The conda-forge package of actionlint. The GitHub workflows install the same version. */
 export const actionlintPackage = "actionlint=1.7.12";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { includesNightly, nightly } from "../tests/support/nightly.ts";
+import { includesNightly, nightly } from "../../tests/support/nightly.ts";
 import { inRoot } from "./paths.ts";
 
 const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));

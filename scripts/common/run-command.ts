@@ -1,6 +1,6 @@
 import type { Command } from "@receipts/command-line/command-table.ts";
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import project from "../package.json" with { type: "json" };
+import project from "../../package.json" with { type: "json" };
 
 const internalErrorExitCode = 3;
 

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { inRoot } from "../common/paths.ts";
 import { generateFont, siteFonts } from "./fonts.ts";
-import { inRoot } from "./paths.ts";
 
 test.each(siteFonts)(
   "the committed font $name matches the subset generated from its package",
@@ -9,7 +9,7 @@ test.each(siteFonts)(
     const committed = await readFile(inRoot("site", "fonts", font.name));
     expect(
       (await generateFont(font)).equals(committed),
-      "regenerate it with `node scripts/fonts.ts`",
+      "regenerate it with `node scripts/generate/fonts.ts`",
     ).toBe(true);
   },
 );

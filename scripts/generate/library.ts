@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
  * script after changing a library package.
  */
 
-const directory = join(dirname(fileURLToPath(import.meta.url)), "../solver/bosatsu/library");
+const directory = join(dirname(fileURLToPath(import.meta.url)), "../../solver/bosatsu/library");
 
 export const sourcesPath = join(directory, "sources.ts");
 
@@ -22,7 +22,7 @@ export function renderLibrarySources(): string {
   });
   return [
     `import type { Source } from "../tree/source.ts";\n\n`,
-    "/** Written by scripts/library.ts from the packages in this folder: change those instead. */\n",
+    "/** Written by scripts/generate/library.ts from the packages in this folder: change those instead. */\n",
     `export const librarySources: readonly Source[] = [\n${entries.join("")}];\n`,
   ].join("");
 }

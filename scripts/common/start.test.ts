@@ -32,7 +32,7 @@ cpSync(process.execPath, copyOfNode);
 /** Creates a checkout that contains only the launcher, with `probeScript` as its build and test scripts. */
 function createCheckout({ hasFallback }: { hasFallback: boolean }) {
   const directory = mkdtempSync(path.join(scratch, "checkout-"));
-  for (const name of ["start.mjs", "node-runtime.mjs", "prepare.mjs"]) {
+  for (const name of ["start.mjs", "common/node-runtime.mjs", "prepare.mjs"]) {
     cpSync(inRoot("scripts", name), path.join(directory, "scripts", name));
   }
   writeFileSync(path.join(directory, "package.json"), '{ "type": "module" }');

@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { printLine } from "@receipts/command-line/terminal.ts";
+import { findNginx, unpackedNginx } from "../servers/nginx.ts";
+import { findPgbouncer } from "../servers/pgbouncer.ts";
 import { chromium, findBrowser, firefox, japaneseFont } from "./browser.ts";
 import { disableService, installPackages, unpackPackages } from "./debian-packages.ts";
-import { findNginx, unpackedNginx } from "./servers/nginx.ts";
-import { findPgbouncer } from "./servers/pgbouncer.ts";
 
 export type TestProgram = {
   readonly name: string;

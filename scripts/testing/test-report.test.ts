@@ -10,8 +10,8 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { inRoot, root } from "../common/paths.ts";
 import { allowedSkips, detectMachine, type Machine } from "./allowed-skips.ts";
-import { inRoot, root } from "./paths.ts";
 import {
   forbidsSkips,
   getBubblewrapHint,

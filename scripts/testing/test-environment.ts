@@ -1,4 +1,4 @@
-import { inRoot } from "./paths.ts";
+import { inRoot } from "../common/paths.ts";
 
 /**
  * Returns the variables that `npm test` and `npm run test:unit` give to every process that they start. A full run is
