@@ -15,7 +15,6 @@ import {
   verify,
 } from "evenly";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { includesNightly } from "../tests/support/nightly.ts";
 import { deletion, eventsFile, expense, id } from "./testing/event-fixtures.ts";
 
 // Tests the public API as users import it, by the package name.
@@ -33,28 +32,26 @@ afterAll(async () => {
 
 const timestampAndSeed = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
 
-// The package tests compile and run the same example after an installation.
-if (includesNightly)
-  test("the example in the library guide type-checks and prints the documented output", () => {
-    const guide = readFileSync("docs/evenly/library.md", "utf8");
-    const example = join(directory, "example.ts");
-    writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(guide)?.[1] ?? "");
-    const run = (...args: readonly string[]) =>
-      spawnSync(process.execPath, args, { encoding: "utf8" });
-    const flags =
-      "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
-    const checked = run("node_modules/typescript-native/bin/tsc", ...flags.split(" "), example);
-    expect(checked.stdout).toBe("");
-    const { stdout, stderr } = run(
-      "--liftoff-only",
-      "--import=./tests/support/with-empty-cluster.ts",
-      example,
-    );
-    expect(stderr).toBe("");
-    const lines = stdout.trimEnd().split("\n");
-    expect(lines.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);
-    for (const line of lines) expect(guide).toContain(`\`${line}\``);
-  });
+test("the example in the library guide type-checks and prints the documented output", () => {
+  const guide = readFileSync("docs/evenly/library.md", "utf8");
+  const example = join(directory, "example.ts");
+  writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(guide)?.[1] ?? "");
+  const run = (...args: readonly string[]) =>
+    spawnSync(process.execPath, args, { encoding: "utf8" });
+  const flags =
+    "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
+  const checked = run("node_modules/typescript-native/bin/tsc", ...flags.split(" "), example);
+  expect(checked.stdout).toBe("");
+  const { stdout, stderr } = run(
+    "--liftoff-only",
+    "--import=./tests/support/with-empty-cluster.ts",
+    example,
+  );
+  expect(stderr).toBe("");
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);
+  for (const line of lines) expect(guide).toContain(`\`${line}\``);
+});
 
 test("record is idempotent, and after deliver the balances, settleUp, verify and rebuild functions agree", async () => {
   const text = encodeEvents(

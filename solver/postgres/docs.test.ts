@@ -5,7 +5,7 @@ import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parseCodeBlocks } from "../../tests/packages/code-blocks.ts";
 import { followGuide } from "../../tests/packages/follow-guide.ts";
-import { includesNightly, nightly } from "../../tests/support/nightly.ts";
+import { nightly } from "../../tests/support/nightly.ts";
 import type { Operation } from "../index.ts";
 import { collectOutcomes, useTestServer } from "./database.testing.ts";
 import type { Admitter } from "./index.ts";
@@ -225,10 +225,8 @@ test.for([
   },
 );
 
-if (includesNightly) {
-  test("the example of Files and CSV prints the verdicts that the docs show, and its result verifies", () => {
-    const blocks = readCodeBlocks("tables");
-    const shell = { directory: createProject(), environment: { ...process.env, PATH } };
-    expect(followGuide(blocks, shell)).toEqual(blocks);
-  });
-}
+test("the example of Files and CSV prints the verdicts that the docs show, and its result verifies", () => {
+  const blocks = readCodeBlocks("tables");
+  const shell = { directory: createProject(), environment: { ...process.env, PATH } };
+  expect(followGuide(blocks, shell)).toEqual(blocks);
+});

@@ -120,13 +120,12 @@ test("two buyers with a row lock buy the last ticket only once in every interlea
   expect(result.orders).toBe("8");
 });
 
-if (includesNightly)
-  test("a rule can check what the calls returned", async () => {
-    const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
-    expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
-      "22 of 24 interleavings of ana and ben fail at read committed",
-    );
-  });
+test("a rule can check what the calls returned", async () => {
+  const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
+  expect(await getFailureMessage({ schema, calls: createBuyerCalls(), rule })).toContain(
+    "22 of 24 interleavings of ana and ben fail at read committed",
+  );
+});
 
 if (includesNightly)
   test("without a rule, every interleaving must be serializable", async () => {

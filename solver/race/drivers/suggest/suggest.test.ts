@@ -184,18 +184,15 @@ test.for([{ expect: "race.json" }, { format: "json" }, { replay: "rc-a1" }] as c
   },
 );
 
-if (includesNightly)
-  test("the fixes of an application are verified through the proxy", async () => {
-    const flags = { ...createShopFlags("buy"), first: true };
-    const fixes = await suggest(undefined, flags);
-    expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
-    expect(fixes).toMatch(
-      /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
-    );
-    expect(fixes).toMatch(
-      /^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m,
-    );
-  });
+test("the fixes of an application are verified through the proxy", async () => {
+  const flags = { ...createShopFlags("buy"), first: true };
+  const fixes = await suggest(undefined, flags);
+  expect(fixes).toMatch(/serializable +holds, but 22 need a retry/);
+  expect(fixes).toMatch(
+    /FOR UPDATE +holds in all 8 interleavings\n +select n from stock for update/,
+  );
+  expect(fixes).toMatch(/^Note \(repeatable read, serializable, FOR UPDATE\): Only the database/m);
+});
 
 /** Increments a counter with a named prepared statement, which outlives a race on a connection to the proxy. */
 async function increment(pool: pg.Pool): Promise<true> {
@@ -220,14 +217,13 @@ const counterRace: RaceOptions = {
 
 const getMessage = (options: RaceOptions) => expectNoRace(options).then(String, String);
 
-if (includesNightly)
-  test("expectNoRace still fails with suggest, and its message has the verdicts and the line of the read", async () => {
-    const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
-    expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
-    expect(fixes).toMatch(
-      /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
-    );
-  });
+test("expectNoRace still fails with suggest, and its message has the verdicts and the line of the read", async () => {
+  const fixes = getFixes(await getMessage({ ...counterRace, suggest: true }));
+  expect(fixes).toMatch(/repeatable read +holds, but \d+ need a retry/);
+  expect(fixes).toMatch(
+    /FOR UPDATE +holds in all.*\n.*id = 1 for update +\(.*suggest.test.ts:\d+\)/,
+  );
+});
 
 test("the proxy adds FOR UPDATE to a statement that is already prepared, and leaves no fix behind for the next race", async () => {
   const database = await openBrieflyWatchedDatabase();

@@ -10,7 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { includesNightly, nightly } from "../../../../tests/support/nightly.ts";
+import { nightly } from "../../../../tests/support/nightly.ts";
 import { runsMaxDefault } from "../../common/limits.ts";
 import { type RaceServer, startServer } from "../../database/start-server.ts";
 import { runRaceCommand } from "../../race-task.ts";
@@ -195,59 +195,57 @@ test.for<[string, string | undefined, Partial<RaceCommandOptions>, string]>([
   expect(existsSync(join(project, "started"))).toBe(false);
 });
 
-if (includesNightly) {
-  test("a saved finding works with --suggest and --replay", async () => {
-    const { out } = await run(finding, { suggest: true });
-    expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
-    expect(out).toMatch(/club = '\(hidden \d\)'.* for update/);
-    expect(new Set(out.match(/club = '\(hidden \d\)'/g)).size).toBe(1);
-    const replay = /--replay (\S+)/.exec(out)?.[1];
-    expect(await run(finding, { replay })).toMatchObject({
-      status: 1,
-      out: expect.stringContaining("The replayed interleaving"),
-    });
+test("a saved finding works with --suggest and --replay", async () => {
+  const { out } = await run(finding, { suggest: true });
+  expect(out).toMatch(/serializable +holds, but \d+ need a retry/);
+  expect(out).toMatch(/club = '\(hidden \d\)'.* for update/);
+  expect(new Set(out.match(/club = '\(hidden \d\)'/g)).size).toBe(1);
+  const replay = /--replay (\S+)/.exec(out)?.[1];
+  expect(await run(finding, { replay })).toMatchObject({
+    status: 1,
+    out: expect.stringContaining("The replayed interleaving"),
   });
+});
 
-  test("a saved finding whose fix reports the conflict with a new status fails only with --strict", async () => {
-    const fix = "alter table members add unique (club, token) -- 423";
-    expect(await run(finding, {}, fix)).toMatchObject({
-      status: 0,
-      error: expect.stringContaining("only a status differs"),
-    });
-    expect((await run(finding, { strict: true }, fix)).status).toBe(1);
+test("a saved finding whose fix reports the conflict with a new status fails only with --strict", async () => {
+  const fix = "alter table members add unique (club, token) -- 423";
+  expect(await run(finding, {}, fix)).toMatchObject({
+    status: 0,
+    error: expect.stringContaining("only a status differs"),
   });
+  expect((await run(finding, { strict: true }, fix)).status).toBe(1);
+});
 
-  test("a saved finding postpones the expiry times that have passed since its recording", async () => {
-    const file = JSON.parse(read(finding));
-    const expiry = new Date(Date.now() - 60_000).toISOString();
-    for (const row of file.recording.tables.members.rows) row[3] = expiry;
-    file.recording.recordedAt -= 3_600_000;
-    file.rules = { valid: "select bool_and(since > now()) from members where url = ''" };
-    writeFileSync(join(root, `${finding}.json`), JSON.stringify(file));
-    const fix = "alter table members add unique (club, token)";
-    expect(await run(`${finding}.json`, {}, fix)).toMatchObject({ status: 0 });
-  });
+test("a saved finding postpones the expiry times that have passed since its recording", async () => {
+  const file = JSON.parse(read(finding));
+  const expiry = new Date(Date.now() - 60_000).toISOString();
+  for (const row of file.recording.tables.members.rows) row[3] = expiry;
+  file.recording.recordedAt -= 3_600_000;
+  file.rules = { valid: "select bool_and(since > now()) from members where url = ''" };
+  writeFileSync(join(root, `${finding}.json`), JSON.stringify(file));
+  const fix = "alter table members add unique (club, token)";
+  expect(await run(`${finding}.json`, {}, fix)).toMatchObject({ status: 0 });
+});
 
-  test.for([
-    ["alter table members drop since", 'column "since" of relation "members" does not exist'],
-    ["alter table clubs rename to teams", "the table clubs does not exist"],
-  ])("after `%s`, a saved finding exits with 2", async ([migration, cause]) => {
-    expect(await run(finding, {}, migration)).toMatchObject({
-      status: 2,
-      error: expect.stringContaining(`do not fit the application's schema: ${cause}`),
-    });
+test.for([
+  ["alter table members drop since", 'column "since" of relation "members" does not exist'],
+  ["alter table clubs rename to teams", "the table clubs does not exist"],
+])("after `%s`, a saved finding exits with 2", async ([migration, cause]) => {
+  expect(await run(finding, {}, migration)).toMatchObject({
+    status: 2,
+    error: expect.stringContaining(`do not fit the application's schema: ${cause}`),
   });
+});
 
-  test.for([
-    ["the server", { serve: "sh club migrate 2>/dev/null; sh club serve" }],
-    ["the scan command", { scan: "sh club migrate 2>/dev/null; sh club visit" }],
-  ] as const)("a finding is reproduced if %s creates the tables", async ([name, flags]) => {
-    const setup = "psql -c '' && echo KEY=abc >> $YICHUS_VALUES";
-    const { out } = await run(undefined, { ...scanFlags, setup, ...flags, save: name });
-    expect(out.includes("so it was saved too")).toBe("scan" in flags);
-    expect(await run(finding.replace("races/found", name), {})).toMatchObject({
-      status: 1,
-      out: expect.stringContaining("BROKEN"),
-    });
+test.for([
+  ["the server", { serve: "sh club migrate 2>/dev/null; sh club serve" }],
+  ["the scan command", { scan: "sh club migrate 2>/dev/null; sh club visit" }],
+] as const)("a finding is reproduced if %s creates the tables", async ([name, flags]) => {
+  const setup = "psql -c '' && echo KEY=abc >> $YICHUS_VALUES";
+  const { out } = await run(undefined, { ...scanFlags, setup, ...flags, save: name });
+  expect(out.includes("so it was saved too")).toBe("scan" in flags);
+  expect(await run(finding.replace("races/found", name), {})).toMatchObject({
+    status: 1,
+    out: expect.stringContaining("BROKEN"),
   });
-}
+});
