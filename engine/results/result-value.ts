@@ -54,6 +54,16 @@ export function getResultValue(name: string, bytes: Uint8Array, pointer: string)
   };
 }
 
+/** Returns the length of the list at a pointer, or the number of rows of a table. Returns undefined for anything else. */
+export function countEntries(name: string, bytes: Uint8Array, pointer: string): number | undefined {
+  if (isTableName(name))
+    return pointer === "" ? parseTableResult(name, bytes).length - 1 : undefined;
+  const list = name.endsWith(".json")
+    ? getAtPointer(parseJsonResult(name, bytes), pointer)
+    : undefined;
+  return Array.isArray(list) ? list.length : undefined;
+}
+
 /** Stands for the cells of a heading that a table has more than once. */
 const ambiguous = Symbol("ambiguous");
 

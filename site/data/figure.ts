@@ -1,8 +1,8 @@
 import { findFigure } from "@receipts/astro/reading/figure.ts";
-import { formatFigureValue, isNumeric } from "@receipts/astro/reading/figure-format.ts";
 import { getFigureMediaFilter } from "@receipts/astro/reading/media.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { formatFigureValue, isNumeric } from "receipts/results/figure-format.ts";
 import { formatThousands } from "../views/yen.ts";
 
 /**

@@ -1,6 +1,6 @@
-import { formatFigureValue } from "@receipts/astro/reading/figure-format.ts";
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import { formatFigureValue } from "receipts/results/figure-format.ts";
 
 /** The maximum number of operations that a page lists. Larger batches also get totals by account. */
 const operationsMax = 100;

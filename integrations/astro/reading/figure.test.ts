@@ -1,6 +1,6 @@
+import { formatFigureValue } from "receipts/results/figure-format.ts";
 import { expect, test } from "vitest";
 import { type FigureKind, type FigureSelector, findFigure } from "./figure.ts";
-import { formatFigureValue } from "./figure-format.ts";
 
 const files = {
   "summary.json": '{"people": 1818353, "cities": ["Kyoto", "Osaka"], "by/name": {"Kyoto": -2.5}}',

@@ -1,10 +1,10 @@
-import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import {
+  countEntries,
   getResultValue,
   isTableName,
-  parseJsonResult,
   parseTableResult,
 } from "receipts/results/result-value.ts";
 
@@ -102,16 +102,6 @@ function resolvePointer(
     };
   }
   return { ok: true, value: `/${index}/${escapePointerToken(column)}` };
-}
-
-/** Returns the length of the list at a pointer, or the number of rows of a table. Returns undefined for anything else. */
-function countEntries(name: string, bytes: Uint8Array, pointer: string): number | undefined {
-  if (isTableName(name))
-    return pointer === "" ? parseTableResult(name, bytes).length - 1 : undefined;
-  const list = name.endsWith(".json")
-    ? getAtPointer(parseJsonResult(name, bytes), pointer)
-    : undefined;
-  return Array.isArray(list) ? list.length : undefined;
 }
 
 const maxListedNames = 12;

@@ -7,10 +7,20 @@ import { encodeWith } from "../json/encode-with.ts";
  */
 export const sandboxSchema = z.enum(["bubblewrap+node", "bubblewrap", "node", "none"]);
 
-/** The sandbox that each executed run used. This depends on the machine, so the document is not reproducible. */
+/** The names of the programs that a traced run started and of the libraries that it loaded, sorted. */
+export const softwareSchema = z.strictObject({
+  programs: z.array(z.string()),
+  libraries: z.array(z.string()),
+});
+
+export type Software = z.infer<typeof softwareSchema>;
+
+/** The sandbox and software of each executed run. This depends on the machine, so the document is not reproducible. */
 export const sandboxesSchema = z.strictObject({
   schema: z.literal("receipts.sandboxes/1"),
-  runs: z.array(z.strictObject({ id: z.string(), sandbox: sandboxSchema })),
+  runs: z.array(
+    z.strictObject({ id: z.string(), sandbox: sandboxSchema, software: softwareSchema.optional() }),
+  ),
 });
 
 export type Sandbox = z.infer<typeof sandboxSchema>;
@@ -35,10 +45,20 @@ export function encodeSandboxes(
  * reported as sandboxed.
  */
 export function decodeSandboxes(text: string | undefined): ReadonlyMap<string, Sandbox> {
+  return new Map(decodeRuns(text).map(({ id, sandbox }) => [id, sandbox]));
+}
+
+/** Returns the programs and libraries by run ID. They are undefined for a run that was not traced. */
+export function decodeSoftware(
+  text: string | undefined,
+): ReadonlyMap<string, Software | undefined> {
+  return new Map(decodeRuns(text).map(({ id, software }) => [id, software]));
+}
+
+function decodeRuns(text: string | undefined): z.infer<typeof sandboxesSchema>["runs"] {
   try {
-    const { runs } = sandboxesSchema.parse(JSON.parse(text ?? ""));
-    return new Map(runs.map(({ id, sandbox }) => [id, sandbox]));
+    return sandboxesSchema.parse(JSON.parse(text ?? "")).runs;
   } catch {
-    return new Map();
+    return [];
   }
 }

@@ -1,0 +1,34 @@
+/** `Intl.NumberFormat` options, or `grouped`: every digit as it was written, with commas between the thousands. */
+export type FigureFormat = Intl.NumberFormatOptions | "grouped";
+
+export type FigureValue = string | number | boolean;
+
+/** Returns whether a value is a decimal number, with or without an exponent. */
+export function isNumeric(value: FigureValue): boolean {
+  return /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(String(value));
+}
+
+/**
+ * Formats a value for a page in `language`. Without `Intl.NumberFormat` options, a number keeps its digits, and a
+ * leading hyphen becomes a typographic minus sign. Other values are returned as they are.
+ */
+export function formatFigureValue(
+  value: FigureValue,
+  language: string,
+  format?: FigureFormat,
+): string {
+  const text = String(value);
+  if (!isNumeric(text)) return text;
+  if (typeof format === "object") {
+    // Passing a string preserves every digit, whereas converting it to a number could round it.
+    return new Intl.NumberFormat(language, format).format(text as Intl.StringNumericLiteral);
+  }
+  // A number with a leading zero, such as a postal code, is not grouped.
+  const digits = format === "grouped" ? text.replace(/(?<=^-?)[1-9]\d*/, groupThousands) : text;
+  return digits.replace(/^-/, "\u2212");
+}
+
+function groupThousands(digits: string): string {
+  const first = digits.length % 3 || 3;
+  return digits.slice(0, first) + digits.slice(first).replaceAll(/\d{3}/g, ",$&");
+}

@@ -1,0 +1,115 @@
+import {
+  type FigureFormat,
+  type FigureValue,
+  formatFigureValue,
+  isNumeric,
+} from "./figure-format.ts";
+import { type DigitRules, getDigitRules, getLayout, type NumberLayout } from "./number-layout.ts";
+
+// A mark is an HTML attribute that says where the text of a figure or table comes from, so that an audit can compare
+// the two. It never contains the value.
+
+export const markAttribute = "data-receipts-mark";
+
+/** The format of a figure or a column. `layouts` has one entry for each value. */
+export type MarkFormat =
+  | "grouped"
+  | (DigitRules & {
+      readonly language: string;
+      readonly options: Intl.NumberFormatOptions;
+      readonly layouts: readonly (NumberLayout | null)[];
+    });
+
+/** `output` is a file name below `artifacts/<run>/`. */
+type Source = { readonly run: string; readonly output: string };
+
+/** A `count` is the length of the list or table at the pointer. */
+export type FigureMark = Source & {
+  readonly kind: "value" | "count";
+  readonly pointer: string;
+  readonly format?: MarkFormat | undefined;
+};
+
+/** Marks the heading and the first `rows` rows of a table. `formats` has one entry for each column. */
+export type TableMark = Source & {
+  readonly kind: "table";
+  readonly rows: number;
+  readonly formats: readonly (MarkFormat | null)[];
+};
+
+export type Mark = FigureMark | TableMark;
+
+export type MarkAttributes = { readonly [markAttribute]: string };
+
+type Cells = readonly (readonly string[])[];
+
+/** Formats a figure. The element that gets `attributes` must contain `text` and nothing else. */
+export function markFigure(
+  figure: Source & {
+    readonly pointer: string;
+    readonly kind?: FigureMark["kind"] | undefined;
+    readonly value: FigureValue;
+    readonly language: string;
+    readonly format?: FigureFormat | undefined;
+  },
+): { readonly text: string; readonly attributes: MarkAttributes } {
+  const { kind = "value", run, output, pointer, value, language } = figure;
+  const format = figure.format && describeFormat([String(value)], language, figure.format);
+  return {
+    text: formatFigureValue(value, language, figure.format),
+    attributes: toAttributes({ kind, run, output, pointer, format }),
+  };
+}
+
+/**
+ * Formats the first rows of a table. The `<table>` that gets `attributes` must contain `headers` and the returned
+ * rows, with only text in its cells. `formats` has one entry for each column.
+ */
+export function markTable(
+  table: Source & {
+    readonly headers: readonly string[];
+    readonly rows: Cells;
+    readonly language: string;
+    readonly formats?: readonly (FigureFormat | undefined)[] | undefined;
+  },
+): { readonly rows: Cells; readonly attributes: MarkAttributes } {
+  const { run, output, headers, language } = table;
+  const rows = table.rows.map((cells) =>
+    headers.map((_, column) => {
+      const [cell = "", format] = [cells[column], table.formats?.[column]];
+      return format === undefined ? cell : formatFigureValue(cell.trim(), language, format);
+    }),
+  );
+  const formats = headers.map((_, column) => {
+    const format = table.formats?.[column];
+    const values = table.rows.map((cells) => cells[column]?.trim() ?? "");
+    return format === undefined ? null : describeFormat(values, language, format);
+  });
+  return {
+    rows,
+    attributes: toAttributes({ kind: "table", run, output, rows: rows.length, formats }),
+  };
+}
+
+function describeFormat(
+  values: readonly string[],
+  language: string,
+  options: FigureFormat,
+): MarkFormat {
+  if (options === "grouped") return options;
+  const formatter = new Intl.NumberFormat(language, options);
+  const rules = getDigitRules(formatter);
+  const layouts = values.map((value) =>
+    isNumeric(value) ? getLayout(value, formatter, rules) : null,
+  );
+  return { language, options, ...rules, layouts };
+}
+
+/** Encodes a mark as JSON, without the characters that a minifier could collapse or decode. */
+function toAttributes(mark: Mark): MarkAttributes {
+  const text = JSON.stringify(mark).replaceAll(
+    /[\s&<>']/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+  return { [markAttribute]: text };
+}
