@@ -47,7 +47,7 @@ Type the command in the directory where you normally run it. To change a run,
 add it again with the same ID and all of its flags.`,
   commonFlags: ["withhold", "reads", "env", "normalize", "exit"],
   operands: {
-    id: { description: "the run's ID, such as cities/people" },
+    id: { description: "the run's ID, such as rides or cities/people" },
     command: { description: "the program and its arguments, after two dashes", isVariadic: true },
   },
   flags: {

@@ -309,7 +309,7 @@ describe("invalid usage is rejected, and nothing is written", () => {
   });
 
   test.for([
-    ["an id of one word", ["people", "--", "true"], "lower-case words joined by /"],
+    ["an upper-case id", ["People", "--", "true"], "lower-case words joined by /"],
     [
       "a program that is not there",
       ["a/b", "--", "no-such-program"],

@@ -60,6 +60,31 @@ test.for([
   },
 );
 
+test.for([
+  ["page.md", "<!-- receipts rides stdout.txt /0 -->12", "not closed"],
+  ["page.md", "<!-- Receipts rides stdout.txt /0 -->12<!-- /Receipts -->", "malformed"],
+  ["page.md", "% receipts rides stdout.txt /0\n12\n% /receipts", "kind of comment"],
+  ["page.mdx", "{/* receipts rides stdout.txt /0 */}12", "not closed"],
+  ["page.rst", ".. receipts rides stdout.txt /0\n\n12", "not closed"],
+] as const)(
+  "in %s, %j is an error if a run has the ID rides, and otherwise prose",
+  async ([name, text, message]) => {
+    newProject({ [name]: text });
+    expect((await check("rides", false)).errors).toEqual([expect.stringContaining(message)]);
+    const marker = name === "page.rst" ? restValue : `It is ${value}`;
+    writeFileSync(inRoot(name), `${text}\n\n${marker.replace("12", "99")}`);
+    expect(await check("a/b", false)).toEqual({ stale: [], errors: [], warnings: [] });
+  },
+);
+
+test.for(["receipts ride", "Receipts ride"])(
+  "a closed marker that starts with %j is an error, although no run has that ID",
+  async (start) => {
+    newProject({ "page.md": `It is ${value.replace("receipts a/b", start)}` });
+    expect((await check("rides", false)).errors).toHaveLength(1);
+  },
+);
+
 test("another kind of comment is no marker in code, nor is a command or a percentage", async () => {
   const comment = "% receipts a/b stdout.txt /0";
   newProject({

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
 import { listMarkdownFiles } from "../markdown/markdown-files.ts";
-import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
+import { getPageFormat, hasMarkerComment, mayBeProse } from "../markdown/marker-syntax.ts";
 import type { MarkerProblem, UnfilledMarker } from "../markdown/pair-comments.ts";
 import { saveUserFile } from "../ownership/edit-file.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
@@ -40,8 +40,9 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   const before = bytes.toString("utf8");
   // Without its zero bytes, the ASCII in UTF-16 text can be searched too.
   const ascii = before.replaceAll("\0", "");
-  if (!hasMarkerComment(ascii)) return emptyReport;
-  const error = describeEncodingError(bytes, before);
+  const ids = rerun.after.runs.map(({ id }) => id);
+  if (!hasMarkerComment(ascii, ids)) return emptyReport;
+  const error = describeEncodingError(bytes, before, ids);
   if (error !== undefined) return { ...emptyReport, errors: [`${file}:${error}`] };
   const format = getPageFormat(file);
   // The parser takes longer to load than most reruns take, and many projects have no markers.
@@ -51,9 +52,9 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
   const withLocations = (problems: readonly MarkerProblem[], label = "") =>
     problems.map(({ line, message }) => `${file}:${line}: ${label}${message}`);
   // A marker that names no run of this project shows no figure of it, and is most likely an example.
-  const isFigure = ({ id }: UnfilledMarker) => rerun.after.runs.some((run) => run.id === id);
+  const isFigure = ({ id }: UnfilledMarker) => ids.includes(id);
   const unfilled = findUnfilledMarkers(before, format ?? "notebook");
-  const examples = unfilled.filter((marker) => !isFigure(marker));
+  const examples = unfilled.filter((marker) => !isFigure(marker) && !mayBeProse(marker.id));
   if (format === undefined || unfilled.some(isFigure)) {
     const errors = withLocations(unfilled.filter(isFigure));
     return { stale: [], errors, warnings: withLocations(examples, "warning: ") };
@@ -79,8 +80,12 @@ async function checkFile(file: string, rerun: Results, write: boolean): Promise<
 }
 
 /** Returns the line and the problem if a file with markers is not UTF-8. */
-function describeEncodingError(bytes: Buffer, text: string): string | undefined {
-  const isWide = !hasMarkerComment(text);
+function describeEncodingError(
+  bytes: Buffer,
+  text: string,
+  ids: readonly string[],
+): string | undefined {
+  const isWide = !hasMarkerComment(text, ids);
   if (!isWide && isUtf8(bytes)) return undefined;
   const line = isWide ? 1 : text.slice(0, text.indexOf("\ufffd")).split(/\r\n?|\n/).length;
   const encoding = isWide ? "UTF-16" : "Windows-1252 or another legacy encoding";

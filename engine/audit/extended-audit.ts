@@ -164,7 +164,9 @@ async function auditRuns(
   const graph = { getProducers: () => [] };
   await runInDependencyOrder(sortLongestFirst(manifest.runs), graph, async (run) => {
     for (const { gap, check } of checks) {
-      checked.push(...(await check(copy, run, path.join(scratch, gap, run.id))));
+      checked.push(
+        ...(await check(copy, run, path.join(scratch, gap, encodeURIComponent(run.id)))),
+      );
     }
     if (rerun)
       reruns.set(run, await auditRerun(run, { ...audited, programs, requirements }, options));
@@ -203,7 +205,8 @@ async function auditRerun(
   const unpublished = findUnpublishedRequirement(run);
   if (unpublished !== undefined) return skip(unpublished);
   try {
-    const directory = path.join(scratch, "sources", run.id);
+    // Encoding keeps the directory of `a/b` out of that of `a`.
+    const directory = path.join(scratch, "sources", encodeURIComponent(run.id));
     const means = { program: programs.get(run), directory, requirements };
     const { isExecuted, problems } = await rerunPublished(copy, run, means);
     log(`${formatOutcome(run, problems).padEnd(8)} ${run.id}`);

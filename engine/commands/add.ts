@@ -1,6 +1,6 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type Run, runIdSchema } from "@receipts/formats/engine/manifest.ts";
 import { type Proposal, type ProposalContext, proposeRun } from "../add/propose-run.ts";
 import { withFormerEntry, withFormerResults } from "../add/replaced-run.ts";
 import {
@@ -22,10 +22,13 @@ import { TimeoutError } from "../runs/execution/process.ts";
 import { withSettingsOf, withSuccessorsWithheld } from "../runs/inputs/kept-settings.ts";
 import { createRunGraph } from "../runs/inputs/run-graph.ts";
 import { readProjectManifest, saveManifest } from "../runs/manifest/manifest-file.ts";
+import { findProgram } from "../runs/programs/program.ts";
 import { loadProjectProvider } from "../runs/programs/provider.ts";
 import { formatCommand } from "../runs/report/format-command.ts";
 import { UnavailableError } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
+
+const usage = "Usage: receipts add ID -- COMMAND …";
 
 /** Runs `add` for the command line, where it refuses data that the command would read from standard input. */
 export async function addFromShell(
@@ -52,10 +55,10 @@ export async function add(
   const checkUnedited = createEditGuard(manifestPath);
   const [program, ...args] = command;
   if (program === undefined || program === "")
-    throw new CannotRunError("add: the command is missing. Usage: receipts add ID -- COMMAND …");
-  if (!/^[a-z0-9-]+(\/[a-z0-9-]+)+$/.test(id)) {
+    throw new CannotRunError(`add: the command is missing. ${usage}`);
+  if (!runIdSchema.safeParse(id).success) {
     throw new CannotRunError(
-      `add: invalid ID "${id}". Use lower-case words joined by / and -, with at least one /, such as cities/people.`,
+      `add: invalid ID "${id}". Use lower-case words joined by / and -, such as rides or cities/people.`,
     );
   }
   const former = manifest.runs.find((run) => run.id === id);
@@ -118,8 +121,11 @@ async function proposeOrReject(requested: Run, project: ProposalContext): Promis
       (kind) => error instanceof kind,
     );
     if (!(error instanceof Error && (isKnown || "syscall" in error))) throw error;
+    const { id, command } = requested;
+    const isProgram = !id.includes("/") && findProgram(id) !== undefined;
+    const hint = isProgram ? `\n"${id}" was read as the run's ID. ${usage}` : "";
     throw new CannotRunError(
-      `add: ${requested.command.join(" ")}: ${error.message}\nNothing was added.`,
+      `add: ${command.join(" ")}: ${error.message}${hint}\nNothing was added.`,
     );
   }
 }

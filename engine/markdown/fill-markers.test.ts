@@ -104,7 +104,7 @@ test.for([
   ["<!-- receipts cities/people -->5<!-- /receipts -->", "malformed"],
   [people.replace(" -->", " ->"), "malformed"],
   [people.replace("receipts", "Receipts"), "malformed"],
-  [people.replace("cities/", ""), "malformed"],
+  [people.replace("cities/", ""), "no such run"],
   [people.replaceAll("receipts", "Receipts"), "malformed"],
   ["<!-- receipts -->5<!-- /receipts -->", "malformed"],
   [people.replace("/receipts", "/ receipts"), "malformed"],

@@ -71,10 +71,10 @@ async function fillPage<Found extends CommentPair>(
   dialect: Dialect<Found>,
 ): Promise<FillResult> {
   const found = dialect.find(text);
-  if (found.errors.length > 0) return { text, stale: [], errors: found.errors };
+  const errors = await omitProse(found.errors, getOutputs);
+  if (errors.length > 0) return { text, stale: [], errors };
   const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   const stale: StaleFigure[] = [];
-  const errors: MarkerProblem[] = [];
   const changed = new Set<Found>();
   let [filled, copied] = ["", 0];
   for (const marker of found.markers) {
@@ -108,6 +108,18 @@ async function fillPage<Found extends CommentPair>(
   if (errors.length === 0 && changed.size > 0)
     errors.push(...findMisplacedMarker(found.markers, { changed, filled }, dialect));
   return { text: errors.length > 0 ? text : filled, stale, errors };
+}
+
+/** Leaves out the problems of comments that only resemble a marker. */
+async function omitProse(
+  problems: readonly MarkerProblem[],
+  getOutputs: OutputGetter,
+): Promise<MarkerProblem[]> {
+  const errors: MarkerProblem[] = [];
+  for (const { ifRunExists: id, ...error } of problems) {
+    if (id === undefined || (await getOutputs(id)) !== "unknown run") errors.push(error);
+  }
+  return errors;
 }
 
 function readContent(

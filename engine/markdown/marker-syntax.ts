@@ -24,7 +24,7 @@ const foreignOpenings = [
 
 /** The start of a marker in such a comment. The group is the run ID. */
 const foreignMarkerStart = new RegExp(
-  `(?:${foreignOpenings.map(({ source }) => source).join("|")})\\s*receipts[ \\t]+([^\\s/]+/\\S+)[ \\t]+\\S`,
+  `(?:${foreignOpenings.map(({ source }) => source).join("|")})\\s*receipts[ \\t]+([^\\s/]+(?:/\\S+)?)[ \\t]+\\S`,
   "gi",
 );
 
@@ -43,14 +43,15 @@ export type MarkerTarget = {
 };
 
 /**
- * `malformed` names a run and a file, so it was meant as a marker. `prose` and `prose end`, such as `<!-- Receipts -->`
+ * `malformed` names a run and a file, so it looks like a marker. `prose` and `prose end`, such as `<!-- Receipts -->`
  * and `<!-- /Receipts -->`, are ordinary comments unless they pair with half of a marker.
  */
 export type MarkerComment =
   | { readonly kind: "open"; readonly length: number; readonly target: MarkerTarget }
   | { readonly kind: "close"; readonly length: number }
   | { readonly kind: "prose"; readonly isBare: boolean }
-  | { readonly kind: "malformed" | "prose end" };
+  | { readonly kind: "malformed"; readonly id: string }
+  | { readonly kind: "prose end" };
 
 /** Reads the comment at an offset where `markerStart` or `restMarkerStart` matched. */
 export function parseMarkerComment(text: string, start: number): MarkerComment {
@@ -63,13 +64,22 @@ export function parseMarkerComment(text: string, start: number): MarkerComment {
     // File names and pointers may contain spaces.
     const [, id, file, pointer] =
       /^receipts\s+(\S+)\s+([^\s/].*?)(?:(?<!\s)\s+(\/.*))?$/.exec(body) ?? [];
-    if (id?.includes("/") && file !== undefined) {
+    if (id !== undefined && file !== undefined) {
       return { kind: "open", length, target: { id, file, pointer } };
     }
   }
   if (/^[-*]*\s*\//.test(body)) return { kind: "prose end" };
-  if (/^[-*]*\s*receipts:*\s+[^\s/]+\/\S+\s+\S+\.\w/i.test(body)) return { kind: "malformed" };
+  const [, id] = /^[-*]*\s*receipts:*\s+([^\s/]+(?:\/\S+)?)\s+\S+\.\w/i.exec(body) ?? [];
+  if (id !== undefined) return { kind: "malformed", id };
   return { kind: "prose", isBare: body.toLowerCase() === "receipts" };
+}
+
+/**
+ * Returns whether the ID in a comment may be an ordinary word, as in `<!-- receipts are kept -->`. Such a comment is a
+ * marker only if it is closed, or if a run has that ID.
+ */
+export function mayBeProse(id: string): boolean {
+  return !id.includes("/");
 }
 
 /** Returns the run ID and the offset of each marker in a comment syntax that is never filled. */
@@ -78,11 +88,14 @@ export function findForeignMarkers(text: string): readonly { id: string; at: num
 }
 
 /** Returns whether a text has a marker or half of one. Without a parser, examples in code count too. */
-export function hasMarkerComment(text: string): boolean {
-  if (findForeignMarkers(text).length > 0) return true;
-  return [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].some(
-    ({ index }) => !parseMarkerComment(text, index).kind.startsWith("prose"),
-  );
+export function hasMarkerComment(text: string, runIds: readonly string[] = []): boolean {
+  const isId = (id: string) => !mayBeProse(id) || runIds.includes(id);
+  if (findForeignMarkers(text).some(({ id }) => isId(id))) return true;
+  return [...text.matchAll(markerStart), ...text.matchAll(restMarkerStart)].some(({ index }) => {
+    const comment = parseMarkerComment(text, index);
+    if (comment.kind === "open") return isId(comment.target.id);
+    return comment.kind === "malformed" ? isId(comment.id) : comment.kind === "close";
+  });
 }
 
 /** Returns the format of a file, if markers are filled in it. Quarto and R Markdown files count as Markdown. */

@@ -16,7 +16,8 @@ const files = {
 };
 const outputs = new Map(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)]));
 
-const fill = (text: string, format: PageFormat) => fillMarkers(text, async () => outputs, format);
+const fill = (text: string, format: PageFormat) =>
+  fillMarkers(text, async (id) => (id === "a/b" ? outputs : "unknown run"), format);
 const html = (target: string, content = "?") =>
   `<!-- receipts a/b ${target} -->${content}<!-- /receipts -->`;
 const mdx = (target: string, content = "?") =>

@@ -1,7 +1,17 @@
 import { createLineFinder, type Range } from "./markdown-layout.ts";
-import { type MarkerComment, type MarkerTarget, parseMarkerComment } from "./marker-syntax.ts";
+import {
+  type MarkerComment,
+  type MarkerTarget,
+  mayBeProse,
+  parseMarkerComment,
+} from "./marker-syntax.ts";
 
-export type MarkerProblem = { readonly line: number; readonly message: string };
+export type MarkerProblem = {
+  readonly line: number;
+  readonly message: string;
+  /** The comment is prose, and no problem, unless the project has a run with this ID. */
+  readonly ifRunExists?: string;
+};
 
 /** The two comments of a marker. The range is the content between them. */
 export type CommentPair = MarkerTarget &
@@ -39,7 +49,9 @@ export function pairComments(
   const errors = comments.flatMap((comment, index) => {
     const neighbours = [comments[index - 1], comments[index + 1]];
     const message = describeProblem(comment, neighbours, getSpelling(comment.at));
-    return message === undefined ? [] : [{ line: comment.line, message }];
+    if (message === undefined) return [];
+    const id = findDoubtfulId(comment, comments[index + 1]);
+    return [{ line: comment.line, message, ...(id === undefined ? {} : { ifRunExists: id }) }];
   });
   return { pairs, errors };
 }
@@ -75,4 +87,12 @@ function describeProblem(
     case "prose end":
       return undefined;
   }
+}
+
+/** Returns the ID in a comment that is not closed, if it may be an ordinary word. */
+function findDoubtfulId(comment: Comment, next: Comment | undefined): string | undefined {
+  if (next?.kind === "close") return undefined;
+  if (comment.kind !== "open" && comment.kind !== "malformed") return undefined;
+  const { id } = comment.kind === "open" ? comment.target : comment;
+  return mayBeProse(id) ? id : undefined;
 }

@@ -104,7 +104,8 @@ function programId(program: string): string {
 function createAction(run: Run, runExecution: ExecutionReport["runs"][number]): Entity {
   const ended = new Date(Date.parse(runExecution.startedOn) + runExecution.durationMs);
   return {
-    "@id": `#${run.id}`,
+    // An ID without a slash may also be the name of a program.
+    "@id": run.id.includes("/") ? `#${run.id}` : `#run:${run.id}`,
     "@type": "CreateAction",
     name: getRunTitle(run),
     description: `In ${run.directory}: ${run.command.join(" ")}`,

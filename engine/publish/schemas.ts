@@ -9,6 +9,7 @@ import {
   manifestV3Schema,
   manifestV4Schema,
   manifestV5Schema,
+  manifestV6Schema,
 } from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
@@ -19,6 +20,7 @@ const manifestSchemas = {
   "receipts.manifest/3": manifestV3Schema,
   "receipts.manifest/4": manifestV4Schema,
   "receipts.manifest/5": manifestV5Schema,
+  "receipts.manifest/6": manifestV6Schema,
 };
 
 /** Returns the JSON Schemas of the documents in every published copy, by path. */

@@ -9,6 +9,7 @@ import {
   manifestV3Schema,
   manifestV4Schema,
   manifestV5Schema,
+  manifestV6Schema,
 } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
@@ -68,6 +69,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchema
   manifestV3Schema,
   manifestV4Schema,
   manifestV5Schema,
+  manifestV6Schema,
   paidSchema,
   parkedSchema,
   raceSchema,

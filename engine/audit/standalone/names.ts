@@ -8,5 +8,6 @@ export const manifestSchemas = [
   "receipts.manifest/3",
   "receipts.manifest/4",
   "receipts.manifest/5",
+  "receipts.manifest/6",
 ] as const;
 export const executionSchema = "receipts.execution/1";

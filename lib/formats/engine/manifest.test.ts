@@ -28,6 +28,12 @@ describe("the manifest", () => {
 
   test.for([
     ["two runs with the same id", manifestText(run, run), "duplicate run ID demo/one"],
+    ["an id that looks like a flag", manifestText({ ...run, id: "--all" }), "lower-case words"],
+    [
+      "an id without a slash in a version 1 manifest",
+      manifestText({ ...run, id: "rides" }),
+      "Change the schema to receipts.manifest/6",
+    ],
     ["an absolute path", manifestText({ ...run, directory: "/etc" }), "relative path"],
     [
       "a path that escapes its directory",

@@ -38,17 +38,24 @@ const inputV2Schema = inputV1Schema.extend({
   publish: publishSchema.optional(),
 });
 
-const runIdSchema = z
+const runIdV1Schema = z
   .string()
   .regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -");
 
-export const inputSchema = inputV2Schema.extend({
+/** An ID without a slash cannot start with a hyphen, because a command line would read it as a flag. */
+export const runIdSchema = z
+  .string()
+  .regex(/^(?!-[^/]*$)[a-z0-9-]+(\/[a-z0-9-]+)*$/, "lower-case words joined by / and -");
+
+const inputV3Schema = inputV2Schema.extend({
   /**
    * The id of another run that produces this input. If it is set, that run's output is used instead of the file in the
    * project.
    */
-  from: runIdSchema.optional(),
+  from: runIdV1Schema.optional(),
 });
+
+export const inputSchema = inputV3Schema.extend({ from: runIdSchema.optional() });
 
 /** An environment variable of a run. */
 const variableV3Schema = z.strictObject({
@@ -100,7 +107,7 @@ const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string()
  */
 const runV2Schema = z.strictObject({
   /** For example `admission/escrow`. It names the run, its page and its directory of results. */
-  id: runIdSchema,
+  id: runIdV1Schema,
   /** The title by language code, such as `en`. At least one is required. */
   title: z
     .record(
@@ -159,7 +166,7 @@ const observedFields = {
 const timeoutSecondsMax = 2_000_000;
 
 const runV3Schema = runV2Schema.extend({
-  materials: z.array(inputSchema),
+  materials: z.array(inputV3Schema),
   /** The time limit in seconds. The default is 300. */
   timeout: z.int().min(1).max(timeoutSecondsMax).optional(),
   /**
@@ -195,7 +202,7 @@ const runV4Fields = {
 
 const runV4Schema = runV3Schema.extend({ products: z.array(outputSchema), ...runV4Fields });
 
-export const runSchema = runV4Schema.extend({
+const runV5Schema = runV4Schema.extend({
   environment: z.array(variableSchema).optional(),
   /**
    * Limits an observed run to what it is known to read. A file that it only checks for is an input only if the result
@@ -211,6 +218,8 @@ export const runSchema = runV4Schema.extend({
    */
   outputRule: z.literal("managed").optional(),
 });
+
+export const runSchema = runV5Schema.extend({ id: runIdSchema, materials: z.array(inputSchema) });
 
 export const manifestV1Schema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
@@ -238,19 +247,26 @@ export const manifestV4Schema = z.strictObject({
 /** Version 5 adds the `withheld` list, `inputRule`, `outputRule` and `unread` to runs, `publish` to streams, and `inOutputs` to variables. */
 export const manifestV5Schema = z.strictObject({
   schema: z.literal("receipts.manifest/5"),
-  runs: z.array(runSchema),
+  runs: z.array(runV5Schema),
   /** Files that a former run withheld. They are withheld in any run that uses them. This list is never published. */
   withheld: z.array(pathSchema).optional(),
 });
 
+/** Version 6 allows a run ID without a slash. */
+export const manifestV6Schema = manifestV5Schema.extend({
+  schema: z.literal("receipts.manifest/6"),
+  runs: z.array(runSchema),
+});
+
 /** A manifest of any version. */
-export const manifestSchema = manifestV5Schema.extend({
+export const manifestSchema = manifestV6Schema.extend({
   schema: z.enum([
     "receipts.manifest/1",
     "receipts.manifest/2",
     "receipts.manifest/3",
     "receipts.manifest/4",
     "receipts.manifest/5",
+    "receipts.manifest/6",
   ]),
 });
 
@@ -277,6 +293,7 @@ export function getManifestVersion({
   runs,
   withheld,
 }: Omit<Manifest, "schema">): Manifest["schema"] {
+  if (findIdWithoutSlash(runs) !== undefined) return "receipts.manifest/6";
   if (withheld !== undefined) return "receipts.manifest/5";
   return findNewestField(runs)?.schema ?? "receipts.manifest/1";
 }
@@ -308,6 +325,12 @@ export function encodeManifest(manifest: Manifest): string {
 export function decodeManifest(text: string): Manifest {
   const json = parsePlainJson(text);
   const manifest = parseWith(manifestSchema, json, (issue) => formatManifestProblem(json, issue));
+  const shortId = findIdWithoutSlash(manifest.runs);
+  if (shortId !== undefined && manifest.schema < "receipts.manifest/6") {
+    throw new Error(
+      `/schema: ${manifest.schema} needs a slash in the run ID "${shortId}". Change the schema to receipts.manifest/6.`,
+    );
+  }
   const newest = findNewestField(manifest.runs);
   if (newest !== undefined && manifest.schema < newest.schema) {
     throw new Error(
@@ -358,6 +381,12 @@ function findNewestField(runs: readonly Run[]) {
     publishingRun &&
     ({ id: publishingRun.id, field: "publish", schema: "receipts.manifest/2" } as const)
   );
+}
+
+function findIdWithoutSlash(runs: readonly Run[]): string | undefined {
+  return runs
+    .flatMap(({ id, materials }) => [id, ...materials.flatMap(({ from }) => from ?? [])])
+    .find((id) => !id.includes("/"));
 }
 
 function findV5Field(run: Run): string | undefined {

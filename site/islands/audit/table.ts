@@ -9,6 +9,7 @@ import { type Content, element, line, setContent } from "../widget/elements.ts";
 import type { AuditedRun, AuditProblem } from "./audit-module.ts";
 import {
   type FileGroup,
+  getRunKey,
   isSkipped,
   type RerunVerdict,
   type ServedFilesResult,
@@ -30,7 +31,9 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
     start: (rows: readonly AuditedRun[], groups: readonly FileGroup[]) =>
       createScrollableTable([
         groups.map((group) => addRow(group, messages.groups[group], messages.noRun)),
-        rows.map(({ id }) => addRow(id, createRunLabel(id, titles[id]), messages.waiting)),
+        rows.map(({ id }) =>
+          addRow(getRunKey(id), createRunLabel(id, titles[id]), messages.waiting),
+        ),
       ]),
     showFiles(files: ReadonlyMap<string, ServedFilesResult>): void {
       for (const [key, { mark: verdict, readCount, problems }] of files) {
@@ -48,7 +51,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
       }
     },
     showRun(run: AuditedRun, verdict: RerunVerdict): void {
-      const rowCells = cells.get(run.id);
+      const rowCells = cells.get(getRunKey(run.id));
       if (rowCells === undefined) return;
       setContent(
         rowCells.run,

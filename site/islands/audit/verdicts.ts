@@ -49,7 +49,7 @@ export function checkServedFiles(
   filesRead: readonly string[],
   runIds: readonly string[],
 ): ReadonlyMap<string, ServedFilesResult> {
-  const keys: readonly string[] = [...fileGroups, ...runIds];
+  const keys: readonly string[] = [...fileGroups, ...runIds.map(getRunKey)];
   const filesByRow = Map.groupBy(filesRead, (name) => getRowKey(name, runIds));
   return new Map(
     keys.map((key) => {
@@ -60,6 +60,11 @@ export function checkServedFiles(
   );
 }
 
+/** Returns the key of a run's row, which differs from that of a group with the same name. */
+export function getRunKey(id: string): string {
+  return fileGroups.some((group) => group === id) ? `run:${id}` : id;
+}
+
 /** Returns the row that a published file belongs to: a run's id, or a group. */
 function getRowKey(name: string, runIds: readonly string[]): string {
   if (name.startsWith("sources/")) return "sources";
@@ -68,7 +73,7 @@ function getRowKey(name: string, runIds: readonly string[]): string {
     const [owner] = runIds
       .filter((id) => name.startsWith(`artifacts/${id}/`))
       .toSorted((left, right) => right.length - left.length);
-    return owner ?? "lists";
+    return owner === undefined ? "lists" : getRunKey(owner);
   }
   return isPageFile(name) ? "pages" : "lists";
 }
