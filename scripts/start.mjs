@@ -15,7 +15,9 @@ import {
 
 const [, launcher = "", script = "", ...args] = process.argv;
 
-const usesTestRunner = ["test.ts", "mutation.ts"].includes(path.basename(script));
+const usesTestRunner = ["test.ts", "test-e2e.ts", "test-unit.ts", "mutation.ts"].includes(
+  path.basename(script),
+);
 const minimumVersion = usesTestRunner ? minimumNodeForTests : minimumNodeForBuild;
 const node = chooseNode(minimumVersion);
 

@@ -1,24 +1,22 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { inRoot } from "./common/paths.ts";
 import { runAsScript } from "./common/run-command.ts";
 import { chromium, findBrowser } from "./install/browser.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { getTestEnvironment } from "./testing/test-environment.ts";
-import { listTestFiles, needsBuiltSite } from "./testing/test-files.ts";
+import { runVitest } from "./testing/run-node.ts";
+import { setTestEnvironment } from "./testing/test-environment.ts";
+import { getTestSet, listTestFiles, needsBuiltSite } from "./testing/test-files.ts";
 
 await runAsScript(
   command({
     name: "test:unit",
     description:
-      "Runs tests without building the site. Tests that need the built site are left out; npm test runs those.",
+      "Runs tests without building the site. Tests that need the built site are left out; npm run test:e2e runs those.",
     notes: `PostgreSQL is installed if the machine has none. Other programs that tests use
-are installed only by npm test.
+are installed only by npm run test:e2e.
 
 Exit codes: 0 passed; 1 a test failed; 2 a path selects no test that runs
 without the site.`,
@@ -44,7 +42,10 @@ without the site.`,
 
 async function runUnitTests(paths: readonly string[], title: string | undefined): Promise<number> {
   const files = listTestFiles();
-  const selected = new Set(paths.length === 0 ? files : []);
+  const defaultFiles = files.filter(
+    (file) => getTestSet(file) !== "nightly" || process.env["TEST_ALL"] !== undefined,
+  );
+  const selected = new Set(paths.length === 0 ? defaultFiles : []);
   for (const pathArgument of paths) {
     const filter = toFilter(pathArgument);
     const matches = files.filter((file) => file.includes(filter));
@@ -59,10 +60,11 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
     for (const file of matches) selected.add(file);
   }
   const runnableFiles = [...selected].filter((file) => !needsBuiltSite(file));
+  setTestEnvironment(paths.length === 0, await findOrInstallPostgres());
+  process.env["CHROME_PATH"] = findBrowser(chromium) ?? "";
   const status = await runVitest(
     // Vitest matches a relative path against the middle of other paths too.
     [...runnableFiles.map((file) => inRoot(file)), ...(title === undefined ? [] : ["-t", title])],
-    paths.length === 0,
   );
   const omittedCount = selected.size - runnableFiles.length;
   if (omittedCount > 0)
@@ -78,25 +80,4 @@ function toFilter(pathArgument: string): string {
   // npm starts scripts in the repository's root, and names the caller's directory in INIT_CWD.
   const file = path.resolve(process.env["INIT_CWD"] ?? ".", pathArgument);
   return existsSync(file) ? path.relative(inRoot(), file).replaceAll(path.sep, "/") : pathArgument;
-}
-
-async function runVitest(args: readonly string[], isFullRun: boolean): Promise<number> {
-  const postgres = await findOrInstallPostgres();
-  // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
-  // is on PATH.
-  if (postgres) process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
-  const child = spawn(process.execPath, ["node_modules/vitest/vitest.mjs", "run", ...args], {
-    cwd: inRoot(),
-    stdio: "inherit",
-    env: {
-      ...process.env,
-      ...getTestEnvironment(isFullRun),
-      // A test that reads the site by mistake must not pass against an earlier build.
-      RECEIPTS_DIST: "build/site-is-not-built",
-      CHROME_PATH: findBrowser(chromium),
-    },
-  });
-  killOnExit(child, "TERM");
-  const [code] = await once(child, "close");
-  return code ?? 1;
 }

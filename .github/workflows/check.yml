@@ -27,7 +27,8 @@ jobs:
       - run: |
           conda=$(command -v micromamba || command -v conda)
           "$conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge actionlint=1.7.12
-      - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm test
+      - run: npm test
+      - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm run test:e2e
 
   # The test runner stays on the project's Node. Only the commands of the quick starts run on the other one.
   quick-starts:

@@ -8,7 +8,7 @@ import { planConnection } from "./connection-plan.ts";
 import { ConnectionSettingsError } from "./parameters.ts";
 import type { Environment } from "./settings.ts";
 
-// These tests open no connection. tests/programs/connection-urls.test.ts compares real connections with those of psql.
+// These tests open no connection. tests/programs/connection-urls.e2e.test.ts compares real connections with those of psql.
 
 const home = mkdtempSync(join(tmpdir(), "connection-plan-"));
 afterAll(() => rmSync(home, { recursive: true }));

@@ -12,7 +12,7 @@ import { fileURLToPath } from "node:url";
 /** The oldest Node that Astro supports. */
 export const minimumNodeForBuild = "22.12.0";
 
-/** The oldest Node that can run the tests. The test runner needs Node's module hooks and some flags of a newer V8. */
+/** The oldest Node that can run the tests. The test runner needs Node's module hooks and type stripping. */
 export const minimumNodeForTests = "24.0.0";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
+import { findCloneProblem } from "../common/git-checks.ts";
 import { findFloatingVersions, findFloatingVersionsInRepository } from "./floating-versions.ts";
 
-test("no lock file in the repository requests a dependency by tag", () => {
-  expect(findFloatingVersionsInRepository()).toEqual([]);
-});
+test.skipIf(findCloneProblem("."))(
+  "no lock file in the repository requests a dependency by tag",
+  () => {
+    expect(findFloatingVersionsInRepository()).toEqual([]);
+  },
+);
 
 const commit = "0123456789abcdef0123456789abcdef01234567";
 

@@ -28,6 +28,9 @@ export const chromium: BrowserSpec = {
   packages: ["chromium-headless-shell"],
 };
 
+export const chromiumNotFoundMessage =
+  "Chromium was not found. Install it, or set CHROME_PATH to its executable.";
+
 export const firefox: BrowserSpec = {
   name: "Firefox",
   variable: "FIREFOX_PATH",
@@ -65,9 +68,7 @@ export async function findOrInstallBrowser(): Promise<string> {
 /** Returns the path of Chromium. Throws when there is none. */
 export function requireChromium(): string {
   const executable = findBrowser(chromium);
-  if (executable === undefined) {
-    throw new Error("Chromium was not found. Install it, or set CHROME_PATH to its executable.");
-  }
+  if (executable === undefined) throw new Error(chromiumNotFoundMessage);
   return executable;
 }
 

@@ -12,11 +12,11 @@ export type TestProgram = {
   readonly isInstalled: () => boolean;
   /** The feature that goes untested without this program, as a phrase for the message. */
   readonly testedFeature: string;
-  /** If set, only these nightly test files need the program, and it is installed only when one of them will run. */
+  /** If set, only these test files need the program, and it is installed only when one of them will run. */
   readonly neededOnlyBy?: readonly string[];
 };
 
-const moreApplicationsTestFile = "tests/clients/more-applications.test.ts";
+const moreApplicationsTestFile = "tests/clients/more-applications.nightly.test.ts";
 
 export const psql: TestProgram = {
   name: "psql",
@@ -76,8 +76,8 @@ export const mkdocsAndJupyter: TestProgram = {
   neededOnlyBy: ["tests/packages/receipts-recipes.test.ts"],
 };
 
-/** The programs that decide how the build executes its runs, so they must not appear while it is running. */
-const buildPrograms: readonly TestProgram[] = [
+/** The third-party programs that the end-to-end tests use, with their Debian packages. */
+const programs: readonly TestProgram[] = [
   {
     name: "bubblewrap",
     packages: ["bubblewrap"],
@@ -90,10 +90,6 @@ const buildPrograms: readonly TestProgram[] = [
     isInstalled: () => spawnSync("strace", ["--version"]).status === 0,
     testedFeature: "the observation of commands",
   },
-];
-
-/** The other third-party programs that the tests use, with their Debian packages. */
-const programs: readonly TestProgram[] = [
   psql,
   curl,
   django,
@@ -102,7 +98,7 @@ const programs: readonly TestProgram[] = [
   jdbc,
   mkdocsAndJupyter,
   toTestProgram(chromium),
-  { ...toTestProgram(firefox), neededOnlyBy: ["tests/site/firefox.test.ts"] },
+  { ...toTestProgram(firefox), neededOnlyBy: ["tests/site/firefox.nightly.test.ts"] },
   { ...japaneseFont, testedFeature: "the layout of Japanese text" },
   {
     name: "hledger",
@@ -148,15 +144,9 @@ const programs: readonly TestProgram[] = [
   },
 ];
 
-/** Installs the missing programs that the build uses, on Debian and Ubuntu. */
-export function installBuildPrograms(): Promise<void> {
-  return installMissing(buildPrograms);
-}
-
-/** Installs the other missing programs that the tests use, on Debian and Ubuntu. */
-export async function installTestPrograms(
-  willRun: (nightlyFile: string) => boolean,
-): Promise<void> {
+/** Installs the missing programs that these test files use, on Debian and Ubuntu. */
+export async function installTestPrograms(files: readonly string[]): Promise<void> {
+  const willRun = (file: string) => files.includes(file);
   await installMissing(programs.filter(({ neededOnlyBy }) => neededOnlyBy?.some(willRun) ?? true));
   if (findNginx() !== undefined) return;
   printLine("Unpacking nginx into build/debian to test the site on it.");
@@ -168,7 +158,9 @@ export async function installTestPrograms(
 async function installMissing(wanted: readonly TestProgram[]): Promise<void> {
   const missing = wanted.filter(({ isInstalled }) => !isInstalled());
   const groups = missing.map(({ packages }) => packages);
-  if (missing.length > 0) printLine(`Installing test dependencies: ${groups.flat().join(", ")}.`);
+  if (missing.length > 0) printLine("Installing these packages with apt-get:");
+  for (const { packages, name, testedFeature } of missing)
+    printLine(`  ${packages.join(", ")}: ${name}, to test ${testedFeature}`);
   await installPackages(groups);
   // The test starts its own PgBouncer, so stop the system-wide one that Debian starts.
   if (groups.flat().includes("pgbouncer")) await disableService("pgbouncer");

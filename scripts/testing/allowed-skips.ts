@@ -24,16 +24,19 @@ export type AllowedSkip = {
 
 /** The tests that are skipped where bubblewrap does not work. */
 export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
-  { file: "engine/runs/execution/launch.test.ts", title: /^where the system has bubblewrap / },
+  { file: "engine/runs/execution/launch.e2e.test.ts", title: /^where the system has bubblewrap / },
   {
-    file: "engine/runs/execution/sandbox/sandbox.test.ts",
+    file: "engine/runs/execution/sandbox/sandbox.e2e.test.ts",
     title: /^where the system has bubblewrap /,
   },
   {
-    file: "engine/runs/discovery/observed-runs.test.ts",
+    file: "engine/runs/discovery/observed-runs.e2e.test.ts",
     title: /^(?!without a tracer )/,
   },
-  { file: "solver/race/front-ends/applications/sandbox.test.ts", title: /the bubblewrap sandbox/ },
+  {
+    file: "solver/race/front-ends/applications/sandbox.e2e.test.ts",
+    title: /the bubblewrap sandbox/,
+  },
 ];
 
 /** The only tests that may be skipped in CI. */
@@ -60,13 +63,13 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ bubblewrap }: Machine) => bubblewrap.isInstalled && bubblewrap.problem !== undefined,
   })),
   {
-    file: "ledger/commands/directory-lock.test.ts",
+    file: "ledger/commands/directory-lock.e2e.test.ts",
     title: /^a second container on the same volume /,
     reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",
     when: ({ hasSysAdmin }) => !hasSysAdmin,
   },
   {
-    file: "tests/faults/faults.test.ts",
+    file: "tests/faults/faults.e2e.test.ts",
     title: /^disk: /,
     reason: "Root in a container may not mount the small disk. Other users need sudo to mount it.",
     when: ({ isRoot, hasSysAdmin, hasProgram }) => (isRoot ? !hasSysAdmin : !hasProgram("sudo")),

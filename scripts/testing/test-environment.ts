@@ -1,18 +1,20 @@
+import path from "node:path";
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { inRoot } from "../common/paths.ts";
 
-/**
- * Returns the variables that `npm test` and `npm run test:unit` give to every process that they start. A full run is
- * one that selects no files.
- */
-export function getTestEnvironment(isFullRun: boolean): Readonly<Record<string, string>> {
-  return {
+/** Sets the variables that the test commands give to every process that they start. A full run is one that selects no files. */
+export function setTestEnvironment(isFullRun: boolean, postgres: Installation | undefined): void {
+  // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
+  // is on PATH.
+  if (postgres) process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
+  Object.assign(process.env, {
     RECEIPTS_BASE: "/receipts/",
     RECEIPTS_REPOSITORY: "https://git.example/receipts",
+    // A test that reads the site by mistake must not pass against an earlier build.
+    RECEIPTS_DIST: "build/site-is-not-built",
     TEST_WITHOUT_NIGHTLY: isFullRun && process.env["TEST_ALL"] === undefined ? "1" : "",
     TZ: "UTC",
     // Hundreds of processes load the same modules. The shared cache compiles each module once.
     NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
-    // esbuild and the type checker are short-lived Go programs, so they can collect garbage less often.
-    GOGC: "400",
-  };
+  });
 }

@@ -2,15 +2,10 @@ import { globSync } from "node:fs";
 import path from "node:path";
 import { inRoot } from "../common/paths.ts";
 
-/** The tests that read the built site or the `artifacts/` of its build. An entry is a file or a directory. */
-const siteTests = [
-  "tests/site/",
-  "tests/deploy/author.test.ts",
-  "tests/deploy/not-run.test.ts",
-  "tests/release/addresses.test.ts",
-  "tests/release/share-links.test.ts",
-  "tests/release/take-home.test.ts",
-];
+/** `npm test` runs the quick set, `npm run test:e2e` the end-to-end set, and `TEST_ALL=1 npm test` all three. */
+export const testSets = ["quick", "e2e", "nightly"] as const;
+
+export type TestSet = (typeof testSets)[number];
 
 /** Lists the project's test files, sorted and relative to the repository. */
 export function listTestFiles(): readonly string[] {
@@ -21,6 +16,20 @@ export function listTestFiles(): readonly string[] {
     .sort();
 }
 
+/** Returns the set that a test file's name or directory puts it in. */
+export function getTestSet(file: string): TestSet {
+  if (file.endsWith(".nightly.test.ts")) return "nightly";
+  if (file.endsWith(".e2e.test.ts") || needsBuiltSite(file)) return "e2e";
+  return /^tests\/(?:clients|deploy|packages|release)\//.test(file) ? "e2e" : "quick";
+}
+
+/** Returns whether a test file reads the built site, or the `artifacts/` of its build. */
 export function needsBuiltSite(file: string): boolean {
-  return siteTests.some((entry) => file.startsWith(entry));
+  return file.startsWith("tests/site/") || file.endsWith(".site.test.ts");
+}
+
+/** Returns whether Vitest selects a file for a path argument, which may be absolute or end in a line number. */
+export function matchesFilter(file: string, filter: string): boolean {
+  const text = path.relative(inRoot(), path.resolve(inRoot(), filter.replace(/:\d+$/, "")));
+  return file.toLowerCase().includes(text.toLowerCase());
 }

@@ -59,7 +59,8 @@ test("the summary of a real Vitest report names every failure, and counts skips 
   const text = readFileSync(path.join(directory, "report.json"), "utf8");
   const reports = [reportSchema.parse(JSON.parse(text))];
 
-  const { failures, ...counts } = summarizeTests(reports, directory);
+  const { failures, skips, ...counts } = summarizeTests(reports, directory);
+  expect(skips).toContain("SKIP some.test.js: by condition");
   expect(counts).toEqual({ unlistedSkips: [], line: "2 passed, 3 failed, 5 skipped" });
   expect(failures.map((message) => message.split("\n", 2)).sort()).toEqual([
     ["FAIL broken.test.js: the whole file", "  cannot load"],
@@ -95,23 +96,28 @@ const rejectedSummary = "0 passed, 1 failed";
 
 test.for([
   ["tests/deploy/action.test.ts", "actionlint accepts it", bareMachine, githubRunner],
-  ["tests/faults/faults.test.ts", "disk: nothing is lost", container, githubRunner],
-  ["tests/faults/faults.test.ts", "disk: without sudo", bareMachine, githubRunner],
+  ["tests/faults/faults.e2e.test.ts", "disk: nothing is lost", container, githubRunner],
+  ["tests/faults/faults.e2e.test.ts", "disk: without sudo", bareMachine, githubRunner],
   [
-    "ledger/commands/directory-lock.test.ts",
+    "ledger/commands/directory-lock.e2e.test.ts",
     "a second container on the same volume cannot lock the directory",
     container,
     debianRoot,
   ],
   [
-    "engine/runs/execution/launch.test.ts",
+    "engine/runs/execution/launch.e2e.test.ts",
     "where the system has bubblewrap x",
     container,
     bareMachine,
   ],
-  ["engine/runs/discovery/observed-runs.test.ts", "output that varies x", container, githubRunner],
   [
-    "solver/race/front-ends/applications/sandbox.test.ts",
+    "engine/runs/discovery/observed-runs.e2e.test.ts",
+    "output that varies x",
+    container,
+    githubRunner,
+  ],
+  [
+    "solver/race/front-ends/applications/sandbox.e2e.test.ts",
     "inside the bubblewrap sandbox, x",
     { ...debianRoot, bubblewrap: blockedBubblewrap },
     githubRunner,
@@ -138,7 +144,7 @@ test.for([
       { fullName: "inside the bubblewrap sandbox, y", status: "passed" },
       { fullName: "another test", status: "skipped" },
     ];
-    const name = inRoot("solver/race/front-ends/applications/sandbox.test.ts");
+    const name = inRoot("solver/race/front-ends/applications/sandbox.e2e.test.ts");
     const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
     expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
   },
@@ -148,7 +154,9 @@ test("an entry in allowedSkips does not match another file, another title or a t
   const file = "solver/race/front-ends/files/race-transactions.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
-  expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejectedSummary);
+  expect(getSummaryLine("tests/faults/faults.e2e.test.ts", title, debianRoot)).toBe(
+    rejectedSummary,
+  );
   expect(getSummaryLine(file, "another test", debianRoot)).toBe(rejectedSummary);
   expect(getSummaryLine(file, title, debianRoot, "todo")).toBe(rejectedSummary);
 });
@@ -162,7 +170,7 @@ test.for([
   [{ CI: "true" }, [], true],
   [{ CI: "true" }, ["ledger/store"], true],
   [{ CI: "true" }, ["-t", "one test"], false],
-  [{ CI: "true" }, ["tests/faults/faults.test.ts:12"], false],
+  [{ CI: "true" }, ["tests/faults/faults.e2e.test.ts:12"], false],
 ] as const)(
   "with environment %j and arguments %j, skips are forbidden: %s",
   ([env, args, expected]) => {

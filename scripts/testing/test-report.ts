@@ -27,6 +27,8 @@ export const reportSchema = z.object({
 export type VitestReport = z.output<typeof reportSchema>;
 
 export type TestSummary = {
+  /** One message for each skipped test. */
+  readonly skips: readonly string[];
   /** One message for each failed test, with the start of its error. */
   readonly failures: readonly string[];
   /** One message for each skip that counts as a failure. */
@@ -57,6 +59,7 @@ export function summarizeTests(
   const counts = [`${count("passed")} passed`, `${count("failed") + unlisted.length} failed`];
   if (skipped.length > unlisted.length) counts.push(`${skipped.length - unlisted.length} skipped`);
   return {
+    skips: skipped.map(({ file, title }) => `SKIP ${file}: ${title}`),
     failures: tests.filter(({ status }) => status === "failed").map(describeFailure),
     unlistedSkips: unlisted.map(
       ({ file, title }) =>

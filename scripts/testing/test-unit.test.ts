@@ -30,7 +30,7 @@ test.each([
   },
 );
 
-test("every test that reads the built site or its artifacts is listed as needing it", () => {
+test("every test that reads the built site or its artifacts says so in its name or directory", () => {
   const siteImportPattern =
     /^import \{[^}]*\b(?:readSiteFile|listSite(?:Files|Pages)|listContentPages|setUpSite|dist)\b/m;
   const artifactCopyPattern = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
@@ -39,7 +39,7 @@ test("every test that reads the built site or its artifacts is listed as needing
     return siteImportPattern.test(text) || artifactCopyPattern.test(text);
   });
   expect(siteTestFiles).toEqual(
-    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.test.ts"]),
+    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.site.test.ts"]),
   );
   expect(siteTestFiles.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });

@@ -20,14 +20,14 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
   [
     "D2: leftovers from an earlier build or a poisoned cache are not used",
     {
-      "tests/deploy/author.test.ts": ["ignores stale artifacts and caches"],
+      "tests/deploy/author.site.test.ts": ["ignores stale artifacts and caches"],
       "scripts/pages/check-site.test.ts": ["checkSite reports %s, and names the file"],
     },
   ],
   [
     "D3: a build with a different directory, time zone, locale and directory listing order gives the same bytes",
     {
-      "tests/deploy/author.test.ts": ["leaves every other artifact identical"],
+      "tests/deploy/author.site.test.ts": ["leaves every other artifact identical"],
       "engine/audit/audit.test.ts": ["timestamps in only one file"],
     },
   ],

@@ -36,8 +36,8 @@ test("without git, the build stops before its first run and asks for git", () =>
   expectScriptFailure("build.ts", /^build: git was not found on PATH\..*Install git\.\n$/);
 });
 
-test("outside a clone, npm test stops before the build and asks for a clone", () => {
-  expectScriptFailure("test.ts", /^test: .*Run the tests in a clone/);
+test("outside a clone, test:e2e stops before the build and asks for a clone", () => {
+  expectScriptFailure("test-e2e.ts", /^test: .*Run the tests in a clone/);
   expect(findCloneProblem(root)).toBeUndefined();
 });
 

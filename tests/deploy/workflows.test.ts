@@ -296,7 +296,7 @@ describe("the committed scripts of workflow steps", () => {
   const signatureFlags = `--repository nobody/receipts --trusted-root ${trustedRoot}`;
 
   test("every Ubuntu job that executes all runs installs bubblewrap first", () => {
-    const executesAll = /npm (test|run build|run rerun(?!.*--only))|--rerun|^\.\/$/;
+    const executesAll = /npm (test|run test:e2e|run build|run rerun(?!.*--only))|--rerun|^\.\/$/;
     const jobs = files.flatMap((file) =>
       Object.entries(readWorkflow(file).workflow.jobs).flatMap(([name, job]) => {
         const texts = job.steps.map(({ run, uses }) => run ?? uses ?? "");
@@ -526,7 +526,7 @@ describe("the committed scripts of workflow steps", () => {
     },
   );
 
-  test.for([["check.yml", 1], ["deploy.yml", 4], ...nightly(["nightly.yml", 10])] as const)(
+  test.for([["check.yml", 2], ["deploy.yml", 4], ...nightly(["nightly.yml", 10])] as const)(
     "every npm script that a step of %s runs accepts the step's arguments",
     ([file, count]) => {
       const scripts = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).scripts;

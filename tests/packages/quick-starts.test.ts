@@ -1,15 +1,18 @@
 import { expect, onTestFinished, test } from "vitest";
 import { psql } from "../../scripts/install/test-programs.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { includesNightly, nightly } from "../support/nightly.ts";
 import { checkQuickStart, createReaderEnvironment } from "./check-quick-start.ts";
 import { parseCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 import { getPackage } from "./packed.ts";
 
-// `npm test` follows one guide. The `check` workflow follows all of them, on two versions of Node.
+// The `check` workflow also follows these guides on the oldest and the newest Node.
 
-test.for([["receipts", "receipts"], ...nightly(["race", "yichus"], ["evenly", "evenly"])] as const)(
+test.for([
+  ["receipts", "receipts"],
+  ["race", "yichus"],
+  ["evenly", "evenly"],
+] as const)(
   "the %s quick start works from the packed package and shows the real output in both languages",
   async ([name, packageName]) => {
     checkQuickStart(await getPackage(packageName), `docs/${name}/quick-start.md`, [
@@ -18,33 +21,31 @@ test.for([["receipts", "receipts"], ...nightly(["race", "yichus"], ["evenly", "e
   },
 );
 
-if (includesNightly) {
-  test.skipIf(!psql.isInstalled())(
-    "the admit quick start works from the packed package and shows the real output in both languages",
-    async () => {
-      const [installation = expect.fail("This test needs PostgreSQL.")] = await listInstallations();
-      const server = await startServer(installation);
-      onTestFinished(server.stop);
-      const [page, translation] = ["docs/admit/quick-start.md", "docs/ja/admit/quick-start.md"];
-      checkQuickStart(await getPackage("yichus"), page, [translation], {
-        variables: { DATABASE_URL: server.url() },
-      });
-    },
-  );
+test.skipIf(!psql.isInstalled())(
+  "the admit quick start works from the packed package and shows the real output in both languages",
+  async () => {
+    const [installation = expect.fail("This test needs PostgreSQL.")] = await listInstallations();
+    const server = await startServer(installation);
+    onTestFinished(server.stop);
+    const [page, translation] = ["docs/admit/quick-start.md", "docs/ja/admit/quick-start.md"];
+    checkQuickStart(await getPackage("yichus"), page, [translation], {
+      variables: { DATABASE_URL: server.url() },
+    });
+  },
+);
 
-  test.for(["inputs", "publishing"])(
-    "docs/receipts/%s.md works from the packed package and shows the real output in both languages",
-    async (name) =>
-      checkQuickStart(await getPackage("receipts"), `docs/receipts/${name}.md`, [
-        `docs/ja/receipts/${name}.md`,
-      ]),
-  );
+test.for(["inputs", "publishing"])(
+  "docs/receipts/%s.md works from the packed package and shows the real output in both languages",
+  async (name) =>
+    checkQuickStart(await getPackage("receipts"), `docs/receipts/${name}.md`, [
+      `docs/ja/receipts/${name}.md`,
+    ]),
+);
 
-  test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
-    checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md", [
-      "docs/ja/interleave/quick-start.md",
-    ]));
-}
+test("docs/interleave/quick-start.md works from the packed package and shows the real output", async () =>
+  checkQuickStart(await getPackage("yichus"), "docs/interleave/quick-start.md", [
+    "docs/ja/interleave/quick-start.md",
+  ]));
 
 test.for([
   ["a command that fails", "```sh\nfalse\ntrue\n```", "exited with code 1 instead of 0"],

@@ -6,6 +6,7 @@ import {
   resolveLinkTarget,
 } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
+import { findCloneProblem } from "../../scripts/common/git-checks.ts";
 
 /** Returns the relative links in `pages` whose file is not among `files`, or whose heading does not exist. */
 function findBrokenLinks(
@@ -38,10 +39,13 @@ test("the link check reports a missing file or heading, and ignores code and abs
   ]);
 });
 
-test("every relative link and anchor in tracked Markdown resolves", () => {
-  const files = execFileSync("git", ["ls-files", "-z"], { encoding: "utf8" }).split("\0");
-  const pages = files.filter((file) => file.endsWith(".md") && !file.includes("/fixtures/"));
-  expect(pages).toContain("README.md");
-  const outlines = new Map(pages.map((page) => [page, parseOutline(readFileSync(page, "utf8"))]));
-  expect(findBrokenLinks(outlines, files)).toEqual([]);
-});
+test.skipIf(findCloneProblem("."))(
+  "every relative link and anchor in tracked Markdown resolves",
+  () => {
+    const files = execFileSync("git", ["ls-files", "-z"], { encoding: "utf8" }).split("\0");
+    const pages = files.filter((file) => file.endsWith(".md") && !file.includes("/fixtures/"));
+    expect(pages).toContain("README.md");
+    const outlines = new Map(pages.map((page) => [page, parseOutline(readFileSync(page, "utf8"))]));
+    expect(findBrokenLinks(outlines, files)).toEqual([]);
+  },
+);

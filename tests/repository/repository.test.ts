@@ -5,6 +5,7 @@ import path from "node:path";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
 import { checks, resolveTool } from "../../scripts/checks/static-checks.ts";
+import { findCloneProblem } from "../../scripts/common/git-checks.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
 
@@ -19,33 +20,37 @@ function runTool(tool: string, args: readonly string[]): string {
 }
 
 describe("the repository passes the static check", () => {
-  test.for(checks)("%s", ([tool, ...args]) => {
+  test.for(checks)("%s %s", ([tool, ...args], { skip }) => {
+    skip(args.includes("scripts/deps.ts") && findCloneProblem(".") !== undefined);
     expect(runTool(tool, args)).toBe("");
   });
 });
 
 // The linter already forbids `eval` itself.
-test("no source file evaluates strings as code, except the bytecode loader", () => {
-  const files = execFileSync("git", ["ls-files", "*.ts", "*.mjs", "*.cjs", "*.astro"], {
-    cwd: root,
-    encoding: "utf8",
-  });
-  const evaluationPattern = /\bnew Function\b|\bset(?:Timeout|Interval)\(["'`]|"node:vm"/;
-  const thisFile = path.relative(root, import.meta.filename);
-  const offenders = files
-    .trimEnd()
-    .split("\n")
-    .filter(
-      (file) =>
-        file !== thisFile && evaluationPattern.test(readFileSync(path.join(root, file), "utf8")),
-    );
-  // run-script.ts loads the program's own bundle, as Node's loader would, so that it can cache the bytecode.
-  expect(offenders).toEqual(["scripts/programs/run-script.ts"]);
-});
+test.skipIf(findCloneProblem("."))(
+  "no source file evaluates strings as code, except the bytecode loader",
+  () => {
+    const files = execFileSync("git", ["ls-files", "*.ts", "*.mjs", "*.cjs", "*.astro"], {
+      cwd: root,
+      encoding: "utf8",
+    });
+    const evaluationPattern = /\bnew Function\b|\bset(?:Timeout|Interval)\(["'`]|"node:vm"/;
+    const thisFile = path.relative(root, import.meta.filename);
+    const offenders = files
+      .trimEnd()
+      .split("\n")
+      .filter(
+        (file) =>
+          file !== thisFile && evaluationPattern.test(readFileSync(path.join(root, file), "utf8")),
+      );
+    // run-script.ts loads the program's own bundle, as Node's loader would, so that it can cache the bytecode.
+    expect(offenders).toEqual(["scripts/programs/run-script.ts"]);
+  },
+);
 
 // A property test uses new seeds to find what earlier seeds missed, so assertions about the cases that it covered must
 // not depend on the seed.
-test("no test asserts on which cases a random seed generated", () => {
+test.skipIf(findCloneProblem("."))("no test asserts on which cases a random seed generated", () => {
   const files = execFileSync("git", ["ls-files", "*.test.ts", "*.conformance.ts"], {
     cwd: root,
     encoding: "utf8",
@@ -87,7 +92,7 @@ function findSeedDependentAssertions(file: string, text: string): readonly strin
 
 // The test runner and the browsers already have timeouts of minutes, because a busy machine is ten times slower than
 // an idle one. A timeout of 0 leaves the limit to the runner.
-test("no test sets its own timeout", () => {
+test.skipIf(findCloneProblem("."))("no test sets its own timeout", () => {
   const timeoutPattern = /\btimeout: *[1-9]|^ *\}, [\d_]{4,}\);$|\bsetConfig\(/;
   const offenders = execFileSync(
     "git",
@@ -108,13 +113,6 @@ test("no test sets its own timeout", () => {
 });
 
 describe("the README's claims", () => {
-  test("CI runs the README's test command and nothing else", async () => {
-    const command = "npm ci && npm test";
-    expect(await readFile(path.join(root, "README.md"), "utf8")).toContain(command);
-    const script = await readFile(path.join(root, ".ci/run"), "utf8");
-    expect(script.trimEnd().split("\n").at(-1)).toBe(command);
-  });
-
   test("the optional Node dependency, used when the system's Node is too old, has the version that the workflows use", async () => {
     const expected = (await readFile(path.join(root, ".node-version"), "utf8")).trim();
     const manifestText = await readFile(

@@ -217,26 +217,23 @@ describe("the admission workbench", () => {
     for (const name of names) expect(stops.join("\n")).toContain(name);
   });
 
-  // `prepared-edits.test.ts` checks the same edits without a browser.
-  if (includesNightly) {
-    test("dropping the handler's debit marks its line, and deleting its guard changes no verdict", async () => {
-      await openDemo();
-      await button("editor").press("Enter");
-      await editorContent().waitFor();
-      await button("drop-the-debit").press("Enter");
-      expect(await readText(".marked-line")).toContain("accounts.write(credited)");
-      expect(await chartRow("A").locator(".drift").textContent()).toBe("t1: 200, not 170");
-      await button("delete-the-guard").press("Enter");
-      expect(await waitForStatus("edited")).toContain("only the input digests differ");
-      expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
-    });
+  test("dropping the handler's debit marks its line, and deleting its guard changes no verdict", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    await editorContent().waitFor();
+    await button("drop-the-debit").press("Enter");
+    expect(await readText(".marked-line")).toContain("accounts.write(credited)");
+    expect(await chartRow("A").locator(".drift").textContent()).toBe("t1: 200, not 170");
+    await button("delete-the-guard").press("Enter");
+    expect(await waitForStatus("edited")).toContain("only the input digests differ");
+    expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+  });
 
-    test("decides a batch of 8190 operations", async () => {
-      await openDemo("#w1:n=8190");
-      await waitForStatus("edited");
-      expect(await readText(".truncation")).toBe("The first 100 of 8190 operations:");
-    });
-  }
+  test("decides a batch of 8190 operations", async () => {
+    await openDemo("#w1:n=8190");
+    await waitForStatus("edited");
+    expect(await readText(".truncation")).toBe("The first 100 of 8190 operations:");
+  });
 });
 
 describe("the admission demo's editor", () => {
@@ -334,35 +331,32 @@ describe("the admission demo's editor", () => {
     expect(await readText(".counts")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
-  // The compiler's tests cover completion and formatting, and the previous test loads the language features.
-  if (includesNightly) {
-    test("completes a name with its import, and formats the source", async () => {
-      await openDemo();
-      await button("editor").press("Enter");
-      await workbench().locator("[role=tab][data-tab=ledger]").click();
-      await waitForLanguageFeatures();
-      await editorContent().focus();
-      await page.keyboard.press("Control+End");
-      await page.keyboard.press("Enter");
-      await page.keyboard.insertText("more   = render_");
-      await page.keyboard.type("J");
-      await workbench()
-        .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
-        .first()
-        .waitFor();
-      // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
-      await page.waitForTimeout(200);
-      await page.keyboard.press("Enter");
-      await editorContent().getByText("more   = render_Json").waitFor();
-      await page.keyboard.press("Shift+Alt+F");
-      await editorContent().getByText("more = render_Json").waitFor();
-      await page.keyboard.press("Control+Home");
-      // The editor draws lines that scroll into view in a later frame.
-      await expect
-        .poll(() => editorContent().textContent())
-        .toContain("from Bosatsu/Json import render_Json");
-    });
-  }
+  test("completes a name with its import, and formats the source", async () => {
+    await openDemo();
+    await button("editor").press("Enter");
+    await workbench().locator("[role=tab][data-tab=ledger]").click();
+    await waitForLanguageFeatures();
+    await editorContent().focus();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.press("Enter");
+    await page.keyboard.insertText("more   = render_");
+    await page.keyboard.type("J");
+    await workbench()
+      .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
+      .first()
+      .waitFor();
+    // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
+    await page.waitForTimeout(200);
+    await page.keyboard.press("Enter");
+    await editorContent().getByText("more   = render_Json").waitFor();
+    await page.keyboard.press("Shift+Alt+F");
+    await editorContent().getByText("more = render_Json").waitFor();
+    await page.keyboard.press("Control+Home");
+    // The editor draws lines that scroll into view in a later frame.
+    await expect
+      .poll(() => editorContent().textContent())
+      .toContain("from Bosatsu/Json import render_Json");
+  });
 
   // `interleavings.test.ts` runs axe on an open editor, and `pages.test.ts` on this page.
   if (includesNightly) {

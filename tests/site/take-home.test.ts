@@ -89,7 +89,7 @@ async function runInCleanShell(
   return { output: await text(child.stdout), status: await exited };
 }
 
-// An observed run. `tests/release/take-home.test.ts` reruns declared ones.
+// An observed run. `tests/release/take-home.site.test.ts` reruns declared ones.
 test.for([
   "ledger/conversion",
   ...nightly(
@@ -147,18 +147,15 @@ test("the audit page's command reruns the published runs", async () => {
   expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });
 
-// `second-opinion.test.ts` runs the same checker on the same results.
-if (includesNightly) {
-  test("the audit page's commands download the site and check it", async () => {
-    const html = readPage("en/audit");
-    const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
-      (pattern) => pattern.exec(html)?.[0] ?? "false",
-    );
-    const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
-    const { output, status } = await runInCleanShell(script);
-    expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
-  });
-}
+test("the audit page's commands download the site and check it", async () => {
+  const html = readPage("en/audit");
+  const commands = [/curl -fLO [^<]+/, /python3 [^<]+/].map(
+    (pattern) => pattern.exec(html)?.[0] ?? "false",
+  );
+  const script = ["set -e", ...commands].join("\n").replaceAll("&amp;", "&");
+  const { output, status } = await runInCleanShell(script);
+  expect([output, status]).toEqual([expect.stringContaining(" 0 objections."), 0]);
+});
 
 test("rerunning a downloaded archive reports the first line at which an output differs", async () => {
   const home = path.join(scratch, "changed");

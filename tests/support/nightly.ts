@@ -1,6 +1,6 @@
 /**
- * Whether this run includes the nightly tests: further seeds, sizes, clients and versions of cases that `npm test` has.
- * It is false only in a full `npm test` or `npm run test:unit` without `TEST_ALL`, so a file that is named on the
+ * Whether this run includes the nightly tests: further seeds, sizes, clients and versions of cases that CI has.
+ * It is false only in a full run of a test command without `TEST_ALL`, so a file that is named on the
  * command line runs whole.
  */
 export const includesNightly = process.env["TEST_WITHOUT_NIGHTLY"] !== "1";

@@ -85,10 +85,9 @@ export function copyRepository(
 
 /** Returns the environment variables that scripts in a copy inherit from this process. None of them affects a result. */
 export function getInheritedEnv(): Readonly<Record<string, string>> {
-  const { PATH = "", GOGC = "100", NODE_COMPILE_CACHE: cache } = process.env;
+  const { PATH = "", NODE_COMPILE_CACHE: cache } = process.env;
   return {
     PATH,
-    GOGC,
     NO_COLOR: "1",
     ASTRO_DISABLE_UPDATE_CHECK: "true",
     ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }),

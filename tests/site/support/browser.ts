@@ -1,7 +1,6 @@
 import { lstatSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { requireChromium } from "../../../scripts/install/browser.ts";
-import { testV8Flags } from "../../support/v8-flags.ts";
 
 /** How long a test waits for a page to show something. A busy machine may need all of it. */
 const timeoutMs = 120_000;
@@ -15,21 +14,11 @@ export type BrowserOptions = {
   readonly rendersFrames?: boolean;
 };
 
-/** V8 flags for a heap that is large enough for a short visit, so that it is seldom collected. */
-const largeHeapFlags = [
-  "--min-semi-space-size=32",
-  "--max-semi-space-size=32",
-  "--initial-old-space-size=256",
-  "--no-parallel-scavenge",
-];
-
 /** Returns Chromium flags for tests, which open many pages briefly. Benchmarks do not use them. */
 export function getTestBrowserArgs({
   rendersFrames = true,
 }: BrowserOptions = {}): readonly string[] {
   return [
-    // Separate the flags with commas. After an unknown flag, V8 drops all later space-separated ones.
-    `--js-flags=${[...testV8Flags, ...largeHeapFlags].join(",")}`,
     // Rendering and networking need no separate processes, and a tab reuses its frame between pages.
     ...(canDrawInProcess(requireChromium()) ? ["--in-process-gpu"] : []),
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",

@@ -5,7 +5,7 @@ const executablePaths = [process.env["FIREFOX_PATH"], "/usr/bin/firefox-esr", "/
 
 const executablePath = executablePaths.find((path) => path !== undefined && existsSync(path));
 
-/** Whether this machine has Firefox. `npm test` installs it where possible. */
+/** Whether this machine has Firefox. `TEST_ALL=1 npm test` installs it where possible. */
 export const hasFirefox = executablePath !== undefined;
 
 /** Starts this machine's Firefox with its default policies and a temporary profile. */

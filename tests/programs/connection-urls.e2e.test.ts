@@ -13,7 +13,7 @@ import { createLazyConnection } from "../../solver/postgres/connection.ts";
 import { includesNightly } from "../support/nightly.ts";
 
 // For each connection URL, each of this project's PostgreSQL clients must open the same session as psql does, or fail
-// if psql fails. The clients share their connection code, so in `npm test` they take turns, and psql confirms the
+// if psql fails. The clients share their connection code, so in CI they take turns, and psql confirms the
 // expected outcomes only in the nightly run.
 
 const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");

@@ -4,7 +4,6 @@ import { expect, onTestFinished, test } from "vitest";
 import { createReaderEnvironment } from "../packages/check-quick-start.ts";
 import { type CodeBlock, parseCodeBlocks } from "../packages/code-blocks.ts";
 import { followGuide } from "../packages/follow-guide.ts";
-import { includesNightly } from "../support/nightly.ts";
 import { copyRepository, root } from "../support/repository-copy.ts";
 
 const [race, diagnosis, ...otherBlocks] = parseCodeBlocks(readFileSync("README.md", "utf8"));
@@ -23,12 +22,10 @@ test("the README opens with a race and its real diagnosis", () => {
   checkBlocks([race, diagnosis], root);
 });
 
-if (includesNightly) {
-  test("the README's evenly and receipts examples run in a clone", () => {
-    const examples = otherBlocks.filter(({ text }) => !text.startsWith("npm ci"));
-    expect(examples).toHaveLength(2);
-    const copy = copyRepository("readme");
-    onTestFinished(copy.remove);
-    checkBlocks(examples, copy.directory);
-  });
-}
+test("the README's evenly and receipts examples run in a clone", () => {
+  const examples = otherBlocks.filter(({ text }) => !text.startsWith("npm ci"));
+  expect(examples).toHaveLength(2);
+  const copy = copyRepository("readme");
+  onTestFinished(copy.remove);
+  checkBlocks(examples, copy.directory);
+});

@@ -48,7 +48,7 @@ test.skipIf(!hasPython)(
       for (const tampering of generateTamperings(json)) {
         const { pointer, description } = tampering;
         if (!checkedPointers.test(pointer) || description === "null") continue;
-        // `npm test` changes each field of a fixture in one array item only.
+        // CI changes each field of a fixture in one array item only.
         const kind = `${name} ${pointer.replaceAll(/\d+/g, "")} ${description}`;
         if (kinds.has(kind) && !includesNightly) continue;
         kinds.add(kind);

@@ -1,0 +1,119 @@
+import { readFile, rm } from "node:fs/promises";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { pluralize } from "@receipts/formats/text/plural.ts";
+import { formatNotFoundMessage } from "@receipts/postgres/installations.ts";
+import { parseCLI } from "vitest/node";
+import { findCloneProblem } from "../common/git-checks.ts";
+import { inRoot, root } from "../common/paths.ts";
+import { installActionlint } from "../install/actionlint.ts";
+import { chromium, chromiumNotFoundMessage, findBrowser, firefox } from "../install/browser.ts";
+import { installTestPrograms } from "../install/test-programs.ts";
+import { findOrInstallPostgres } from "../servers/install-postgres.ts";
+import { detectMachine } from "./allowed-skips.ts";
+import { runNode, runVitest } from "./run-node.ts";
+import { setTestEnvironment } from "./test-environment.ts";
+import {
+  getTestSet,
+  listTestFiles,
+  matchesFilter,
+  needsBuiltSite,
+  type TestSet,
+} from "./test-files.ts";
+import { forbidsSkips, getBubblewrapHint, reportSchema, summarizeTests } from "./test-report.ts";
+
+const siteDirectory = "build/site";
+
+/**
+ * Runs a set of tests, after preparing what its files need, and returns the exit code. `args` go to Vitest. Paths
+ * among them select files from every set, and so does `TEST_ALL`.
+ */
+export async function runTests(set: TestSet, args: readonly string[]): Promise<number> {
+  if (args.includes("--help") || args.includes("-h")) return runVitest(["--help"]);
+  const { filter: paths } = parseCLI(["vitest", "run", ...args]);
+  const isOneSet = paths.length === 0 && process.env["TEST_ALL"] === undefined;
+  const files = listTestFiles()
+    .filter((file) => !isOneSet || getTestSet(file) === set)
+    .filter((file) => paths.length === 0 || paths.some((path) => matchesFilter(file, path)));
+  const problem = await prepareMachine(files, paths.length === 0);
+  if (problem !== undefined) {
+    printError(`test: ${problem}`);
+    return 2;
+  }
+  if (files.some(needsBuiltSite)) {
+    process.env["RECEIPTS_DIST"] = siteDirectory;
+    const buildStatus = await runNode(["scripts/build.ts", "--elsewhere", "--out", siteDirectory]);
+    if (buildStatus !== 0) {
+      printError("test: the site could not be built, so no test was run.");
+      return buildStatus;
+    }
+  }
+  printLine(`Running ${files.length} test ${pluralize(files.length, "file", "files")}.`);
+  const isQuickSet = isOneSet && set === "quick";
+  const shortReporter = process.stdout.isTTY ? "dot" : "minimal";
+  const status = await runAndSummarize(inRoot("build", `${set}-report.json`), [
+    `--reporter=${isQuickSet ? shortReporter : "default"}`,
+    ...(isOneSet ? [`--project=${set}*`] : []),
+    ...args,
+  ]);
+  if (isQuickSet)
+    printLine(
+      "`npm run test:e2e` adds the built site, browsers, packages, applications and earlier releases.",
+    );
+  return status;
+}
+
+/** Installs the programs that the files need, and sets their environment. Returns a message if they cannot run. */
+async function prepareMachine(
+  files: readonly string[],
+  isFullRun: boolean,
+): Promise<string | undefined> {
+  const isEndToEnd = files.some((file) => getTestSet(file) !== "quick");
+  const cloneProblem = isEndToEnd && isFullRun ? findCloneProblem(root) : undefined;
+  if (cloneProblem !== undefined) return cloneProblem;
+  const postgres = await findOrInstallPostgres();
+  if (postgres === undefined) return formatNotFoundMessage();
+  setTestEnvironment(isFullRun, postgres);
+  if (!isEndToEnd) return undefined;
+  await installTestPrograms(files);
+  await installActionlint();
+  const browser = findBrowser(chromium);
+  if (browser === undefined && files.some(needsBuiltSite)) return chromiumNotFoundMessage;
+  process.env["CHROME_PATH"] = browser ?? "";
+  process.env["FIREFOX_PATH"] = findBrowser(firefox) ?? "";
+  return undefined;
+}
+
+/** Runs Vitest, and then prints the skipped tests, the failed tests and the totals. Returns the exit code. */
+async function runAndSummarize(reportFile: string, args: readonly string[]): Promise<number> {
+  await rm(reportFile, { force: true });
+  const status = await runVitest([
+    "--silent=passed-only",
+    "--reporter=json",
+    `--outputFile.json=${reportFile}`,
+    ...args,
+  ]);
+  const text = await readFile(reportFile, "utf8").catch(() => undefined);
+  if (text === undefined) {
+    printError(`test: Vitest exited with code ${status} and wrote no report.`);
+    return 1;
+  }
+  const report = reportSchema.parse(JSON.parse(text));
+  const machine = detectMachine();
+  const isClone = findCloneProblem(root) === undefined;
+  const { skips, failures, unlistedSkips, line } = summarizeTests(
+    [report],
+    root,
+    isClone && forbidsSkips(process.env, args) ? machine : undefined,
+  );
+  if (!isClone) {
+    printLine("This directory is not a git clone, which some tests need.");
+    for (const message of skips) printLine(message);
+  }
+  // Log viewers often show only the last lines.
+  for (const message of failures) printLine(message);
+  for (const message of unlistedSkips) printError(message);
+  const hint = getBubblewrapHint([report], root, machine);
+  if (hint !== undefined) printLine(hint);
+  printLine(line);
+  return status === 0 && report.success && unlistedSkips.length === 0 ? 0 : 1;
+}
