@@ -130,7 +130,7 @@ test("a rule can check what the calls returned", async () => {
 if (includesNightly)
   test("without a rule, every interleaving must be serializable", async () => {
     expect(await getFailureMessage({ schema, calls: createBuyerCalls() })).toContain(
-      "rule failed: the outcome matches a serial order",
+      "no serial order has this outcome",
     );
     expect(await expectNoRace({ schema, calls: createBuyerCalls("for update") })).toMatchObject({
       orders: "8",

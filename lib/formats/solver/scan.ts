@@ -15,8 +15,10 @@ const scannedRaceSchema = z.strictObject({
   /** The two calls. They are equal if a request was raced against a copy of itself. */
   requests: z.readonly(z.tuple([requestSchema, requestSchema])),
   verdict: z.enum(["broken", "differs", "bounded", "good", "undecided"]),
-  /** The worst failure: wrong data or a failed rule, a server error, or only another status. */
+  /** The worst failure: wrong data or a failed rule, a server error, or another status. */
   failure: z.nullable(z.enum(["data", "error", "response"])),
+  /** Whether that status accepts both of two requests that exclude each other. Absent from a scan of 0.5.0. */
+  acceptedTwice: z.optional(z.boolean()),
   /** The tables that were not compared. */
   ignoredTables: z.array(z.string()),
   /** The user's rules that an interleaving breaks. */

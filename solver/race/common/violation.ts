@@ -4,14 +4,32 @@ import type { UndecidedReason } from "./undecided.ts";
 
 /**
  * What is wrong with an interleaving, the most harmful first: a failed rule or a call that is blocked forever, a
- * duplicate or missing row, a wrong value, an error that no serial order has, or only another response.
+ * duplicate or missing row, a wrong value, an error that no serial order has, two accepted requests of which every
+ * serial order refuses one, another response, or only query results that a call's constant return value does not show.
  */
-const harms = ["rule", "rows", "values", "error", "response"] as const;
+const kindsByHarm = {
+  rule: "data",
+  rows: "data",
+  values: "data",
+  error: "error",
+  accepted: "accepted",
+  response: "response",
+  reads: "response",
+} as const;
 
-type Harm = (typeof harms)[number];
+type Harm = keyof typeof kindsByHarm;
 
-/** The first three harms are wrong `data`. With the other two, the tables are right. */
-export type FailureKind = "data" | "error" | "response";
+const harms = Object.keys(kindsByHarm);
+
+/** With any kind but `data`, the tables match those of a serial order. */
+export type FailureKind = (typeof kindsByHarm)[Harm];
+
+export const harmLabels: Readonly<Record<FailureKind, string>> = {
+  data: "wrong data",
+  error: "server error",
+  accepted: "accepted twice",
+  response: "another response",
+};
 
 /** How an interleaving breaks a built-in rule. Results do not store it. */
 export type Violation = {
@@ -44,8 +62,7 @@ export function rankHarm(end: CheckedEnd): number {
 
 /** Returns `undefined` if the interleaving does not fail. */
 export function getFailureKind(end: CheckedEnd): FailureKind | undefined {
-  const harm = harms[rankHarm(end)];
-  return harm === undefined || harm === "error" || harm === "response" ? harm : "data";
+  return isBroken(end) ? kindsByHarm[end.violation?.harm ?? "rule"] : undefined;
 }
 
 export function withoutViolation<End extends CheckedEnd>({ violation: _, ...end }: End) {

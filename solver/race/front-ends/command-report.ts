@@ -59,7 +59,7 @@ export async function reportResult(
   return differences.length === 0 && !(strict && hasStrictFailure(race)) ? 0 : 1;
 }
 
-/** Returns the exit status. A saved finding is fixed once its data is right, even if a call now reports a conflict. */
+/** Returns the exit status. A saved finding is fixed once only a status differs, as when a call now reports a conflict. */
 function judgeResult(
   race: RaceResult,
   {
@@ -71,7 +71,7 @@ function judgeResult(
   if (strict || recording?.verdict !== "broken" || judgeRace(race) !== "differs")
     return isPassingRace(race, strict) ? 0 : 1;
   error(
-    "The saved finding is fixed: the data is right, and only a status differs. Pass --strict to fail on that.\n",
+    "The saved finding is fixed: the tables match a serial order, and only a status differs. Pass --strict to fail on that.\n",
   );
   return 0;
 }

@@ -72,7 +72,7 @@ test.for<readonly [string, Partial<RaceOptions>, RegExp]>([
       calls: forBothCalls(createSave((pool) => pool.query("insert into log values (1)"))),
       expectedErrors: ["stale"],
     },
-    /rule failed: the outcome matches a serial order/,
+    /no serial order has this outcome/,
   ],
   [
     "fails without a rule if it is a database error, even one that matches",

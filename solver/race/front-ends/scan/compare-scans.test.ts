@@ -7,12 +7,14 @@ function createScan(text: string, first: number): Scan {
   const races = (text.match(/\w[^,]*/g) ?? []).map((race, index): ScanEntry => {
     const [verdict, routes = "", ...details] = race.split(" ");
     const [one = "", other] = routes.split("+");
-    const failure = details.includes("500") ? "error" : "data";
+    const acceptedTwice = details.includes("twice");
+    const failure = details.includes("500") ? "error" : acceptedTwice ? "response" : "data";
     const request = { number: first + 2 * index, route: one };
     return {
       requests: [request, other === undefined ? request : { number: 99, route: other }],
       verdict: verdict as ScanEntry["verdict"],
       failure: verdict === "broken" ? failure : null,
+      ...(details.includes("0.5.0") ? {} : { acceptedTwice }),
       ignoredTables: [],
       brokenRules: details.filter((word) => word.startsWith("rule")),
       errors: details.filter((word) => word === "40P01"),
@@ -48,6 +50,12 @@ test.for([
   ["broken a", "broken a 500", "warns", "warns"],
   ["broken a 500", "broken a", "fails", "fails"],
   ["differs a", "broken a", "fails", "fails"],
+  ["differs a", "broken a twice", "fails", "fails"],
+  ["differs a 0.5.0", "broken a twice", "warns", "warns"],
+  ["differs a 0.5.0", "broken a 500", "fails", "fails"],
+  ["good a 0.5.0", "broken a twice", "fails", "fails"],
+  ["broken a twice", "broken a twice", "passes", "passes"],
+  ["broken a twice", "broken a 500", "fails", "fails"],
   ["undecided a", "broken a", "fails", "fails"],
   ["broken a", "broken a, broken b", "fails", "fails"],
   ["broken a", "broken a, broken a+a", "fails", "fails"],

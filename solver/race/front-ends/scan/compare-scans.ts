@@ -1,4 +1,5 @@
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import { harmLabels } from "../../common/violation.ts";
 import { formatRoutes } from "./scan-document.ts";
 import { verdictLabels } from "./scan-text.ts";
 
@@ -6,6 +7,8 @@ import { verdictLabels } from "./scan-text.ts";
 type ScanDifference = { readonly message: string; readonly fails: boolean };
 
 const severities = { undecided: 0, good: 0, bounded: 1, differs: 2, broken: 3 } as const;
+
+const failureSeverities = { response: 0, error: 1, data: 2 } as const;
 
 const acceptHint = "To accept that, save a new result with --result";
 
@@ -48,7 +51,7 @@ function compareSeverity(one: ScanEntry, other: ScanEntry): number {
 }
 
 function getSeverity({ verdict, failure }: ScanEntry): number {
-  return severities[verdict] + Number(failure === "data");
+  return severities[verdict] + failureSeverities[failure ?? "response"];
 }
 
 /** Compares the races of the same routes. There are several if the requests sent different statements. */
@@ -82,15 +85,19 @@ function compareRace(
   const fail = (what: string) => [{ message: `${what}. ${acceptHint}`, fails: true }];
   const newRule = race.brokenRules.find((name) => !expected?.brokenRules.includes(name));
   const newError = race.errors.find((code) => !expected?.errors.includes(code));
-  if (growth > 0 && (isStrict || race.verdict === "broken")) return fail(change);
+  // Version 0.5.0 gave a double acceptance the verdict `differs`.
+  const isRenamed =
+    race.acceptedTwice && expected?.verdict === "differs" && expected.acceptedTwice === undefined;
+  if (growth > 0 && !isRenamed && (isStrict || race.verdict === "broken")) return fail(change);
   if (newRule !== undefined) return fail(`the rule "${newRule}" fails, which was not expected`);
   if (isStrict && newError !== undefined) return fail(`the error ${newError} was not expected`);
-  if (growth > 0 && race.verdict === "differs") return [{ message: change, fails: false }];
+  if (growth > 0 && race.verdict !== "bounded") return [{ message: change, fails: false }];
   if (growth >= 0 || expected?.verdict === "bounded") return [];
   const message = `${change}. Save a new result with --result, or the finding can return unnoticed`;
   return [{ message, fails: false }];
 }
 
-function formatVerdict({ verdict, failure }: ScanEntry): string {
-  return `${verdictLabels[verdict]}${failure === "error" ? " by a server error" : ""}`;
+function formatVerdict({ verdict, failure, acceptedTwice }: ScanEntry): string {
+  if (verdict !== "broken" || failure === null || failure === "data") return verdictLabels[verdict];
+  return `${verdictLabels.broken} (${harmLabels[acceptedTwice ? "accepted" : failure]})`;
 }

@@ -43,13 +43,15 @@ function toEntry(
   const brokenRules = result?.rules.filter(
     ({ builtIn }, index) => !builtIn && outcomes.some(({ broken }) => broken.includes(index)),
   );
+  const kind = result && getWorstKind(result);
   return {
     requests: [
       { number: first.number, route: first.route },
       { number: second.number, route: second.route },
     ],
     verdict,
-    failure: (result && getWorstKind(result)) ?? null,
+    failure: kind === "accepted" ? "response" : (kind ?? null),
+    acceptedTwice: kind === "accepted",
     ignoredTables: result?.ignoredTables ?? [],
     brokenRules: brokenRules?.map(({ name }) => name) ?? [],
     errors: countErrors({ outcomes }).map(({ code }) => code),

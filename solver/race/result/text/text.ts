@@ -23,7 +23,7 @@ import { renderFinalState } from "./state.ts";
 import { formatUndecided, formatVerdict, overlapLabel } from "./verdict-text.ts";
 
 /** The display name of the default rule, serializability. */
-const serialLabel = "the outcome matches a serial order";
+const serialLabel = "the outcome must match a serial order";
 
 export type ReportOptions = {
   readonly sources?: StatementSources | undefined;
@@ -158,9 +158,11 @@ function formatFailedRules(
   rules: readonly ResultRule[],
   broken: readonly number[],
 ): readonly string[] {
-  return broken.flatMap((index) =>
-    rules[index]?.builtIn === "error" ? [] : `rule failed: ${getRuleName(rules[index])}`,
-  );
+  return broken.flatMap((index) => {
+    const { builtIn, name } = rules[index] ?? {};
+    if (builtIn === undefined) return `rule failed: ${name}`;
+    return builtIn === "serial" ? "no serial order has this outcome" : [];
+  });
 }
 
 /**
