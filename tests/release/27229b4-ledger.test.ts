@@ -1,26 +1,19 @@
-import { mkdirSync, symlinkSync } from "node:fs";
-import path from "node:path";
 import { expect, test } from "vitest";
 import { fixtureLines, fixtureText } from "./fixture-files.ts";
-import { installedPackages, runNode } from "./installed-packages.ts";
+import { installedPackages } from "./installed-packages.ts";
 import { restoreLedger } from "./restored-ledger.ts";
 
 const installed = installedPackages("evenly");
 
 test("a ledger written by release 27229b4 keeps its balances, and a retried library call returns its first result and writes nothing", async () => {
-  const { url, psql, directory, evenly, countJournals } = await restoreLedger(installed, "27229b4");
+  const { evenly, retryCalls, countJournals } = await restoreLedger(installed, "27229b4");
   const balances = JSON.parse(fixtureText("27229b4/ledger/expected/balances.json"));
   expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
   expect(countJournals()).toBe(35);
 
   evenly("migrate");
-  const countRows = () => psql("select count(*) from journals; select count(*) from outbox");
-  const before = countRows();
-  mkdirSync(path.join(directory, "node_modules"));
-  symlinkSync(installed.directoryOf("evenly"), path.join(directory, "node_modules", "evenly"));
   // The script compares each result with expected/calls.json, and checks that `consume` skips the call records.
-  expect(runNode(["calls.mjs", "retry", url], directory)).toMatchObject({ status: 0, stderr: "" });
-  expect(countRows()).toBe(before);
+  retryCalls();
 });
 
 test("a ledger written by release 27229b4 recognises its imports from five applications and two periods, and accepts later commands", async () => {

@@ -1,25 +1,12 @@
-import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { appendFileSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { copyOfFixture, fixturePath, fixtureText, readTree } from "./fixture-files.ts";
+import { fixturePath, fixtureText, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
+import { restoreProject } from "./restored-project.ts";
 
-const { run } = installedPackages("receipts");
-
-/** Copies the project and its published copy, and makes the project a git repository again. */
-function openProject() {
-  const directory = copyOfFixture("27229b4/receipts");
-  execFileSync("sh", ["restore.sh", "project"], { cwd: directory, stdio: "pipe" });
-  const inProject = (name: string) => path.join(directory, "project", name);
-  const receipts = (line: string, expectedStatus = 0) => {
-    const { status, stdout, stderr } = run("receipts", line.split(" "), inProject("."));
-    expect(status, `receipts ${line}: ${stdout}${stderr}`).toBe(expectedStatus);
-    return stdout;
-  };
-  return { inProject, receipts };
-}
+const installed = installedPackages("receipts");
+const openProject = () => restoreProject(installed, "27229b4");
 
 describe("a project created by release 27229b4", () => {
   test("reproduces its results, and accept changes no output, tracked output or figure", () => {

@@ -1,24 +1,11 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { copyOfFixture, fixtureDump, fixtureLines } from "./fixture-files.ts";
+import { fixtureDump, fixtureLines } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { includesNightly, nightly, startPostgres } from "./support.ts";
+import { startPostgres } from "./support.ts";
+import { openYichusFixture } from "./yichus-fixture.ts";
 
-const { run } = installedPackages("yichus");
-
-/** Copies a fixture. `yichus` runs a command in the copy and checks its exit code. */
-function openFixture(name: string) {
-  const directory = copyOfFixture(`27229b4/yichus/${name}`);
-  return {
-    readText: (file: string) => readFileSync(path.join(directory, file), "utf8"),
-    yichus: (line: string, expectedStatus = 0) => {
-      const { status, stdout, stderr } = run("yichus", line.split(" "), directory);
-      expect(status, `yichus ${line}: ${stdout}${stderr}`).toBe(expectedStatus);
-      return { stdout, stderr };
-    },
-  };
-}
+const installed = installedPackages("yichus");
+const openFixture = (name: string) => openYichusFixture(installed, `27229b4/yichus/${name}`);
 
 describe("batches committed by release 27229b4 at two scales", () => {
   test("are not applied again, keep their ids reserved, and let a new batch commit", async () => {
@@ -73,10 +60,8 @@ test("a queue written by release 27229b4 is carried into the next batch, and giv
 describe("a race of release 27229b4", () => {
   test.each([
     ["race", "deposit.sql --expect result.json"],
-    ...nightly(
-      ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
-      ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
-    ),
+    ["race", "deposit.sql --preemptions 0 --expect bounded.json"],
+    ["race", "deposit.sql --ignore-order ids --expect ignore-ids.json"],
     // Without the flag, the race needs a machine on which bubblewrap works.
     ["application", "shop.json --no-sandbox --expect result.json"],
   ] as const)("gives its stored result: %s/%s", (name, args) => {
@@ -90,10 +75,7 @@ describe("a race of release 27229b4", () => {
     expect(listLines(yichus("race deposit.sql", 1).stdout)).toEqual(["9", "17", "10"]);
   });
 
-  // Every second schedule adds an option to the one before it.
-  const schedules = fixtureLines("27229b4/yichus/race/schedules.txt").filter(
-    (_, index) => includesNightly || index % 2 === 1,
-  );
+  const schedules = fixtureLines("27229b4/yichus/race/schedules.txt");
 
   // A schedule that no longer fits exits with code 2.
   test.each(schedules)("still fails with its stored schedule: %s", (args) => {

@@ -7,7 +7,7 @@ import { base, listSiteFiles, readSiteFile } from "./support.ts";
 // For each English page or social card in the list, the Japanese version is checked too. A page that moves must leave
 // a redirect file at its old URL.
 
-test.each(["daabe73", "ebc0129", "e06da01", "27229b4"])(
+test.each(["daabe73", "ebc0129", "e06da01", "27229b4", "b01d19c"])(
   "every page and file of release %s keeps its URL",
   (commit) => {
     const listed = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
@@ -27,8 +27,10 @@ test.each([
   ...["yichus", "evenly", "receipts", "receipts-astro"].flatMap((name) => [
     `programs/${name}-0.1.0.tgz`,
     `programs/${name}-0.4.0.tgz`,
+    `programs/${name}-0.5.0.tgz`,
   ]),
   "programs/bosatsu-0.4.0.vsix",
+  "programs/bosatsu-0.5.0.vsix",
 ])("%s is the current package, and stays in the checksum list", (released) => {
   const { version } = JSON.parse(readFileSync("package.json", "utf8"));
   const current = released.replace(/\d+\.\d+\.\d+/, version);

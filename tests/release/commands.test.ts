@@ -45,6 +45,9 @@ const yichusLines = [
   "race a.sql --steps 50 --preemptions 0 --ignore-order rows --suggest --full-trace",
   "race a.sql --replay rc-a1b4a3-fa5-bfda45-0a7818",
   "race --setup s --serve s --prepare p --call a=/buy",
+  // Since b01d19c.
+  "admit rules.json --batch b.csv --database d --table t --abort-on-failure",
+  "race --setup s --serve s --scan c --save races --ignore-table audit",
 ];
 
 const [storageFlags, outputFlags] = ["--database d --data f", "--format json --result r"];
@@ -140,7 +143,7 @@ function readFlags(fixture: string) {
   });
 }
 
-const programCommands = ["flags.txt", "e06da01/flags.txt", "27229b4/flags.txt"]
+const programCommands = ["flags.txt", "e06da01/flags.txt", "27229b4/flags.txt", "b01d19c/flags.txt"]
   .flatMap(readFlags)
   .filter(({ command }) => !command.startsWith("npm "));
 const commands = [

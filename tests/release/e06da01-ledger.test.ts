@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { fixtureLines, fixtureText } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
 import { restoreLedger } from "./restored-ledger.ts";
-import { includesNightly } from "./support.ts";
 
 const installed = installedPackages("evenly");
 
@@ -30,7 +29,6 @@ test("a ledger written by release e06da01 recognises its imports and exports, an
   // The first three steps import CSV files whose rows are all in the ledger already, so they must add no journal.
   await followSteps(steps.slice(0, 3));
   expect(countJournals()).toBe(30);
-  // The first eight steps include an update of a stored import, a new expense and the undoing of a stored command.
-  await followSteps(steps.slice(3, includesNightly ? steps.length : 8));
+  await followSteps(steps.slice(3));
   evenly("verify-ledger");
 });

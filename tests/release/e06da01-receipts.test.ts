@@ -4,7 +4,6 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import { copyOfFixture, fixturePath, fixtureText, readTree } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { includesNightly, nightly } from "./support.ts";
 
 const { run } = installedPackages("receipts");
 
@@ -41,7 +40,7 @@ describe("a project created by release e06da01", () => {
 
   test.each([
     ["a file that matches its glob", "data/2027.csv", "city,amount\nWest,10\n", "2519.75"],
-    ...nightly(["a file that was absent", "skip.txt", "South\n", "1709.75"]),
+    ["a file that was absent", "skip.txt", "South\n", "1709.75"],
   ] as const)(
     "detects the creation of %s, and accept updates the dependent results",
     (_, name, text, total) => {
@@ -82,11 +81,9 @@ describe("a copy published by release e06da01", () => {
     expect(receipts("audit ../published", 1)).toContain(file);
   });
 
-  // A further version of the copy that `27229b4-receipts.test.ts` reruns.
-  if (includesNightly)
-    test("exits with code 2 from audit --rerun, because one run has a withheld input", () => {
-      const report = openProject().receipts("audit ../published --rerun --format json", 2);
-      const problems = JSON.stringify(JSON.parse(report).problems);
-      expect([...new Set(problems.match(/\b(?:sales|staff)\/\w+/g))]).toEqual(["staff/bonus"]);
-    });
+  test("exits with code 2 from audit --rerun, because one run has a withheld input", () => {
+    const report = openProject().receipts("audit ../published --rerun --format json", 2);
+    const problems = JSON.stringify(JSON.parse(report).problems);
+    expect([...new Set(problems.match(/\b(?:sales|staff)\/\w+/g))]).toEqual(["staff/bonus"]);
+  });
 });

@@ -3,7 +3,7 @@ import path from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { copyOfFixture, fixtureDump, fixtureText } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { includesNightly, nightly, startPostgres } from "./support.ts";
+import { startPostgres } from "./support.ts";
 
 const { run } = installedPackages("yichus");
 
@@ -90,14 +90,13 @@ test.each([
     level: { orders: "2", broken: "0", overlap: { orders: "6", broken: "4" } },
     count: "4",
   },
-  // `npm test` compares the application result of release 27229b4, which has fewer interleavings.
-  ...nightly({
+  {
     name: "application",
     // Without the flag, the race needs a machine on which bubblewrap works.
     race: "shop.json --no-sandbox",
     level: { orders: "104", broken: "96" },
     count: "96",
-  }),
+  },
 ])(
   "the $name race result of release e06da01 passes --expect, and fails it when a count is changed",
   (testCase) => {
@@ -115,12 +114,10 @@ test.each([
   },
 );
 
-// A further version of the settings that `27229b4-yichus.test.ts` races.
-if (includesNightly)
-  test("the application settings of release e06da01 still find the race", () => {
-    const { status, stdout, stderr } = openFixture("application").yichus(
-      "race shop.json --no-sandbox --first",
-    );
-    expect(status, stderr).toBe(1);
-    expect(stdout).toContain("one ticket is sold once");
-  });
+test("the application settings of release e06da01 still find the race", () => {
+  const { status, stdout, stderr } = openFixture("application").yichus(
+    "race shop.json --no-sandbox --first",
+  );
+  expect(status, stderr).toBe(1);
+  expect(stdout).toContain("one ticket is sold once");
+});

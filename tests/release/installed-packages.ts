@@ -22,7 +22,12 @@ export type Installed = {
   /** Returns the directory of an installed package. */
   readonly directoryOf: (name: PackageName) => string;
   /** Runs the command of an installed package. */
-  readonly run: (name: ProgramName, args: readonly string[], cwd?: string) => Ended;
+  readonly run: (
+    name: ProgramName,
+    args: readonly string[],
+    cwd?: string,
+    extraEnv?: NodeJS.ProcessEnv,
+  ) => Ended;
 };
 
 /** The projects of this process, by the names of their packages. Test files share them, so no test may write there. */
@@ -39,9 +44,13 @@ export function installedPackages(...names: readonly PackageName[]): Installed {
   });
   return {
     directoryOf,
-    run: (name, args, cwd = project) => {
+    run: (name, args, cwd = project, extraEnv = {}) => {
       const manifest = readFileSync(path.join(directoryOf(name), "package.json"), "utf8");
-      return runNode([path.join(directoryOf(name), JSON.parse(manifest).bin[name]), ...args], cwd);
+      return runNode(
+        [path.join(directoryOf(name), JSON.parse(manifest).bin[name]), ...args],
+        cwd,
+        extraEnv,
+      );
     },
   };
 }

@@ -5,7 +5,7 @@ import { brotliDecompressSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { fixturePath, fixtureText, scratchDirectory } from "./fixture-files.ts";
 import { installedPackages } from "./installed-packages.ts";
-import { nightly, startPostgres } from "./support.ts";
+import { startPostgres } from "./support.ts";
 
 // Two ledgers written by evenly release ebc0129 (schema 0017), each with three groups and 33 journals. The ledgers of
 // release daabe73 are tested in the ledger's own stored.test.ts.
@@ -46,8 +46,7 @@ function readFacts(name: string): object {
 
 test.each([
   { name: "server", open: restoreDump },
-  // In `npm test`, ledger-undo.test.ts opens and verifies this folder.
-  ...nightly({ name: "folder", open: unpackDataDirectory }),
+  { name: "folder", open: unpackDataDirectory },
 ])(
   "a ledger from an earlier release, stored in a $name, keeps its balances and log and accepts a payment",
   async (testCase) => {

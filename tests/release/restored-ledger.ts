@@ -1,8 +1,9 @@
+import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished } from "vitest";
 import { copyOfFixture, fixtureDump } from "./fixture-files.ts";
-import type { Installed } from "./installed-packages.ts";
+import { type Installed, runNode } from "./installed-packages.ts";
 import { startPostgres } from "./support.ts";
 
 /** Restores a release's ledger on a new server, for the running test. `evenly` runs a command and expects exit code 0. */
@@ -36,7 +37,19 @@ export async function restoreLedger({ run, directoryOf }: Installed, release: st
       expect(actual.sort(), step).toEqual(expected.split(", ").filter(Boolean).sort());
     }
   };
+  /** Repeats the library calls of `calls.mjs`, and expects their stored results and no new rows. */
+  const retryCalls = () => {
+    const countRows = () => psql("select count(*) from journals; select count(*) from outbox");
+    const before = countRows();
+    mkdirSync(path.join(directory, "node_modules"));
+    symlinkSync(directoryOf("evenly"), path.join(directory, "node_modules", "evenly"));
+    expect(runNode(["calls.mjs", "retry", url], directory)).toMatchObject({
+      status: 0,
+      stderr: "",
+    });
+    expect(countRows()).toBe(before);
+  };
   const countJournals = (): number =>
     JSON.parse(evenly("verify-ledger --format json")).scanned.journals;
-  return { url, psql, directory, evenly, followSteps, countJournals };
+  return { evenly, followSteps, retryCalls, countJournals };
 }

@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { fixtureText } from "./fixture-files.ts";
-import { createSharedTab, decodeFragment, nightly, setUpSite } from "./support.ts";
+import { createSharedTab, decodeFragment, setUpSite } from "./support.ts";
 
 const site = setUpSite();
 const openFreshTab = createSharedTab(site);
@@ -61,7 +61,7 @@ const links: readonly {
   readonly shows: object;
 }[] = JSON.parse(fixtureText("share-links.json"));
 
-/** The workbench links with edits. `npm test` decodes them, and the nightly run also opens them. */
+/** The workbench links with edits. */
 const variants = links.filter(({ kind, link }) => kind === "workbench" && !link.includes("#w1:n="));
 
 test.each(variants)(
@@ -78,7 +78,7 @@ test.each(variants)(
   },
 );
 
-test.each([...links.filter((link) => !variants.includes(link)), ...nightly(...variants)])(
+test.each(links)(
   "a $kind link shared from an earlier release restores the page state: $name",
   async ({ kind, link, shows: expectedState }) => {
     const page = await openFreshTab({ reducedMotion: "reduce" });

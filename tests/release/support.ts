@@ -16,7 +16,6 @@ export { getPackage, type PackageName } from "../packages/packed.ts";
 export { createSharedTab } from "../site/support/shared-tab.ts";
 export { setUpSite } from "../site/support/site-fixture.ts";
 export { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
-export { includesNightly, nightly } from "../support/nightly.ts";
 
 export type ProgramName = "yichus" | "evenly" | "receipts";
 
