@@ -18,3 +18,14 @@ test.for([
   const postponed = postponeExpiry(state, Date.parse("2026-01-01T12:00:00Z"));
   expect(postponed?.rows.get("codes")).toEqual(expected && [[expected, null]]);
 });
+
+test.for([
+  ["2029-12-01", "2030"],
+  ["2030-01-02", "2034"],
+  ["2045-06-01", "2046"],
+] as const)("on %s, a session that expired in 2026 is valid until %s", ([today, year]) => {
+  vi.setSystemTime(today);
+  const state = { rows: new Map([["codes", [["2026-01-01 12:01:00"]]]]) } as unknown as SavedState;
+  const postponed = postponeExpiry(state, Date.parse("2026-01-01T12:00:00Z"));
+  expect(postponed?.rows.get("codes")).toEqual([[`${year}-01-01 12:01:00`]]);
+});

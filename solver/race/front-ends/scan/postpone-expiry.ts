@@ -10,8 +10,8 @@ const roundingMs = 1000;
 /** Times that pass this soon are postponed too, so that they do not pass during the race. */
 const marginMs = 5 * 60_000;
 
-/** Keeps February 29 valid. */
-const postponedYears = 4;
+/** Times are postponed by a multiple of this, which keeps February 29 valid. */
+const leapCycleYears = 4;
 
 /**
  * Returns a state in which the times that were ahead at `recordedAt`, and have passed since, are ahead again. A code
@@ -20,6 +20,8 @@ const postponedYears = 4;
  */
 export function postponeExpiry(state: SavedState, recordedAt: number): SavedState | undefined {
   const limit = Date.now() + marginMs;
+  const ageYears = new Date(limit).getUTCFullYear() - new Date(recordedAt).getUTCFullYear();
+  const postponedYears = leapCycleYears * (Math.floor(ageYears / leapCycleYears) + 1);
   let isChanged = false;
   const postpone = (
     text: string,
