@@ -49,14 +49,24 @@ export function compareSearches(
 /** Sets up a program's database, and passes `work` a function that explores the program. */
 export function withProgram<Result>(
   server: RaceServer,
-  { level, participants, schema = programSchema, rule = programRule }: RaceProgram,
+  {
+    level,
+    participants,
+    schema = programSchema,
+    rule = programRule,
+    logs,
+    isSqlOnly = true,
+  }: RaceProgram,
   work: (search: Search) => Promise<Result>,
 ): Promise<Result> {
   return withTemporaryDatabase(server.directory, async (address) => {
     const client = await connect(address);
     await client.query(schema);
     await client.end();
-    const dbState = await openDatabaseState(address, { participantCount: participants.length });
+    const dbState = await openDatabaseState(address, {
+      participantCount: participants.length,
+      logs,
+    });
     let runId = 1_000_000;
     const before = () => {
       runId += 1;
@@ -70,7 +80,7 @@ export function withProgram<Result>(
     };
     const search: Search = async (options) => {
       const varying = { columns: new Set<string>(), positions: new Set<string>() };
-      const defaults = { level, checkRules, before, varying, isSqlOnly: true, runsMax: 2000 };
+      const defaults = { level, checkRules, before, varying, isSqlOnly, runsMax: 2000 };
       const levelResult = await raceLevel(dbState, calls, { ...defaults, ...options });
       const source = { path: "", sha256: "" };
       const head = { source, title: "", transactions: calls.map(({ name }) => name), rules: [] };
@@ -97,8 +107,9 @@ function createCall(
       const connection = await open();
       let lastValue = "0";
       for (const statement of statements) {
+        if (statement.startsWith("if-zero ") && lastValue !== "0") continue;
         const text = statement
-          .replace(/^poll /, "")
+          .replace(/^(?:poll|if-zero) /, "")
           .replace(":n", lastValue)
           .replace(":run", String(getRunId()));
         let rows: readonly object[] | undefined;

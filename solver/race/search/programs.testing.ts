@@ -4,7 +4,8 @@ import fc from "fast-check";
 /**
  * A small generated race, with the SQL statements of each participant. `:n` in a statement stands for the first number
  * in the participant's most recent result that contained one, and `:run` for an id that differs in every run. A
- * statement that begins with `poll` is repeated until it returns a row or fails.
+ * statement that begins with `poll` is repeated until it returns a row or fails, and one that begins with
+ * `if-zero` is sent only if `:n` is 0.
  */
 export type RaceProgram = {
   readonly level: RaceLevel["level"];
@@ -12,6 +13,10 @@ export type RaceProgram = {
   readonly schema?: string;
   /** A query whose first row is true unless the rule is broken. */
   readonly rule?: string;
+  /** The log tables, whose row order does not matter. */
+  readonly logs?: readonly string[];
+  /** If false, the participants are explored as application code, which is first judged by tables. */
+  readonly isSqlOnly?: boolean;
 };
 
 export const programSchema = `
