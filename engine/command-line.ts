@@ -254,7 +254,8 @@ const publish = command({
 
 export const auditEntry = {
   name: "audit",
-  description: "check every file of a published copy against its digest",
+  description:
+    "check every file of a published copy against its digest, and its figures against the outputs",
   examples: ["https://example.org/", "public --rerun"],
   details: `
 A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program.`,

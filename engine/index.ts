@@ -1,10 +1,14 @@
+import path from "node:path";
 import { checkOptions } from "@receipts/formats/options.ts";
 import { checkMarkedFiles } from "./accept/marked-files.ts";
 import { formatOutputWarnings } from "./accept/warnings.ts";
-import { openProject } from "./project.ts";
+import { locateSite } from "./ownership/site-link.ts";
+import { openProject, root } from "./project.ts";
 import { describeThisBuilder } from "./publish/builders.ts";
 import { compareWithPreviousDeploy } from "./publish/previous-deploy.ts";
-import { type Published, publish } from "./publish/publish.ts";
+import type { Published } from "./publish/publish.ts";
+import { publishSite } from "./publish/publish-site.ts";
+import { ResultMismatchError } from "./result-mismatch.ts";
 import type { RunComparison } from "./runs/comparison/compare.ts";
 import { loadProjectProvider } from "./runs/programs/provider.ts";
 import {
@@ -20,7 +24,7 @@ import { rerunAll } from "./runs/rerun-all.ts";
 // The engine's public API, for programs such as a site builder's integration.
 
 export type { Published };
-export { openProject };
+export { openProject, ResultMismatchError };
 
 type RunOutcome = Omit<RunComparison, "run">;
 
@@ -30,9 +34,6 @@ export type Rerun = Omit<RerunResult, "comparisons"> & {
   /** @deprecated Use `runs`. */
   readonly judged: readonly ({ readonly row: RunComparison["run"] } & RunOutcome)[];
 };
-
-/** A result differs from the accepted one. The message names the run, the difference and the fix. */
-export class ResultMismatchError extends Error {}
 
 /**
  * @deprecated Use `ResultMismatchError`.
@@ -89,17 +90,44 @@ export function mayReuse(environment: NodeJS.ProcessEnv): boolean {
   return environment["CI"] === undefined && environment["RECEIPTS_DEPLOY"] !== "1";
 }
 
-/** Writes the manifest, all inputs and outputs, their digests and `audit.mjs` beside the pages in a directory. */
+/**
+ * Writes the manifest, all inputs and outputs, `audit.mjs` and the digest of every file into a built site. Throws if
+ * the site shows an old result or has a copy of a withheld file.
+ */
 export async function publishInto(
   directory: string,
   rerun: Rerun,
-  options: { readonly startedOn: Date },
+  options: {
+    readonly startedOn: Date;
+    /** The directory of the site that gets these files, such as `receipts`. Default: the previous one, or the top. */
+    readonly path?: string;
+    /** Receives each warning. Default: standard error. */
+    readonly warn?: (line: string) => void;
+  },
 ): Promise<Published> {
-  const problem = checkOptions("receipts publishInto", options, { startedOn: true });
+  const problem = checkOptions("receipts publishInto", options, {
+    startedOn: true,
+    path: true,
+    warn: true,
+  });
   if (problem !== undefined) throw new TypeError(problem.message);
-  const { startedOn } = options;
+  if (options.path !== undefined && !/^[\w-]+(?:\/[\w-]+)*$/.test(options.path)) {
+    throw new TypeError(
+      `receipts publishInto: "${options.path}" is not a valid path. Use letters, digits, - and _, with / between segments.`,
+    );
+  }
+  const { startedOn, warn = (line) => process.stderr.write(`${line}\n`) } = options;
+  const { top, copyPath } =
+    options.path === undefined
+      ? locateSite(path.resolve(root, directory))
+      : { top: directory, copyPath: options.path };
   const since = await compareWithPreviousDeploy(undefined, rerun);
   const comparisons = rerun.judged.map(({ row, ...outcome }) => ({ run: row, ...outcome }));
   const builders = describeThisBuilder({ before: rerun.before, comparisons });
-  return publish(directory, rerun, { startedOn, since, builders });
+  return publishSite(
+    top,
+    { ...rerun, comparisons },
+    { startedOn, since, builders, copyPath },
+    warn,
+  );
 }

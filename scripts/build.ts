@@ -6,7 +6,7 @@ import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { needsPostgres } from "@receipts/formats/site/run-requirements.ts";
-import { mayReuse } from "receipts";
+import { mayReuse, ResultMismatchError } from "receipts";
 import { inRoot } from "receipts/project.ts";
 import {
   compareWithPreviousDeploy,
@@ -15,7 +15,7 @@ import {
   getWorkflowLogUrl,
   NoResponseError,
   type PreviousDeploy,
-  publish,
+  publishSite,
   readPreviousDeploy,
   withOtherBuilders,
   writeAttestInputs,
@@ -130,6 +130,10 @@ async function catchInputErrors(work: () => Promise<number>): Promise<number> {
   try {
     return await work();
   } catch (error) {
+    if (error instanceof ResultMismatchError) {
+      printError(`build: ${error.message}`);
+      return 1;
+    }
     if (!(error instanceof UnusableFileError || error instanceof NoResponseError)) throw error;
     printError(`build: ${error.message}`);
     return 2;
@@ -181,13 +185,18 @@ async function build(options: BuildOptions): Promise<number> {
     (withAccessibilityReport ? await writeAccessibilityReport(directory) : 0) +
     (await writePageSizes(directory));
   const retainedAssets = await retainPreviousAssets(previous, directory);
-  const { files, bytes } = await publish(out, rerun, {
-    startedOn,
-    since: deployChanges,
-    builders,
-    retained: retainedAssets,
-    own: await collectSiteExtras(downloads),
-  });
+  const { files, bytes } = await publishSite(
+    out,
+    rerun,
+    {
+      startedOn,
+      since: deployChanges,
+      builders,
+      retained: retainedAssets,
+      own: await collectSiteExtras(downloads),
+    },
+    printError,
+  );
   await writeAttestInputs(directory, rerun, getWorkflowLogUrl());
   const problems = checkSite(directory, base, rerun.after.runs);
   for (const { file, message } of problems) printError(`${out}/${file} ${message}`);

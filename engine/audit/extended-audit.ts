@@ -31,6 +31,7 @@ import {
   statusOf,
   type TrustedDigests,
 } from "./standalone/index.ts";
+import { openSite } from "./standalone/site.ts";
 
 const partialAdvice = "To accept a partial rerun, pass --allow-partial.";
 
@@ -58,9 +59,10 @@ export type ExtendedAuditOptions = {
 
 /** Audits a copy as `audit.mjs` does, with the project's own checks and, on request, signatures and a rerun. */
 export async function runExtendedAudit(
-  copy: PublishedCopy,
+  start: PublishedCopy,
   options: ExtendedAuditOptions,
 ): Promise<AuditReport> {
+  const copy = await openSite(start);
   const { digests, rerun, allowPartial = false } = options;
   const signed = await auditSigned(copy, digests, options.signatures);
   const report = rerun ? { ...signed, reran: 0 } : signed;

@@ -46,9 +46,7 @@ export function replacePublished(
   base: string,
   write: ReadonlyMap<string, Buffer>,
   unsummed: Iterable<string>,
-  withheld: ReadonlyMap<unknown, string>,
 ): void {
-  if (withheld.size > 0 && existsSync(base)) checkWithheldCopies(base, withheld);
   const directory = getPublishTarget(base, [...unsummed]);
   // The old `execution.json` is deleted too, so an unfinished copy fails its audit.
   const remove = () => true;
@@ -68,12 +66,19 @@ export function finishPublishing(directory: string, execution: Buffer): void {
   deleteRecord(getPublishTarget(directory));
 }
 
-/** Throws if a file that publishing leaves in place has one of the `withheld` digests. */
-function checkWithheldCopies(base: string, withheld: ReadonlyMap<unknown, string>): void {
-  const replaced = new Map(listPublishedFiles(base, metadata));
+/** Throws if a file of the site, which publishing into `copy` leaves in place, has one of the `withheld` digests. */
+export function checkWithheldCopies(
+  base: string,
+  copy: string,
+  withheld: ReadonlyMap<unknown, string>,
+): void {
+  if (withheld.size === 0 || !existsSync(base)) return;
+  const replaced = new Set(
+    listPublishedFiles(copy, metadata).map(([name]) => path.join(copy, name)),
+  );
   for (const name of readdirSync(base, { recursive: true, encoding: "utf8" }).sort()) {
     const file = path.join(base, name);
-    const stat = !replaced.has(name) && existsSync(file) ? statSync(file) : undefined;
+    const stat = !replaced.has(file) && existsSync(file) ? statSync(file) : undefined;
     if (!stat?.isFile() || stat.size === 0) continue;
     const original = withheld.get(sha256(readFileSync(file)));
     if (original === undefined) continue;

@@ -12,4 +12,5 @@ export {
   type PreviousDeploy,
   readPreviousDeploy,
 } from "./previous-deploy.ts";
-export { type ProjectFiles, publish } from "./publish.ts";
+export type { ProjectFiles } from "./publish.ts";
+export { publishSite } from "./publish-site.ts";

@@ -1,8 +1,8 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type BuildersReport, encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
-import { encodeExecution } from "@receipts/formats/engine/execution.ts";
+import { type ExecutionReport, encodeExecution } from "@receipts/formats/engine/execution.ts";
 import { encodeHistory } from "@receipts/formats/engine/history.ts";
 import {
   discardsStderr,
@@ -12,7 +12,13 @@ import {
 } from "@receipts/formats/engine/manifest.ts";
 import { readAuditProgram } from "../audit/program-file.ts";
 import { sha256 } from "../bytes.ts";
-import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
+import {
+  checkWithheldCopies,
+  finishPublishing,
+  publishRecord,
+  replacePublished,
+} from "../ownership/publish-target.ts";
+import { checkSiteLink, writeSiteLink } from "../ownership/site-link.ts";
 import { listWithheldNames } from "../paths/outputs.ts";
 import { findWithheldDigests } from "../privacy/withheld-files.ts";
 import { toPublicManifest } from "../privacy/withheld-inputs.ts";
@@ -29,6 +35,7 @@ import {
 import { appendToHistory, type DeployComparison } from "./previous-deploy.ts";
 import { formatRoCrate } from "./ro-crate.ts";
 import { renderEngineSchemas } from "./schemas.ts";
+import { listSiteFiles } from "./site-files.ts";
 
 /** The size of the published site. */
 export type Published = { readonly files: number; readonly bytes: number };
@@ -44,6 +51,8 @@ export type BuildInfo = {
   /** Files retained from earlier deploys, each with the end time of the last build that produced it. */
   readonly retained?: ReadonlyMap<string, string>;
   readonly own?: ProjectFiles;
+  /** The directory of the site that gets the copy. By default it is the top. */
+  readonly copyPath?: string;
 };
 
 /** The files that a project publishes beside its runs. */
@@ -70,10 +79,18 @@ const noProjectFiles: ProjectFiles = { name: "Receipts", files: new Map(), packa
 export async function publish(
   out: string,
   rerun: PublishedResults,
-  { startedOn, since, builders, retained = new Map(), own = noProjectFiles }: BuildInfo,
+  {
+    startedOn,
+    since,
+    builders,
+    retained = new Map(),
+    own = noProjectFiles,
+    copyPath = "",
+  }: BuildInfo,
 ): Promise<Published> {
   const executed = { ...rerun, after: toPublicManifest(rerun.after, root) };
-  const directory = path.resolve(root, out);
+  const top = path.resolve(root, out);
+  const directory = path.join(top, copyPath);
   const reproducible = new Map([...(await collectReproducibleFiles(executed)), ...own.files]);
   const names = [...reproducible.keys()].sort();
   const sums = names.map((name) => `${sha256(getFile(reproducible, name))}  ${name}\n`);
@@ -90,14 +107,16 @@ export async function publish(
       Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
     ] as const,
   ]);
-  const withheld = findWithheldDigests(rerun.after.runs, root);
-  replacePublished(directory, files, own.formerFiles?.keys() ?? [], withheld);
+  checkWithheldCopies(top, directory, findWithheldDigests(rerun.after.runs, root));
+  if (copyPath !== "") checkSiteLink(top);
+  replacePublished(directory, files, own.formerFiles?.keys() ?? []);
+  if (copyPath !== "") writeSiteLink(top, copyPath);
 
   const listed = [];
   let size = 0;
-  for (const name of await listFiles(directory)) {
+  for (const { name, file } of listSiteFiles(top, copyPath)) {
     if (name === publishRecord) continue;
-    const bytes = await readFile(path.join(directory, name));
+    const bytes = await readFile(file);
     size += bytes.length;
     if (reproducible.has(name)) continue;
     const keptFrom = retained.get(name);
@@ -109,7 +128,14 @@ export async function publish(
     });
   }
   const checksummedBytes = [...reproducible.values()].reduce((sum, { length }) => sum + length, 0);
-  const text = Buffer.from(encodeExecution({ ...execution, checksummedBytes, files: listed }));
+  const text = Buffer.from(
+    encodeExecution({
+      ...execution,
+      checksummedBytes,
+      checkedMarkers: true,
+      ...splitFiles(listed, copyPath),
+    }),
+  );
   finishPublishing(directory, text);
   return { files: reproducible.size + listed.length + 1, bytes: size + text.length };
 }
@@ -199,12 +225,15 @@ function getFile(files: ReadonlyMap<string, Buffer>, name: string): Buffer {
   return bytes;
 }
 
-/** Lists all files below a directory, sorted, with forward slashes. */
-async function listFiles(directory: string): Promise<readonly string[]> {
-  const entries = await readdir(directory, { recursive: true, withFileTypes: true });
-  return entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(directory, path.join(entry.parentPath, entry.name)))
-    .map((name) => name.split(path.sep).join("/"))
-    .sort();
+/** Separates the files of the copy from those of the site around it, whose names start with a slash. */
+function splitFiles(
+  all: ExecutionReport["files"],
+  copyPath: string,
+): Pick<ExecutionReport, "files" | "site"> {
+  if (copyPath === "") return { files: all };
+  const outside = all.filter(({ name }) => name.startsWith("/"));
+  return {
+    files: all.filter(({ name }) => !name.startsWith("/")),
+    site: { path: copyPath, files: outside.map((file) => ({ ...file, name: file.name.slice(1) })) },
+  };
 }

@@ -59,7 +59,7 @@ export function countEntries(name: string, bytes: Uint8Array, pointer: string): 
   if (isTableName(name))
     return pointer === "" ? parseTableResult(name, bytes).length - 1 : undefined;
   const list = name.endsWith(".json")
-    ? getAtPointer(parseJsonResult(name, bytes), pointer)
+    ? getAtPointer(readResult(name, bytes, pointer), pointer)
     : undefined;
   return Array.isArray(list) ? list.length : undefined;
 }
@@ -69,9 +69,9 @@ const ambiguous = Symbol("ambiguous");
 
 /** Parses a result by its file extension. Throws `UnreadableResultError`. */
 function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
-  if (isJsonName(name)) return parseJsonResult(name, bytes);
+  if (isJsonName(name)) return parseOnce(parsedJson, name, bytes, parseJsonResult);
   if (!isTableName(name)) return decodeTerminalText(name, bytes).replace(/\n$/, "").split("\n");
-  const [rawHeading = [], ...rows] = parseTableResult(name, bytes);
+  const [rawHeading = [], ...rows] = parseOnce(parsedTables, name, bytes, parseTableResult);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
   const heading = rawHeading.map((head) =>
     pointer.endsWith(`/${escapePointerToken(head)}`) ? head : head.trim(),
@@ -85,6 +85,21 @@ function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
       ]),
     ),
   );
+}
+
+// A site can show hundreds of figures from one output.
+const parsedJson = new WeakMap<Uint8Array, unknown>();
+const parsedTables = new WeakMap<Uint8Array, ReturnType<typeof parseTableResult>>();
+
+function parseOnce<Value>(
+  cache: WeakMap<Uint8Array, Value>,
+  name: string,
+  bytes: Uint8Array,
+  parse: (name: string, bytes: Uint8Array) => Value,
+): Value {
+  const value = cache.get(bytes) ?? parse(name, bytes);
+  cache.set(bytes, value);
+  return value;
 }
 
 /** Parses a JSON result as `parseJsonForDisplay` does. Throws `UnreadableResultError`. */

@@ -1,3 +1,4 @@
+import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { openProject, publishInto, type Rerun, refresh } from "receipts";
@@ -19,18 +20,21 @@ export default function receipts(options: Options = {}): AstroIntegration {
   let settings: Settings | undefined;
   let rerunResult: Rerun | undefined;
   let hasAdapter = false;
-  const publish = async (dir: URL): Promise<string | undefined> => {
+  const publish = async (dir: URL, warn: (line: string) => void): Promise<string | undefined> => {
     if (rerunResult === undefined || settings === undefined) return undefined;
-    const directory = fileURLToPath(new URL(`${settings.path}/`, dir));
-    const { files, bytes } = await publishInto(directory, rerunResult, { startedOn });
-    return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`;
+    const directory = fileURLToPath(dir);
+    const { files, bytes } = await publishInto(directory, rerunResult, {
+      startedOn,
+      path: settings.path,
+      warn,
+    });
+    return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}. If a later build step changes them, publish again: npx --no -- receipts publish ${path.relative(".", directory)}`;
   };
-  /** Runs after all other integrations, so that their files exist. */
   const publishIntegration: AstroIntegration = {
     name: "@receipts/astro/publish",
     hooks: {
       "astro:build:done": async ({ dir, logger }) => {
-        const summary = await publish(dir);
+        const summary = await publish(dir, (line) => logger.warn(line));
         if (summary !== undefined) logger.info(summary);
       },
     },
@@ -59,7 +63,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
           }
         }
         updateConfig({
-          integrations: [publishIntegration],
+          integrations: [appendLast(publishIntegration)],
           vite: {
             plugins: [createVirtualModules(resolved, layout), servePublishedFiles(resolved)],
             ssr: { noExternal: ["@receipts/astro"] },
@@ -71,7 +75,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
       },
       // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
-        if (hasAdapter) await publish(dir);
+        if (hasAdapter) await publish(dir, () => undefined);
       },
       "astro:server:setup": async ({ server, logger }) => {
         if (settings !== undefined) await watchAndRerun(server, logger, settings.root);
@@ -79,6 +83,23 @@ export default function receipts(options: Options = {}): AstroIntegration {
     },
   };
 }
+
+/** Returns an integration that adds another one after all others, including those that integrations add. */
+function appendLast(integration: AstroIntegration, round = 1): AstroIntegration {
+  const name = `${integration.name}/${round}`;
+  return {
+    name,
+    hooks: {
+      "astro:config:setup": ({ config, updateConfig }) => {
+        const isLast = config.integrations.at(-1)?.name === name || round === appendRoundsMax;
+        updateConfig({ integrations: [isLast ? integration : appendLast(integration, round + 1)] });
+      },
+    },
+  };
+}
+
+/** Ends the contest if another integration also keeps moving itself to the end. */
+const appendRoundsMax = 10;
 
 /** The integration's routes, relative to the `path` option, with their entry points. */
 const routes = [

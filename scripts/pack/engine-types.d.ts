@@ -65,9 +65,18 @@ export declare function openProject(directory: string): {
 /** Returns whether cached results may be used with these environment variables. */
 export declare function mayReuse(environment: Record<string, string | undefined>): boolean;
 
-/** Writes the manifest, every input and output, their digests and `audit.mjs` into the site's directory. */
+/**
+ * Writes the manifest, all inputs and outputs, `audit.mjs` and the digest of every file into a built site. Throws if
+ * the site shows an old result or has a copy of a withheld file.
+ */
 export declare function publishInto(
   folder: string,
   rerun: Rerun,
-  options: { readonly startedOn: Date },
+  options: {
+    readonly startedOn: Date;
+    /** The directory of the site that gets these files, such as `receipts`. Default: the previous one, or the top. */
+    readonly path?: string;
+    /** Receives each warning. Default: standard error. */
+    readonly warn?: (line: string) => void;
+  },
 ): Promise<Published>;

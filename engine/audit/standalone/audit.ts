@@ -1,14 +1,17 @@
 import { sha256Of } from "./bytes.ts";
+import { checkFigures } from "./check-figures.ts";
 import { checkFile, findExtraFiles } from "./check-files.ts";
 import { addChecksumClaims } from "./checksums.ts";
 import { addClaim, type Claims } from "./claims.ts";
 import { type PublishedCopy, readEach, readOrReport } from "./copy.ts";
 import { addCrateClaims, addDeployClaims } from "./deploy-documents.ts";
 import { addExecutionClaims } from "./execution.ts";
+import { findFigures, isPage, type PageFigure } from "./find-figures.ts";
 import { addManifestClaims, getManifestSchema, readRuns } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
 import { listGaps, listInexactGaps, listWithheldGaps } from "./not-checked.ts";
 import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
+import { openSite } from "./site.ts";
 import type { TrustedDigests } from "./trusted-digests.ts";
 
 type AuditOptions = TrustedDigests & {
@@ -17,13 +20,17 @@ type AuditOptions = TrustedDigests & {
 };
 
 /**
- * Audits a copy: collects what its documents claim about each file, then checks each file against those claims.
- * Problems go into the report and are never thrown.
+ * Audits a copy: collects what its documents claim about each file, then checks each file against those claims,
+ * and each marked figure against its output. Problems go into the report and are never thrown.
  *
  * Options: `manifest` and `execution` are the digests that those two documents must have, `skip(name)` leaves
  * files out, and `onFile(name, total)` is called after each file.
  */
-export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Promise<AuditReport> {
+export async function audit(
+  start: PublishedCopy,
+  options: AuditOptions = {},
+): Promise<AuditReport> {
+  const copy = await openSite(start);
   const report = emptyReport(copy, getTrustLevel(options));
   const manifest = await readOrReport(copy, manifestName, report);
   if (manifest === undefined) {
@@ -32,7 +39,7 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
         report,
         "missing",
         manifestName,
-        `${manifestName} is missing: the audit needs it.`,
+        `${manifestName} is missing: the audit needs it. If the site has it in a directory such as receipts/, audit that directory.`,
       );
     }
     return report;
@@ -48,15 +55,22 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
   ).length;
   await addCrateClaims(copy, claims, report);
   await addChecksumClaims(copy, claims, report);
-  const pagesListed = await addExecutionClaims(copy, runs, claims, report);
+  const execution = await addExecutionClaims(copy, runs, claims, report);
+  const pagesListed = execution !== undefined;
   await addDeployClaims(copy, claims, report);
   addUserClaims(options, claims);
 
   const names = [...claims.keys()].filter((name) => options.skip?.(name) !== true).sort();
+  const pages = new Map<string, PageFigure[]>();
   await readEach(names, async (name) => {
-    await checkFile(copy, name, claims.get(name) ?? [], report);
+    const bytes = await checkFile(copy, name, claims.get(name) ?? [], report);
+    if (bytes !== undefined && isPage(name))
+      pages.set(name, findFigures(new TextDecoder().decode(bytes)));
     options.onFile?.(name, names.length);
   });
+  report.pages = pages.size;
+  const checkedMarkers = execution?.["checkedMarkers"] === true;
+  await checkFigures(copy, pages, { claims, checkedMarkers }, report);
   await findExtraFiles(copy, claims, report, pagesListed);
 
   report.notChecked.push(
@@ -84,6 +98,8 @@ function emptyReport(copy: PublishedCopy, trusted: Trusted): AuditReport {
     manifest: null,
     execution: null,
     heldByManifest: 0,
+    pages: 0,
+    figures: 0,
     trusted,
     problems: [],
     notChecked: [],

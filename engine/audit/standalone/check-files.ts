@@ -1,7 +1,7 @@
 import { type Bytes, parseObject, sha256Of, withoutCarriageReturns } from "./bytes.ts";
 import type { Claim, Claims } from "./claims.ts";
 import { isInside, type PublishedCopy, readOrReport } from "./copy.ts";
-import { executionName, sumsName } from "./names.ts";
+import { executionName, isGeneratorDotfile, sumsName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /** Directories in which every file must be listed. */
@@ -9,7 +9,8 @@ const ownDirectories = /^(artifacts|sources|schemas)\//;
 /** Signatures are made after the build, so no list includes them. */
 const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
 /** Files that many hosts use as configuration and do not serve. */
-const hostFiles = ["_headers", "404.html"];
+const hostFiles =
+  /^\/?(?:_headers|_redirects|_routes\.json|_worker\.js(?:\/.*\.m?js)?|CNAME|404\.html)$/;
 
 /** Compares one file with every claim about it. */
 export async function checkFile(
@@ -17,23 +18,18 @@ export async function checkFile(
   name: string,
   claims: readonly Claim[],
   report: AuditReport,
-): Promise<void> {
-  if (!isInside(name)) {
+): Promise<Bytes | undefined> {
+  if (!isInside(copy.site === undefined ? name : name.replace(/^\//, ""))) {
     const message = `${claims[0]?.where} names ${JSON.stringify(name)}, which is not a path inside the copy; it was not read.`;
     addProblem(report, "changed", claims[0]?.from ?? name, message);
-    return;
+    return undefined;
   }
   const before = report.problems.length;
   const bytes = await readOrReport(copy, name, report);
   if (bytes === undefined) {
-    if (report.problems.slice(before).some((problem) => problem.name === name)) return;
-    if (copy.list === undefined && hostFiles.includes(name)) {
-      const message = `${name}: this host does not serve it. Audit a directory to check it.`;
-      report.notChecked.push({ gap: "kept by the host", sentence: message });
-    } else if (name !== sumsName && name !== executionName) {
-      addProblem(report, "missing", name, `${name} is missing (${locations(claims)}).`);
-    }
-    return;
+    const isReported = report.problems.slice(before).some((problem) => problem.name === name);
+    if (!isReported) reportAbsent(copy, name, claims, report);
+    return undefined;
   }
   report.files += 1;
   report.bytes += bytes.length;
@@ -48,6 +44,24 @@ export async function checkFile(
     addProblem(report, "changed", wrong[0]?.from ?? name, message);
   } else {
     await reportChanged(name, { bytes, actual }, wrong, report);
+  }
+  return bytes;
+}
+
+function reportAbsent(
+  copy: PublishedCopy,
+  name: string,
+  claims: readonly Claim[],
+  report: AuditReport,
+): void {
+  if (copy.list === undefined && hostFiles.test(name)) {
+    const message = `${name}: this host does not serve it. Audit a directory to check it.`;
+    report.notChecked.push({ gap: "kept by the host", sentence: message });
+  } else if (isGeneratorDotfile(name)) {
+    const message = `${name}: this file of the site generator is absent. Uploads often leave out dotfiles.`;
+    report.notChecked.push({ gap: "dotfile", sentence: message });
+  } else if (name !== sumsName && name !== executionName) {
+    addProblem(report, "missing", name, `${name} is missing (${locations(claims)}).`);
   }
 }
 

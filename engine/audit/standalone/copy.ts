@@ -13,11 +13,23 @@ export type PublishedCopy = {
   read: (name: string) => Promise<Bytes | undefined>;
   /** Lists every file by its path, with forward slashes. A URL has no listing. */
   list?: () => Promise<readonly string[]>;
+  /** Opens the directory in which this one is at `path`, if its address ends with that path. */
+  openAbove?: (path: string) => PublishedCopy | undefined;
+  /** The site in which this copy is the directory `path`. A name with a leading slash is then a file of the site. */
+  site?: { top: PublishedCopy; path: string };
 };
 
 /** Opens a copy in a directory. Node only. */
 export async function folderPlace(directory: string): Promise<PublishedCopy> {
-  const { readdir, readFile } = await import("node:fs/promises");
+  return openDirectory(directory, await import("node:fs/promises"), await import("node:path"));
+}
+
+function openDirectory(
+  directory: string,
+  files: typeof import("node:fs/promises"),
+  paths: Pick<typeof import("node:path"), "join" | "relative">,
+): PublishedCopy {
+  const { readdir, readFile } = files;
   const list = async (below: string): Promise<string[]> => {
     const entries = await readdir(`${directory}/${below}`, { withFileTypes: true });
     const names = await Promise.all(
@@ -31,6 +43,12 @@ export async function folderPlace(directory: string): Promise<PublishedCopy> {
   return {
     address: directory,
     list: () => list(""),
+    openAbove(path) {
+      const top = paths.join(directory, path.replaceAll(/[^/]+/g, ".."));
+      return paths.relative(top, directory) === paths.join(path)
+        ? openDirectory(top, files, paths)
+        : undefined;
+    },
     async read(name) {
       try {
         return new Uint8Array(await readFile(`${directory}/${name}`));
@@ -54,6 +72,12 @@ export function addressPlace(
   const base = address.endsWith("/") ? address : `${address}/`;
   return {
     address: base,
+    openAbove(path) {
+      const top = new URL(path.replaceAll(/[^/]+/g, ".."), base).href;
+      return new URL(base).pathname.endsWith(`/${path}/`)
+        ? addressPlace(top, abortSignal, query)
+        : undefined;
+    },
     async read(name) {
       const path = name.split("/").map(encodeURIComponent).join("/");
       const timeout = AbortSignal.timeout(secondsMax * 1000);

@@ -2,27 +2,27 @@ import { type JsonObject, parseObject, sha256Of, toObjectList } from "./bytes.ts
 import { addClaim, type Claims } from "./claims.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import { type ManifestRun, parseFileList } from "./manifest.ts";
-import { executionName, executionSchema, manifestName } from "./names.ts";
+import { executionName, executionSchema, manifestName, siteLinkName } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 /**
  * Collects the claims of `execution.json` about the manifest and the pages, and checks its exit codes. Returns
- * whether it lists the pages.
+ * the document if it lists the pages.
  */
 export async function addExecutionClaims(
   copy: PublishedCopy,
   runs: readonly ManifestRun[],
   claims: Claims,
   report: AuditReport,
-): Promise<boolean> {
+): Promise<JsonObject | undefined> {
   const from = executionName;
   const before = report.problems.length;
   const bytes = await readOrReport(copy, from, report);
-  if (report.problems.length > before) return false;
+  if (report.problems.length > before) return undefined;
   const consequence = "pages and exit codes were not checked";
   if (bytes === undefined) {
     addProblem(report, "missing", from, `${from} is missing: ${consequence}.`);
-    return false;
+    return undefined;
   }
   report.execution = await sha256Of(bytes);
   const execution = parseObject(bytes);
@@ -33,7 +33,7 @@ export async function addExecutionClaims(
       from,
       `${from} does not have schema ${executionSchema}: ${consequence}.`,
     );
-    return false;
+    return undefined;
   }
   addClaim(claims, manifestName, {
     from,
@@ -42,17 +42,34 @@ export async function addExecutionClaims(
   });
   compareExitCodes(runs, execution, report);
   const files = parseFileList(execution["files"]);
-  if (files === undefined) {
+  const siteFiles = listSiteFiles(copy, execution, report);
+  if (files === undefined || siteFiles === undefined) {
     addProblem(
       report,
       "changed",
       from,
       `${from} has a malformed file list: pages were not checked.`,
     );
-    return false;
+    return undefined;
   }
-  for (const { name, ...stated } of files) addClaim(claims, name, { from, where: from, ...stated });
-  return true;
+  for (const { name, ...stated } of [...files, ...siteFiles])
+    addClaim(claims, name, { from, where: from, ...stated });
+  return execution;
+}
+
+/** Returns the listed files of the site around the copy, or undefined if the list is malformed. */
+function listSiteFiles(copy: PublishedCopy, execution: JsonObject, report: AuditReport) {
+  const { path, files = [] } = Object(execution["site"]);
+  if (path === copy.site?.path)
+    return parseFileList(files)?.map((file) => ({ ...file, name: `/${file.name}` }));
+  if (copy.site === undefined) {
+    const message = `This copy is the directory ${path}/ of a site, but ${siteLinkName} was not found at the top of that site, so its pages were not checked. Audit the whole site.`;
+    addProblem(report, "could not check", siteLinkName, message);
+  } else {
+    const message = `${copy.site.path}/${executionName} does not list the pages of this site.`;
+    addProblem(report, "changed", executionName, message);
+  }
+  return [];
 }
 
 function compareExitCodes(

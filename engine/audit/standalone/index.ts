@@ -1,6 +1,6 @@
 // biome-ignore-all lint/performance/noBarrelFile: these values are the released exports of audit.mjs.
 
-// The modules in this directory run in Node 20 and in a browser, and import nothing from outside it.
+// The modules in this directory run in Node 20 and in a browser, and import no package.
 // `node scripts/generate/auditor.ts` bundles them into ../audit.mjs.
 
 export { audit } from "./audit.ts";

@@ -1,14 +1,15 @@
 // biome-ignore-all lint/performance/noBarrelFile: audit.mjs is both a program and a module.
 import { saveWhileReading } from "./copy.ts";
 import { audit, auditText, placeOf, trustedDigests } from "./index.ts";
+import { openSite } from "./site.ts";
 
 export * from "./index.ts";
 
 const usage = `Usage: node audit.mjs [DIRECTORY|URL] [--manifest SHA256] [--execution SHA256] [--save DIR] [--json]
 
 Checks a published copy against its deploy-manifest.json, SHA256SUMS and execution.json. Reports
-changed, missing and extra files, and lists what it did not check. By default it audits the directory
-that contains this program.
+changed, missing and extra files, and figures on pages that differ from their outputs, and lists what
+it did not check. By default it audits the site that contains this program.
 
   --manifest SHA256   the expected digest of the published deploy-manifest.json;
                       covers the inputs and outputs of runs, but no pages
@@ -38,9 +39,9 @@ async function main(): Promise<number> {
   }
   const digests = trustedDigests(values);
   if (typeof digests === "string") throw new Error(digests);
-  const copy = await placeOf(positionals[0] ?? new URL(".", import.meta.url).href);
+  const copy = await openSite(await placeOf(positionals[0] ?? new URL(".", import.meta.url).href));
   const report = await audit(
-    save === undefined ? copy : await saveWhileReading(copy, save),
+    save === undefined ? copy : await saveWhileReading(copy.site?.top ?? copy, save),
     digests,
   );
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));

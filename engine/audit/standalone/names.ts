@@ -11,3 +11,12 @@ export const manifestSchemas = [
   "receipts.manifest/6",
 ] as const;
 export const executionSchema = "receipts.execution/1";
+export const siteLinkName = "receipts-site.json";
+export const siteLinkSchema = "receipts.site/1";
+
+/** Returns whether a file is one of the dotfiles that site generators leave, and that no page needs. */
+export function isGeneratorDotfile(name: string): boolean {
+  const dotfile =
+    /(?:^|\/)\.(?:(?:nojekyll|buildinfo(?:\.bak)?|assetsignore|gitignore|gitkeep|DS_Store)$|(?:doctrees|vite)\/)/;
+  return dotfile.test(name) && !/^(?:artifacts|sources)\//.test(name);
+}

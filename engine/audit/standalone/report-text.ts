@@ -1,3 +1,5 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
+import { isPage } from "./find-figures.ts";
 import { executionName, manifestName } from "./names.ts";
 import type { AuditReport, Trusted } from "./report.ts";
 
@@ -28,6 +30,11 @@ export function auditText(report: AuditReport): string {
       "Only line endings differ. A program converted this copy to CRLF (git with core.autocrlf, an editor, or an FTP client in text mode). Copy it again in binary mode.",
     );
   }
+  if (wrong.some(({ kind, name }) => kind === "extra" || (kind === "changed" && isPage(name)))) {
+    lines.push(
+      "If this is your site and a build step ran after publishing, publish again after that step: npx --no -- receipts publish DIRECTORY",
+    );
+  }
   if (notChecked.length > 0) lines.push("", "Not checked:");
   for (const { sentence: message } of notChecked) lines.push(`- ${message}`);
   const verdicts = [cleanLines[report.trusted], `${wrong.length} found`, "audit incomplete"];
@@ -36,17 +43,24 @@ export function auditText(report: AuditReport): string {
 }
 
 /** Returns the lines that say which document covers which files. */
-function formatCoverage({ manifest, execution, heldByManifest, trusted }: AuditReport): string[] {
+function formatCoverage(report: AuditReport): string[] {
+  const { manifest, execution, heldByManifest, trusted, pages, figures } = report;
   if (manifest === null) return [];
   const lines = [
     `${manifestName} sha256 ${manifest}: covers ${heldByManifest} input and output files, but no pages`,
   ];
-  if (execution !== null)
-    lines.push(`${executionName} sha256 ${execution}: covers pages and all other files`);
+  if (execution !== null) {
+    lines.push(
+      `${executionName} sha256 ${execution}: covers the files that it lists; ${formatCount(pages, "page")} checked`,
+    );
+  }
   if (trusted === "manifest") {
     lines.push(
       `Warning: the manifest digest does not cover HTML pages. Pass --execution with a trusted digest of ${executionName} to verify them too.`,
     );
   }
-  return lines;
+  return [
+    ...lines,
+    `${formatCount(figures, "figure")} compared with the outputs (a table counts as one)`,
+  ];
 }

@@ -4,6 +4,7 @@ export type ProblemKind =
   | "line endings"
   | "missing"
   | "extra"
+  | "wrong figure"
   | "could not check"
   | "other result"
   | "wrong certificate"
@@ -21,6 +22,8 @@ export type Gap =
   | "unlisted"
   | "pages"
   | "pages not held"
+  | "figures"
+  | "dotfile"
   | "kept by the host"
   | "not run"
   | "withheld"
@@ -56,6 +59,10 @@ export type AuditReport = {
   execution: string | null;
   /** The number of files whose digests are in the manifest. */
   heldByManifest: number;
+  /** The number of HTML pages that were read. */
+  pages: number;
+  /** The number of figures and tables that were compared with their outputs. */
+  figures: number;
   trusted: Trusted;
   problems: Problem[];
   notChecked: NotChecked[];

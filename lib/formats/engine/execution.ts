@@ -63,6 +63,15 @@ export const executionSchema = z.strictObject({
       keptFrom: instant.optional(),
     }),
   ),
+  /** If this copy is the directory `path` of a larger site: the site's other files, by their path from its top. */
+  site: z
+    .strictObject({
+      path: z.string(),
+      files: z.array(z.strictObject({ name: z.string(), digest: digestSchema, bytes: count })),
+    })
+    .optional(),
+  /** Whether the Markdown markers in the pages were compared with the outputs. An audit then compares them too. */
+  checkedMarkers: z.boolean().optional(),
 });
 
 export type ExecutionReport = z.infer<typeof executionSchema>;

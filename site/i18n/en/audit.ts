@@ -60,6 +60,7 @@ export const messages = {
     "line endings": "line endings",
     missing: "missing",
     extra: "not listed",
+    "wrong figure": "figure differs from its output",
     "could not check": "could not be read",
     "other result": "different result",
     "wrong certificate": "invalid certificate",
@@ -81,6 +82,7 @@ export const messages = {
   allFilesMatch: (count: number) => `All ${count} files checked match their digests.`,
   fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
+  figuresCompared: (count: number) => `Figures compared with their outputs: ${count}.`,
   runsReproduced: (good: number, total: number) => `${good} of ${total} runs were reproduced here.`,
   runsDiffering: (count: number) =>
     count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
@@ -105,7 +107,7 @@ export const messages = {
       "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
     unlisted: () => "Unlisted files on the host: a browser cannot list directories.",
     "pages not held": (_: string, execution: string) =>
-      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Its SHA-256 is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
+      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Marked figures are compared with their outputs, but only a trusted digest or a signature covers other text, or a mark that was removed or repointed. The SHA-256 of execution.json is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
     "kept by the host": () =>
       "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
     pages: () => "Pages, scripts and styles: their digest list is missing.",

@@ -19,7 +19,7 @@ export const messages = {
   caveatsTitle: "Three ways this page could still mislead you",
   caveatServer: [
     "The server could forge a file and its digest together.",
-    "Its manifest would then differ from the one in the repository. Compare the two in a clone:",
+    "On a page, the audit still compares each marked figure with its output. Only --execution with a trusted digest, or a signature, covers other text, or a mark that was removed or repointed. A forged input or output changes the manifest, so compare it with the one in a clone:",
   ],
   caveatPage: [
     "This page could lie about what it checked.",

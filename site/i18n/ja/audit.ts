@@ -54,6 +54,7 @@ export const messages: AuditMessages = {
     "line endings": "改行コードの違い",
     missing: "欠落",
     extra: "一覧にない",
+    "wrong figure": "数値と出力の不一致",
     "could not check": "読み取り失敗",
     "other result": "結果の不一致",
     "wrong certificate": "証明書の誤り",
@@ -72,6 +73,7 @@ export const messages: AuditMessages = {
   done: (mark) => `結果：${messages.results[mark]}。`,
   allFilesMatch: (count) => `検証した${count}ファイルは、すべてダイジェストと一致しました。`,
   fileProblems: (count) => `ファイルに ${count} 件の問題があります。`,
+  figuresCompared: (count) => `ページ上の数値${count}件を出力と照合しました。`,
   runsReproduced: (good, total) =>
     `${total}件の実行のうち${good}件を、このブラウザーで再現しました。`,
   runsDiffering: (count) => `${count} 件は違う結果になりました。`,
@@ -92,7 +94,7 @@ export const messages: AuditMessages = {
     unlisted: () =>
       "一覧にないファイルが置かれていないか。ブラウザーはディレクトリの一覧を取得できません。",
     "pages not held": (_, execution) =>
-      `ページが公開されたときのままかどうか。マニフェストにページのダイジェストはなく、ページを改ざんする攻撃者は execution.json も書き直せます。その SHA-256 は ${execution} です。信用できる値と、「検証する範囲を選ぶ」の入力欄で比べてください。`,
+      `ページが公開されたときのままかどうか。マニフェストにページのダイジェストはなく、ページを改ざんする攻撃者は execution.json も書き直せます。マーク付きの数値は出力と照合しますが、それ以外の文章や、マークの削除と参照先の変更を検証できるのは、信用できるダイジェストか署名だけです。execution.json の SHA-256 は ${execution} です。信用できる値と、「検証する範囲を選ぶ」の入力欄で比べてください。`,
     "kept by the host": () =>
       "_headers か 404.html。多くのサーバーと同じく、このサーバーもこれを配信しないので、ここからは比べられません。",
     pages: () => "ページとそのスクリプト、スタイル。ダイジェストの一覧が置かれていませんでした。",

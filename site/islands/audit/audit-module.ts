@@ -38,6 +38,9 @@ export type AuditModuleReport = {
   execution: string | null;
   // The number of files whose digests the manifest records.
   heldByManifest: number;
+  // The numbers of pages that were read, and of figures that were compared with their outputs.
+  pages: number;
+  figures: number;
   // What the expected digests that the caller supplied cover.
   trusted: "nothing" | "manifest" | "every file";
   problems: AuditProblem[];

@@ -24,6 +24,7 @@ export function summarizeAudit(
   const problemCount = report.problems.length;
   const reasons = [
     problemCount === 0 ? messages.allFilesMatch(report.files) : messages.fileProblems(problemCount),
+    ...(report.figures > 0 ? [messages.figuresCompared(report.figures)] : []),
     messages.runsReproduced(count("good"), runs.size),
     ...(count("bad") > 0 ? [messages.runsDiffering(count("bad"))] : []),
     ...(count("unknown") > 0 ? [messages.runsUnknown(count("unknown"))] : []),

@@ -1,0 +1,165 @@
+import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
+import { formatFigureValue, isNumeric } from "../../results/figure-format.ts";
+import type { MarkFormat } from "../../results/marks.ts";
+import { fillLayout } from "../../results/number-layout.ts";
+import { decodeTerminalText, UnreadableResultError } from "../../results/result-text.ts";
+import {
+  countEntries,
+  getResultValue,
+  isTableName,
+  parseTableResult,
+} from "../../results/result-value.ts";
+import type { PageFigure } from "./find-figures.ts";
+import { collapseSpaces } from "./html.ts";
+
+/** Only a Markdown marker can be `not compared`: a renderer may have changed its text. */
+type Comparison = "same" | "not compared" | { difference: string };
+
+type Figure<Kind> = Extract<PageFigure, { kind: Kind }>;
+type Cells = readonly (readonly string[])[];
+type Cell = { label: string; value: string; shown: string; row: number; column: number };
+
+/** Numbers and words, which no renderer rewrites. */
+const simpleValue = /^[-+$]?[a-z\d]+(?:[-.,:/ ][a-z\d]+)*%?$/i;
+
+/** Returns the run and the output that a figure shows. Both are empty for a broken one. */
+export function getSource(figure: PageFigure): { run: string; output: string } {
+  if (figure.kind === "marker") return { run: figure.target.id, output: figure.target.file };
+  return figure.kind === "mark" ? figure.mark : { run: "", output: "" };
+}
+
+/** Compares a figure with its output. `bytes` is undefined if no such output is published. */
+export function compareFigure(figure: PageFigure, bytes: Uint8Array | undefined): Comparison {
+  if (figure.kind === "broken mark") return { difference: figure.reason };
+  if (figure.kind === "broken marker") return "not compared";
+  const { run, output } = getSource(figure);
+  const source = `${run} ${output}`;
+  if (bytes === undefined) {
+    // A marker may be an example, or belong to another project.
+    return figure.kind === "marker"
+      ? "not compared"
+      : { difference: `the page shows ${source}, which is not a published output` };
+  }
+  try {
+    return figure.kind === "mark"
+      ? compareMark(figure, source, bytes)
+      : compareMarker(figure, source, bytes);
+  } catch (error) {
+    // `Intl.NumberFormat` throws the last two for invalid options.
+    if (![UnreadableResultError, RangeError, TypeError].some((type) => error instanceof type))
+      throw error;
+    return { difference: `${source} cannot be shown as it is marked: ${Object(error).message}` };
+  }
+}
+
+function compareMark(
+  { mark, text, cells }: Figure<"mark">,
+  source: string,
+  bytes: Uint8Array,
+): Comparison {
+  if (mark.kind === "table") {
+    const table = parseTableResult(mark.output, bytes).slice(0, mark.rows + 1);
+    return compareTable(source, table, cells, ({ label, value, shown, row, column }) => {
+      const format = row === 0 ? undefined : mark.formats[column];
+      return compareText(
+        label,
+        value,
+        format ? formatAsMarked(value.trim(), format, row - 1) : value,
+        shown,
+      );
+    });
+  }
+  const { kind, output, pointer, format } = mark;
+  const label = `${kind === "count" ? "the length of " : ""}${source} ${pointer}`.trim();
+  const value =
+    kind === "count"
+      ? countEntries(output, bytes, pointer)?.toString()
+      : readValue(output, bytes, pointer);
+  return compareText(label, value, value && formatAsMarked(value, format, 0), text);
+}
+
+function compareMarker(
+  { target, text, cells }: Figure<"marker">,
+  source: string,
+  bytes: Uint8Array,
+): Comparison {
+  const { file, pointer } = target;
+  if (pointer !== undefined)
+    return compareRendered(`${source} ${pointer}`, readValue(file, bytes, pointer), text);
+  if (!isTableName(file) || cells.length === 0) {
+    // A theme can add line numbers and labels to a code block.
+    return collapseSpaces(decodeTerminalText(file, bytes)) === text ? "same" : "not compared";
+  }
+  return compareTable(source, parseTableResult(file, bytes), cells, ({ label, value, shown }) =>
+    compareRendered(label, value, shown),
+  );
+}
+
+/** Returns the first difference between two tables. */
+function compareTable(
+  source: string,
+  table: Cells,
+  shown: Cells,
+  compareCell: (cell: Cell) => Comparison,
+): Comparison {
+  const [heading = [], ...rows] = table;
+  if (shown.length - 1 !== rows.length) {
+    return {
+      difference: `expected ${rows.length} rows of ${source}; the page has ${shown.length - 1}`,
+    };
+  }
+  const comparisons = shown.flatMap((cells, row) =>
+    (cells.length > heading.length ? cells : heading).map((_, column) => {
+      const place =
+        row === 0
+          ? `heading ${column + 1}`
+          : `/${row - 1}/${escapePointerToken(heading[column] ?? "")}`;
+      const value = table[row]?.[column] ?? "";
+      return compareCell({
+        label: `${source} ${place}`,
+        value,
+        shown: cells[column] ?? "",
+        row,
+        column,
+      });
+    }),
+  );
+  const inexact = comparisons.filter((comparison) => comparison !== "same");
+  return inexact.find((comparison) => comparison !== "not compared") ?? inexact[0] ?? "same";
+}
+
+/** Compares text that went through a Markdown renderer, which may replace quotation marks, dashes and the like. */
+function compareRendered(label: string, value: string | undefined, shown: string): Comparison {
+  const comparison = compareText(label, value, value, shown);
+  if (comparison === "same" || value === undefined || isNumeric(value.trim())) return comparison;
+  return simpleValue.test(value.trim()) && simpleValue.test(shown) ? comparison : "not compared";
+}
+
+function compareText(
+  label: string,
+  value: string | undefined,
+  expected: string | undefined,
+  shown: string,
+): Comparison {
+  if (expected !== undefined && collapseSpaces(expected) === shown) return "same";
+  const actual = value === undefined ? "does not exist" : `is ${collapseSpaces(value) || "empty"}`;
+  const formatted = expected === undefined || expected === value ? "" : ` (${expected})`;
+  return { difference: `${label} ${actual}${formatted}; the page says ${shown || "nothing"}` };
+}
+
+/** Returns the text of a value, or undefined if the value does not fit the layout at `index`. */
+function formatAsMarked(
+  value: string,
+  format: MarkFormat | undefined,
+  index: number,
+): string | undefined {
+  if (typeof format !== "object") return formatFigureValue(value, "en", format);
+  const layout = format.layouts[index];
+  if (layout && isNumeric(value)) return fillLayout(value, layout, format);
+  return formatFigureValue(value, format.language, format.options);
+}
+
+function readValue(output: string, bytes: Uint8Array, pointer: string): string | undefined {
+  const found = getResultValue(output, bytes, pointer);
+  return found.ok ? String(found.value) : undefined;
+}

@@ -1,0 +1,89 @@
+import { type MarkerTarget, parseMarkerComment } from "../../markdown/marker-syntax.ts";
+import { type Mark, markAttribute } from "../../results/marks.ts";
+import { getAttribute, getCells, getText, type HtmlToken, tokenizeHtml } from "./html.ts";
+import { parseMark } from "./parse-mark.ts";
+
+type Content = { text: string; cells: string[][] };
+
+/** A component writes a `mark`. A `marker` is a pair of comments that a Markdown renderer kept. */
+export type PageFigure =
+  | ({ kind: "mark"; mark: Mark } & Content)
+  | ({ kind: "marker"; target: MarkerTarget } & Content)
+  | { kind: "broken mark"; reason: string }
+  | { kind: "broken marker" };
+
+const quotedMarkLengthMax = 200;
+const tableParts = /^\/?(?:thead|tbody|tr|th|td|colgroup|col)$/;
+const mayHaveFigures = new RegExp(`${markAttribute}|<!--\\s*receipts\\s`, "i");
+
+/** Returns whether a file of a published copy is a page, and not an input or output of a run. */
+export function isPage(name: string): boolean {
+  return /\.html?$/i.test(name) && !/^(?:artifacts|sources)\//.test(name);
+}
+
+/** Returns the marked figures and tables of a page, with the text that it shows for them. */
+export function findFigures(html: string): PageFigure[] {
+  const tokens = mayHaveFigures.test(html) ? tokenizeHtml(html) : [];
+  return tokens.flatMap((token, at) => {
+    if (token.kind !== "tag")
+      return isMarkerComment(token) ? readMarker(token.text, tokens, at) : [];
+    const attribute = getAttribute(token, markAttribute);
+    return attribute === undefined ? [] : readMark(attribute, token.name, tokens, at);
+  });
+}
+
+function readMark(
+  attribute: string,
+  element: string,
+  tokens: readonly HtmlToken[],
+  at: number,
+): PageFigure {
+  const mark = parseMark(attribute);
+  if (mark === undefined) {
+    const quoted = attribute.slice(0, quotedMarkLengthMax).replaceAll(/\p{Cc}/gu, " ");
+    return {
+      kind: "broken mark",
+      reason: `a mark is malformed, or is from a newer version of receipts: ${quoted}`,
+    };
+  }
+  const isTable = mark.kind === "table";
+  const { content, end } = readUntil(
+    tokens,
+    at,
+    (token) => token.kind === "tag" && !(isTable && tableParts.test(token.name)),
+  );
+  const [text, cells] = [getText(content), getCells(content)];
+  // Another element could hide some of the digits, and text before a row's first cell is in no cell.
+  const hasStrayText =
+    isTable && cells.flat().join("").replaceAll(" ", "") !== text.replaceAll(" ", "");
+  if (end?.kind === "tag" && end.name === `/${element}` && !hasStrayText)
+    return { kind: "mark", mark, text, cells };
+  const source = `${mark.run} ${mark.output}${isTable ? "" : ` ${mark.pointer}`}`;
+  return { kind: "broken mark", reason: `the element that shows ${source} contains other markup` };
+}
+
+function readMarker(opening: string, tokens: readonly HtmlToken[], at: number): PageFigure[] {
+  const comment = parseMarkerComment(opening, 0);
+  if (comment.kind !== "open")
+    return comment.kind === "malformed" ? [{ kind: "broken marker" }] : [];
+  const { content, end } = readUntil(tokens, at, isMarkerComment);
+  if (end?.kind !== "comment" || parseMarkerComment(end.text, 0).kind !== "close")
+    return [{ kind: "broken marker" }];
+  return [
+    { kind: "marker", target: comment.target, text: getText(content), cells: getCells(content) },
+  ];
+}
+
+function isMarkerComment(token: HtmlToken): boolean {
+  return token.kind === "comment" && /^<!--\s*\/?receipts\b/.test(token.text);
+}
+
+/** Returns the tokens after position `at`, up to the first one that ends them. */
+function readUntil(tokens: readonly HtmlToken[], at: number, isEnd: (token: HtmlToken) => boolean) {
+  const content: HtmlToken[] = [];
+  for (let next = at + 1; ; next += 1) {
+    const token = tokens[next];
+    if (token === undefined || isEnd(token)) return { content, end: token };
+    content.push(token);
+  }
+}

@@ -1,0 +1,62 @@
+import type { Mark } from "../../results/marks.ts";
+import { parseObject } from "./bytes.ts";
+
+type Check = (value: unknown) => boolean;
+
+/** Parses the attribute of a mark. Returns undefined if a field is missing, invalid or unknown. */
+export function parseMark(text: string): Mark | undefined {
+  const mark = parseObject(new TextEncoder().encode(text));
+  const source = { run: isString, output: isString };
+  const isFigure = hasFields(mark, {
+    ...source,
+    kind: (kind) => kind === "value" || kind === "count",
+    pointer: isString,
+    format: (format) => format === undefined || isFormat(format),
+  });
+  const isTable = hasFields(mark, {
+    ...source,
+    kind: (kind) => kind === "table",
+    rows: (rows) => Number.isInteger(rows) && Number(rows) >= 0,
+    formats: (formats) => isListOf(formats, isFormat),
+  });
+  return isFigure || isTable ? (mark as Mark) : undefined;
+}
+
+function isFormat(format: unknown): boolean {
+  if (format === "grouped") return true;
+  return hasFields(format, {
+    language: isString,
+    options: isObject,
+    rounding: isObject,
+    numerals: (numerals) =>
+      numerals === undefined || (isString(numerals) && /^\D{10}$/u.test(numerals)),
+    layouts: (layouts) => isListOf(layouts, isLayout),
+  });
+}
+
+function isLayout(layout: unknown): boolean {
+  return (
+    Array.isArray(layout) && hasFields(layout, { 0: isString, 1: isString, 2: Number.isInteger })
+  );
+}
+
+function hasFields(value: unknown, fields: Readonly<Record<string, Check>>): boolean {
+  return (
+    isObject(value) &&
+    Object.keys(value).every((name) => Object.hasOwn(fields, name)) &&
+    Object.entries(fields).every(([name, check]) => check(Reflect.get(value, name)))
+  );
+}
+
+/** Returns whether each item of a list is null or passes a check. */
+function isListOf(list: unknown, check: Check): boolean {
+  return Array.isArray(list) && list.every((item) => item === null || check(item));
+}
+
+function isString(value: unknown): value is string {
+  return typeof value === "string";
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}

@@ -1,0 +1,51 @@
+import { decodeReferences } from "../audit/standalone/html.ts";
+import { findMarkers } from "../markdown/find-markers.ts";
+import type { PageFormat } from "../markdown/marker-syntax.ts";
+import type { CommentPair } from "../markdown/pair-comments.ts";
+import { findRestMarkers } from "../markdown/rest-markers.ts";
+
+// Reduces the text around markers to words and numbers, which every renderer keeps.
+
+/** `marker` is set for the words of a figure, and for the numbers of a table or code block. */
+type Word = { readonly text: string; readonly marker?: CommentPair };
+
+/** A line with figures, or a marked block. `marker` is its first marker. */
+export type Passage = { readonly marker: CommentPair; readonly words: readonly Word[] };
+
+/** Japanese and Chinese have no spaces, so each of their characters counts as a word. */
+const wordPattern = /(?:(?<![\p{L}\d-])-)?\d+(?:[.,]\d+)*|\p{Lo}|[\p{Ll}\p{Lu}]+/gu;
+
+/** Tags, link targets, footnote references, list numbers, fences and reStructuredText directives. */
+const hiddenSyntax =
+  /<[a-z/!][^<>]*>|\]\([^()]*\)|\[\^[^[\]]*\]|^[ >]*(?:\d+[.)] |(?:```|~~~|\.\. (?!.*replace::)|:[\w-]+: ).*)|\.\. \|.*replace::/gim;
+
+export function splitWords(text: string): readonly string[] {
+  return text.match(wordPattern) ?? [];
+}
+
+export function isNumber(word: string): boolean {
+  return /\d/.test(word);
+}
+
+/** Returns the words that a piece of a source page shows. */
+export function splitSource(text: string): readonly string[] {
+  return splitWords(decodeReferences(text.replaceAll(hiddenSyntax, " ")));
+}
+
+export function listPassages(page: string, format: PageFormat): readonly Passage[] {
+  const markers: readonly CommentPair[] = (
+    format === "rest" ? findRestMarkers(page) : findMarkers(page, { isMdx: format === "mdx" })
+  ).markers;
+  const passages: { marker: CommentPair; words: Word[] }[] = [];
+  const toWords = (line = "") => splitSource(line).map((text) => ({ text }));
+  for (const [at, marker] of markers.entries()) {
+    const before = page.slice(markers[at - 1]?.outer.end ?? 0, marker.outer.start).split(/[\r\n]/);
+    const [after] = page.slice(marker.outer.end, markers[at + 1]?.outer.start).split(/[\r\n]/, 1);
+    if (at === 0 || before.length > 1) passages.push({ marker, words: toWords(before.at(-1)) });
+    const content = splitSource(page.slice(marker.start, marker.end)).map((text) =>
+      marker.pointer !== undefined || isNumber(text) ? { text, marker } : { text },
+    );
+    for (const word of [...content, ...toWords(after)]) passages.at(-1)?.words.push(word);
+  }
+  return passages.filter(({ words }) => words.length > 0);
+}

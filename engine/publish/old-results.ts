@@ -1,0 +1,115 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { getOutputs, type Results } from "../accept/marked-files.ts";
+import { compareFigure, getSource } from "../audit/standalone/compare-figure.ts";
+import { findFigures, isPage } from "../audit/standalone/find-figures.ts";
+import { sha256 } from "../bytes.ts";
+import { createGitRunner } from "../git/repositories.ts";
+import { listMarkdownFiles } from "../markdown/markdown-files.ts";
+import { getPageFormat, hasMarkerComment } from "../markdown/marker-syntax.ts";
+import { listPlacedDigests } from "../ownership/placed-files.ts";
+import { isWithin } from "../paths/globs.ts";
+import { getOutputPath } from "../paths/outputs.ts";
+import { inRoot, root } from "../project.ts";
+import { readCopy } from "../runs/comparison/output-copies.ts";
+import { normalizeOutput } from "../runs/variation.ts";
+import type { SiteFile } from "./site-files.ts";
+
+/** `file` is an absolute path. A suspicion is not an error. */
+type OldResult = { readonly file: string; readonly message: string; readonly isError: boolean };
+
+/** Finds old outputs and figures among the files of the site at `top`. A site that passes may still be stale. */
+export async function findOldResults(
+  top: string,
+  built: readonly SiteFile[],
+  results: Results,
+): Promise<readonly OldResult[]> {
+  const pages = built.filter(({ name }) => isPage(name)).map(({ file }) => file);
+  const figures = pages.flatMap((file) => findOldFigures(file, results));
+  return [
+    ...findOldOutputs(
+      built.map(({ file }) => file),
+      top,
+      results.after.runs,
+    ),
+    ...figures,
+    ...(figures.some(({ isError }) => isError) ? [] : await findOldText(top, pages, results)),
+  ];
+}
+
+/** Finds the files with the name of an output, and with bytes that receipts once left in its place. */
+function findOldOutputs(
+  files: readonly string[],
+  directory: string,
+  runs: readonly Run[],
+): readonly OldResult[] {
+  const placed = listPlacedDigests();
+  const outputs = runs.flatMap((run) =>
+    run.products.map((output) => ({ run, output, place: getOutputPath(run, output) })),
+  );
+  return files.flatMap((file) => {
+    const namesakes = outputs.filter(({ place }) => file.endsWith(`/${path.basename(place)}`));
+    if (namesakes.length === 0) return [];
+    const bytes = readFileSync(file);
+    const digest = sha256(bytes);
+    const old = namesakes.find(({ place }) => placed.get(place)?.has(digest));
+    const isCurrent = namesakes.some(
+      ({ run, output, place }) =>
+        output.digest?.sha256 === sha256(normalizeOutput(run, bytes)) ||
+        readCopy(place)?.equals(bytes),
+    );
+    if (old === undefined || isCurrent || hasTrackedSource(file, bytes, directory)) return [];
+    return [
+      {
+        isError: isStrict(old.run.id, runs),
+        file,
+        message: `this is an earlier version of ${old.place}`,
+      },
+    ];
+  });
+}
+
+/** Returns whether the project keeps these bytes on purpose, as in the manual of an earlier version. */
+function hasTrackedSource(file: string, bytes: Buffer, directory: string): boolean {
+  return (createGitRunner(root)(["ls-files", "-z"]) ?? [])
+    .filter((name) => path.basename(name) === path.basename(file))
+    .some((name) => !isWithin(inRoot(name), directory) && readCopy(name)?.equals(bytes));
+}
+
+/** Compares the marked figures of a page with the results, as the audit will. */
+function findOldFigures(file: string, results: Results): readonly OldResult[] {
+  return findFigures(readFileSync(file, "utf8")).flatMap((figure) => {
+    const { run, output } = getSource(figure);
+    const outputs = getOutputs(run, results);
+    const bytes = typeof outputs === "string" ? undefined : outputs.get(output);
+    const comparison = compareFigure(figure, bytes === "withheld" ? undefined : bytes);
+    if (typeof comparison === "string") return [];
+    const isError = figure.kind !== "marker" || isStrict(run, results.after.runs);
+    return [{ file, message: comparison.difference, isError }];
+  });
+}
+
+async function findOldText(
+  top: string,
+  pages: readonly string[],
+  { after }: Results,
+): Promise<readonly OldResult[]> {
+  const sources = (pages.length === 0 ? [] : listMarkdownFiles())
+    .filter((name) => getPageFormat(name) !== undefined)
+    .map((name) => [name, readFileSync(inRoot(name), "utf8")] as const)
+    .filter(([, text]) => hasMarkerComment(text));
+  if (sources.length === 0) return [];
+  // The Markdown parser is slow to load, and many projects have no markers.
+  const { findOldPassages } = await import("./old-passages.ts");
+  return findOldPassages(top, pages, new Map(sources)).map(({ id, file, message, isCertain }) => ({
+    file,
+    message,
+    isError: isCertain && isStrict(id, after.runs),
+  }));
+}
+
+/** Returns whether an old result of a run stops publishing. A run that an earlier release added only gets a warning. */
+function isStrict(id: string, runs: readonly Run[]): boolean {
+  return runs.some((run) => run.id === id && run.outputRule !== undefined);
+}
