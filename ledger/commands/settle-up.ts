@@ -5,7 +5,7 @@ import { settleGroup } from "../operations/settle.ts";
 import { convertToSingleCurrency } from "../operations/single-currency.ts";
 import { readBalances } from "../reads/balances.ts";
 import { buildSettleUpReport } from "../reads/settle-up.ts";
-import { formatSettleUp } from "../report/settle-text.ts";
+import { formatGreedyPlanWarning, formatSettleUp } from "../report/settle-text.ts";
 import type { Rates } from "../types.ts";
 import type { ConfirmWriteOptions } from "./confirm-write.ts";
 import { confirmAndWrite } from "./confirm-write.ts";
@@ -48,6 +48,10 @@ export async function settleUpCommand(
     rates === undefined ? currentBalances : convertBalances(currentBalances, rates),
   );
   emitReport(context, { text: formatSettleUp(plans), json: encodeSettleUp(plans) }, options);
+  for (const { group, name, plans: groupPlans } of plans.groups) {
+    for (const { currency } of groupPlans.filter(({ method }) => method === "greedy"))
+      context.error(`warning: ${formatGreedyPlanWarning(name ?? group, currency)}\n`);
+  }
   return 0;
 }
 

@@ -6,6 +6,7 @@ import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { readBalances } from "../reads/balances.ts";
 import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
+import { formatGreedyPlanWarning } from "../report/settle-text.ts";
 import type { Database } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 import type { SettleInput, WriteOptions, WriteResult } from "../types.ts";
@@ -41,7 +42,10 @@ export function settleGroup(
     const { convertedDebts, balances: openBalances } = conversion.value;
     const payers = resolvePayers(by, context);
     if (!payers.ok) return payers;
-    const payments = planPayments(openBalances).filter(
+    const warnIfPartial = (currency: string) => {
+      if (by !== undefined) context.warn?.(formatGreedyPlanWarning(context.group.name, currency));
+    };
+    const payments = planPayments(openBalances, warnIfPartial).filter(
       ({ from }) => payers.value?.has(from) ?? true,
     );
     if (convertedDebts.length + payments.length === 0) {
@@ -61,12 +65,16 @@ export function settleGroup(
 
 type Payment = Settlement & { readonly currency: string };
 
-function planPayments(openBalances: Balances["groups"][number]["balances"]): readonly Payment[] {
+function planPayments(
+  openBalances: Balances["groups"][number]["balances"],
+  onGreedyPlan: (currency: string) => void,
+): readonly Payment[] {
   return [...Map.groupBy(openBalances, ({ currency }) => currency)].flatMap(
-    ([currency, balances]) =>
-      planSettlement(balances).parts.flatMap(({ payments }) =>
-        payments.map((payment) => ({ ...payment, currency })),
-      ),
+    ([currency, balances]) => {
+      const { method, parts } = planSettlement(balances);
+      if (method === "greedy") onGreedyPlan(currency);
+      return parts.flatMap(({ payments }) => payments.map((payment) => ({ ...payment, currency })));
+    },
   );
 }
 

@@ -62,6 +62,34 @@ describe("settling up", () => {
     );
   });
 
+  test.each([
+    ["many equal balances", 3n],
+    ["several shortest plans", 20n],
+    ["distinct balances", 100_000n],
+  ])("property: with %s, the plan after any planned payments is the remaining ones", (_, max) => {
+    const amounts = fc.array(fc.bigInt(-max, max), { minLength: 3, maxLength: 15, size: "max" });
+    fc.assert(
+      fc.property(amounts, fc.infiniteStream(fc.nat()), (generated, choices) => {
+        let balances = toZeroSumBalances(generated);
+        const planned = getPayments(balances);
+        while (planned.length > 0) {
+          for (const { from, to, minor } of planned.splice(
+            choices.next().value % planned.length,
+            1,
+          )) {
+            const changes = { [from]: minor, [to]: -minor };
+            balances = balances.map((it) => ({
+              ...it,
+              minor: it.minor + (changes[it.member] ?? 0n),
+            }));
+          }
+          expect(new Set(getPayments(balances))).toEqual(new Set(planned));
+        }
+      }),
+      { numRuns: 150 },
+    );
+  });
+
   test("with more than 16 members, settles pairs that cancel out separately and reports the method as greedy", () => {
     const pairs = Array.from({ length: 10 }, (_, index) => [BigInt(index + 1), BigInt(-index - 1)]);
     const plan = planSettlement(toBalances([...pairs.flat(), 30n, -10n, -20n]));

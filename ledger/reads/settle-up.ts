@@ -17,12 +17,16 @@ export type SettlementPlan = {
 };
 
 /** Up to this many members, all subsets are tried (2^16 of them). The problem is NP-hard in the number of members. */
-const MAX_EXACT_MEMBERS = 16;
+export const MAX_EXACT_MEMBERS = 16;
 
 /**
  * Plans payments that clear all balances, which must sum to 0. A subset of n members that sums to zero needs n − 1
  * payments, so the best plan has the most such subsets (Verhoeff, "Settling Multiple Debts Efficiently", 2004). Above
  * `MAX_EXACT_MEMBERS`, only pairs that cancel out are separated. The order of `balances` does not matter.
+ *
+ * An exact plan is stable: after any of its payments, the new plan is the remaining ones. Of all shortest plans, it is
+ * the first in the order of `precedes`, and adding a payment to two plans preserves that order. A better plan for the
+ * remaining debts would therefore have given a better plan for all of them.
  */
 export function planSettlement(balances: readonly MemberBalance[]): SettlementPlan {
   const unsettled = balances
@@ -31,64 +35,68 @@ export function planSettlement(balances: readonly MemberBalance[]): SettlementPl
   const sum = unsettled.reduce((total, { minor }) => total + minor, 0n);
   if (sum !== 0n) throw new Error(`balances add up to ${sum} and can never be settled`);
   const isExact = unsettled.length <= MAX_EXACT_MEMBERS;
-  const parts = isExact ? partitionExactly(unsettled) : partitionByPairs(unsettled);
+  const parts = isExact ? planExactly(unsettled) : partitionByPairs(unsettled).map(settleSubset);
   return {
     method: isExact ? "exact" : "greedy",
-    parts: parts.map((part) => ({
-      members: part.map(({ member }) => member),
-      payments: planPayments(part),
+    parts: parts.map(({ members, payments }) => ({
+      members,
+      payments: payments.toSorted((a, b) => compare(b.minor, a.minor)),
     })),
   };
 }
 
-/**
- * Partitions members into as many zero-sum subsets as possible, by dynamic programming. A set of members is a bit
- * mask. `maxSubsets[set]` is the largest number of times that the remaining balances can sum to zero while the set's
- * members are removed one by one, over all removal orders.
- */
-function partitionExactly(
-  unsettled: readonly MemberBalance[],
-): readonly (readonly MemberBalance[])[] {
-  const size = 2 ** unsettled.length;
-  const sums = new Array<bigint>(size).fill(0n);
-  const maxSubsets = new Uint8Array(size);
-  for (let set = 1; set < size; set += 1) {
-    let best = 0;
-    for (const [index, { minor }] of unsettled.entries()) {
-      if ((set & (1 << index)) === 0) continue;
-      const rest = set ^ (1 << index);
-      sums[set] = (sums[rest] ?? 0n) + minor;
-      best = Math.max(best, maxSubsets[rest] ?? 0);
+/** Finds the best partition into zero-sum subsets by dynamic programming. A set of members is a bit mask. */
+function planExactly(unsettled: readonly MemberBalance[]): readonly SettlementSubset[] {
+  const subsets = findMinimalZeroSumSets(unsettled).map((set) => ({
+    set,
+    part: settleSubset(unsettled.filter((_, index) => (set & (1 << index)) !== 0)),
+  }));
+  const plans = new Map<number, readonly SettlementSubset[]>();
+  const findBestPlan = (remaining: number): readonly SettlementSubset[] => {
+    const known = plans.get(remaining);
+    if (known !== undefined) return known;
+    const firstMember = remaining & -remaining;
+    let best: readonly SettlementSubset[] = [];
+    for (const { set, part } of subsets) {
+      if ((set & firstMember) === 0 || (set & remaining) !== set) continue;
+      const plan = [part, ...findBestPlan(remaining ^ set)];
+      if (precedes(plan, best)) best = plan;
     }
-    maxSubsets[set] = best + (sums[set] === 0n ? 1 : 0);
-  }
-  return reconstructPartition(unsettled, sums, maxSubsets);
+    plans.set(remaining, best);
+    return best;
+  };
+  return findBestPlan(2 ** unsettled.length - 1);
 }
 
-function reconstructPartition(
-  unsettled: readonly MemberBalance[],
-  sums: readonly bigint[],
-  maxSubsets: Uint8Array,
-): readonly (readonly MemberBalance[])[] {
-  const parts: MemberBalance[][] = [];
-  let part: MemberBalance[] = [];
-  let set = 2 ** unsettled.length - 1;
-  while (set !== 0) {
-    const target = (maxSubsets[set] ?? 0) - (sums[set] === 0n ? 1 : 0);
-    const index = unsettled.findIndex(
-      (_, candidate) =>
-        (set & (1 << candidate)) !== 0 && maxSubsets[set ^ (1 << candidate)] === target,
-    );
-    const removed = unsettled[index];
-    if (removed === undefined) throw new Error(`no partition found for ${set}`);
-    part.push(removed);
-    set ^= 1 << index;
-    if (sums[set] === 0n) {
-      parts.push(part);
-      part = [];
-    }
+/** Returns the sets whose balances sum to zero, and that contain no smaller such set. */
+function findMinimalZeroSumSets(unsettled: readonly MemberBalance[]): readonly number[] {
+  let sums = [0n];
+  for (const { minor } of unsettled) sums = sums.concat(sums.map((sum) => sum + minor));
+  const sets: number[] = [];
+  for (let set = 1; set < sums.length; set += 1) {
+    if (sums[set] === 0n && sets.every((smaller) => (smaller & set) !== smaller)) sets.push(set);
   }
-  return parts;
+  return sets;
+}
+
+/**
+ * Returns whether a plan is better than another: it has more subsets, or else it pays more at the first pair of debtor
+ * and creditor at which they differ.
+ */
+function precedes(plan: readonly SettlementSubset[], other: readonly SettlementSubset[]): boolean {
+  if (plan.length !== other.length) return plan.length > other.length;
+  const sortPayments = (parts: readonly SettlementSubset[]) =>
+    parts.flatMap(({ payments }) => payments).sort(comparePayments);
+  const otherPayments = sortPayments(other);
+  for (const [index, payment] of sortPayments(plan).entries()) {
+    const order = comparePayments(payment, otherPayments[index] ?? payment);
+    if (order !== 0) return order < 0;
+  }
+  return false;
+}
+
+function comparePayments(a: PlannedPayment, b: PlannedPayment): number {
+  return compare(a.from, b.from) || compare(a.to, b.to) || compare(b.minor, a.minor);
 }
 
 function partitionByPairs(
@@ -109,30 +117,25 @@ function partitionByPairs(
 }
 
 /**
- * Repeatedly makes the largest debtor pay the largest creditor, until all balances are zero. Each payment clears at
- * least one balance.
+ * Repeatedly makes the first debtor pay the first creditor, which clears at least one of their balances. Members are
+ * in the order of their ids, which neither a payment nor a new name changes.
  */
-function planPayments(part: readonly MemberBalance[]): readonly PlannedPayment[] {
-  const remaining = new Map(part.map(({ member, minor }) => [member, minor]));
+function settleSubset(subset: readonly MemberBalance[]): SettlementSubset {
+  const remaining = subset.map(({ member, minor }) => ({ member, minor }));
   const payments: PlannedPayment[] = [];
   for (;;) {
-    const sorted = [...remaining].sort(([a, x], [b, y]) => compareBigInt(x, y) || (a < b ? -1 : 1));
-    const [debtor] = sorted;
-    const creditor = sorted.at(-1);
-    if (debtor === undefined || creditor === undefined || debtor[1] === 0n) return payments;
-    const minor = minBigInt(-debtor[1], creditor[1]);
-    payments.push({ from: debtor[0], to: creditor[0], minor });
-    remaining.set(debtor[0], debtor[1] + minor);
-    remaining.set(creditor[0], creditor[1] - minor);
+    const debtor = remaining.find(({ minor }) => minor < 0n);
+    const creditor = remaining.find(({ minor }) => minor > 0n);
+    if (debtor === undefined || creditor === undefined)
+      return { members: subset.map(({ member }) => member), payments };
+    const minor = -debtor.minor < creditor.minor ? -debtor.minor : creditor.minor;
+    payments.push({ from: debtor.member, to: creditor.member, minor });
+    debtor.minor += minor;
+    creditor.minor -= minor;
   }
 }
 
-function minBigInt(a: bigint, b: bigint): bigint {
-  if (a < b) return a;
-  return b;
-}
-
-function compareBigInt(a: bigint, b: bigint): number {
+function compare<Value extends string | bigint>(a: Value, b: Value): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }

@@ -1,5 +1,6 @@
 import type { MemberTransfer, PaidReport, SettleUpReport } from "@receipts/formats/ledger/paid.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { MAX_EXACT_MEMBERS } from "../reads/settle-up.ts";
 import { formatMoney } from "./problem-messages.ts";
 
 export function formatPaidReport({ asOf, groups }: PaidReport): string {
@@ -20,6 +21,11 @@ export function formatSettleUp({ groups }: SettleUpReport): string {
   return [...(lines.length === 0 ? ["nothing to settle"] : lines), ""].join("\n");
 }
 
+/** Warns that a greedy plan is not stable. */
+export function formatGreedyPlanWarning(group: string, currency: string): string {
+  return `${group} has more than ${MAX_EXACT_MEMBERS} open balances in ${currency}, so the plan may change after each payment: keep a copy of it, and record each payment with \`pay\``;
+}
+
 function formatPlan({
   currency,
   method,
@@ -27,7 +33,7 @@ function formatPlan({
 }: SettleUpReport["groups"][number]["plans"][number]): readonly string[] {
   const people = parts.reduce((sum, { members }) => sum + members.length, 0);
   if (people === 0) return [`  ${currency}: settled`];
-  const payments = people - parts.length;
+  const payments = parts.flatMap((part) => part.payments).length;
   const explanation =
     method === "exact"
       ? `${formatCount(people, "person", "people")} in ${formatCount(parts.length, "zero-sum subgroup")}, so the minimum is ${formatCount(payments, "payment")}`
