@@ -2,8 +2,9 @@ import { success } from "@receipts/formats/result.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import * as evenly from "../index.ts";
 import { addExpense } from "../operations/add.ts";
-import { identifyCall, writeCallResult } from "../operations/call-records.ts";
+import { identifyCall, readCallResult, writeCallResult } from "../operations/call-records.ts";
 import * as operations from "../operations/people.ts";
+import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { eventsFile, expense, id } from "../testing/event-fixtures.ts";
 import { useSharedLedgers } from "../testing/shared-ledgers.testing.ts";
 import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
@@ -128,7 +129,8 @@ describe("retrying a library call", () => {
     const result = { group, text: "The first result", entries: [], warnings: [], guesses: [] };
     const call = await identifyCall({ name: "add", input }, options.seed);
     // The SHA-256 digest of "recorded\ncall", as a UUID.
-    const record = { ...call, id: "4efabd60-9f77-87bc-9007-5551638fab1b", result };
+    const key = "4efabd60-9f77-87bc-9007-5551638fab1b";
+    const record = { ...call, id: key, formerId: key, result };
     await withLedgerDatabase(ledger, async (database) =>
       success(
         await database.transaction("append", (session) => writeCallResult(session, record, at)),
@@ -137,6 +139,25 @@ describe("retrying a library call", () => {
     orThrow(await pay(ledger, { group, from: "Bea", to: "Ann", amount: "1" }, options));
     expect(orThrow(await add(ledger, input, options))).toEqual(result);
     expect(await add(ledger, { ...input, amount: "1" }, options)).toMatchObject(refusal);
+  });
+
+  test.each([
+    ["0.4.0", "call"],
+    ["0.5.0", "call settle"],
+  ])("a result is stored under the key that release %s reads", async (release, purpose) => {
+    const input = { group: `Release ${release}` };
+    await createGroup(input.group);
+    const first = orThrow(await evenly.settle(ledger, input, { at, seed: release }));
+    const key = await createSeededIdSource(release)(purpose);
+    const call = await identifyCall({ name: "settle", input }, release);
+    const stored = await withLedgerDatabase(ledger, async (database) =>
+      success(
+        await database.transaction("snapshot", (session) =>
+          readCallResult(session, { ...call, id: key, formerId: key }),
+        ),
+      ),
+    );
+    expect(orThrow(stored)).toEqual(success(first));
   });
 
   test("calls of release 0.3.0, which have no record, write nothing again after later changes", async () => {

@@ -33,7 +33,7 @@ const noGroup = "00000000-0000-0000-0000-000000000000";
 export async function identifyCall({ name, input }: Call, seed: string): Promise<IdentifiedCall> {
   const text = JSON.stringify([name, input], (_key, value: unknown) =>
     typeof value !== "object" || value === null || Array.isArray(value)
-      ? value
+      ? bigintToText(value)
       : Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))),
   );
   const newId = createSeededIdSource(seed);
@@ -60,15 +60,30 @@ export async function readCallResult(
   return reusedSeedFailure(`\`${call.name}\` with other input`);
 }
 
-/** Stores a call's result. Returns false if a concurrent call with the same key was faster. */
+/**
+ * Stores a call's result under both keys, so that release 0.4.0 recognizes a retry too. If functions share a seed, the
+ * first one keeps the former key. Returns false if a concurrent call of the same function was faster.
+ */
 export async function writeCallResult(
+  session: Session,
+  call: IdentifiedCall & CallRecord,
+  at: string,
+): Promise<boolean> {
+  if (!(await insertRecord(session, { ...call, id: call.formerId }, at))) {
+    if ((await readCallResult(session, call)) !== undefined) return false;
+  }
+  return insertRecord(session, call, at);
+}
+
+/** Inserts a record. Returns false if its key is taken. */
+async function insertRecord(
   session: Session,
   { id, name, digest, result }: CallRecord,
   at: string,
 ): Promise<boolean> {
   // The record is stored as a string, because jsonb rejects some characters that the input may contain.
   const call = JSON.stringify({ id, name, digest, result }, (_key, value: unknown) =>
-    typeof value === "bigint" ? value.toString() : value,
+    bigintToText(value),
   );
   // The row is marked as delivered, so that it never counts as a pending event.
   const rows = await session.query(
@@ -83,6 +98,10 @@ export async function writeCallResult(
     [id, noGroup, CALL_RECORD_TYPE, call, new Date(at).toISOString()],
   );
   return rows.length > 0;
+}
+
+function bigintToText(value: unknown): unknown {
+  return typeof value === "bigint" ? value.toString() : value;
 }
 
 /** Returns the failure for a seed that was used before. `earlierUse` describes the earlier call. */
