@@ -1,5 +1,5 @@
 import { success } from "@receipts/formats/result.ts";
-import { checkKeys } from "./api/options.ts";
+import { checkArgument, date, deliverOptions, optionalText } from "./api/options.ts";
 import {
   apiFailure,
   type OperationResult,
@@ -17,6 +17,7 @@ import { recordAll } from "./delivery/record.ts";
 import { relayRound } from "./delivery/relay.ts";
 import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { seededBits } from "./journal/uuidv7.ts";
+import { resolveGroupId } from "./operations/explain-balance.ts";
 import { readBalances } from "./reads/balances.ts";
 import { readNames } from "./reads/names.ts";
 import { buildSettleUpReport } from "./reads/settle-up.ts";
@@ -24,6 +25,7 @@ import { formatRenamedProblem, formatShapeProblem } from "./report/events-messag
 import { listFindings } from "./report/findings.ts";
 import { formatLedgerProblem, formatMoney } from "./report/problem-messages.ts";
 import { formatForeignIdsProblem } from "./report/relay-text.ts";
+import { formatGreedyPlanWarning } from "./report/settle-text.ts";
 import type {
   Balance,
   DeliverResult,
@@ -62,7 +64,7 @@ export type * from "./types.ts";
 /**
  * Returns a result's value, or throws an `Error` with its problem's message.
  *
- *     const ledger = orThrow(await open({ folder: "trip" }));
+ *     const ledger = orThrow(await open({ folder: "trip", exactNames: true }));
  */
 export function orThrow<Value>(result: Result<Value>): Value {
   if (result.ok) return result.value;
@@ -76,6 +78,10 @@ export function orThrow<Value>(result: Result<Value>): Value {
  *     if (batch.ok) await record(ledger, batch.value);
  */
 export function readEvents(text: string): Result<Required<EventBatch>> {
+  if (typeof text !== "string")
+    return toPublicResult(
+      apiFailure("shape", "evenly readEvents: expected the file's text as a string."),
+    );
   const decoded = decodeEvents(text);
   if (decoded.ok) return success({ groups: decoded.value.groups, events: decoded.value.events });
   return toPublicResult(toDecodeFailure(decoded.error));
@@ -94,8 +100,8 @@ export function record(
   batch: EventBatch,
 ): Promise<Result<readonly RecordOutcome[]>> {
   return withLedgerDatabase(ledger, async (database) => {
-    const misspelled = checkKeys("record", batch, { groups: true, events: true });
-    if (misspelled !== undefined) return misspelled;
+    const invalid = checkArgument("record", batch, { groups: true, events: true });
+    if (invalid !== undefined) return invalid;
     // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = batch;
     const text = JSON.stringify({ schema: "evenly.events/2", groups, events }, bigintReplacer);
@@ -118,10 +124,10 @@ export function record(
  *     await deliver(ledger, { at: new Date().toISOString(), seed: crypto.randomUUID() });
  */
 export function deliver(ledger: Ledger, options: TimestampAndSeed): Promise<Result<DeliverResult>> {
-  const { at, seed } = options;
   return withLedgerDatabase(ledger, async (database) => {
-    const misspelled = checkKeys("deliver", options, { at: true, seed: true });
-    if (misspelled !== undefined) return misspelled;
+    const invalid = checkArgument("deliver", options, deliverOptions);
+    if (invalid !== undefined) return invalid;
+    const { at, seed } = options;
     const timestamp = Date.parse(at);
     if (Number.isNaN(timestamp))
       return apiFailure(
@@ -153,20 +159,22 @@ export function deliver(ledger: Ledger, options: TimestampAndSeed): Promise<Resu
 }
 
 /**
- * Returns every member's balances now, or at the end of a day.
+ * Returns the balances of one group, or of all, now or at the end of a day.
  *
- *     const owed = await balances(ledger, { asOf: "2026-10-31" });
+ *     const owed = await balances(ledger, { group: "Flat", asOf: "2026-10-31" });
  *     if (owed.ok) for (const { name, text } of owed.value) console.log(name, text); // Ann 6.00 EUR
  */
 export function balances(
   ledger: Ledger,
-  options: { readonly asOf?: string } = {},
+  options: { readonly group?: string; readonly asOf?: string } = {},
 ): Promise<Result<readonly Balance[]>> {
-  const { asOf } = options;
-  return withLedgerDatabase(ledger, async (database) => {
-    const misspelled = checkKeys("balances", options, { asOf: true });
-    if (misspelled !== undefined) return misspelled;
-    const { groups } = await readBalances(database, { asOf: asOf ?? null, recordedUntil: null });
+  return withLedgerDatabase(ledger, async (database, nameRule) => {
+    const groupId =
+      checkArgument("balances", options, { group: optionalText, asOf: date }) ??
+      (await resolveGroupId(database, options.group, nameRule));
+    if (!groupId.ok) return groupId;
+    const cutoff = { asOf: options.asOf ?? null, recordedUntil: null };
+    const { groups } = await readBalances(database, cutoff, groupId.value);
     return success(
       groups.flatMap(({ group, name: groupName, balances: groupBalances }) =>
         groupBalances.map(({ member, name, currency, minor }) => ({
@@ -184,17 +192,24 @@ export function balances(
 }
 
 /**
- * Finds the fewest payments that settle all debts. Nothing is written: a payment takes effect only when it
- * is recorded as a settlement.
+ * Finds the fewest payments that settle the debts of one group, or of all. Nothing is written. After some of the
+ * payments are recorded, the result is the remaining ones, unless they have a `warning`.
  *
- *     const payments = await settleUp(ledger); // [{ fromName: "Bea", toName: "Ann", text: "6.00 EUR", … }]
+ *     const payments = await settleUp(ledger, { group: "Flat" }); // [{ fromName: "Bea", toName: "Ann", text: "6.00 EUR", … }]
  */
-export function settleUp(ledger: Ledger): Promise<Result<readonly Payment[]>> {
-  return withLedgerDatabase(ledger, async (database) => {
-    const { groups } = buildSettleUpReport(await readBalances(database));
+export function settleUp(
+  ledger: Ledger,
+  filter: { readonly group?: string } = {},
+): Promise<Result<readonly Payment[]>> {
+  return withLedgerDatabase(ledger, async (database, nameRule) => {
+    const groupId =
+      checkArgument("settleUp", filter, { group: optionalText }) ??
+      (await resolveGroupId(database, filter.group, nameRule));
+    if (!groupId.ok) return groupId;
+    const { groups } = buildSettleUpReport(await readBalances(database, undefined, groupId.value));
     return success(
-      groups.flatMap(({ group, plans }) =>
-        plans.flatMap(({ parts }) =>
+      groups.flatMap(({ group, name, plans }) =>
+        plans.flatMap(({ method, parts }) =>
           parts.flatMap(({ payments }) =>
             payments.map(({ from, fromName, to, toName, currency, minor }) => ({
               group,
@@ -205,6 +220,9 @@ export function settleUp(ledger: Ledger): Promise<Result<readonly Payment[]>> {
               currency,
               minor,
               text: formatMoney(minor, currency),
+              ...(method === "greedy" && {
+                warning: formatGreedyPlanWarning(name ?? group, currency),
+              }),
             })),
           ),
         ),
@@ -240,6 +258,8 @@ export function verify(ledger: Ledger): Promise<Result<VerifyResult>> {
  */
 export function rebuild(ledger: Ledger, group?: string): Promise<Result<RebuildResult>> {
   return withLedgerDatabase(ledger, async (database) => {
+    const invalid = checkArgument("rebuild", { group }, { group: optionalText });
+    if (invalid !== undefined) return invalid;
     const { changed } = await rebuildBalances(database, group);
     return success({
       changed: changed.map(({ group: groupId, member, currency, before, after }) => {

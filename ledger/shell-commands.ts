@@ -35,7 +35,7 @@ Names can be shortened to any unique prefix. Amounts and shares follow the name:
   --for Asha,Jonas        split equally (default: all members of the group)
   --for Asha=70,Jonas     70.00 for Asha and the rest for Jonas
   --for Asha=+5,Jonas     5.00 more for Asha than for Jonas; =-5 is less
-  --for Asha=2x,Jonas     two shares for Asha and one for Jonas
+  --for Asha=2x,Jonas     two shares for Asha and one for Jonas; 0.5x is half
   --for Asha=60%,Jonas=40%`;
 
 const add = command({

@@ -24,6 +24,15 @@ export type LedgerLocation =
   | { readonly folder: string }
   | { readonly memory: true };
 
+/** The options of `open` and `join`. */
+export type LedgerOptions = {
+  /**
+   * If true, a group, member or title must be given exactly, including its case, and `guess` has no effect. Set it in
+   * applications. Otherwise a unique prefix also matches, unless it ends inside a number or the name contains `@`, `-` or `_`.
+   */
+  readonly exactNames?: boolean | undefined;
+};
+
 /** A client of the `pg` driver, either standalone or checked out of a pool. */
 export type Client = {
   query(config: {
@@ -169,6 +178,8 @@ export type Payment = Money & {
   readonly to: string;
   readonly toName: string;
   readonly text: string;
+  /** Set if the group has more than 16 open balances in this currency, so that the plan may change after each payment. */
+  readonly warning?: string;
 };
 
 /**
@@ -215,7 +226,7 @@ export type WriteResult = {
   readonly entries: readonly Entry[];
   /** Likely mistakes that do not prevent the write, such as a change to the balance of a member who has left. */
   readonly warnings: readonly string[];
-  /** Each name as it was typed, and the name that it was matched to. */
+  /** Each prefix or misspelled name as it was typed, and the name that it was matched to. */
   readonly guesses: readonly { readonly typed: string; readonly name: string }[];
 };
 

@@ -29,7 +29,14 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
-import { checkKeys, inputFields, type WriteInputs, writeOptions } from "./options.ts";
+import {
+  checkArgument,
+  inputFields,
+  optionalText,
+  text,
+  type WriteInputs,
+  writeOptions,
+} from "./options.ts";
 import { type OperationResult, withLedgerDatabase } from "./result.ts";
 
 // The library functions behind the everyday commands. They accept names and amounts as users type them. Each writes
@@ -163,7 +170,8 @@ export function log(
 ): Promise<Result<readonly Log[]>> {
   return withLedgerDatabase(
     ledger,
-    async (database) => checkKeys("log", filter, { group: true }) ?? readLog(database, filter),
+    async (database, nameRule) =>
+      checkArgument("log", filter, { group: optionalText }) ?? readLog(database, filter, nameRule),
   );
 }
 
@@ -178,8 +186,9 @@ export function why(
 ): Promise<Result<readonly BalanceExplanation[]>> {
   return withLedgerDatabase(
     ledger,
-    async (database) =>
-      checkKeys("why", query, { group: true, member: true }) ?? explainBalance(database, query),
+    async (database, nameRule) =>
+      checkArgument("why", query, { group: optionalText, member: text }) ??
+      explainBalance(database, query, nameRule),
   );
 }
 
@@ -198,9 +207,9 @@ function write<Name extends keyof WriteInputs>(
 ): Promise<Result<WriteResult>> {
   return withLedgerDatabase(
     ledger,
-    async (database) =>
-      checkKeys(call.name, call.input, inputFields[call.name]) ??
-      checkKeys(call.name, options, writeOptions) ??
-      operation(database, call.input, { ...options, call }),
+    async (database, nameRule) =>
+      checkArgument(call.name, call.input, inputFields[call.name]) ??
+      checkArgument(call.name, options, writeOptions) ??
+      operation(database, call.input, { ...options, call, nameRule, localDay: undefined }),
   );
 }

@@ -9,8 +9,8 @@ import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
-import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
-import { checkKeys } from "./options.ts";
+import type { Client, Ledger, LedgerLocation, LedgerOptions, Result } from "../types.ts";
+import { checkArgument, checkLocation, ledgerOptions } from "./options.ts";
 import {
   apiFailure,
   catchServerErrors,
@@ -23,13 +23,15 @@ import {
 /**
  * Opens an existing ledger without migrating it, or creates a new one in memory.
  *
- *     const opened = await open({ server: "postgres://shop@db.example/ledger" });
+ *     const opened = await open({ server: "postgres://shop@db.example/ledger", exactNames: true });
  *     if (!opened.ok) throw new Error(opened.problem.message);
  *     const ledger = opened.value;
  */
-export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
+export async function open(location: LedgerLocation & LedgerOptions): Promise<Result<Ledger>> {
+  const invalid = checkLocation("open", location);
+  if (invalid !== undefined) return toPublicResult(invalid);
   const isNew = "memory" in location;
-  const opened = await openDatabase("open", location, isNew ? "create" : "read");
+  const opened = await openDatabase(location, isNew ? "create" : "read");
   if (!opened.ok) return toPublicResult(opened);
   const database = opened.value;
   const setupResult = isNew
@@ -40,22 +42,25 @@ export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
     return toPublicResult(setupResult);
   }
   const ledger: Ledger = { close: () => database.close() };
-  registerDatabase(ledger, database);
+  registerDatabase(ledger, database, location);
   return success(ledger);
 }
 
 /**
  * Joins the open transaction on your connection: writes to this ledger commit or roll back with it. You keep
- * ownership of the connection.
+ * ownership of the connection. Throws if an option is invalid.
  *
  *     await client.query("begin");
- *     orThrow(await add(await join(client), { title: "Toner", amount: "30 EUR", paid: "Asha" }, now()));
+ *     const ledger = await join(client, { exactNames: true });
+ *     orThrow(await add(ledger, { title: "Toner", amount: "30 EUR", paid: "Asha" }, now()));
  *     await client.query("commit");
  */
-export async function join(client: Client): Promise<Ledger> {
+export async function join(client: Client, options: LedgerOptions = {}): Promise<Ledger> {
+  const invalid = checkArgument("join", options, ledgerOptions);
+  if (invalid?.ok === false) throw new Error(invalid.error.message, { cause: invalid.error });
   const { joinTransaction } = await import("../store/postgres.ts");
   const ledger: Ledger = { close: async () => undefined };
-  registerDatabase(ledger, joinTransaction(client));
+  registerDatabase(ledger, joinTransaction(client), options);
   return ledger;
 }
 
@@ -66,7 +71,7 @@ export async function join(client: Client): Promise<Ledger> {
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
 export async function migrate(location: LedgerLocation): Promise<Result<readonly string[]>> {
-  const opened = await openDatabase("migrate", location, "create");
+  const opened = checkLocation("migrate", location) ?? (await openDatabase(location, "create"));
   if (!opened.ok) return toPublicResult(opened);
   try {
     return toPublicResult(await runMigrations(opened.value, location));
@@ -76,12 +81,9 @@ export async function migrate(location: LedgerLocation): Promise<Result<readonly
 }
 
 async function openDatabase(
-  caller: string,
   location: LedgerLocation,
   mode: "read" | "create",
 ): Promise<OperationResult<Database>> {
-  const misspelled = checkKeys(caller, location, { server: true, folder: true, memory: true });
-  if (misspelled !== undefined) return misspelled;
   if ("memory" in location) {
     const { openPglite } = await import("../store/pglite.ts");
     return success(await openPglite());

@@ -1,4 +1,4 @@
-import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
+import { checkOptions, type OptionTable, type ValueCheck } from "@receipts/formats/options.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -6,22 +6,85 @@ import type {
   EntrySelector,
   ForgiveInput,
   LeaveInput,
+  LedgerLocation,
+  LedgerOptions,
   PayInput,
   RenameInput,
   SettleInput,
+  TimestampAndSeed,
   WriteOptions,
 } from "../types.ts";
 import { apiFailure, type OperationResult } from "./result.ts";
 
-/** Returns a `shape` problem if a key that was passed to the function `name` is a misspelled option. */
-export function checkKeys<Options>(
+/** Returns a `shape` problem if an argument of the function `name` has a misspelled key or a wrong type. */
+export function checkArgument<Options>(
   name: string,
   options: Options,
   table: NoInfer<OptionTable<Options>>,
 ): OperationResult<never> | undefined {
-  const problem = checkOptions(`evenly ${name}`, options, table);
+  if (typeof options !== "object" || options === null || Array.isArray(options)) {
+    return apiFailure(
+      "shape",
+      `evenly ${name}: expected an object such as { ${Object.keys(table).join(", ")} }.`,
+    );
+  }
+  const problem = checkOptions<Options>(`evenly ${name}`, options, table);
   return problem && apiFailure("shape", problem.message, problem.path);
 }
+
+/** Returns a `shape` problem unless the argument locates a ledger. */
+export function checkLocation(
+  name: string,
+  location: LedgerLocation & LedgerOptions,
+): OperationResult<never> | undefined {
+  const table = {
+    ...ledgerOptions,
+    server: optionalText,
+    folder: optionalText,
+    memory: true,
+  } as const;
+  const invalid = checkArgument(name, location, table);
+  if (invalid !== undefined || "memory" in location) return invalid;
+  if (("server" in location ? location.server : location.folder) !== undefined) return undefined;
+  return apiFailure("shape", `evenly ${name}: no ledger specified. Set server, folder or memory.`);
+}
+
+function optional(check: ValueCheck): ValueCheck {
+  return (value) => value === undefined || check(value);
+}
+
+const isText = (value: unknown) => typeof value === "string";
+const isTextList = (value: unknown) => Array.isArray(value) && [...value].every(isText);
+
+export const text: ValueCheck = (value) => isText(value) || "a string";
+export const optionalText = optional(text);
+/** Null also selects the default date. */
+export const date: ValueCheck = (value) => isText(value ?? "") || 'a string such as "2026-10-03"';
+
+const group = optionalText;
+const amount: ValueCheck = (value) => isText(value) || 'a string such as "4.50 EUR"';
+const members: ValueCheck = (value) => isTextList(value) || "an array of strings";
+const names: ValueCheck = (value) =>
+  isText(value) || isTextList(value) || "a string or an array of strings";
+const entry: ValueCheck = (value) =>
+  isText(value) ||
+  ((typeof value === "number" || typeof value === "bigint") && /^\d{1,18}$/.test(String(value))) ||
+  "an entry's number or title";
+
+/** Accepts a value with a text of its own, such as a number or a database's id object. `runWrite` reports a missing seed. */
+const seed: ValueCheck = (value) => {
+  const toText = (value ?? "").toString;
+  const hasText = typeof toText === "function" && toText !== Object.prototype.toString;
+  return (hasText && typeof value !== "symbol" && !Array.isArray(value)) || "a string";
+};
+
+const rates: ValueCheck = (value) => {
+  const fields: { into?: unknown; rates?: unknown } = Object(value);
+  return (
+    (isText(fields.into) && isTextList(fields.rates)) ||
+    'an object such as { into: "EUR", rates: ["JPY=0.0061"] }'
+  );
+};
 
 /** The input of each function that writes. */
 export type WriteInputs = {
@@ -39,29 +102,38 @@ export type WriteInputs = {
 
 export const inputFields: { readonly [Name in keyof WriteInputs]: OptionTable<WriteInputs[Name]> } =
   {
-    addPeople: { group: true, members: true },
-    rename: { group: true, member: true, to: true },
-    leave: { group: true, member: true, date: true },
-    add: { group: true, title: true, amount: true, paid: true, for: true, date: true },
-    pay: { group: true, from: true, to: true, amount: true, date: true },
-    forgive: { group: true, creditor: true, debtor: true, amount: true, date: true, force: true },
-    settle: { group: true, by: true, rates: { into: true, rates: true }, date: true },
+    addPeople: { group: text, members },
+    rename: { group, member: optionalText, to: text },
+    leave: { group, member: text, date },
+    add: { group, title: text, amount, paid: names, for: optional(names), date },
+    pay: { group, from: text, to: text, amount, date },
+    forgive: { group, creditor: text, debtor: text, amount, date, force: true },
+    settle: { group, by: optional(names), rates: optional(rates), date },
     edit: {
-      group: true,
-      entry: true,
-      title: true,
-      amount: true,
-      paid: true,
-      for: true,
-      date: true,
+      group,
+      entry,
+      title: optionalText,
+      amount: optional(amount),
+      paid: optional(names),
+      for: optional(names),
+      date,
     },
-    remove: { group: true, entry: true },
-    undo: { group: true, entry: true },
+    remove: { group, entry },
+    undo: { group, entry: optional(entry) },
   };
 
 export const writeOptions: OptionTable<WriteOptions> = {
-  at: true,
-  seed: true,
+  at: text,
+  seed,
   preview: true,
   guess: true,
+};
+
+export const deliverOptions: OptionTable<TimestampAndSeed> = {
+  at: (value) => value instanceof Date || text(value),
+  seed,
+};
+
+export const ledgerOptions: OptionTable<LedgerOptions> = {
+  exactNames: optional((value) => typeof value === "boolean" || "true or false"),
 };

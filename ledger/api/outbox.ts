@@ -3,7 +3,7 @@ import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
 import { isEventRow } from "../delivery/relay.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
-import { checkKeys } from "./options.ts";
+import { checkArgument, text } from "./options.ts";
 import { apiFailure, withLedgerDatabase } from "./result.ts";
 
 /**
@@ -19,10 +19,12 @@ export function consume(
   options: { readonly consumer: string; readonly size?: number },
   handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
-  const { consumer, size = 100 } = options;
   return withLedgerDatabase(ledger, async (database) => {
-    const misspelled = checkKeys("consume", options, { consumer: true, size: true });
-    if (misspelled !== undefined) return misspelled;
+    const invalid = checkArgument("consume", options, { consumer: text, size: checkSize });
+    if (invalid !== undefined) return invalid;
+    if (typeof handle !== "function")
+      return apiFailure("shape", "evenly consume: the last argument must be a function.");
+    const { consumer, size = 100 } = options;
     if (consumer === "ledger") {
       return apiFailure(
         "consumer",
@@ -48,6 +50,10 @@ export function consume(
       if (count < size) return success(total);
     }
   });
+}
+
+function checkSize(size: unknown = 1): true | string {
+  return (typeof size !== "object" && /^[1-9]\d*$/.test(String(size))) || "a positive integer";
 }
 
 /**

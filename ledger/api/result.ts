@@ -1,27 +1,41 @@
 import { failure, type Result } from "@receipts/formats/result.ts";
 import { formatServerError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
-import type { Ledger, LedgerLocation, Problem, Result as PublicResult } from "../types.ts";
+import type {
+  Ledger,
+  LedgerLocation,
+  LedgerOptions,
+  Problem,
+  Result as PublicResult,
+} from "../types.ts";
 
 /** The result of an internal operation. `toPublicResult` converts it to the type that the public API returns. */
 export type OperationResult<Value> = Result<Value, Problem>;
 
+type LibraryNameRule = "library" | "exact";
+
 /** The database behind each open ledger, hidden from the library's callers. */
-const databases = new WeakMap<Ledger, Database>();
+const databases = new WeakMap<Ledger, { database: Database; nameRule: LibraryNameRule }>();
 
 /** Associates a ledger with its database. */
-export function registerDatabase(ledger: Ledger, database: Database): void {
-  databases.set(ledger, database);
+export function registerDatabase(
+  ledger: Ledger,
+  database: Database,
+  options?: LedgerOptions,
+): void {
+  databases.set(ledger, { database, nameRule: options?.exactNames ? "exact" : "library" });
 }
 
 /** Runs `work` on the database of an open ledger. */
 export function withLedgerDatabase<Value>(
   ledger: Ledger,
-  work: (database: Database) => Promise<OperationResult<Value>>,
+  work: (database: Database, nameRule: LibraryNameRule) => Promise<OperationResult<Value>>,
 ): Promise<PublicResult<Value>> {
-  const database = databases.get(ledger);
-  if (database === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
-  return catchServerErrors(undefined, () => work(database)).then(toPublicResult);
+  const opened = databases.get(ledger);
+  if (opened === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
+  return catchServerErrors(undefined, () => work(opened.database, opened.nameRule)).then(
+    toPublicResult,
+  );
 }
 
 /** Converts a result to the shape of the public API, in which the `error` field is named `problem`. */

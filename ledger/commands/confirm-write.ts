@@ -30,7 +30,11 @@ export async function confirmAndWrite(
   }: { readonly mode?: Exclude<OpenMode, "read">; readonly operation: WriteOperation },
 ): Promise<number> {
   const location = resolveWriteLocation(context, options, mode);
-  const writeOptions = { at: context.idsAndClock.now(), seed: context.idsAndClock.newId() };
+  const writeOptions = {
+    at: context.idsAndClock.now(),
+    seed: context.idsAndClock.newId(),
+    localDay: context.user?.today(),
+  };
   return withLedgerMode(mode, context, location, async (database) => {
     const guessOptions = { ...writeOptions, guess: true };
     const firstResult = await operation(

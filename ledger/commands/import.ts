@@ -22,6 +22,7 @@ import {
 } from "../report/group-import-messages.ts";
 import {
   formatImportProblem,
+  formatPayersWarning,
   formatReaderNotes,
   formatRoundingNotes,
   formatTotalWarnings,
@@ -77,6 +78,7 @@ export async function importCommand(
   context.error(
     joinLines([
       ...formatRoundingNotes(parsed.value, rounding),
+      ...formatPayersWarning(file, parsed.value),
       ...formatTotalWarnings(file, parsed.value),
     ]),
   );
@@ -117,11 +119,15 @@ function importIntoLedger(
         aliases,
         dropMissing,
         decide: ({ key }) => changed ?? answers.decisions.get(key),
-        writeOptions: { at: context.idsAndClock.now(), seed: context.idsAndClock.newId() },
+        writeOptions: {
+          at: context.idsAndClock.now(),
+          seed: context.idsAndClock.newId(),
+          localDay: context.user?.today(),
+        },
         onProgress: (count, total) => context.progress(`applied ${count} of ${total} events`),
       });
       context.progress("");
-      if (imported.ok) return reportImport(context, exportFile, imported.value, options);
+      if (imported.ok) return reportImport(context, imported.value, options);
       const outcome = await askQuestions(context, buildQuestions(file, imported.error, answers));
       if (outcome === "not_asked")
         throw new CannotRunError(formatGroupImportProblem(file, imported.error));
@@ -135,12 +141,19 @@ function importIntoLedger(
 
 function reportImport(
   context: LedgerCommandContext,
-  exportFile: ParsedExport,
   imported: ImportResult,
   options: ImportOptions,
 ): number {
   const { file, dropMissing = false, result } = options;
-  const { group, events, roundingEntries, differences, missing, warnings } = imported;
+  const {
+    file: exportFile,
+    group,
+    events,
+    roundingEntries,
+    differences,
+    missing,
+    warnings,
+  } = imported;
   const text = encodeEvents({ schema: "evenly.events/2", groups: [group], events: [...events] });
   context.write([{ path: result, text }]);
   const isFileInconsistent = !exportFile.sums.every(matchesStatedTotal);
@@ -153,6 +166,7 @@ function reportImport(
   );
   context.error(
     joinLines([
+      ...(imported.isNewGroup ? formatPayersWarning(file, exportFile) : []),
       ...formatTotalWarnings(file, exportFile),
       ...warnings.map((warning) => `warning: ${warning}`),
     ]),

@@ -2,6 +2,7 @@ import { formatDecimal, isMinor } from "@receipts/formats/ledger/minor.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { apportion } from "../money/apportion.ts";
 import { findWithdrawalBefore, getCurrencyExponent } from "../money/currency.ts";
+import type { Bill, BillPart } from "./bill.ts";
 import { computeSums } from "./column-sums.ts";
 import { absAmount } from "./entry-content.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
@@ -16,21 +17,6 @@ import { normalizeLabel } from "./splitwise-labels.ts";
 
 /** The number of decimal places to which a bill's amounts and weights are scaled. */
 export const billDigits = 9n;
-
-/** A person's positive weight in a bill. Only the ratios between the weights matter. */
-export type BillPart = { readonly name: string; readonly weight: bigint };
-
-export type Bill = {
-  readonly row: number;
-  readonly day: string;
-  readonly title: string;
-  readonly isPayment: boolean;
-  readonly currency: string;
-  /** Negative for income. */
-  readonly total: bigint;
-  readonly payers: readonly BillPart[];
-  readonly sharers: readonly BillPart[];
-};
 
 /**
  * Converts the rows of a file, or reports all invalid ones. `names` lists the people whom the file declares; the other

@@ -8,6 +8,7 @@ import { type GroupMember, readGroupMembers } from "../operations/groups.ts";
 import { readGroupHistory } from "../operations/history.ts";
 import { writeAddition, writeMembership } from "../operations/membership.ts";
 import { writeNote } from "../operations/notes.ts";
+import type { CallOptions } from "../operations/preview.ts";
 import { lockGroupForWrite, recordEvents, type WriteContext } from "../operations/record-entry.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { readBalances } from "../reads/balances.ts";
@@ -15,7 +16,6 @@ import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
-import type { WriteOptions } from "../types.ts";
 import { absAmount, type NetAmount } from "./entry-content.ts";
 import { toFileRows } from "./file-rows.ts";
 import type { ImportProblem } from "./import-problem.ts";
@@ -26,11 +26,14 @@ import { type ImportPlan, planImport } from "./plan-import.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 import { createMatchingRowCounter } from "./renamed-columns.ts";
 import { getFirstDay, hasTotals, type ImportPlanOptions, type RowChange } from "./resolve-rows.ts";
+import { splitSheet } from "./split-sheet.ts";
 import { findNameProblem } from "./splitwise.ts";
 import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
 
 /** The result of an import into a group. */
 export type ImportResult = ImportPlan & {
+  /** The file as it was imported. A plain sheet has been split among the members. */
+  readonly file: ParsedExport;
   /** The target group. Its members are the file's people, in the order of their columns. */
   readonly group: Group;
   /** Every member of the group. */
@@ -72,7 +75,7 @@ export type GroupImportOptions = ImportPlanOptions & {
   readonly group: string;
   /** Maps names in the file to names in the group. */
   readonly aliases: ReadonlyMap<string, string>;
-  readonly writeOptions: WriteOptions;
+  readonly writeOptions: CallOptions;
   readonly onProgress: (applied: number, total: number) => void;
 };
 
@@ -113,13 +116,13 @@ async function extendIdleTimeout(session: Session, group: string, rowCount: numb
 
 async function importLocked(
   context: WriteContext,
-  file: ParsedExport,
+  parsed: ParsedExport,
   options: GroupImportOptions,
 ): Promise<Result<ImportResult, GroupImportProblem>> {
   const { session, group: existingGroup } = context;
   const history = await readGroupHistory(session, existingGroup.id);
-  const storedEntries = await readStoredEntries(history, file.source);
-  const people = await resolveMembers(context, file, {
+  const storedEntries = await readStoredEntries(history, parsed.source);
+  const people = await resolveMembers(context, parsed, {
     stored: storedEntries,
     aliases: options.aliases,
   });
@@ -129,7 +132,14 @@ async function importLocked(
       group: existingGroup.name,
       ambiguities: people.error,
     });
-  const group = { id: existingGroup.id, name: existingGroup.name, members: people.value };
+  const split = await splitSheet(context, parsed, {
+    people: people.value,
+    stored: storedEntries,
+    aliases: options.aliases,
+  });
+  if (!split.ok) return failure({ code: "file", problem: split.error });
+  const { file } = split.value;
+  const group = { id: existingGroup.id, name: existingGroup.name, members: split.value.people };
   const columns = { group: group.id, members: group.members };
   const rows = toFileRows(file.entries, columns);
   if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.error } });
@@ -171,12 +181,13 @@ async function importLocked(
   }
   return success({
     ...plan.value,
+    file,
     group,
     members,
     isNewGroup,
     joiningNames: joining.map(({ name }) => name),
     differences: await findBalanceDifferences(session, file, { group, plan: plan.value }),
-    warnings: recorded.value.warnings,
+    warnings: [...split.value.warnings, ...recorded.value.warnings],
   });
 }
 
@@ -272,7 +283,7 @@ async function recordJoiningMembers(
   joining: readonly Person[],
 ): Promise<void> {
   for (const { id: member } of joining) {
-    const change = { group: group.id, member, at: writeOptions.at };
+    const change = { group: group.id, member, at: writeOptions.at, date: writeOptions.localDay };
     if (findMember(group.members, member) === undefined) await writeAddition(session, change);
     else await writeMembership(session, change, null);
   }

@@ -9,6 +9,8 @@ export type RowProblem = {
   /** The day and the month could be swapped. */
   | { readonly code: "date_unclear"; readonly text: string }
   | { readonly code: "currency"; readonly text: string }
+  /** The codes and symbols in a row of a plain sheet do not identify one currency. */
+  | { readonly code: "sheet_currency"; readonly text: string }
   /** The currency had been withdrawn by the row's date. */
   | { readonly code: "former_currency"; readonly currency: string; readonly withdrawnOn: string }
   | { readonly code: "amount"; readonly text: string }
@@ -78,7 +80,8 @@ export type BillProblem =
 /** A reason that the imported balances may differ from the app's, which the file alone cannot settle. */
 export type ImportNote =
   | { readonly code: "assumed_weights"; readonly names: readonly string[] }
-  | { readonly code: "not_converted" };
+  | { readonly code: "not_converted" }
+  | { readonly code: "skipped_total" | "possible_repayment"; readonly row: number };
 
 export type ImportProblem =
   | TableProblem
@@ -94,6 +97,11 @@ export type ImportProblem =
       readonly column: string;
     }
   | { readonly code: "no_people" | "no_currency" }
+  /** A plain sheet has mostly negative amounts, or nobody to share them with. */
+  | { readonly code: "negative_sheet" | "single_payer" }
+  | { readonly code: "many_payers"; readonly max: number }
+  /** These payers in a plain sheet are not members of the group. */
+  | { readonly code: "unknown_payers"; readonly names: readonly string[] }
   /** `--currency` contradicts the file. */
   | { readonly code: "other_currency"; readonly currency: string }
   /** The name cannot be told apart from two names in a list. */

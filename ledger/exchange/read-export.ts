@@ -3,6 +3,7 @@ import { findTable } from "@receipts/formats/tables/find-table.ts";
 import type { ImportProblem } from "./import-problem.ts";
 import { isCospendHeader, readCospend } from "./read-cospend.ts";
 import { isSettleUpHeader, readSettleUp } from "./read-settle-up.ts";
+import { hasSheetColumns, isSheetHeader, readSheet } from "./read-sheet.ts";
 import { type ImportHints, type ParsedExport, readSplitwise } from "./read-splitwise.ts";
 import { isTricountHeader, readTricount } from "./read-tricount.ts";
 
@@ -11,6 +12,7 @@ const readers = [
   { isHeader: isCospendHeader, read: readCospend },
   { isHeader: isSettleUpHeader, read: readSettleUp },
   { isHeader: isTricountHeader, read: readTricount },
+  { isHeader: isSheetHeader, read: readSheet },
 ];
 
 /** Detects the format of a file by its header, and parses it. */
@@ -33,6 +35,9 @@ function readAnyFormat(text: string, hints: ImportHints): Result<ParsedExport, I
   if (table.ok && reader !== undefined) return reader.read(table.value, hints);
   const file = readSplitwise(text, hints);
   if (file.ok || table.ok) return file;
+  // A sheet with other columns is tried last, because they may be the people of Splitwise's layout.
+  const sheet = file.error.code === "heading" ? findTable(text, hasSheetColumns) : undefined;
+  if (sheet?.ok) return readSheet(sheet.value, hints);
   // Several of the apps also export JSON, which is an unknown format and not a CSV file with a misplaced quote.
   if (file.error.code === "quote" && /^\s*[[{]/.test(text))
     return failure({ code: "heading", row: 1, found: [text.trim().slice(0, 20)] });

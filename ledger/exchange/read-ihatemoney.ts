@@ -1,6 +1,7 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
-import { type Bill, billDigits, billsToExport } from "./bills.ts";
+import type { Bill } from "./bill.ts";
+import { billDigits, billsToExport } from "./bills.ts";
 import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
 import { hasHeaders, parseRows, type RowCells } from "./named-columns.ts";
 import type { ImportHints, ParsedExport } from "./read-splitwise.ts";

@@ -9,6 +9,7 @@ import {
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { inferDecimalMark, normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
+import type { Bill } from "./bill.ts";
 import { type CurrencySums, computeSums } from "./column-sums.ts";
 import { isExchangeRow, parseEvenlyRow, parseExchanges } from "./evenly-table.ts";
 import type { ImportNote, ImportProblem, RowProblem } from "./import-problem.ts";
@@ -45,6 +46,8 @@ export type ParsedExport = {
   readonly sums: readonly CurrencySums[];
   /** Rows of totals that cannot be read. They move no money, so they do not prevent the import. */
   readonly unreadableTotals: readonly RowProblem[];
+  /** The rows of a plain sheet, which does not say who shares them. */
+  readonly sheet?: readonly Bill[];
   readonly notes?: readonly ImportNote[];
 };
 

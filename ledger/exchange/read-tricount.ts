@@ -1,6 +1,7 @@
 import { failure, type Result } from "@receipts/formats/result.ts";
 import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
-import { amountsToParts, type Bill, billsToExport } from "./bills.ts";
+import type { Bill } from "./bill.ts";
+import { amountsToParts, billsToExport } from "./bills.ts";
 import type { ImportProblem } from "./import-problem.ts";
 import { parseRows, type RowCells } from "./named-columns.ts";
 import type { ImportHints, ParsedExport } from "./read-splitwise.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/ledger/events.ts";
+import type { Event, Split } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { success } from "@receipts/formats/result.ts";
 import type { OperationResult } from "../api/result.ts";
@@ -6,11 +6,13 @@ import { apiFailure } from "../api/result.ts";
 import type { Database } from "../store/database.ts";
 import type { AddInput, ForgiveInput, PayInput, WriteOptions, WriteResult } from "../types.ts";
 import { getActiveMembers } from "./groups.ts";
+import { readMembershipGaps } from "./membership.ts";
 import { parseAmountInput } from "./parse-amount.ts";
 import { parseDateInput } from "./parse-date.ts";
 import { createEqualSplit, parsePayers, parseSplit } from "./portions.ts";
 import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
+import { describeLateArrivals } from "./validation.ts";
 
 /** Records an expense. */
 export function addExpense(
@@ -23,18 +25,11 @@ export function addExpense(
     if (!total.ok) return total;
     const day = parseDateInput(date, context);
     if (!day.ok) return day;
-    const activeMembers = getActiveMembers(context.group, day.value);
-    if (splitInput === undefined && activeMembers.length === 0) {
-      return apiFailure(
-        "nobody",
-        `all members have left ${context.group.name}: specify who shares the expense`,
-      );
-    }
     const paidBy = parsePayers(paid, total.value, context.findMember);
     if (!paidBy.ok) return paidBy;
     const split =
       splitInput === undefined
-        ? success(createEqualSplit(activeMembers))
+        ? await splitAmongMembers(context, day.value)
         : parseSplit(splitInput, total.value, context.findMember);
     if (!split.ok) return split;
     const parsedTitle = parseTitle(title);
@@ -53,6 +48,30 @@ export function addExpense(
       },
     ]);
   });
+}
+
+/** Splits equally among the members who had not left by this date, and warns of those who were added after it. */
+async function splitAmongMembers(
+  { session, group, warn }: EntryContext,
+  date: string,
+): Promise<OperationResult<Split>> {
+  const members = getActiveMembers(group, date);
+  if (members.length === 0) {
+    return apiFailure(
+      "nobody",
+      `all members have left ${group.name}: specify who shares the expense`,
+    );
+  }
+  const gaps = await readMembershipGaps(
+    session,
+    group.id,
+    members.map(({ id }) => id),
+  );
+  for (const arrival of describeLateArrivals({ ...group, members }, gaps, date))
+    warn?.(
+      `${arrival}, but shares this expense of ${date}: to leave them out, name the others with --for`,
+    );
+  return success(createEqualSplit(members));
 }
 
 /** Records a payment between members. */

@@ -4,16 +4,17 @@ import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import type { BalanceExplanation, Entry, Log, WhyQuery } from "../types.ts";
-import { findName } from "./find-name.ts";
-import { findGroup } from "./groups.ts";
+import { findName, type NameRule } from "./find-name.ts";
+import { findGroup, identifyGroup } from "./groups.ts";
 import { buildLogs } from "./log-entries.ts";
 
 /** Reads the log of one group or of all groups, newest first. */
 export async function readLog(
   database: Database,
   { group }: { readonly group?: string | undefined },
+  rule?: NameRule,
 ): Promise<OperationResult<readonly Log[]>> {
-  const groupResult = await resolveGroupId(database, group);
+  const groupResult = await resolveGroupId(database, group, rule);
   if (!groupResult.ok) return groupResult;
   const logs = buildLogs(await readLedgerSnapshot(database, { group: groupResult.value }));
   return success(logs.map((log) => ({ ...log, entries: log.entries.toReversed() })));
@@ -23,10 +24,11 @@ export async function readLog(
 export async function resolveGroupId(
   database: Database,
   groupInput: string | undefined,
+  rule?: NameRule,
 ): Promise<OperationResult<string | undefined>> {
   if (groupInput === undefined) return success(undefined);
   const groupResult = await database.transaction("snapshot", (session) =>
-    findGroup(session, groupInput),
+    identifyGroup(session, groupInput, { rule }),
   );
   return groupResult.ok ? success(groupResult.value.id) : groupResult;
 }
@@ -35,11 +37,14 @@ export async function resolveGroupId(
 export async function explainBalance(
   database: Database,
   { group: groupInput, member }: WhyQuery,
+  rule?: NameRule,
 ): Promise<OperationResult<readonly BalanceExplanation[]>> {
-  const group = await database.transaction("snapshot", (session) => findGroup(session, groupInput));
+  const group = await database.transaction("snapshot", (session) =>
+    findGroup(session, groupInput, { rule }),
+  );
   if (!group.ok) return group;
   const { id, name: groupName, members: candidates } = group.value;
-  const match = findName(member, { candidates, scope: groupName });
+  const match = findName(member, { candidates, scope: groupName, rule });
   if (!match.ok) return match;
   const [log] = buildLogs(await readLedgerSnapshot(database, { group: id }));
   const parts = (log?.entries ?? [])

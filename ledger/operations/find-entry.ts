@@ -72,7 +72,7 @@ export async function findLoggedEntry(
 }
 
 async function findNumberByTitle(
-  { session, group }: WriteContext,
+  { session, group, matching }: WriteContext,
   entryInput: string,
 ): Promise<OperationResult<string>> {
   const rows = await session.query(titlesQuery, [group.id]);
@@ -80,7 +80,7 @@ async function findNumberByTitle(
     id: String(getBigInt(row, "sequence")),
     name: getTextOrNull(row, "title") ?? "",
   }));
-  const match = findName(entryInput, { candidates, scope: group.name });
+  const match = findName(entryInput, { ...matching, candidates, scope: group.name, guess: false });
   if (match.ok) return success(match.value.id);
   if (match.error.code !== "ambiguous") return match;
   const advice = "use the entry number from `evenly log`";

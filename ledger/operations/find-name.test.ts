@@ -23,11 +23,43 @@ test.each([
   expect(result.ok ? result.value.name : result.error.message).toBe(expected);
 });
 
-test("findName accepts the closest name and reports the guess if it is given an onGuess callback", () => {
+test("findName accepts the closest name and reports the guess if guessing is allowed", () => {
   const guesses: string[] = [];
   const onGuess = (input: string, name: string) => guesses.push(`${input}: ${name}`);
-  expect(findName("Jonsa", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
-  expect(findName("Jonas", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
-  expect(findName("Zoë", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: false });
+  expect(findName("Jonsa", { candidates, scope: "Trip", guess: true, onGuess })).toMatchObject({
+    ok: true,
+  });
+  expect(findName("Jonas", { candidates, scope: "Trip", guess: true, onGuess })).toMatchObject({
+    ok: true,
+  });
+  expect(findName("Zoë", { candidates, scope: "Trip", guess: true, onGuess })).toMatchObject({
+    ok: false,
+  });
   expect(guesses).toEqual(["Jonsa: Jonas"]);
+});
+
+test.each([
+  // The input, the names, and the rules under which it matches the first name.
+  ["user-4", ["user-42", "user-7"], "command"],
+  ["user_a", ["user_ab"], "command"],
+  ["ann@example.co", ["ann@example.com"], "command"],
+  ["ann", ["ann@example.com"], "command"],
+  ["4", ["42"], "command"],
+  ["Flat 1", ["Flat 12"], "command"],
+  ["１", ["Flat １２"], "command"],
+  ["Room 1", ["Room 1.5"], "command"],
+  ["Flat", ["Flat 12"], "command library"],
+  ["Flat 12", ["Flat 12 North"], "command library"],
+  ["jo", ["Jonas"], "command library"],
+  ["USER-4", ["user-4", "user-42"], "command library"],
+  ["user-4", ["user-4", "user-42"], "command library exact"],
+  ["Ann", ["Anna", "Ann-Marie"], ""],
+])("%j among %j matches under the rules: %s", (input, names, expected) => {
+  const search = { candidates: names.map((name) => ({ id: `#${name}`, name })), scope: "Trip" };
+  for (const guess of [false, true]) {
+    for (const rule of ["command", "library", "exact"] as const) {
+      const match = findName(input, { ...search, rule, guess });
+      expect(match.ok && match.value.name, rule).toBe(expected.includes(rule) && names[0]);
+    }
+  }
 });

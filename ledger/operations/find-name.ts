@@ -7,28 +7,38 @@ import { apiFailure } from "../api/result.ts";
 /** A group or a member. */
 export type NamedEntity = { readonly id: string; readonly name: string };
 
-/** Called when an unknown name is replaced by the closest one. */
-export type GuessListener = (input: string, name: string) => void;
+/**
+ * The inputs that match a name. In a `command`, any unique prefix does. In the `library`, a prefix of an identifier
+ * does not, and other prefixes are reported as guesses. With `exact`, only the name itself does.
+ */
+export type NameRule = "command" | "library" | "exact";
 
-export type NameSearch<Item> = {
+export type NameMatching = {
+  /** The default is `command`. */
+  readonly rule?: NameRule | undefined;
+  /** Whether an unknown name is replaced by the closest one, instead of being rejected. */
+  readonly guess?: boolean | undefined;
+  readonly onGuess?: ((input: string, name: string) => void) | undefined;
+};
+
+export type NameSearch<Item> = NameMatching & {
   readonly candidates: readonly Item[];
   /**
    * The name of the container that is being searched, for error messages: a group name such as `Trip`, or `this
    * ledger`.
    */
   readonly scope: string;
-  /** If it is given, an unknown name is replaced by the closest one. Otherwise an unknown name is rejected. */
-  readonly onGuess?: GuessListener | undefined;
 };
 
 /**
  * Finds the one candidate that matches the input. The input can be an id, a name, or a prefix of a name or of one of
- * its words. Differences in case and accents are ignored.
+ * its words. Differences in case and accents are ignored. The search's rule can restrict this.
  */
 export function findName<Item extends NamedEntity>(
   input: string,
-  { candidates, scope, onGuess }: NameSearch<Item>,
+  search: NameSearch<Item>,
 ): OperationResult<Item> {
+  const { candidates, rule = "command" } = search;
   const text = input.trim();
   const query = foldName(text);
   const matchers: readonly ((one: NamedEntity) => boolean)[] = [
@@ -40,24 +50,39 @@ export function findName<Item extends NamedEntity>(
         .split(/\s+/)
         .some((word) => word.startsWith(query)),
   ];
-  for (const matcher of query === "" ? [] : matchers) {
-    const [match, ...others] = candidates.filter(matcher);
-    if (match === undefined) continue;
-    if (others.length === 0) return success(match);
+  const usable = rule === "exact" ? matchers.slice(0, 1) : matchers;
+  const matcher = query === "" ? undefined : usable.find((each) => candidates.some(each));
+  const matches = matcher === undefined ? [] : candidates.filter(matcher);
+  const [match, ...others] = matches;
+  if (match === undefined) return guessName(text, search);
+  const isGuess = rule === "library" && match.id !== text && foldName(match.name) !== query;
+  if (isGuess && matches.every(({ name }) => splitsIdentifier(query, foldName(name))))
+    return guessName(text, { ...search, guess: false });
+  if (others.length > 0) {
     return apiFailure(
       "ambiguous",
-      `${quoteInput(text)} is ambiguous: it could be ${formatChoices([match, ...others])}`,
+      `${quoteInput(text)} is ambiguous: it could be ${formatChoices(matches)}`,
       text,
     );
   }
-  return guessName(text, { candidates, scope, onGuess });
+  if (isGuess) search.onGuess?.(text, match.name);
+  return success(match);
+}
+
+/** Returns whether a name is an email address or contains `-` or `_`, or the prefix ends inside one of its numbers. */
+function splitsIdentifier(prefix: string, name: string): boolean {
+  if (/[-_@]/.test(name)) return true;
+  return [...name.matchAll(/\p{Nd}+(?:[.,:/]\p{Nd}+)*/gu)].some(({ 0: number, index }) => {
+    const start = name.indexOf(prefix, index + 1 - prefix.length);
+    return start !== -1 && start + prefix.length < index + number.length;
+  });
 }
 
 function guessName<Item extends NamedEntity>(
   text: string,
   search: NameSearch<Item>,
 ): OperationResult<Item> {
-  const { candidates, scope, onGuess } = search;
+  const { candidates, scope, rule, guess, onGuess } = search;
   const names = candidates.map((each) => foldName(each.name));
   const transposedName = names.find((name) => isTransposition(foldName(text), name));
   const name = transposedName ?? findClosestName(foldName(text), names);
@@ -68,8 +93,8 @@ function guessName<Item extends NamedEntity>(
       candidates.length === 0 ? "it is empty" : `choose from ${formatNameList(candidates)}`;
     return apiFailure("unknown_name", `${notFoundMessage}: ${hint}`, text);
   }
-  if (onGuess !== undefined && others.length === 0) {
-    onGuess(text, match.name);
+  if (guess && rule !== "exact" && others.length === 0) {
+    onGuess?.(text, match.name);
     return success(match);
   }
   return apiFailure(

@@ -1,9 +1,11 @@
+import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { success } from "@receipts/formats/result.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
-import { findName, type GuessListener, joinWithAnd, type NamedEntity } from "./find-name.ts";
+import { findName, joinWithAnd, type NamedEntity, type NameMatching } from "./find-name.ts";
 import { readAbsences } from "./membership.ts";
 
 /** A group of people who share expenses, with its members ordered by name. */
@@ -27,24 +29,48 @@ export function getActiveMembers(
   );
 }
 
-/**
- * Finds a group by its name or id, or the only group if neither is given. An exact name is looked up directly, so that
- * a ledger with many groups is not scanned.
- */
+/** Finds a group by its name or id, or the only group if neither is given, and reads its members. */
 export async function findGroup(
   session: Session,
   groupInput: string | undefined,
-  onGuess?: GuessListener,
+  matching: NameMatching = {},
 ): Promise<OperationResult<GroupWithMembers>> {
-  const exactMatches =
-    groupInput === undefined ? [] : await queryGroupsByNameOrId(session, groupInput.trim());
-  const candidates = exactMatches.length > 0 ? exactMatches : await queryAllGroups(session);
-  const match =
-    groupInput === undefined
-      ? getOnlyGroup(candidates)
-      : findName(groupInput, { candidates, scope: "this ledger", onGuess });
+  const match = await identifyGroup(session, groupInput, matching);
   if (!match.ok) return match;
   return success({ ...match.value, members: await readGroupMembers(session, match.value.id) });
+}
+
+/** Finds a group without its members. The other groups are read only if the input is no exact name or id. */
+export async function identifyGroup(
+  session: Session,
+  groupInput: string | undefined,
+  matching: NameMatching,
+): Promise<OperationResult<NamedEntity>> {
+  const { rule = "command" } = matching;
+  const match =
+    groupInput === undefined
+      ? getOnlyGroup(await queryAllGroups(session))
+      : await matchGroup(session, groupInput.trim(), matching);
+  if (match.ok || rule === "command") return match;
+  // An application shows these messages to its users, who must not learn of other groups.
+  const { code, message, place } = match.error;
+  const messages: Readonly<Record<string, string>> = {
+    which_group: "no group specified, and the ledger has several: pass `group`",
+    unknown_name: `there is no group ${quoteInput(place ?? "")}: pass its full name or its id`,
+    ambiguous: `${quoteInput(place ?? "")} matches several groups: pass the full name or the id`,
+  };
+  return apiFailure(code, messages[code] ?? message, place);
+}
+
+async function matchGroup(
+  session: Session,
+  text: string,
+  matching: NameMatching,
+): Promise<OperationResult<NamedEntity>> {
+  const exactMatches = await queryGroupsByNameOrId(session, text);
+  const isDecided = exactMatches.length > 0 || matching.rule === "exact";
+  const candidates = isDecided ? exactMatches : await queryAllGroups(session);
+  return findName(text, { ...matching, candidates, scope: "this ledger" });
 }
 
 function getOnlyGroup(candidates: readonly NamedEntity[]): OperationResult<NamedEntity> {
@@ -67,11 +93,15 @@ async function queryGroupsByNameOrId(
   session: Session,
   groupInput: string,
 ): Promise<readonly NamedEntity[]> {
-  const rows = await session.query(
-    `select group_id::text as id, name from groups where group_id::text = $1 or name = $1
-     order by group_id`,
-    [groupInput],
-  );
+  const select = "select group_id::text as id, name from groups";
+  if (idSchema.safeParse(groupInput).success) {
+    const byId = await session.query(`${select} where group_id = $1::uuid`, [groupInput]);
+    if (byId.length > 0) return byId.map(toNamedEntity);
+  }
+  const rows = await session.query(`${select} where name in ($1, $2) order by group_id`, [
+    groupInput,
+    groupInput.normalize(),
+  ]);
   return rows.map(toNamedEntity);
 }
 

@@ -1,6 +1,7 @@
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { type OutboxNote, parseNote, writeNote } from "./notes.ts";
+import { getLocalDay } from "./parse-date.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
 
 /**
@@ -15,6 +16,14 @@ export type Absence = { readonly date: string; readonly removed?: true | undefin
  */
 type MembershipChange = { readonly id: string; readonly member: string; readonly sequence: number };
 
+/** The member and the time of a change. `date` is the local date on which the member is added. */
+type ChangeHeader = {
+  readonly group: string;
+  readonly member: string;
+  readonly at: string;
+  readonly date?: string | undefined;
+};
+
 /** Reads the absence of each member who has left. */
 export async function readAbsences(
   session: Session,
@@ -22,15 +31,58 @@ export async function readAbsences(
   members: readonly string[],
 ): Promise<ReadonlyMap<string, Absence>> {
   const absences = new Map<string, Absence>();
+  for (const { member, note } of await readChanges(session, group, members)) {
+    if (note?.type === "member.left") absences.set(member, note);
+    else absences.delete(member);
+  }
+  return absences;
+}
+
+/** The days on which a member was not in the group: from `left`, or from the start if it is empty, up to the day before `added`. */
+export type MembershipGap = {
+  readonly member: string;
+  readonly left: string;
+  readonly added: string;
+};
+
+/** Reads the periods before these members were added to an existing group, or added again. */
+export async function readMembershipGaps(
+  session: Session,
+  group: string,
+  members: readonly string[],
+): Promise<readonly MembershipGap[]> {
+  const ids = await Promise.all(members.map((member) => deriveAdditionId(group, member)));
+  const additions = await readChangeNotes(
+    session,
+    ids.map((id) => ({ id })),
+  );
+  const changes = await readChanges(session, group, members);
+  const departures = new Map<string, string>();
+  const gaps: MembershipGap[] = [];
+  for (const note of [...additions.values(), ...changes.map((change) => change.note)]) {
+    if (note?.type === "member.left") departures.set(note.member, note.date);
+    if (note?.type === "member.added" || (note?.type === "member.returned" && note.date)) {
+      const { member, date = getLocalDay(note.at) } = note;
+      gaps.push({ member, left: departures.get(member) ?? "", added: date });
+    }
+  }
+  return gaps;
+}
+
+type RecordedChange = { readonly member: string; readonly note: OutboxNote | undefined };
+
+/** Reads each member's departures and returns, oldest first. */
+async function readChanges(
+  session: Session,
+  group: string,
+  members: readonly string[],
+): Promise<readonly RecordedChange[]> {
+  const changes: RecordedChange[] = [];
   let candidates = await deriveChanges(group, members, 1);
   while (candidates.length > 0) {
     const notes = await readChangeNotes(session, candidates);
     const recordedChanges = candidates.filter(({ id }) => notes.has(id));
-    for (const { id, member } of recordedChanges) {
-      const note = notes.get(id);
-      if (note?.type === "member.left") absences.set(member, note);
-      else absences.delete(member);
-    }
+    for (const { id, member } of recordedChanges) changes.push({ member, note: notes.get(id) });
     const sequence = (candidates[0]?.sequence ?? 0) + 1;
     candidates = await deriveChanges(
       group,
@@ -38,7 +90,7 @@ export async function readAbsences(
       sequence,
     );
   }
-  return absences;
+  return changes;
 }
 
 /**
@@ -47,7 +99,7 @@ export async function readAbsences(
  */
 export async function writeMembership(
   session: Session,
-  { group, member, at }: { readonly group: string; readonly member: string; readonly at: string },
+  { group, member, at, date }: ChangeHeader,
   absence: Absence | null,
 ): Promise<string> {
   // Departures have odd sequence numbers, and returns have even ones.
@@ -58,7 +110,7 @@ export async function writeMembership(
     await writeNote(
       session,
       absence === null
-        ? { type: "member.returned", ...common }
+        ? { type: "member.returned", ...common, date }
         : { type: "member.left", ...common, date: absence.date, removed: absence.removed },
     );
     return change.id;
@@ -66,12 +118,13 @@ export async function writeMembership(
 }
 
 /** Records that a member joined an existing group, so that `undo` can reverse it. The caller holds the lock. */
-export async function writeAddition(
-  session: Session,
-  added: { readonly group: string; readonly member: string; readonly at: string },
-): Promise<void> {
-  const id = await createSeededIdSource(added.group)(`addition ${added.member}`);
+export async function writeAddition(session: Session, added: ChangeHeader): Promise<void> {
+  const id = await deriveAdditionId(added.group, added.member);
   await writeNote(session, { type: "member.added", id, ...added });
+}
+
+function deriveAdditionId(group: string, member: string): Promise<string> {
+  return createSeededIdSource(group)(`addition ${member}`);
 }
 
 function deriveChanges(
@@ -97,7 +150,7 @@ async function deriveChange(
 /** Reads the notes of the changes that were recorded. */
 async function readChangeNotes(
   session: Session,
-  changes: readonly MembershipChange[],
+  changes: readonly { readonly id: string }[],
 ): Promise<ReadonlyMap<string, OutboxNote | undefined>> {
   const rows = await session.query(
     `select event_id::text as event, payload::text as payload

@@ -3,10 +3,12 @@ import * as z from "zod";
 import type { Session } from "../store/database.ts";
 
 const commonFields = { id: idSchema, at: z.string(), group: idSchema };
+/** `date` is the local date of an addition. An undo omits it, as did the releases up to 0.5.0. */
+const arrivalFields = { member: idSchema, date: dateSchema.optional() };
 const renameFields = { from: z.string(), to: z.string() };
 
 const noteSchema = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("member.added"), ...commonFields, member: idSchema }),
+  z.object({ type: z.literal("member.added"), ...commonFields, ...arrivalFields }),
   z.object({
     type: z.literal("member.left"),
     ...commonFields,
@@ -15,7 +17,7 @@ const noteSchema = z.discriminatedUnion("type", [
     /** Set when `undo` reversed the member's addition. */
     removed: z.literal(true).optional(),
   }),
-  z.object({ type: z.literal("member.returned"), ...commonFields, member: idSchema }),
+  z.object({ type: z.literal("member.returned"), ...commonFields, ...arrivalFields }),
   z.object({
     type: z.literal("member.renamed"),
     ...commonFields,

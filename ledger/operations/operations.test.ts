@@ -169,7 +169,7 @@ test("rename changes a group's or member's name, unless the name is already in u
   await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, nextWriteOptions());
   const dinner = { title: "Dinner", amount: "12 EUR", paid: "Ann" };
   expect(await describeResult(add(ledger, dinner, nextWriteOptions()))).toBe(
-    "no group specified, and the ledger has Flat and Trip: select one with --group",
+    "no group specified, and the ledger has several: pass `group`",
   );
   expect(
     await describeResult(add(ledger, { ...dinner, group: "fl" }, nextWriteOptions())),

@@ -6,7 +6,7 @@ import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 
 /**
- * Parses a date as people type it: `2026-12-24`, `2026/12/24`, `24.12.2026`, `24 Dec 2026` or `yesterday`. The default
+ * Parses a date as people type it: `2026-12-24`, `2026/12/24`, `24.12.2026`, `24 Dec` or `yesterday`. The default
  * is today. Without `today`, only complete dates are accepted.
  */
 export function parseDateInput(
@@ -55,18 +55,38 @@ type CandidateDates = readonly (string | undefined)[];
 function getCandidateDates(normalized: string, today: string | undefined): CandidateDates {
   const offset = daysFromToday.get(normalized);
   if (offset !== undefined && today !== undefined) {
-    return [new Date(Date.parse(today) + offset * dayMs).toISOString().slice(0, 10)];
+    return [addDays(today, offset)];
   }
   // The general date parser would read a bare number as a spreadsheet's serial date.
   if (/^\d+(?:[.,]0+)?$/.test(normalized)) return [];
   if (/^\d{1,2}(?:[-/]\d{1,2}|\.\d{1,2}\.?|月\d{1,2}日)$/.test(normalized)) {
     return today === undefined ? [] : completeYear(normalized, today);
   }
+  const named = normalized.replace(/(?<=\d)(?:st|nd|rd|th)\b/, "");
+  if (/^(?:\d{1,2}[-. ]+[a-z]+\.?|[a-z]+\.? \d{1,2})$/.test(named)) {
+    return today === undefined ? [] : [completeNamedMonth(named, today)];
+  }
   const mayStartWithYear = /^\d\d([-/])\d{1,2}\1\d\d$/.test(normalized);
   return [
-    ...parseInBothOrders(normalized),
+    ...parseInBothOrders(named),
     mayStartWithYear ? normalizeDate(`20${normalized}`) : undefined,
   ];
+}
+
+/** Expenses are mostly in the past. A date without a year that is further ahead than this is read as a year earlier. */
+const daysAheadMax = 92;
+
+/** Completes a date such as `20 Dec` with its year. */
+function completeNamedMonth(text: string, today: string): string | undefined {
+  const latest = addDays(today, daysAheadMax);
+  const year = Number(latest.slice(0, 4));
+  return [year, year - 1]
+    .map((each) => normalizeDate(`${text} ${each}`))
+    .find((day) => day !== undefined && day <= latest);
+}
+
+function addDays(day: string, count: number): string {
+  return new Date(Date.parse(day) + count * dayMs).toISOString().slice(0, 10);
 }
 
 function parseInBothOrders(normalized: string): CandidateDates {

@@ -112,6 +112,9 @@ describe("parsing a list of members", () => {
     ["Ann=22,50,Bea=7,50", "EUR", { amounts: [fixed("Ann", 2250n), fixed("Bea", 750n)] }],
     ["Ann=-€2,5,Bea", "EUR", { among: ["Ann", "Bea"], adjustments: [fixed("Ann", -250n)] }],
     ["Ann=66,5%，Bea=33,5％", "EUR", { percents: [{ percent: "66.5" }, { percent: "33.5" }] }],
+    ["Ann,Bea=0.5x", "EUR", { shares: [{ weight: 10n }, { weight: 5n }] }],
+    ["Ann=1,25x,Bea=.5×", "JPY", { shares: [{ weight: 125n }, { weight: 50n }] }],
+    ["Ann=2x,Bea=4x", "EUR", { shares: [{ weight: 2n }, { weight: 4n }] }],
     ["A、B", "EUR", { among: ["Ann", "Bea"] }],
     ["Ann,山田、太郎", "EUR", { among: ["Ann", "山田、太郎"] }],
     ["Ann=5,101", "JPY", { among: ["Room 101"], adjustments: [fixed("Ann", 5n)] }],
@@ -121,6 +124,8 @@ describe("parsing a list of members", () => {
 
   test.each([
     ["Ann=1,000,Bea", "KWD", "write 1 KWD or 1000 KWD"],
+    ["Ann=1,000x,Bea", "EUR", "write 1.0000x or 1000x"],
+    ["Ann=x,Bea", "EUR", "is not a valid split"],
     ["Ann=5 USD,Bea", "EUR", "is not in EUR"],
   ])("rejects the split %s in %s", (text, currency, message) => {
     const problem = { message: expect.stringContaining(message) };
@@ -137,6 +142,8 @@ describe("parsing a date on 2027-01-01", () => {
   test.each([
     ["Yesterday", "2026-12-31"],
     ["今日", "2027-01-01"],
+    ["3 April", "2027-04-03"],
+    ["4 April", "2026-04-04"],
     ["1/1", "2027-01-01"],
     ...[
       "2026/12/24",
@@ -144,6 +151,10 @@ describe("parsing a date on 2027-01-01", () => {
       "24.12.26",
       "12/24/2026",
       "24 Dec 2026",
+      "24 Dec",
+      "24-dec",
+      "Dec. 24",
+      "December 24th",
       "２０２６年１２月２４日",
     ].map((text) => [text, "2026-12-24"]),
   ])("parses %s as %s", (text, day) => {
@@ -156,6 +167,7 @@ describe("parsing a date on 2027-01-01", () => {
     ["24.12.", "write 2026-12-24 or 2027-12-24"],
     ["26/12/24", "write 2024-12-26 or 2026-12-24"],
     ["2026/2/30", "is not a valid date"],
+    ["29 Feb", "is not a valid date"],
     ["46298", "is not a valid date"],
   ])("rejects %s with: %s", (text, message) => {
     expect(describeDate(text)).toContain(message);

@@ -21,7 +21,7 @@ import { findGroup, findGroupIgnoringCase, type GroupWithMembers } from "./group
 import { writeAddition, writeMembership } from "./membership.ts";
 import { commaPattern } from "./name-list.ts";
 import { getLocalDay, parseDateInput } from "./parse-date.ts";
-import { runWrite, type WriteSummary } from "./preview.ts";
+import { type CallOptions, runWrite, type WriteSummary } from "./preview.ts";
 import { lockGroupForWrite } from "./record-entry.ts";
 import { renameMember, setGroupName } from "./rename.ts";
 import { createSeededIdSource } from "./seeded-ids.ts";
@@ -33,7 +33,7 @@ import { createSeededIdSource } from "./seeded-ids.ts";
 export function addPeople(
   database: Database,
   { group, members }: AddPeopleInput,
-  writeOptions: WriteOptions,
+  writeOptions: CallOptions,
 ): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session) => {
     const name = parseName(group);
@@ -48,6 +48,11 @@ export function addPeople(
     };
     const memberNames = parseMemberNames(members);
     if (!memberNames.ok) return memberNames;
+    const clash =
+      writeOptions.nameRule === "exact"
+        ? checkExactNames(targetGroup, name.value, memberNames.value)
+        : undefined;
+    if (clash !== undefined) return clash;
     const named = await Promise.all(
       memberNames.value.map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
     );
@@ -59,18 +64,15 @@ export function addPeople(
     if (targetGroup.members.length + added.length === 0) {
       return apiFailure("nobody", "no members specified: a group needs at least one");
     }
+    const { at, localDay: date = getLocalDay(at) } = writeOptions;
     const isNew = existing.value === undefined;
     await session.query("select lock_group($1::uuid)", [targetGroup.id]);
-    await storeNewMembers(
-      session,
-      { ...targetGroup, members: added },
-      { isNew, at: writeOptions.at },
-    );
+    await storeNewMembers(session, { ...targetGroup, members: added }, { isNew, at, date });
     const returning = targetGroup.members.filter(
       (each) => each.left !== undefined && pending.some(({ name }) => isSameName(name, each.name)),
     );
     for (const { id: member } of returning) {
-      await writeMembership(session, { group: targetGroup.id, member, at: writeOptions.at }, null);
+      await writeMembership(session, { group: targetGroup.id, member, at, date }, null);
     }
     return success(
       toSummary(targetGroup.name, formatJoinMessage(targetGroup, { added, returning, isNew })),
@@ -78,16 +80,34 @@ export function addPeople(
   });
 }
 
+/** Rejects a name that differs only in case from the group's or a member's, because it may be another identifier. */
+function checkExactNames(
+  { name, members }: GroupWithMembers,
+  groupName: string,
+  memberNames: readonly string[],
+): OperationResult<never> | undefined {
+  const isNearMatch = (text: string) =>
+    members.some((each) => isSameName(each.name, text)) &&
+    members.every((each) => each.name.normalize() !== text);
+  const text = name === groupName ? memberNames.find(isNearMatch) : groupName;
+  if (text === undefined) return undefined;
+  return apiFailure(
+    "name_taken",
+    `${quoteInput(text)} differs from an existing name only in case or width: choose another name`,
+    text,
+  );
+}
+
 /** Stores new members. Additions to an existing group are recorded, so that `undo` can reverse them. */
 async function storeNewMembers(
   session: Session,
   group: Group,
-  { isNew, at }: { readonly isNew: boolean; readonly at: string },
+  { isNew, at, date }: { readonly isNew: boolean; readonly at: string; readonly date: string },
 ): Promise<void> {
   const outcome = await declareGroups(withinTransaction(session), [group]);
   if (!outcome.ok) throw new Error(`${outcome.error.code} of a new member`);
   for (const { id: member } of isNew ? [] : group.members) {
-    await writeAddition(session, { group: group.id, member, at });
+    await writeAddition(session, { group: group.id, member, at, date });
   }
 }
 
@@ -137,12 +157,12 @@ export function leave(
   { group: groupInput, member, date }: LeaveInput,
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
-  return runWrite(database, "append", writeOptions, async (session, onGuess) => {
-    const group = await findGroup(session, groupInput, onGuess);
+  return runWrite(database, "append", writeOptions, async (session, matching) => {
+    const group = await findGroup(session, groupInput, matching);
     if (!group.ok) return group;
     const { id, name, members: candidates } = group.value;
     await session.query("select lock_group($1::uuid)", [id]);
-    const match = findName(member, { candidates, scope: name, onGuess });
+    const match = findName(member, { candidates, scope: name, ...matching });
     if (!match.ok) return match;
     const { value: person } = match;
     if (person.left !== undefined)
@@ -205,14 +225,14 @@ export function rename(
   { group: groupInput, member, to }: RenameInput,
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
-  return runWrite(database, "owner", writeOptions, async (session, onGuess) => {
+  return runWrite(database, "owner", writeOptions, async (session, matching) => {
     const name = parseName(to);
     if (!name.ok) return name;
-    const group = await findGroup(session, groupInput, onGuess);
+    const group = await findGroup(session, groupInput, matching);
     if (!group.ok) return group;
     const context = await lockGroupForWrite(session, group.value, {
       writeOptions,
-      onGuess,
+      matching,
     });
     const { name: groupName } = group.value;
     if (member === undefined) {

@@ -2,6 +2,7 @@ import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { success } from "@receipts/formats/result.ts";
+import { getAmbiguousReadings } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
@@ -18,14 +19,14 @@ import { chooseRefundSplit } from "./refund-split.ts";
  *     Asha,Jonas          the same for each
  *     Asha=70,Jonas       70.00, and members without an amount share the rest
  *     Asha=+5,Jonas       5.00 more than the others; =-5 is less
- *     Asha=2x,Jonas       two shares and one
+ *     Asha=2x,Jonas       two shares and one; =0.5x is half a share
  *     Asha=60%,Jonas=40%  per cent
  */
 type Portion = { readonly member: NamedEntity; readonly part: PortionValue | undefined };
 
 type PortionValue =
   | { readonly kind: "amount" | "adjustment"; readonly minor: bigint }
-  | { readonly kind: "shares"; readonly weight: bigint }
+  | { readonly kind: "shares"; readonly digits: bigint; readonly decimals: number }
   | { readonly kind: "percent"; readonly percent: string };
 
 /** Finds a member by the name that the user typed. */
@@ -103,9 +104,14 @@ function toPaidAmount(part: PortionValue | undefined): bigint | "invalid" | unde
 }
 
 function splitByShares(portions: readonly Portion[]): OperationResult<Split> {
+  // Weights are integers, so 0.5x and 1x are stored as 5 and 10.
+  const scale = Math.max(
+    ...portions.map(({ part }) => (part?.kind === "shares" ? part.decimals : 0)),
+  );
   const shares = portions.map(({ member, part }) => {
     if (part !== undefined && part.kind !== "shares") return undefined;
-    return { member: member.id, weight: part?.weight ?? 1n };
+    const { digits, decimals } = part ?? { digits: 1n, decimals: 0 };
+    return { member: member.id, weight: digits * 10n ** BigInt(scale - decimals) };
   });
   const validShares = shares.filter((share) => share !== undefined);
   if (validShares.length < shares.length) return mixedSplitFailure("shares", "Asha=2x,Jonas");
@@ -217,8 +223,20 @@ function parsePortion(
 
 function parsePortionValue(input: string, currency: string): OperationResult<PortionValue> {
   const text = input.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
-  const [, weight] = /^(\d{1,9})\s*[x×]$/i.exec(text) ?? [];
-  if (weight !== undefined) return success({ kind: "shares", weight: BigInt(weight) });
+  const [, number, whole, fraction = ""] =
+    /^((\d{0,9})(?:[.,](\d{1,6}))?)\s*[x×]$/i.exec(text) ?? [];
+  if (number) {
+    if (getAmbiguousReadings(number) !== undefined)
+      return apiFailure(
+        "part",
+        `${quoteInput(text)} is ambiguous: write ${whole}.${fraction}0x or ${whole}${fraction}x`,
+      );
+    return success({
+      kind: "shares",
+      digits: BigInt(`${whole}${fraction}`),
+      decimals: fraction.length,
+    });
+  }
   const [, percent] = /^(\d{1,3}(?:[.,]\d{1,6})?)\s*%$/.exec(text) ?? [];
   if (percent !== undefined)
     return success({ kind: "percent", percent: percent.replace(",", ".") });
@@ -239,7 +257,7 @@ function parsePortionValue(input: string, currency: string): OperationResult<Por
   const forms = joinWithAnd([
     "an amount (12.34)",
     "an adjustment (+5)",
-    "shares (2x)",
+    "shares (2x or 0.5x)",
     "a percentage (60%)",
   ]);
   return apiFailure("part", `${quoteInput(text)} is not a valid split: the forms are ${forms}`);

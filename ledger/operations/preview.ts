@@ -12,7 +12,7 @@ import {
   reusedSeedFailure,
   writeCallResult,
 } from "./call-records.ts";
-import type { GuessListener } from "./find-name.ts";
+import type { NameMatching, NameRule } from "./find-name.ts";
 import { isTimestamp } from "./timestamps.ts";
 
 /** Wraps a preview's result as a failure, because `tryTransaction` rolls back only when its callback returns a failure. */
@@ -20,18 +20,24 @@ type PreviewRollback = { readonly code: "previewed"; readonly writeResult: Write
 
 type WriteCallback = (
   session: Session,
-  onGuess: GuessListener | undefined,
+  matching: NameMatching,
 ) => Promise<OperationResult<WriteSummary>>;
 
-/** The result of a write without `guesses`, the list of misspelled names that were replaced by the closest match. */
+/** The result of a write without `guesses`, the names that were completed or corrected. */
 export type WriteSummary = Omit<WriteResult, "guesses">;
 
-/** The options of a write. The library adds `call`. Commands do not, because each of them has a random seed. */
-export type CallOptions = WriteOptions & { readonly call?: Call };
+/** The options of a write. */
+export type CallOptions = WriteOptions & {
+  /** Set by the library. A command is never retried, because it has a random seed. */
+  readonly call?: Call;
+  readonly nameRule?: NameRule;
+  /** The user's local date. Set by commands, whose `at` is in UTC. */
+  readonly localDay?: string | undefined;
+};
 
 /**
- * Runs a write in one transaction, and adds to its result the misspelled names that were replaced by the closest
- * match. In preview mode, the transaction is rolled back. A retried library call returns its first result.
+ * Runs a write in one transaction, and adds to its result the names that were completed or corrected.
+ * In preview mode, the transaction is rolled back. A retried library call returns its first result.
  */
 export async function runWrite(
   database: Database,
@@ -39,7 +45,7 @@ export async function runWrite(
   options: CallOptions,
   work: WriteCallback,
 ): Promise<OperationResult<WriteResult>> {
-  const { at, seed, preview = false, guess = false } = options;
+  const { at, seed, preview = false } = options;
   if (!isTimestamp(at)) {
     return apiFailure(
       "shape",
@@ -64,7 +70,7 @@ export async function runWrite(
     async (session) => {
       const firstResult = call && (await readCallResult(session, call));
       if (firstResult !== undefined) return firstResult;
-      const written = await collectGuesses(session, guess, work);
+      const written = await collectGuesses(session, options, work);
       if (!written.ok) return written;
       if (preview) return failure({ code: "previewed", writeResult: written.value });
       if (call === undefined) return written;
@@ -84,12 +90,12 @@ export async function runWrite(
 
 async function collectGuesses(
   session: Session,
-  guess: boolean,
+  { guess, nameRule }: CallOptions,
   work: WriteCallback,
 ): Promise<OperationResult<WriteResult>> {
   const guesses = new Map<string, string>();
-  const onGuess = guess ? (typed: string, name: string) => guesses.set(typed, name) : undefined;
-  const summary = await work(session, onGuess);
+  const onGuess = (typed: string, name: string) => guesses.set(typed, name);
+  const summary = await work(session, { rule: nameRule, guess, onGuess });
   if (!summary.ok) return summary;
   return success({
     ...summary.value,

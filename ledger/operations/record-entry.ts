@@ -16,7 +16,7 @@ import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import type { Database, Session } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
 import type { WriteOptions, WriteResult } from "../types.ts";
-import type { GuessListener } from "./find-name.ts";
+import type { NameMatching } from "./find-name.ts";
 import { findName } from "./find-name.ts";
 import type { GroupWithMembers } from "./groups.ts";
 import { findGroup, readGroupCurrencies } from "./groups.ts";
@@ -34,6 +34,7 @@ export type WriteContext = {
   readonly session: Session;
   readonly group: GroupWithMembers;
   readonly writeOptions: CallOptions;
+  readonly matching: NameMatching | undefined;
   readonly findMember: MemberFinder;
   /**
    * Returns the common event fields. `purpose` distinguishes the events of one seed, so no two functions may use the
@@ -61,12 +62,12 @@ export function recordEntry(
   writeOptions: WriteOptions & { readonly force?: boolean },
   buildEvents: EventBuilder,
 ): Promise<OperationResult<WriteResult>> {
-  return runWrite(database, "append", writeOptions, async (session, onGuess) => {
-    const groupResult = await findGroup(session, group, onGuess);
+  return runWrite(database, "append", writeOptions, async (session, matching) => {
+    const groupResult = await findGroup(session, group, matching);
     if (!groupResult.ok) return groupResult;
     const context = await lockGroupForWrite(session, groupResult.value, {
       writeOptions,
-      onGuess,
+      matching,
     });
     const parseWarnings: string[] = [];
     const currencies = await readGroupCurrencies(session, groupResult.value.id);
@@ -103,8 +104,8 @@ export async function lockGroupForWrite(
   group: GroupWithMembers,
   {
     writeOptions,
-    onGuess,
-  }: { readonly writeOptions: WriteOptions; readonly onGuess?: GuessListener | undefined },
+    matching,
+  }: { readonly writeOptions: WriteOptions; readonly matching?: NameMatching | undefined },
 ): Promise<WriteContext> {
   await session.query("select lock_group($1::uuid)", [group.id]);
   const now = new Date(writeOptions.at).toISOString();
@@ -114,7 +115,8 @@ export async function lockGroupForWrite(
     session,
     group,
     writeOptions,
-    findMember: (input) => findName(input, { candidates, scope: group.name, onGuess }),
+    matching,
+    findMember: (input) => findName(input, { candidates, scope: group.name, ...matching }),
     createEventHeader: async (purpose) => ({
       id: await newId(`event ${purpose}`),
       at: now,

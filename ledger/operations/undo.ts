@@ -30,12 +30,12 @@ export async function undoCommandOrEntry(
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
   const tryUndo = (mode: TransactionMode) =>
-    runWrite(database, mode, writeOptions, async (session, onGuess) => {
-      const group = await findGroup(session, selector.group, onGuess);
+    runWrite(database, mode, writeOptions, async (session, matching) => {
+      const group = await findGroup(session, selector.group, matching);
       if (!group.ok) return group;
       const context = await lockGroupForWrite(session, group.value, {
         writeOptions,
-        onGuess,
+        matching,
       });
       return undoInTransaction(context, selector.entry, mode);
     });

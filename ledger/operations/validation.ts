@@ -6,6 +6,7 @@ import { apiFailure } from "../api/result.ts";
 import { getEventMembers } from "../delivery/event.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { GroupWithMembers } from "./groups.ts";
+import type { MembershipGap } from "./membership.ts";
 
 /** The journals of one write, with the group's balances after it. */
 type WriteSnapshot = Pick<SnapshotGroup, "journals" | "balances">;
@@ -47,6 +48,20 @@ export function getFormerMemberWarnings(
     return [
       `${formerMember.name} left ${group.name} on ${formerMember.left}, but their balance changes ${change}`,
     ];
+  });
+}
+
+/** Describes each of an expense's sharers who was added after its date. */
+export function describeLateArrivals(
+  { name: group, members: sharers }: GroupWithMembers,
+  gaps: readonly MembershipGap[],
+  date: string,
+): readonly string[] {
+  return sharers.flatMap(({ id, name }) => {
+    const gap = gaps.find(
+      ({ member, left, added }) => member === id && left <= date && date < added,
+    );
+    return gap === undefined ? [] : [`${name} was added to ${group} on ${gap.added}`];
   });
 }
 

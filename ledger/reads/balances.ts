@@ -12,12 +12,12 @@ const currentBalancesQuery = `
  * also disappears from past balances.
  */
 const pastBalancesQuery = `
-  select p.group_id, p.member_id, p.currency, sum(p.amount_minor) as amount
+  select j.group_id, p.member_id, p.currency, sum(p.amount_minor) as amount
   from postings as p
   join journals as j using (journal_id)
   where ($1::text is null or j.event_date <= $1::text collate "C")
     and ($2::timestamptz is null or j.recorded_at <= $2::timestamptz)
-  group by p.group_id, p.member_id, p.currency`;
+  group by j.group_id, p.member_id, p.currency`;
 
 /** Time limits for reading balances. Null means no limit. */
 export type BalanceCutoff = {
@@ -37,6 +37,8 @@ export async function readBalances(
   groupId?: string,
 ): Promise<Balances> {
   const source = asOf === null && recordedUntil === null ? currentBalancesQuery : pastBalancesQuery;
+  // Two statements, because a prepared plan for both cases could not use the indexes on the group.
+  const filter = groupId === undefined ? "$3::uuid is null" : "b.group_id = $3::uuid";
   const rows = await database.transaction("snapshot", (session) =>
     session.query(
       `
@@ -46,7 +48,7 @@ export async function readBalances(
       from (${source}) as b
       left join groups as g using (group_id)
       left join members as m using (group_id, member_id)
-      where $3::uuid is null or b.group_id = $3::uuid
+      where ${filter}
       order by b.group_id, b.currency collate "C", b.member_id`,
       [asOf, recordedUntil, groupId ?? null],
     ),

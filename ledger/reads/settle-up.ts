@@ -128,7 +128,7 @@ function settleSubset(subset: readonly MemberBalance[]): SettlementSubset {
     const creditor = remaining.find(({ minor }) => minor > 0n);
     if (debtor === undefined || creditor === undefined)
       return { members: subset.map(({ member }) => member), payments };
-    const minor = -debtor.minor < creditor.minor ? -debtor.minor : creditor.minor;
+    const minor = debtor.minor + creditor.minor > 0n ? -debtor.minor : creditor.minor;
     payments.push({ from: debtor.member, to: creditor.member, minor });
     debtor.minor += minor;
     creditor.minor -= minor;

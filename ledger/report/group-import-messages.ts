@@ -75,6 +75,9 @@ export function formatImportSummary(
   const status = dropMissing ? "reversed" : "still counted; pass --drop-missing to reverse it";
   return [
     `${group.name}: ${counts.join(", ")}`,
+    ...(imported.file.sheet !== undefined && added > 0
+      ? [`new entries are split equally among the members of ${group.name}`]
+      : []),
     ...(isNewGroup ? [`${group.name} is a new group`] : []),
     ...(isNewGroup ? [] : joiningNames.map((name) => `${name} is new in ${group.name}`)),
     ...corrected.map((change) => formatCorrection(change, imported.members)),

@@ -1,16 +1,23 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { type CurrencySums, matchesStatedTotal } from "../exchange/column-sums.ts";
 import type { EntryContent } from "../exchange/entry-content.ts";
-import type { BillProblem, ImportProblem, RowProblem } from "../exchange/import-problem.ts";
+import type {
+  BillProblem,
+  ImportNote,
+  ImportProblem,
+  RowProblem,
+} from "../exchange/import-problem.ts";
 import type { ParsedExport } from "../exchange/read-splitwise.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { formatMoney } from "./problem-messages.ts";
 
 const knownFormats = `evenly reads the CSV exports of Splitwise, Spliit, Spliit Cloud, Tricount (in English), Settle Up (in English),
-Cospend and IHateMoney (bills), and its own tables. For any other app, write a table with a column for each of
-at least two people, which holds what they paid minus their share:
+Cospend and IHateMoney (bills), its own tables, and sheets with the columns Date, Description, Amount and Payer.
+For unequal splits, write a table with a column for each of at least two people,
+which holds what they paid minus their share:
   Date,Description,Category,Cost,Currency,Ann,Bea
   2026-10-03,Dinner,Food,30.00,EUR,15.00,-15.00
   2026-10-04,Bea paid Ann,Payment,15.00,EUR,-15.00,15.00`;
@@ -42,6 +49,14 @@ export function formatImportProblem(file: string, problem: ImportProblem): strin
       return `${file}: the file has no rows below its header: export it again`;
     case "no_currency":
       return `${file}: the file does not name the group's currency: pass its code, such as --currency EUR`;
+    case "negative_sheet":
+      return `${file}: most amounts are negative, which would make them refunds: write expenses as positive amounts`;
+    case "single_payer":
+      return `${file}: the sheet names only one person: add the people who share its expenses with \`evenly group add\`, and import it again`;
+    case "many_payers":
+      return `${file}: the sheet has more than ${problem.max} payers: check its payer column, or split the file`;
+    case "unknown_payers":
+      return `${file}: the group has no member ${formatNames(problem.names)}: name one payer per row, add members with \`evenly group add\`, or pass --as "NAME IN THE FILE=MEMBER"`;
     case "other_currency":
       return `${file}: the file names its currencies, and ${problem.currency} is not one of them: remove --currency`;
     case "comma_in_name":
@@ -64,11 +79,31 @@ function formatNames(names: readonly string[]): string {
 
 /** Reports the reasons that the imported balances may differ from those in the app. */
 export function formatReaderNotes(file: string, { notes = [] }: ParsedExport): readonly string[] {
-  return notes.map((note) =>
-    note.code === "assumed_weights"
-      ? `${file}: warning: assumed the weight 1 for ${formatNames(note.names)}, who never paid. If that is wrong: ${weightFix}`
-      : `${file}: warning: the file has no exchange rates, so balances are kept per currency, while the app converts them`,
-  );
+  return notes.map((note) => `${file}: ${formatNote(note)}`);
+}
+
+function formatNote(note: ImportNote): string {
+  switch (note.code) {
+    case "assumed_weights":
+      return `warning: assumed the weight 1 for ${formatNames(note.names)}, who never paid. If that is wrong: ${weightFix}`;
+    case "not_converted":
+      return "warning: the file has no exchange rates, so balances are kept per currency, while the app converts them";
+    case "skipped_total":
+      return `row ${note.row}: skipped the total`;
+    case "possible_repayment":
+      return `row ${note.row}: warning: this row is split as an expense. If it is a repayment, delete its entry and use \`evenly pay\``;
+  }
+}
+
+/** Warns that a plain sheet was split among its payers, because no group lists the members. */
+export function formatPayersWarning(
+  file: string,
+  { sheet, people }: ParsedExport,
+): readonly string[] {
+  if (sheet === undefined) return [];
+  return [
+    `${file}: warning: split equally among the payers: ${formatNames(people)}. If others share the costs, undo the import, add them with \`evenly group add\`, and import again`,
+  ];
 }
 
 /**
@@ -145,11 +180,15 @@ function formatRowProblem(problem: RowProblem): string {
     case "cells":
       return `${problem.found} cells, but the header has ${problem.expected}`;
     case "date":
+      if ([" ", "/", ""].some((mark) => normalizeDate(`${problem.text}${mark}2000`, "day")))
+        return `${quoteInput(problem.text)} has no year: format the dates as 2026-10-03, and save the file again`;
       return `${quoteInput(problem.text)} is not a date: use the format 2026-10-03`;
     case "date_unclear":
       return `${quoteInput(problem.text)} is an ambiguous date: pass --dates day-first or --dates month-first`;
     case "currency":
       return `${quoteInput(problem.text)} is not an ISO 4217 currency: use a code such as EUR`;
+    case "sheet_currency":
+      return `${quoteInput(problem.text)} does not identify one currency: use one code, such as EUR`;
     case "former_currency":
       return `${problem.currency} was withdrawn in ${problem.withdrawnOn}, before that date: correct the date or the currency`;
     case "amount":

@@ -21,7 +21,7 @@ export function formatLedgerProblem(problem: RecordProblem | ParkReason): string
     case "not_there":
       return `${problem.subject} is not recorded`;
     case "other_group":
-      return `${problem.subject} belongs to group ${problem.group}`;
+      return `${problem.subject} belongs to another group`;
     case "told_differently":
       return `event ${problem.event} was already recorded with ${problem.field} = ${problem.stored}, but now it is ${problem.offered}`;
     case "conflict":

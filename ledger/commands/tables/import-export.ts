@@ -66,7 +66,8 @@ With --own, --data or --database, rows are added to the group and unchanged rows
 A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.`,
   notes: `
 Reads the exports of Splitwise, Spliit, Spliit Cloud, Tricount, Settle Up,
-Cospend and IHateMoney. Without a ledger, prints events for \`evenly apply\`.`,
+Cospend and IHateMoney, and sheets with Date, Description, Amount and Payer.
+Without a ledger, prints events for \`evenly apply\`.`,
   exitCodes:
     "0 success; 1 the result does not reconcile with the file's Total balance row; 2 could not run",
   commonFlags: ["group", "own", "data", "database", "as", "changed"],
