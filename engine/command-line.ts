@@ -258,7 +258,7 @@ export const auditEntry = {
     "check every file of a published copy against its digest, and its figures against the outputs",
   examples: ["https://example.org/", "public --rerun"],
   details: `
-A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program.`,
+A rerun is incomplete if nothing was rerun, an input is withheld, or this machine lacks a program or library.`,
   exitCodes: "0 clean; 1 problems were found; 2 the audit could not run or is incomplete",
   operands: { place: { valueName: "location", description: "the directory or URL of the copy" } },
   flags: {

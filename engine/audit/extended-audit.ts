@@ -4,7 +4,6 @@ import path from "node:path";
 import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   decodeManifest,
-  isInexact,
   isWithheld,
   type Manifest,
   type Run,
@@ -210,8 +209,8 @@ async function auditRerun(
     // Encoding keeps the directory of `a/b` out of that of `a`.
     const directory = path.join(scratch, "sources", encodeURIComponent(run.id));
     const means = { program: programs.get(run), directory, requirements };
-    const { isExecuted, problems } = await rerunPublished(copy, run, means);
-    log(`${formatOutcome(run, problems).padEnd(8)} ${run.id}`);
+    const { isExecuted, problems, isClose = false } = await rerunPublished(copy, run, means);
+    log(`${formatOutcome(problems, isClose).padEnd(8)} ${run.id}`);
     return {
       ...noFindings,
       problems: problems.map((each) => withToolChanges(each, run)),
@@ -223,8 +222,8 @@ async function auditRerun(
   }
 }
 
-function formatOutcome(run: Run, problems: readonly Problem[]): string {
-  if (problems.length === 0) return isInexact(run) ? "close" : "same";
+function formatOutcome(problems: readonly Problem[], isClose: boolean): string {
+  if (problems.length === 0) return isClose ? "close" : "same";
   return statusOf(problems) === 1 ? "NOT SAME" : "unknown";
 }
 
@@ -234,7 +233,7 @@ function findRerunShortfall({ reran, unavailable }: RunFindings): readonly Probl
   const cause =
     unavailable === 0
       ? "No run could be repeated from this copy."
-      : `This machine lacks a program or another requirement of ${formatCount(unavailable, "run")}. Install what "Not checked" names.`;
+      : `This machine lacks a program, a library or another requirement of ${formatCount(unavailable, "run")}. Install what "Not checked" names.`;
   return [createProblem("could not check", "--rerun", `${cause} ${partialAdvice}`)];
 }
 

@@ -12,11 +12,13 @@ import { withRequirements } from "../runs/execution/executor.ts";
 import { defaultSettings } from "../runs/execution/settings.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
 import type { Program } from "../runs/programs/program.ts";
-import type { Requirements } from "../runs/requirements.ts";
+import { type Requirements, UnavailableError } from "../runs/requirements.ts";
+import { findMissingSoftware, listErrorLines, readSoftware } from "./missing-software.ts";
 import { createProblem, getArtifactName, readPublished, writeInto } from "./published-copy.ts";
 import type { Problem, PublishedCopy } from "./standalone/index.ts";
 
 const shownPointersMax = 5;
+const shownErrorLinesMax = 3;
 
 type RerunContext = {
   readonly program: Program;
@@ -25,7 +27,12 @@ type RerunContext = {
 };
 
 /** The result of rerunning one run. `isExecuted` is false if its inputs could not be read. */
-type PublishedRerun = { readonly isExecuted: boolean; readonly problems: readonly Problem[] };
+type PublishedRerun = {
+  readonly isExecuted: boolean;
+  readonly problems: readonly Problem[];
+  /** Whether an output was normalized, or matched without having the same bytes. */
+  readonly isClose?: boolean;
+};
 
 /** Returns the reason why no reader can repeat a run whose inputs are published, if there is one. */
 export function findUnpublishedRequirement(run: Run): string | undefined {
@@ -59,7 +66,7 @@ export async function rerunPublished(
   const execution = await withRequirements(requirements, run, (environment) =>
     execute(run, program, { ...settings, environment }),
   );
-  return { isExecuted: true, problems: await compareWithPublished(copy, run, execution) };
+  return { isExecuted: true, ...(await compareWithPublished(copy, run, execution)) };
 }
 
 /**
@@ -70,7 +77,7 @@ async function compareWithPublished(
   copy: PublishedCopy,
   run: Run,
   execution: Execution,
-): Promise<readonly Problem[]> {
+): Promise<Omit<PublishedRerun, "isExecuted">> {
   const published = new Map<string, Buffer>();
   const unreadable: Problem[] = [];
   for (const { file, digest } of listPublicOutputs(run)) {
@@ -85,7 +92,18 @@ async function compareWithPublished(
   );
   const expected = withDigests(run, { ...execution, products: published, stdout, stderr });
   const changed = findChangedOutputs(expected, withAcceptedIfClose(run, execution, published));
-  return [
+  // A command that stops early leaves only the start of an output. Any other difference is a finding.
+  const isCutShort = changed.every(
+    ({ file, bytes }) =>
+      file === "stderr.txt" ||
+      (published.get(file) ?? bytes).subarray(0, bytes.length).equals(bytes),
+  );
+  if (execution.exitCode !== run.exitCode && isCutShort) {
+    const missing = findMissingSoftware(await readSoftware(copy, run.id), execution);
+    if (missing !== undefined)
+      throw new UnavailableError(`this machine lacks ${missing.name} (${missing.line})`);
+  }
+  const problems = [
     ...findFailures(run, execution).map((finding) => describeFailure(run, finding, execution)),
     ...unreadable,
     ...changed.flatMap(({ file, bytes }) => {
@@ -93,6 +111,8 @@ async function compareWithPublished(
       return before === undefined ? [] : describeDifference(run, file, [before, bytes]);
     }),
   ];
+  const differs = findChangedOutputs(expected, execution).some(({ file }) => published.has(file));
+  return { problems, isClose: differs || (run.normalize ?? []).length > 0 };
 }
 
 function describeFailure(
@@ -103,8 +123,9 @@ function describeFailure(
   const createRunProblem = (text: string) =>
     createProblem("other result", run.id, `${run.id} ${text}.`);
   if (part === "exit") {
+    const error = listErrorLines(execution.stderr).slice(-shownErrorLinesMax).join(" | ");
     return createRunProblem(
-      `exited with code ${execution.exitCode} when rerun; the manifest expects ${run.exitCode}`,
+      `exited with code ${execution.exitCode} when rerun; the manifest expects ${run.exitCode}${error && `. Its error output ends with: ${error}`}`,
     );
   }
   if (part !== "product") return createRunProblem(`${message} when rerun`);

@@ -27,8 +27,14 @@ export function createExecutionReport(
     runs: after.runs.flatMap(({ id }) => {
       const execution = executions.get(id);
       if (execution === undefined) return [];
-      const { exitCode, usage } = execution;
-      return { id, exitCode, ...usage, peakMemoryBytes: usage.peakMemoryBytes ?? null };
+      const { exitCode, usage, software } = execution;
+      return {
+        id,
+        exitCode,
+        ...usage,
+        peakMemoryBytes: usage.peakMemoryBytes ?? null,
+        ...(software && { software }),
+      };
     }),
     notRun: after.runs.flatMap(({ id }) => {
       const reason = unavailable.get(id)?.reason;

@@ -3,7 +3,7 @@ import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import {
   encodeSandboxes,
-  type Sandbox,
+  type RunEnvironment,
   sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
@@ -86,8 +86,7 @@ export async function saveShard(
     runs,
   };
   write.set(shardName, Buffer.from(`${JSON.stringify(shard, null, 2)}\n`));
-  const sandboxes = [...executions].map(([id, { sandbox }]) => [id, sandbox] as const);
-  write.set(sandboxesFileName, Buffer.from(encodeSandboxes(sandboxes)));
+  write.set(sandboxesFileName, Buffer.from(encodeSandboxes(executions)));
   const directory = { base: folder, record: path.join(folder, ".owned-shard") };
   changeFiles(
     { ...directory, mayRestore: (_, isWritten) => isWritten, adoptsIdentical: true },
@@ -121,7 +120,7 @@ export async function joinShards(
 type SavedRun = {
   readonly run: ShardRun;
   readonly directory: string;
-  readonly sandbox: Sandbox | undefined;
+  readonly environment: RunEnvironment | undefined;
 };
 type SavedRuns = ReadonlyMap<string, SavedRun>;
 
@@ -157,7 +156,7 @@ async function readShards(directory: string, manifest: string): Promise<SavedRun
       saved.set(run.id, {
         run,
         directory: path.join(shardDirectory, "runs", run.id),
-        sandbox: sandboxes.get(run.id),
+        environment: sandboxes.get(run.id),
       });
     }
   }
@@ -208,7 +207,7 @@ async function readExecution(
     undeclared,
     materials,
     products,
-    sandbox: savedRun.sandbox,
+    ...savedRun.environment,
     stdout: await read("stdout.txt"),
     stderr: await read("stderr.txt"),
     usage,

@@ -57,9 +57,7 @@ async function collectResults(event: PullRequest): Promise<PullRequestResults> {
     commit: event.headCommit,
     projectPath: getProjectPathInRepository(),
     runs: withoutErrorOutput(readLastReport(), manifest),
-    sandbox: formatSandboxLines(
-      new Map([...readSandboxes()].map(([id, sandbox]) => [id, { sandbox }])),
-    ),
+    sandbox: formatSandboxLines(readSandboxes()),
   };
   try {
     const changes = collectAcceptedChanges(findBaseCommit(event), manifest);

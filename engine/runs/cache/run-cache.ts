@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { sandboxSchema } from "@receipts/formats/engine/sandboxes.ts";
+import { sandboxSchema, softwareSchema } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { sha256 } from "../../bytes.ts";
 import { readReportFile, writeReportFile } from "../../ownership/run-files.ts";
@@ -35,6 +35,7 @@ const entrySchema = storedExecutionSchema.extend({
     .strictObject({ machine: z.string(), project: z.array(z.string()), state: z.string() })
     .optional(),
   sandbox: sandboxSchema.optional(),
+  software: softwareSchema.optional(),
   /** The digests of the outputs, by their name below `artifacts/<id>/`. */
   files: z.record(z.string(), z.string()),
 });
@@ -49,7 +50,7 @@ const cacheSchema = z.strictObject({
 });
 
 /** Increase it when footprints start to cover more, so that older ones are no longer trusted. */
-const footprintVersion = 2;
+const footprintVersion = 3;
 
 type CacheEntry = z.infer<typeof entrySchema>;
 
@@ -87,9 +88,9 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       try {
         const materials = readInputs();
         if (entry.key !== computeKey(run, materials, programs)) return undefined;
-        const { exitCode, sandbox, undeclared, usage } = entry;
+        const { exitCode, sandbox, software, undeclared, usage } = entry;
         const outputs = readStoredOutputs(run, entry);
-        const execution = { ...outputs, exitCode, sandbox, undeclared, usage, materials };
+        const execution = { ...outputs, exitCode, sandbox, software, undeclared, usage, materials };
         return { run, execution, isReused: true };
       } catch {
         // An input, a variable or a stored output is missing or changed. Executing the run reports or repairs that.
@@ -97,11 +98,11 @@ export function openRunCache(programs: ProgramSet, graph: RunGraph): RunCache {
       }
     },
     set(run, execution) {
-      const { exitCode, sandbox, undeclared, materials, usage, footprint } = execution;
+      const { exitCode, sandbox, software, undeclared, materials, usage, footprint } = execution;
       const key = computeKey(run, materials, programs);
       const digests = [...getOutputFiles(execution)].map(([name, bytes]) => [name, sha256(bytes)]);
       const files = Object.fromEntries(digests);
-      const entry: CacheEntry = { key, exitCode, sandbox, undeclared, files, usage };
+      const entry: CacheEntry = { key, exitCode, sandbox, software, undeclared, files, usage };
       entries.set(run.id, entry);
       fresh.add(run.id);
       if (footprint === undefined) return;

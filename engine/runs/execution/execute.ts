@@ -21,6 +21,7 @@ import { defaultSettings, type ExecutionSettings } from "./settings.ts";
 import type { PathUses } from "./tracing/access-times.ts";
 import { readAccesses } from "./tracing/accesses.ts";
 import type { TracedAccesses } from "./tracing/footprint.ts";
+import { listSoftware } from "./tracing/software.ts";
 import { createWorkspace, type WorkspaceLayout } from "./workspace.ts";
 import { collectWrittenFiles, type WrittenFiles } from "./written-files.ts";
 
@@ -71,6 +72,7 @@ export async function execute(
     usage,
     sandbox,
     traced,
+    software: listSoftware(traced),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
+import type { Sandbox, Software } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { sha256 } from "../../bytes.ts";
 import { getContentDigest, type InputContent } from "../inputs/content.ts";
@@ -22,6 +22,8 @@ export type Execution = RunOutputs &
     readonly materials: ReadonlyMap<string, InputContent>;
     /** Undefined if the execution comes from a shard that does not record it. */
     readonly sandbox?: Sandbox | undefined;
+    /** Undefined if the command was not traced. */
+    readonly software?: Software | undefined;
     /** The declared outputs before normalization. A cached execution does not have them. */
     readonly rawProducts?: ReadonlyMap<string, Buffer>;
     readonly traced?: TracedAccesses;

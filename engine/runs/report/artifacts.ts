@@ -57,7 +57,7 @@ export function replaceArtifacts(rerun: RerunResult): void {
 /** Records the verdict and the sandbox of each run of a rerun. Other runs keep their entries. */
 export function writeReports({ report, before, executions }: RerunResult): void {
   writeVerdicts(report.runs, before);
-  const sandboxes = report.runs.map(({ id }) => [id, executions.get(id)?.sandbox] as const);
+  const sandboxes = report.runs.map(({ id }) => [id, executions.get(id)] as const);
   writeReportFile(sandboxesFileName, encodeSandboxes(new Map([...readSandboxes(), ...sandboxes])));
 }
 

@@ -1,5 +1,6 @@
 import {
-  decodeSandboxes,
+  decodeEnvironments,
+  type RunEnvironment,
   type Sandbox,
   sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
@@ -37,7 +38,9 @@ export function formatSandboxLines(executions: Executions): readonly string[] {
   return [...lines, `Without bubblewrap${cause}, a run can read undeclared files unnoticed.`];
 }
 
-/** Returns the sandboxes that the artifacts directory, or a shard's directory, records. */
-export function readSandboxes(directory = getArtifactsStore().base): ReadonlyMap<string, Sandbox> {
-  return decodeSandboxes(readInside(directory, sandboxesFileName)?.toString());
+/** Returns the sandboxes and software that the artifacts directory, or a shard's directory, records. */
+export function readSandboxes(
+  directory = getArtifactsStore().base,
+): ReadonlyMap<string, RunEnvironment> {
+  return decodeEnvironments(readInside(directory, sandboxesFileName)?.toString());
 }

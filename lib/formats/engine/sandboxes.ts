@@ -11,6 +11,8 @@ export const sandboxSchema = z.enum(["bubblewrap+node", "bubblewrap", "node", "n
 export const softwareSchema = z.strictObject({
   programs: z.array(z.string()),
   libraries: z.array(z.string()),
+  /** Those that the dynamic linker loaded, such as `libz`. */
+  sharedLibraries: z.array(z.string()),
 });
 
 export type Software = z.infer<typeof softwareSchema>;
@@ -25,6 +27,11 @@ export const sandboxesSchema = z.strictObject({
 
 export type Sandbox = z.infer<typeof sandboxSchema>;
 
+export type RunEnvironment = {
+  readonly sandbox?: Sandbox | undefined;
+  readonly software?: Software | undefined;
+};
+
 /**
  * The document's file name. It is stored beside `rerun.json`, and in the output of each shard of a build that is split
  * across machines.
@@ -33,10 +40,12 @@ export const sandboxesFileName = "sandboxes.json";
 
 /** Encodes the sandboxes in the order of their run IDs. Leaves out a run whose sandbox is not known. */
 export function encodeSandboxes(
-  sandboxes: Iterable<readonly [string, Sandbox | undefined]>,
+  sandboxes: Iterable<readonly [string, RunEnvironment | undefined]>,
 ): string {
   const sorted = [...sandboxes].sort(([left], [right]) => (left < right ? -1 : 1));
-  const runs = sorted.flatMap(([id, sandbox]) => (sandbox === undefined ? [] : [{ id, sandbox }]));
+  const runs = sorted.flatMap(([id, { sandbox, software } = {}]) =>
+    sandbox === undefined ? [] : [{ id, sandbox, ...(software && { software }) }],
+  );
   return encodeWith(sandboxesSchema, { schema: "receipts.sandboxes/1", runs });
 }
 
@@ -53,6 +62,11 @@ export function decodeSoftware(
   text: string | undefined,
 ): ReadonlyMap<string, Software | undefined> {
   return new Map(decodeRuns(text).map(({ id, software }) => [id, software]));
+}
+
+/** Returns the sandbox and software by run ID. */
+export function decodeEnvironments(text: string | undefined): ReadonlyMap<string, RunEnvironment> {
+  return new Map(decodeRuns(text).map(({ id, ...environment }) => [id, environment]));
 }
 
 function decodeRuns(text: string | undefined): z.infer<typeof sandboxesSchema>["runs"] {

@@ -45,7 +45,7 @@ test("a child that appears before its parent's vfork returns inherits the workin
   ];
   expect(usesIn(lines)).toEqual({
     "/w/d": "probe",
-    "/w/d/tool": "read",
+    "/w/d/tool": "read,execute",
     "/x": "probe",
     "/w/d/e": "write",
   });

@@ -5,9 +5,19 @@ import path from "node:path";
 
 /**
  * `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. A `read` comes with
- * `update` if the file is opened for both directions, and with `change` if it is appended to or renamed.
+ * `update` if the file is opened for both directions, with `change` if it is appended to or renamed, and with
+ * `execute` if it is started.
  */
-type Use = "absent" | "blocked" | "change" | "list" | "probe" | "read" | "update" | "write";
+type Use =
+  | "absent"
+  | "blocked"
+  | "change"
+  | "execute"
+  | "list"
+  | "probe"
+  | "read"
+  | "update"
+  | "write";
 
 /** How a command used one path. */
 export type Access = {
@@ -160,7 +170,11 @@ function classifyCall(
   flags: string,
 ): readonly PathUse[] {
   if (name.startsWith("open")) return classifyOpen(flags).map((use) => [first, use]);
-  if (name.startsWith("execve")) return [[first, "read"]];
+  if (name.startsWith("execve"))
+    return [
+      [first, "read"],
+      [first, "execute"],
+    ];
   if (name.startsWith("symlink")) return [[second, "write"]];
   if (/^(?:rename|link)/.test(name)) {
     return [

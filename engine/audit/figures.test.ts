@@ -1,0 +1,145 @@
+import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
+import fc from "fast-check";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { FigureFormat } from "../results/figure-format.ts";
+import { type MarkAttributes, markAttribute, markFigure, markTable } from "../results/marks.ts";
+import { compareFigure, getSource } from "./standalone/compare-figure.ts";
+import { findFigures } from "./standalone/find-figures.ts";
+
+const outputs = {
+  "a.json": '{"total": 7552, "list": [1, 2], "a  <b>": "R&D  \\"x\\""}',
+  "a.csv": "city,share\nOslo,0.25\nRome,-1.5\nBern,\nKyiv,1\n",
+};
+
+function check(html: string, files: Readonly<Record<string, string>> = outputs) {
+  return findFigures(html).map((figure) => {
+    const text = files[getSource(figure).output];
+    const result = compareFigure(figure, text === undefined ? undefined : Buffer.from(text));
+    return typeof result === "string" ? result : result.difference;
+  });
+}
+
+const toHtml = (attributes: MarkAttributes) =>
+  `${markAttribute}="${escapeHtml(attributes[markAttribute])}"`;
+
+function renderFigure(own: Partial<Parameters<typeof markFigure>[0]> = {}): string {
+  const defaults = { run: "a/b", output: "a.json", pointer: "/total", value: 7552, language: "en" };
+  const { text, attributes } = markFigure({ ...defaults, ...own });
+  return `<a title="x > y" ${toHtml(attributes)}>${escapeHtml(text)}</a>`;
+}
+
+function renderTable(): string {
+  const [headers = [], ...all] = outputs["a.csv"].split("\n").map((line) => line.split(","));
+  const formats = [undefined, { style: "percent" } as const];
+  const { rows, attributes } = markTable({
+    run: "a/b",
+    output: "a.csv",
+    headers,
+    rows: all.slice(0, 3),
+    language: "ja",
+    formats,
+  });
+  const body = [headers, ...rows].map((cells) => `<tr><td>${cells.join("</td><td>")}</td></tr>`);
+  return `<table ${toHtml(attributes)}>${body.join("\n")}</table>`;
+}
+
+const [figure, table] = [renderFigure({ format: "grouped" }), renderTable()];
+const marker = (target: string, text: string) =>
+  `<!-- receipts a/b ${target} -->${text}<!-- /receipts -->`;
+const markedTable = marker(
+  "a.csv",
+  `<table><tr><td>${outputs["a.csv"].trim().replaceAll(",", "<td>").replaceAll("\n", "<tr><td>")}</table>`,
+);
+
+// biome-ignore format: one case per line
+test.for([
+  ["a figure", figure, "same"],
+  ["a count", renderFigure({ kind: "count", pointer: "/list", value: 2 }), "same"],
+  ["text whose spaces a minifier collapsed", renderFigure({ pointer: "/a  <b>", value: 'R&D  "x"' }).replaceAll("  ", " "), "same"],
+  ["a mark in single quotes", figure.replace(/"(\{.*\})"/, "'$1'").replaceAll(/&quot;|&#34;/g, '"'), "same"],
+  ["a mark without quotes", figure.replace(/"(\{.*\})"/, "$1"), "same"],
+  ["a number that is written as a word", renderFigure({ pointer: "/list/1", value: 2, language: "ar", format: { style: "unit", unit: "day", unitDisplay: "long" } }), "same"],
+  ["a table", table, "same"],
+  ["a table without optional end tags", table.replaceAll(/<\/t[dr]>/g, ""), "same"],
+  ["a changed figure", figure.replace("7,552", "9,999"), "a/b a.json /total is 7552 (7,552); the page says 9,999"],
+  ["a changed figure whose mark is in capitals", figure.replace("7,552", "1").replace(markAttribute, markAttribute.toUpperCase()), "says 1"],
+  ["a changed figure after an empty comment", `<!-->${figure.replace("7,552", "1")}-->`, "says 1"],
+  ["a changed separator", renderFigure({ format: {} }).replace("7,552", "7.552"), "says 7.552"],
+  ["a digit in a layout", renderFigure({ format: {} }).replace("#,###", "1#,###").replace("7,552", "17,552"), "says 17,552"],
+  ["a changed count", renderFigure({ kind: "count", pointer: "/list", value: 3 }), "/list is 2; the page says 3"],
+  ["hidden digits", figure.replace("7,", "<i hidden>7,</i>"), "contains other markup"],
+  ["an unclosed figure", figure.replace("</a>", ""), "contains other markup"],
+  ["a changed cell", table.replace("-150%", "150%"), "/1/share is -1.5 (-150%); the page says 150%"],
+  ["a changed heading", table.replace("share", "loss"), "heading 2 is share"],
+  ["a removed row", table.replace(/<tr><td>Bern.*<\/tr>/, ""), "expected 3 rows"],
+  ["an added cell", table.replace("25%", "25%<td>9"), "is empty; the page says 9"],
+  ["a cell outside the rows", table.replace("<tr>", "<td>9<tr>"), "contains other markup"],
+  ["an unknown output", renderFigure({ output: "b.json" }), "not a published output"],
+  ["an unknown pointer", renderFigure({ pointer: "/sum" }), "/sum does not exist"],
+  ["an unknown kind", figure.replace("value", "sum"), "malformed"],
+  ["an unknown field", figure.replace("format", "scale"), "malformed"],
+  ["an unknown format", figure.replace("grouped", "roman"), "malformed"],
+  ["an invalid rounding mode", renderFigure({ format: {} }).replace("halfExpand", "up"), "cannot be shown as it is marked"],
+  ["an empty mark", `<b ${markAttribute}>1</b>`, "malformed"],
+  ["a marker", marker("a.json /total", "7552"), "same"],
+  ["a changed marker", marker("a.json /total", "<b>9 999!</b>"), "says 9 999!"],
+  ["a marker with typographic quotes", marker("a.json /a  <b>", "R&amp;D “x”"), "not compared"],
+  ["an unclosed marker", "<!-- receipts a/b a.json /total -->1", "not compared"],
+  ["a table in a marker", markedTable, "same"],
+  ["a changed table in a marker", markedTable.replace("0.25", "0.26"), "/0/share is 0.25"],
+] as const)("the comparison of %s with its output", ([, html, expected]) => {
+  expect(check(html)).toEqual([expect.stringContaining(expected)]);
+});
+
+test("marks in scripts, comments and code examples are not figures", () => {
+  expect(
+    check(`<script>${figure}</script><!-- ${figure} --><code>${escapeHtml(figure)}</code>`),
+  ).toEqual([]);
+});
+
+const formats: readonly (FigureFormat | undefined)[] = [
+  undefined,
+  "grouped",
+  {},
+  { style: "percent", maximumFractionDigits: 1 },
+  { style: "currency", currency: "JPY", currencySign: "accounting" },
+  { style: "unit", unit: "kilometer-per-hour", signDisplay: "always" },
+  { notation: "compact" },
+  { notation: "compact", maximumFractionDigits: 2, roundingMode: "ceil" },
+  { notation: "engineering", maximumSignificantDigits: 2 },
+  { minimumFractionDigits: 2, maximumFractionDigits: 2, roundingIncrement: 5 },
+  { numberingSystem: "hanidec", minimumIntegerDigits: 3 },
+];
+
+test("a formatted number passes without the locale data of its language, and fails if any character changes", () => {
+  const { NumberFormat } = Intl;
+  const spy = vi.spyOn(Intl, "NumberFormat").mockImplementation(
+    class extends NumberFormat {
+      constructor(...args: ConstructorParameters<typeof NumberFormat>) {
+        super(...args);
+        Object.setPrototypeOf(this, NumberFormat.prototype);
+      }
+    } as typeof NumberFormat,
+  );
+  onTestFinished(() => spy.mockRestore());
+  const figures = fc.record({
+    value: fc.stringMatching(/^-?(0|[1-9]\d{0,19})(\.\d{1,8})?(e-?\d)?$/),
+    language: fc.constantFrom("en", "ja", "de-CH", "fr", "hi", "ar-EG"),
+    format: fc.constantFrom(...formats),
+  });
+  const property = fc.property(figures, fc.nat(), (own, position) => {
+    const [html, files] = [renderFigure(own), { "a.json": `{"total": ${own.value}}` }];
+    spy.mockClear();
+    expect(check(html, files)).toEqual(["same"]);
+    expect(
+      spy.mock.calls.filter(
+        ([language, options]) => language !== "en" || options?.useGrouping !== false,
+      ),
+    ).toEqual([]);
+    const start = html.lastIndexOf('">') + 2;
+    const at = start + (position % (html.indexOf("</a>") - start));
+    const changed = html.slice(0, at) + (html[at] === "8" ? "1" : "8") + html.slice(at + 1);
+    expect(check(changed, files)).toEqual([expect.stringContaining("the page says")]);
+  });
+  fc.assert(property, { numRuns: 1000 });
+});

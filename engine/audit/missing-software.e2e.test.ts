@@ -1,0 +1,72 @@
+import { execFileSync } from "node:child_process";
+import fs from "node:fs";
+import { decodeSoftware } from "@receipts/formats/engine/sandboxes.ts";
+import { expect, test, vi } from "vitest";
+import { runReceipts } from "../command-line.testing.ts";
+import { inRoot } from "../project.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  read,
+  rerunReport,
+  write,
+} from "../runs/discovery/project.testing.ts";
+import { createHeader, createImageData, encodePng } from "../runs/png.testing.ts";
+
+const rerunSite = () => runReceipts(".", ["audit", "../site", "--rerun"]);
+
+test("a rerun is incomplete without a recorded library or program, and any other failure is a finding", async () => {
+  newProject({ "tide.py": "import tides, subprocess\nsubprocess.run(['gauge'])\n" });
+  execFileSync("python3", ["-m", "venv", "--without-pip", "../tools"]);
+  vi.stubEnv("PATH", `${inRoot("../tools/bin")}:${process.env["PATH"]}`);
+  const library = `${fs.globSync("../tools/lib/*/site-packages")[0]}/tides.py`;
+  write(library, "print(5)");
+  fs.writeFileSync("../tools/bin/gauge", "#!/bin/sh\necho 6\n", { mode: 0o755 });
+  await added("tide/height", ["python3", "-u", "tide.py"]);
+  await acceptAll();
+  expect(await rerunReport()).toContain("cached");
+  expect(
+    decodeSoftware(read(".receipts/artifacts/sandboxes.json")).get("tide/height"),
+  ).toMatchObject({ programs: ["gauge", "python3"], libraries: ["tides"] });
+  await runReceipts(".", ["publish", "../site"]);
+  expect(read("../site/deploy-manifest.json")).not.toContain("tides");
+
+  fs.rmSync("../tools/bin/gauge");
+  for (const [code, status, message] of [
+    ["print(5)", 2, "lacks gauge (FileNotFoundError"],
+    ["print(4)", 1, "rerun output differs"],
+    ["1 / 0", 1, "ZeroDivisionError"],
+    ["import unrecorded", 1, "No module named 'unrecorded'"],
+    ["raise SystemExit('No module named tides')", 1, "NOT SAME"],
+    [undefined, 2, "lacks tides (ModuleNotFoundError: No module named 'tides')"],
+  ] as const) {
+    if (code === undefined) fs.rmSync(library);
+    else write(library, code);
+    expect(await rerunSite(), code).toMatchObject({
+      status,
+      output: expect.stringContaining(message),
+    });
+  }
+});
+
+test("a rerun reports an identical PNG as the same, and one with other metadata as close", async () => {
+  const draw = (author: string) => {
+    const bytes = encodePng(
+      createHeader(1, 1),
+      ["tEXt", `Author\0${author}`],
+      createImageData([0, 0]),
+    );
+    write("../tools/bin/draw", `#!/bin/sh\necho ${bytes.toString("base64")} | base64 -d > a.png\n`);
+    fs.chmodSync("../tools/bin/draw", 0o755);
+  };
+  newProject({});
+  vi.stubEnv("PATH", `${inRoot("../tools/bin")}:${process.env["PATH"]}`);
+  draw("one");
+  await added("art/dot", "draw");
+  await acceptAll();
+  await runReceipts(".", ["publish", "../site"]);
+  expect((await rerunSite()).stderr).toMatch(/^same /);
+  draw("other");
+  expect((await rerunSite()).stderr).toMatch(/^close /);
+});

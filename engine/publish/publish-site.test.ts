@@ -1,0 +1,204 @@
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer } from "node:http";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { audit, auditText, placeOf } from "../audit/standalone/index.ts";
+import { sha256 } from "../bytes.ts";
+import { runReceipts } from "../command-line.testing.ts";
+import { publishInto, type Rerun, refresh } from "../index.ts";
+import { inRoot } from "../project.ts";
+import { markAttribute, markFigure } from "../results/marks.ts";
+import {
+  acceptAll,
+  added,
+  newProject,
+  read,
+  shareProject,
+  write,
+} from "../runs/discovery/project.testing.ts";
+
+let rerun: Rerun;
+const secret = "name,pay\nA,51234\n";
+const prepare = shareProject(async () => {
+  newProject({ "staff.csv": secret });
+  await added("a/b", "echo 42; printf 'city,people\\nOslo,7\\nRome,28\\n' > t.csv");
+  await added("a/private", "wc -l < staff.csv", { withhold: ["staff.csv"] });
+  await acceptAll();
+  rerun = await refresh({});
+});
+
+const { attributes } = markFigure({
+  run: "a/b",
+  output: "stdout.txt",
+  pointer: "/0",
+  value: 42,
+  language: "en",
+});
+const page = `<p>We have <a ${markAttribute}='${attributes[markAttribute]}'>42</a> rows.`;
+const marker = "<!-- receipts a/b stdout.txt /0 -->42<!-- /receipts -->";
+
+/** Publishes into `dist`, and returns the warnings. */
+async function publishDist(
+  files: Readonly<Record<string, string>>,
+  options: { path?: string } = {},
+) {
+  for (const [name, text] of Object.entries(files)) write(`dist/${name}`, text);
+  const warnings: string[] = [];
+  await publishInto("dist", rerun, {
+    startedOn: new Date(),
+    warn: (line) => warnings.push(line),
+    ...options,
+  });
+  return warnings;
+}
+
+const auditAt = async (address: string) => audit(await placeOf(address));
+
+/** Changes the number on the home page together with the page's digest. */
+function forge(executionFile: string): void {
+  const digest = () => sha256(Buffer.from(read("dist/index.html")));
+  const before = digest();
+  write("dist/index.html", read("dist/index.html").replace(">42<", ">99<"));
+  write(executionFile, read(executionFile).replace(before, digest()));
+}
+
+/** Serves the project as hosts of single-page applications do: a missing file gets a page. */
+async function serve(): Promise<string> {
+  const server = createServer(({ url = "" }, response) =>
+    fs.readFile(inRoot(`.${url}`), (error, bytes) => response.end(error ? "<p>Home" : bytes)),
+  );
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return `http://127.0.0.1:${Object(server.address()).port}/`;
+}
+
+describe("a site with its copy in a subdirectory", () => {
+  const publishNested = async (files = {}) => {
+    await prepare();
+    return publishDist(
+      { "index.html": page, "x/proof/index.html": `<h1>Runs</h1>${page}`, ...files },
+      { path: "x/proof" },
+    );
+  };
+
+  test("is covered whole from either address, and a figure that was forged with its digest fails", async () => {
+    await publishNested();
+    const addresses = ["", await serve()].flatMap((base) => [
+      `${base}dist`,
+      `${base}dist/x/proof/`,
+    ]);
+    for (const address of addresses)
+      expect(await auditAt(address)).toMatchObject({ problems: [], pages: 2, figures: 2 });
+    forge("dist/x/proof/execution.json");
+    const problems = [
+      { kind: "wrong figure", sentence: "/index.html: a/b stdout.txt /0 is 42; the page says 99." },
+    ];
+    for (const address of addresses)
+      expect(await auditAt(address)).toMatchObject({ status: 1, problems });
+  });
+
+  test.for(["dist", "dist/x/proof"])(
+    "fails after a later build step, until `publish %s`",
+    async (directory) => {
+      await publishNested();
+      write("dist/index.html", `${page}\n`);
+      write("dist/search.js", "");
+      expect(auditText(await auditAt("dist"))).toMatch(
+        /changed: \/index.html.*\nextra: \/search.js.*\n.*publish again/,
+      );
+      expect(await runReceipts(".", ["publish", directory])).toMatchObject({ status: 0 });
+      expect(await auditAt("dist/x/proof")).toMatchObject({ status: 0, pages: 2 });
+    },
+  );
+
+  test("is rerun and saved through the site's address", async () => {
+    await publishNested();
+    expect((await runReceipts(".", ["audit", "dist", "--rerun"])).output).toMatch(/^same +a\/b/m);
+    spawnSync(process.execPath, ["dist/x/proof/audit.mjs", "--save", "saved"]);
+    expect(await auditAt("saved")).toMatchObject({ status: 0, pages: 2 });
+  });
+
+  test("never passes without the rest of the site", async () => {
+    await publishNested();
+    fs.cpSync("dist/x/proof", "alone/x/proof", { recursive: true });
+    expect(await auditAt("alone/x/proof")).toMatchObject({ status: 2, pages: 1 });
+    const file = "dist/x/proof/execution.json";
+    write(file, JSON.stringify({ ...JSON.parse(read(file)), site: undefined }));
+    expect(await auditAt(`${await serve()}dist`)).toMatchObject({ status: 1 });
+  });
+
+  test.for([
+    ["data/copy.csv", secret, "a copy of the withheld staff.csv"],
+    ["old.html", page.replace(">42<", ">41<"), "is 42; the page says 41"],
+    ["marker.html", marker.replace("42", "41"), "is 42; the page says 41"],
+    ["receipts-site.json", "mine", "this name is reserved"],
+  ] as const)("is refused with %s, and nothing is written", async ([name, text, message]) => {
+    await expect(publishNested({ [name]: text })).rejects.toThrow(message);
+    expect([fs.readdirSync("dist/x/proof"), read(`dist/${name}`)]).toEqual([["index.html"], text]);
+  });
+});
+
+test("a generator's dotfile may be absent but not changed, and any other dotfile gets a warning", async () => {
+  await prepare();
+  expect(await publishDist({ ".nojekyll": "", ".buildinfo": "1", ".well-known/a": "" })).toEqual([
+    expect.stringContaining("dist/.well-known: warning"),
+  ]);
+  fs.rmSync("dist/.nojekyll");
+  expect(auditText(await auditAt("dist"))).toMatch(/^- \.nojekyll: .*^clean/ms);
+  fs.rmSync("dist/.well-known/a");
+  write("dist/.buildinfo", "2");
+  expect((await auditAt("dist")).problems).toMatchObject([
+    { kind: "changed" },
+    { kind: "missing" },
+  ]);
+});
+
+test("a forged marker fails the audit, but is only named in an archived version or an older copy", async () => {
+  await prepare();
+  await publishDist({
+    "index.html": marker,
+    "v1/deploy-manifest.json": "",
+    "v1/index.html": marker.replace("42", "1"),
+  });
+  forge("dist/execution.json");
+  expect(await auditAt("dist")).toMatchObject({ figures: 1, problems: [{ name: "index.html" }] });
+  write(
+    "dist/execution.json",
+    read("dist/execution.json").replace(/,\s*"checkedMarkers": true/, ""),
+  );
+  expect(auditText(await auditAt("dist"))).toMatch(
+    /^0 figures.* in index.html, v1\/index.html.*^clean/ms,
+  );
+});
+
+const sentence = `We **now** have ${marker} [rows](a/1.md).\n`;
+const table =
+  "<!-- receipts a/b t.csv -->\n\n| city | people |\n| --- | --- |\n| Oslo | 7 |\n| Rome | 28 |\n\n<!-- /receipts -->\n";
+
+// biome-ignore format: one case per line
+test.for([
+  ["the current figure", "passes", sentence, "guide.html", "We <b>now</b> have 42 rows.", "older"],
+  ["an old figure", "is refused", sentence, "guide.html", "We now have 41 rows.", "older"],
+  ["an old figure in a fresh copy", "is refused", sentence, "guide/index.html", "We now have -42 rows.", "newer"],
+  ["an old figure at another address", "is refused", sentence, "slug.html", "We now have 41 rows.", "older"],
+  ["an old figure in Japanese", "is refused", `行数は${marker}件です。\n`, "guide.html", "行数は41件です。", "newer"],
+  ["an old figure after one word", "is refused", `Rows: ${marker}\n`, "guide.html", "Rows: 41", "older"],
+  ["the current table", "passes", table, "guide.html", "<th>city<th>people<td>Oslo<td>7<td>Rome<td>28", "newer"],
+  ["an old cell", "is refused", table, "guide.html", "city people Oslo 7 Rome 27", "newer"],
+  ["a missing row", "is refused", table, "guide.html", "city people Oslo 7", "older"],
+  ["a row that was since removed", "gets a warning", table, "guide.html", "city people Oslo 7 Rome 28 Bern 1", "older"],
+  ["the sentence of a draft", "gets a warning", sentence, "other.html", "We now have 41 rows.", "newer"],
+  ["text that only a script renders", "gets a warning", sentence, "guide.html", "<div id=app></div>", "older"],
+  ["no page for the source", "passes", sentence, "index.html", "Welcome", "newer"],
+] as const)("a site without comments that has %s %s", async ([, expected, source, name, html, age]) => {
+  await prepare();
+  write("docs/guide.md", source);
+  write(`dist/${name}`, html);
+  fs.utimesSync(age === "older" ? `dist/${name}` : "docs/guide.md", 1, 1);
+  const outcome = await publishDist({}).then(
+    (warnings) => (warnings.length > 0 ? "gets a warning" : "passes"),
+    ({ message }) => (message.includes("(docs/guide.md:1)") ? "is refused" : message),
+  );
+  expect(outcome).toBe(expected);
+});
