@@ -1,3 +1,6 @@
+import { compareFigure } from "../../engine/audit/standalone/compare-figure.ts";
+import { findFigures } from "../../engine/audit/standalone/find-figures.ts";
+import { markAttribute, markFigure } from "receipts/results/marks.ts";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { SchemaMismatch } from "@receipts/formats/json/schema-problems.ts";
@@ -80,6 +83,22 @@ const damagedCopySubject: FuzzSubject = {
   },
 };
 
+const { attributes } = markFigure({ run: "a", output: "a.csv", pointer: "/0/n", value: 7552, language: "en", format: {} });
+
+const markedPageSubject: FuzzSubject = {
+  name: "figures of a page",
+  inputs: mutatedTexts([
+    `<title>A</title><p class=a><a ${markAttribute}='${attributes[markAttribute]}'>7,5&#53;2</a><script>"<a>"</script>`,
+    "<p>We have <!-- receipts a a.csv /0/n -->7552<!-- /receipts --> rows.</p>",
+  ]),
+  testRunCount: 300,
+  check: (text) => {
+    const shows = (value: number) => findFigures(text).some((figure) => compareFigure(figure, toBytes(`n\n${value}\n`)) === "same");
+    assertThat(!shows(3148), "a figure matches another value");
+    return shows(7552) ? "accepted" : "rejected";
+  },
+};
+
 function toBytes(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
@@ -116,6 +135,7 @@ const scheduleFragmentSubject: FuzzSubject = {
 export const publishingSubjects: readonly FuzzSubject[] = [
   manifestSubject,
   damagedCopySubject,
+  markedPageSubject,
   workbenchFragmentSubject,
   scheduleFragmentSubject,
 ];

@@ -70,6 +70,7 @@ export const messages: StressTestMessages = {
     "typed date": "入力された日付",
     "manifest decoder": "マニフェストの読み取り",
     "audit of a damaged copy": "壊れた複製の監査",
+    "figures of a page": "ページ上の数値の照合",
     "fragment of the workbench": "受理デモのURL",
     "fragment of a schedule": "実行順序のURL",
     "Markdown markers": "Markdownのマーカー",
