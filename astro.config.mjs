@@ -11,6 +11,7 @@ import { contentSecurityPolicy } from "./site/build/content-security-policy.ts";
 import { databaseFiles } from "./site/build/database/database-files.ts";
 import { disableZodJit } from "./site/build/disable-zod-jit.ts";
 import { feeds } from "./site/build/feeds.ts";
+import { receiptsComponents } from "./site/build/receipts-components.ts";
 import { searchIndex } from "./site/build/search-index.ts";
 import { socialCards } from "./site/build/social-cards.ts";
 import { stripLibraryComments } from "./site/build/strip-comments.ts";
@@ -48,6 +49,7 @@ export default defineConfig({
   },
   integrations: [
     mdx(),
+    receiptsComponents(),
     sitemap({
       i18n: {
         defaultLocale: defaultLanguage,

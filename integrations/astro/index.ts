@@ -3,6 +3,8 @@ import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { openProject, publishInto, type Rerun, refresh } from "receipts";
 import { watchAndRerun } from "./integration/development.ts";
+import { finishPages } from "./integration/finish-pages.ts";
+import { chooseLayout } from "./integration/layout.ts";
 import type { Options } from "./integration/options.ts";
 import { servePublishedFiles } from "./integration/published-files.ts";
 import { resolveSettings, type Settings } from "./integration/settings.ts";
@@ -49,10 +51,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
         });
         settings = resolved;
         hasAdapter = config.adapter !== undefined;
-        const layout =
-          options.layout === undefined
-            ? new URL("./layouts/plain.astro", import.meta.url)
-            : new URL(options.layout, config.root);
+        const layout = chooseLayout(options.layout, config, new URL("./layouts/", import.meta.url));
         for (const { prefix } of resolved.languages) {
           for (const [pattern, entrypoint] of routes) {
             injectRoute({
@@ -76,6 +75,9 @@ export default function receipts(options: Options = {}): AstroIntegration {
       // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
         if (hasAdapter) await publish(dir, () => undefined);
+      },
+      "astro:build:generated": ({ dir }) => {
+        if (settings !== undefined) finishPages(fileURLToPath(dir), settings);
       },
       "astro:server:setup": async ({ server, logger }) => {
         if (settings !== undefined) await watchAndRerun(server, logger, settings.root);

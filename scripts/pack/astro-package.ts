@@ -33,7 +33,7 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
   for (const page of pages) {
     const text = await readFile(path.join(directory, page), "utf8");
     for (const [, module = ""] of text.matchAll(
-      /^import (?!type).* from "(\.{1,2}\/[^"]+\.ts)";$/gm,
+      /^import (?!type)[^;]* from "(\.{1,2}\/[^"]+\.ts)";$/gm,
     )) {
       modules.add(path.posix.join(path.posix.dirname(page), module));
     }
@@ -61,7 +61,10 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
       await cacheWithStableInputs(() => readSources(...declarationInputs), generateDeclarations),
     ],
   ]);
-  for (const name of ["styles.css", "components/index.ts"]) {
+  for (const name of [
+    ...globSync("{styles,styles/*}.css", { cwd: directory }).sort(),
+    "components/index.ts",
+  ]) {
     files.set(name, await readFile(path.join(directory, name)));
   }
   for (const [page, text] of texts) files.set(page, Buffer.from(text));

@@ -17,7 +17,7 @@ export type FeedArticle = {
 
 /** Elements that a feed reader cannot run, or that duplicate the feed's own fields. */
 const excludedSelector =
-  "script, style, noscript, rerun-here, race-here, orders-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .dateline, .untranslated, .visually-hidden";
+  "script, style, noscript, rerun-here, race-here, orders-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .dateline, .untranslated, .visually-hidden, .receipts-whole";
 
 /** Attributes that are meaningful outside the site. */
 const allowedAttributes = new Set([

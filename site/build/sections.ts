@@ -18,7 +18,13 @@ const excludedElements = new Set([
   "details",
   "footer",
 ]);
-const excludedClasses = new Set(["receipt", "visually-hidden", "numbered", "untranslated"]);
+const excludedClasses = new Set([
+  "receipts-receipt",
+  "receipts-whole",
+  "visually-hidden",
+  "numbered",
+  "untranslated",
+]);
 /** Elements that can be part of a word. Every other element is separated from its neighbours by a space. */
 const inlineElements = new Set([
   "a",

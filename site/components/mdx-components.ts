@@ -1,3 +1,4 @@
+import { Figure, Picture, Table } from "@receipts/astro/components";
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
 import BenchmarkChart from "./benchmark-chart.astro";
@@ -6,7 +7,6 @@ import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
 import EscrowStep from "./escrow-step.astro";
 import Excerpt from "./excerpt.astro";
-import Figure from "./figure.astro";
 import Fold from "./fold.astro";
 import Inconclusive from "./inconclusive.astro";
 import InterleavingWidget from "./interleaving-widget.astro";
@@ -22,7 +22,7 @@ import RaceExample from "./race-example.astro";
 import RaceQuickStart from "./race-quick-start.astro";
 import RaceTable from "./race-table.astro";
 import RebuildReport from "./rebuild-report.astro";
-import Receipt from "./receipt.astro";
+import Receipt from "./receipt-with-rerun.astro";
 import RelayLanes from "./relay-lanes.astro";
 import RepositoryLink from "./repository-link.astro";
 import RerunWidget from "./rerun-widget.astro";
@@ -59,6 +59,7 @@ export const mdxComponents = {
   Origins,
   OutputExcerpt,
   LedgerLive: LiveLedger,
+  Picture,
   PrintedLines,
   RebuildReport,
   Race,
@@ -73,6 +74,7 @@ export const mdxComponents = {
   Rounds: WriteRounds,
   Schedule,
   Source,
+  Table,
   TakeHome,
   TestTable,
   Transcript,

@@ -2,13 +2,15 @@ import { type CollectionEntry, getCollection } from "astro:content";
 import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
 import { isTranslationCurrent } from "../docs/translation-status.ts";
 import { locales } from "../i18n/messages/locale.ts";
-import { interpolateFigures } from "./figures-in-text.ts";
+import { interpolateFigures, type TextPart } from "./figures-in-text.ts";
 import { readRepositoryFile } from "./repository.ts";
 import { getEntryLanguage, getSlug, selectTranslations } from "./translated-entries.ts";
 
 /** An entry of `content/`, whose id is `<language>/<slug>`. */
-export type Post = CollectionEntry<"posts">;
-export type Note = CollectionEntry<"notes">;
+export type Post = CollectionEntry<"posts"> & MarkedTexts;
+export type Note = CollectionEntry<"notes"> & MarkedTexts;
+
+type MarkedTexts = { readonly marked: Record<"title" | "standfirst", readonly TextPart[]> };
 
 /** Returns the articles of a language, newest first, and in reading order within a date. */
 export async function listPosts(language: Language): Promise<readonly Post[]> {
@@ -49,17 +51,21 @@ function compareWithinDay(a: Post, b: Post): number {
  * Replaces the `{name}` placeholders in an entry's title, description and standfirst (its introduction) with values
  * from runs.
  */
-function resolveFigures<Entry extends Post | Note>(entry: Entry): Entry {
+function resolveFigures<Entry extends CollectionEntry<"posts" | "notes">>(
+  entry: Entry,
+): Entry & MarkedTexts {
   const { figures, title, description, standfirst } = entry.data;
   const language = getEntryLanguage(entry);
   const interpolate = (it: string) =>
     interpolateFigures(it, figures, { language, where: `${entry.id}.mdx` });
+  const marked = { title: interpolate(title), standfirst: interpolate(standfirst) };
+  const join = (parts: readonly TextPart[]) => parts.map(({ text }) => text).join("");
   const data = {
-    title: interpolate(title),
-    description: interpolate(description),
-    standfirst: interpolate(standfirst),
+    title: join(marked.title),
+    description: join(interpolate(description)),
+    standfirst: join(marked.standfirst),
   };
-  return { ...entry, data: { ...entry.data, ...data } };
+  return { ...entry, marked, data: { ...entry.data, ...data } };
 }
 
 /** The URL directory for each kind of note. */

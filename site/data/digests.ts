@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
 import { posix } from "node:path";
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { readArtifactBytes } from "./outputs.ts";
 import { loadRepositoryFile } from "./repository.ts";
@@ -47,11 +47,6 @@ export function loadSourceFile(name: string, location?: string): DigestedFile {
 /** Returns a file that a run wrote. */
 export function loadOutputFile(run: Run, name: string, location?: string): DigestedFile {
   return toDigestedFile(name, readArtifactBytes(run, name, location));
-}
-
-/** Abbreviates a digest to its first and last characters, which is enough to compare by eye. */
-export function abbreviateSha256(sha256: string): string {
-  return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }
 
 /** Caches by buffer, of which a build has one for each file. */

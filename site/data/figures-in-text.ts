@@ -1,10 +1,15 @@
+import { loadFigure } from "@receipts/astro/context/figure.ts";
+import { getLanguageContext } from "@receipts/astro/context/page.ts";
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { spellNumber } from "../i18n/messages/locale.ts";
-import { failBuild } from "./fail-build.ts";
-import { loadFigure } from "./figure-view.ts";
-import { getRun, getRuns } from "./runs.ts";
+import type { Attributes } from "../markup/markup.ts";
+import { getRuns } from "./runs.ts";
 
 type FigureContext = { readonly language: Language; readonly where: string };
+
+/** A piece of text. A figure has the attributes that let an audit check it. */
+export type TextPart = { readonly text: string; readonly attributes?: Attributes };
 
 /**
  * Replaces each `{name}` placeholder with the value that `figures[name]` points to in a run's output, and each `{name
@@ -13,23 +18,41 @@ type FigureContext = { readonly language: Language; readonly where: string };
 export function interpolateFigures(
   text: string,
   figures: Readonly<Record<string, string>>,
-  { language, where: location }: FigureContext,
-): string {
-  return text.replace(
-    /\{(\w+)( in words)?\}/g,
-    (_, name: string, inWords: string, offset: number) => {
-      const [id = "", pointer = ""] = figures[name]?.split("#") ?? [];
-      if (id === "") return failBuild(location, `figures has no "${name}"`);
-      const kind = pointer.endsWith("/*") ? "count" : "number";
-      const request = { at: pointer.replace(/\/\*$/, ""), kind } as const;
-      const figure =
-        id === "manifest"
-          ? String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length)
-          : loadFigure(getRun(id, location).run, request, { language, where: location }).text;
-      // Negative values are amounts owed. Their sign is dropped, because the surrounding sentence says who owes them.
-      if (inWords === undefined) return figure.replace(/^\u2212(?=[\d,]+$)/, "");
-      const spelled = spellNumber(Number(figure.replaceAll(",", "")), language);
-      return offset === 0 ? spelled.slice(0, 1).toUpperCase() + spelled.slice(1) : spelled;
-    },
-  );
+  context: FigureContext,
+): readonly TextPart[] {
+  const pieces = text.split(/\{(\w+(?: in words)?)\}/);
+  return pieces.map((piece, index) => {
+    if (index % 2 === 0) return { text: piece };
+    const name = piece.replace(" in words", "");
+    const figure = loadReference(
+      figures[name] ?? failBuild(context.where, `figures has no "${name}"`),
+      context,
+    );
+    if (name === piece) return figure;
+    const spelled = spellNumber(Number(figure.text.replaceAll(",", "")), context.language);
+    const isFirst = index === 1 && pieces[0] === "";
+    return { text: isFirst ? spelled.slice(0, 1).toUpperCase() + spelled.slice(1) : spelled };
+  });
+}
+
+function loadReference(reference: string, { language, where }: FigureContext): TextPart {
+  const [id = "", pointer = ""] = reference.split("#");
+  if (id === "manifest")
+    return {
+      text: String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length),
+    };
+  const kind = pointer.endsWith("/*") ? "count" : "number";
+  const load = (format?: Intl.NumberFormatOptions) =>
+    loadFigure(
+      id,
+      { at: pointer.replace(/\/\*$/, ""), kind, format },
+      getLanguageContext(language),
+      where,
+    );
+  const figure = load();
+  // Negative values are amounts owed. Their sign is dropped, because the surrounding sentence says who owes them.
+  const { text, attributes } = /^\u2212[\d,]+$/.test(figure.text)
+    ? load({ signDisplay: "never" })
+    : figure;
+  return { text, attributes };
 }

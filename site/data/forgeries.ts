@@ -1,5 +1,5 @@
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import { getMemberName } from "../views/ledger-text.ts";
-import { failBuild } from "./fail-build.ts";
 import { findGroup, loadSnapshot } from "./ledger.ts";
 import { readArtifactText } from "./outputs.ts";
 import { getRun } from "./runs.ts";

@@ -1,3 +1,4 @@
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   type ExecutedSchedules,
@@ -8,7 +9,6 @@ import {
   interleavingSchema,
 } from "@receipts/formats/solver/interleaving.ts";
 import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
-import { failBuild } from "./fail-build.ts";
 import { loadDocument } from "./outputs.ts";
 import { readRepositoryFile } from "./repository.ts";
 import { getRun, getRuns } from "./runs.ts";

@@ -1,7 +1,7 @@
-import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
-import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
+import { getOutputSchema } from "@receipts/astro/context/project.ts";
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import * as z from "zod/v4/core";
-import { failBuild } from "./fail-build.ts";
 import { memoize } from "./memoize.ts";
 import { loadRepositoryFile } from "./repository.ts";
 
@@ -15,17 +15,6 @@ export function readArtifactText(run: Run, name: string, location?: string): str
 /** Returns the bytes of one file of a run. */
 export function readArtifactBytes(run: Run, name: string, location?: string): Buffer {
   return loadArtifact(run, name, location).bytes;
-}
-
-/**
- * Returns the schema that an output names. `receipts add` records none in the manifest, so for an observed run it is
- * read from the document.
- */
-export function getOutputSchema(run: Run, output: RunOutput): string | undefined {
-  if (!run.observed || output.schema !== undefined) return output.schema;
-  return output.mediaType === "application/json"
-    ? readSchemaName(readArtifactText(run, output.name))
-    : undefined;
 }
 
 /** Parses the run's output that has this schema. Fails the build unless there is exactly one and it is valid. */

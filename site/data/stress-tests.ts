@@ -1,3 +1,4 @@
+import { failBuild } from "@receipts/astro/reading/fail-build.ts";
 import {
   decodeFaults,
   decodeFuzz,
@@ -6,7 +7,6 @@ import {
   type FuzzCounts,
   type MutationCounts,
 } from "@receipts/formats/site/stress-tests.ts";
-import { failBuild } from "./fail-build.ts";
 import { readRepositoryFile } from "./repository.ts";
 
 /** The result files in the repository. Each is written by a command and checked in. */

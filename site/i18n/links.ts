@@ -19,11 +19,6 @@ export function runLink(language: Language, run: string, fragment?: string): str
   return fragment === undefined ? page : `${page}#${encodeURI(fragment)}`;
 }
 
-/** Returns the id of an output's heading on its run's page. */
-export function getOutputAnchor(name: string): string {
-  return `output-${name}`;
-}
-
 /** Returns the id of a run's rerun widget. */
 export function rerunAnchor(run: string): string {
   return `rerun-${run.replaceAll("/", "-")}`;

@@ -17,8 +17,8 @@ for (const block of document.querySelectorAll("main pre:is([tabindex], .command)
   wrapper.append(block, createCopyControl(block.querySelector("kbd") ?? block, "icon"));
 }
 
-for (const receipt of document.querySelectorAll(".receipt details")) {
-  const command = receipt.querySelector(".command");
+for (const receipt of document.querySelectorAll(".receipts-receipt details")) {
+  const command = receipt.querySelector(".receipts-long");
   if (command !== null) receipt.append(createCopyControl(command, "label"));
 }
 

@@ -4,7 +4,7 @@
  */
 document.addEventListener("click", async (event) => {
   const target = event.target instanceof Element ? event.target : undefined;
-  const figure = target?.closest<HTMLAnchorElement>("a.figure");
+  const figure = target?.closest<HTMLAnchorElement>("a.receipts-figure");
   const isUnmodifiedClick =
     event.button === 0 && !event.ctrlKey && !event.metaKey && !event.shiftKey;
   if (!figure || !isUnmodifiedClick || !("popover" in figure)) return;

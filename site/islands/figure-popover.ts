@@ -1,3 +1,4 @@
+import type { FigureMark } from "receipts/results/marks.ts";
 import { artifactLink } from "../i18n/links.ts";
 import { outputLineMessages } from "../i18n/messages/output-line.ts";
 import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
@@ -11,7 +12,6 @@ import { fetchText } from "./widget/load.ts";
  */
 export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void> {
   const origin = getFigureOrigin(figure);
-  if (origin.file === "") throw new Error("the figure is not from a JSON output");
   const [text, stdout] = await Promise.all([
     fetchText(artifactLink(origin.run, origin.file)),
     fetchText(artifactLink(origin.run, "stdout.txt")),
@@ -45,17 +45,12 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
   popover.style.setProperty("--left", `${Math.max(16, Math.min(left, maxLeft)) + scrollX}px`);
 }
 
-/**
- * Returns the run, file and JSON pointer in a figure's link. If the figure links to an entry in the page's list of
- * origins, uses that entry's link.
- */
+/** Returns the run, file and JSON pointer in a figure's mark, and its link to the run's page. */
 function getFigureOrigin(figure: HTMLAnchorElement) {
+  // A numbered figure links to its entry in the page's list of origins.
   const link = figure.getAttribute("href")?.startsWith("#")
     ? document.querySelector<HTMLAnchorElement>(`${figure.hash} a`)
     : figure;
-  const { href = "", pathname = "", hash = "" } = link ?? {};
-  const run = /\/runs\/(.+?)\/?$/.exec(pathname)?.[1] ?? "";
-  // The link has the form `/runs/RUN/#FILE/JSON/POINTER`.
-  const [, file = "", pointer = ""] = /^#(.+?\.json)(\/.*)$/.exec(decodeURI(hash)) ?? [];
-  return { href, run, file, pointer };
+  const { run, output, pointer }: FigureMark = JSON.parse(figure.dataset["receiptsMark"] ?? "");
+  return { href: link?.href ?? "", run, file: output, pointer };
 }

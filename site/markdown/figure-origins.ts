@@ -1,5 +1,7 @@
 import { type TreeNode, walk } from "./tree.ts";
 
+const selectingProps = ["run", "product", "at", "row", "column", "kind"];
+
 /**
  * Returns a remark plugin that numbers a page's `<Figure>` elements in reading order, and appends an `<Origins>`
  * element, which lists where their values come from. Figures that refer to the same value share a number.
@@ -10,7 +12,10 @@ export function figureOrigins(): (tree: TreeNode) => void {
     walk(tree, (node) => {
       if (node.name !== "Figure") return undefined;
       const props = getStringAttributes(node);
-      const identity = JSON.stringify([props["run"], props["product"], props["at"], props["kind"]]);
+      // An expression such as `row={20}` has no value yet, so that figure links to its run's page instead.
+      const isExpression = (name = "") => selectingProps.includes(name) && !(name in props);
+      if (node.attributes?.some(({ name }) => isExpression(name))) return undefined;
+      const identity = JSON.stringify(selectingProps.map((name) => props[name]));
       const existingIndex = figures.findIndex(({ key }) => key === identity);
       const number =
         existingIndex >= 0 ? existingIndex : figures.push({ ...props, key: identity }) - 1;

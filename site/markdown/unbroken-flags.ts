@@ -1,4 +1,4 @@
-import { splitAtFlags } from "../views/inline-code.ts";
+import { splitAtFlags } from "@receipts/astro/reading/command.ts";
 import type { TreeNode } from "./tree.ts";
 
 /**

@@ -84,7 +84,7 @@ function renderWitness(
   const steps = order.map((id) => element("li", {}, element("code", {}, id)));
   return element(
     "dl",
-    { class: "facts witness" },
+    { class: "receipts-facts witness" },
     renderDefinition(
       labels.property,
       element("b", {}, messages.formatList(properties.map(messages.translateName))),

@@ -33,7 +33,7 @@ export function renderBands(
     element("figcaption", {}, messages.caption),
     element(
       "details",
-      { class: "file" },
+      { class: "receipts-fold" },
       element("summary", {}, messages.asTable),
       renderBandTable(admission, messages),
     ),

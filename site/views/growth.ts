@@ -31,7 +31,7 @@ export function renderGrowthFigure(curve: LineChart, context: RenderContext): Ma
     element("figcaption", {}, renderInlineCode(localize(curve.title, language))),
     element(
       "details",
-      { class: "file" },
+      { class: "receipts-fold" },
       element("summary", {}, messages.curve.asTable),
       scrollable(
         localize(curve.title, language).replaceAll("`", ""),

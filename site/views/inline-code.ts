@@ -1,3 +1,4 @@
+import { splitAtFlags } from "@receipts/astro/reading/command.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** Renders the parts between backticks as code. */
@@ -7,13 +8,8 @@ export function renderInlineCode(text: string): Markup {
     .map((part, index) => (index % 2 === 1 ? element("code", {}, markFlags(part)) : part));
 }
 
-/** Splits code so that the parts with an odd index are flags, such as `--strict`. */
-export function splitAtFlags(code: string): readonly string[] {
-  return code.split(/(?<![\w-])(--?[a-z][\w-]*)/i);
-}
-
 /** Wraps each flag in a span, so that no line breaks after its hyphens. */
-export function markFlags(code: string): Markup {
+function markFlags(code: string): Markup {
   return splitAtFlags(code).map((part, index) =>
     index % 2 === 1 ? element("span", { class: "flag" }, part) : part,
   );

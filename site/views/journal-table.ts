@@ -18,6 +18,8 @@ type JournalTableOptions = {
   /** Returns the remarks after a journal's date, such as which journal it reverses. */
   readonly remarks: (journal: SnapshotJournal) => readonly Markup[];
   readonly attributes?: (journal: SnapshotJournal) => Attributes;
+  /** Returns the attributes that let an audit check the amount of a posting. */
+  readonly markPosting?: (journal: SnapshotJournal, index: number, text: string) => Attributes;
 };
 
 /** Returns a table with a heading for each journal and a row for each of its postings. */
@@ -45,7 +47,7 @@ export function renderJournalTable(
 
 function renderJournalRows(
   journal: SnapshotJournal,
-  { snapshot, group, language, remarks }: JournalTableOptions,
+  { snapshot, group, language, remarks, markPosting }: JournalTableOptions,
 ): Markup {
   const { sequence, kind, title, date, key, postings } = journal;
   const messages = ledgerMessages[language];
@@ -61,13 +63,15 @@ function renderJournalRows(
     ],
     element("span", { class: "soft" }, details, element("br"), element("code", {}, key)),
   );
-  const rows = postings.map(({ member, kind: postingKind, currency, minor }) =>
+  const rows = postings.map(({ member, kind: postingKind, currency, minor }, index) =>
     row(
       cell(getMemberName(group, member)),
       element("td", { class: "soft" }, messages.postings[postingKind]),
-      [minor, -minor].map((side) =>
-        numberCell(side > 0n ? formatLedgerAmount(snapshot, currency, side) : ""),
-      ),
+      [minor, -minor].map((side) => {
+        if (side <= 0n) return numberCell("");
+        const text = formatLedgerAmount(snapshot, currency, side);
+        return element("td", { class: "number", ...markPosting?.(journal, index, text) }, text);
+      }),
       element("td", { class: "soft" }, currency),
     ),
   );

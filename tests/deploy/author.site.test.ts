@@ -61,9 +61,9 @@ function writeInCopy(name: string, text: string): void {
   writeFileSync(resolveInCopy(name), text);
 }
 
-const verdictPattern = (verdict: string) => new RegExp(`class="mark ${verdict}"`);
+const verdictPattern = (verdict: string) => new RegExp(`class="receipts-verdict ${verdict}"`);
 const admittedPattern = (count: number) =>
-  new RegExp(`class="figure"[^>]*/admitted"[^>]*>${count}<`);
+  new RegExp(`class="receipts-figure"[^>]*/admitted[ "][^>]*>${count}<`);
 
 test("npm run new creates a demo and a post, and rejects existing names and invalid arguments", () => {
   expect(copy.run("new.ts", "demo", "fruit-shelf").status).toBe(0);
@@ -224,11 +224,11 @@ describe("a newly accepted demo in another checkout", () => {
     const readPage = (page: string) =>
       readFileSync(resolveInCopy(`dist/${page}/index.html`), "utf8");
     for (const language of ["en", "ja"]) {
-      expect(readPage(`${language}/blog/weights`)).toMatch(/class="figure"[^>]*>182</);
-      expect(readPage(`${language}/blog/mean`)).toMatch(/class="figure"[^>]*>180\.0</);
+      expect(readPage(`${language}/blog/weights`)).toMatch(/class="receipts-figure"[^>]*>182</);
+      expect(readPage(`${language}/blog/mean`)).toMatch(/class="receipts-figure"[^>]*>180\.0</);
     }
     const weightsPage = readPage("en/runs/fruit-shelf/weights");
-    expect(weightsPage).toMatch(/class="needs">python3 \(accepted with 3\.\d+\)</);
+    expect(weightsPage).toMatch(/<dd>python3 \(accepted with 3\.\d+\)</);
     expect(weightsPage).toContain(sha256(Buffer.of(137, 80, 78, 71, 0, 255)));
     expect(readPage("en/runs/fruit-shelf/mean")).toContain("not compared byte for byte");
     expect(readPage("en/sources/content/demos/fruit-shelf/weights.csv")).toContain("apple,182");

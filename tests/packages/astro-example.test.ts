@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFile, execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
   appendFileSync,
@@ -14,11 +14,14 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { promisify } from "node:util";
 import semver from "semver";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hasBubblewrap } from "../../engine/runs/execution/sandbox/bubblewrap.ts";
 import { inRoot } from "../../scripts/common/paths.ts";
+import { decodeEntities } from "../../site/build/entities.ts";
 import { openBrowser } from "../site/support/browser.ts";
+import { serveSite } from "../site/support/static-server.ts";
 import { getPackage } from "./packed.ts";
 
 // Builds the Astro example outside the repository, with the engine and the integration installed from their packages.
@@ -103,7 +106,7 @@ import { Picture, Table } from "@receipts/astro/components";
 
 <Picture run="pendulum/gravity" alt="A plot"><em>Six lengths</em></Picture>
 
-<Table run="pendulum/gravity"><em>All values</em></Table>
+<Table run="pendulum/gravity" format={{ "gravity in m/s²": { minimumFractionDigits: 5 } }}><em>All values</em></Table>
 `;
 
 describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
@@ -113,6 +116,10 @@ describe('a site built with --root, an adapter that copies it, a base path and b
     writeFileSync(path.join(directory, "varied.config.mjs"), adapterConfig);
     const page = path.join(directory, "src/pages/captions.mdx");
     writeFileSync(page, captionsPage);
+    // The test server needs these two files.
+    mkdirSync(path.join(directory, "public"), { recursive: true });
+    for (const name of ["404.html", "_headers"])
+      writeFileSync(path.join(directory, "public", name), "");
     const writeRows = "printf 'name\\nPRIVATE-%s\\n' ROW > rows.csv";
     runReceipts("add", "steps/private", "--withhold", "rows.csv", "--", "sh", "-c", writeRows);
     runReceipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
@@ -151,7 +158,7 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       /reproduced \(not compared byte for byte\).*relative 1e-9/s,
     );
     expect(readRunPage("second")).toContain("output of steps/first");
-    expect(readRunPage("second")).not.toContain("byte for byte");
+    expect(readRunPage("second")).not.toContain("not compared");
   });
 
   test("names a withheld output without its content, and fails to build a page that shows it", () => {
@@ -166,11 +173,39 @@ describe('a site built with --root, an adapter that copies it, a base path and b
 
   test("names the sandbox on the run's page, but not in the checksum list, which must be reproducible", () => {
     const page = readFileSync(deployedPath("receipts/runs/pendulum/gravity.html"), "utf8");
-    expect(page).toContain(`<h2>Sandbox</h2><p>${hasBubblewrap() ? "bubblewrap." : "None."}`);
+    expect(page).toContain(`<dt>Sandbox</dt><dd>${hasBubblewrap() ? "bubblewrap." : "None."}`);
     expect(readFileSync(deployedPath("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
   });
 
-  test("shows file links below their captions, and images on a white background in dark mode", async () => {
+  test("formats a table's column, and lists that page on the run's page, which links back to the site", () => {
+    expect(readFileSync(deployedPath("captions.html"), "utf8")).toMatch(/>9\.\d{5}<\/td>/);
+    const page = readFileSync(deployedPath("receipts/runs/pendulum/gravity.html"), "utf8");
+    expect(page).toMatch(
+      /Shown on<\/dt><dd[^>]*><a href="\/docs\/captions.html">.*?>Gravity on a string</,
+    );
+    expect(page).toContain('<a href="/docs/">Home</a>');
+  });
+
+  test("gives readers commands that repeat a run and audit the site, although its address is not configured", async () => {
+    const server = await serveSite(deployedPath("."), "/docs/");
+    onTestFinished(() => server.close());
+    const cwd = mkdtempSync(path.join(directory, ".reader-"));
+    const commands = ["runs/pendulum/gravity.html", "audit.html"]
+      .map((name) => readFileSync(deployedPath(`receipts/${name}`), "utf8"))
+      .flatMap((page) => page.match(/<pre class="receipts-command".*?<\/pre>/gs) ?? [])
+      .map((block) => decodeEntities(block.replaceAll(/<[^>]*>/g, "")))
+      .filter((command) => !command.startsWith("sha256sum"))
+      .join("\n");
+    expect(commands).toContain("node audit.mjs");
+    expect(commands).not.toContain("localhost");
+    const env = { PATH: process.env["PATH"], SITE: `${server.origin}/docs` };
+    await promisify(execFile)("sh", ["-ec", commands], { cwd, env });
+    expect(readFileSync(path.join(cwd, "summary.json"))).toEqual(
+      readFileSync(deployedPath("receipts/artifacts/pendulum/gravity/summary.json")),
+    );
+  });
+
+  test("shows file links below their captions, images on a white background in dark mode, and a figure's source line on hover", async () => {
     const browser = await openBrowser();
     onTestFinished(() => browser.close());
     const page = await browser.newPage({ colorScheme: "dark" });
@@ -188,6 +223,11 @@ describe('a site built with --root, an adapter that copies it, a base path and b
       .locator("img")
       .evaluate((image) => getComputedStyle(image).backgroundColor);
     expect(await background).toBe("rgb(255, 255, 255)");
+    await page.goto("http://site.test/docs/index.html");
+    const figure = page.locator(".receipts-figure").first();
+    await figure.hover();
+    const source = await figure.evaluate((link) => getComputedStyle(link, "::after").content);
+    expect(source).toMatch(/summary\.json.*lengths.*: 6/);
   });
 });
 

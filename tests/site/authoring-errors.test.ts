@@ -40,7 +40,7 @@ const mistakes = [
   [
     "an unknown run",
     '<Figure run="ledger/verify" at="/scanned/journals" />',
-    'no run is called "ledger/verify"',
+    'unknown run "ledger/verify"',
   ],
   [
     "a pointer that matches nothing",

@@ -175,12 +175,12 @@ describe("every page", () => {
       // Most of the site's content is files that are shown in scrolling boxes. If a box's width does not depend on its
       // contents, the contents cannot widen the page, so their layout is skipped.
       addEventListener("DOMContentLoaded", () => {
-        const scrollBoxes = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter(
-          (box) => {
-            const { contain, overflowX } = getComputedStyle(box);
-            return contain === "inline-size" && overflowX === "auto";
-          },
-        );
+        const scrollBoxes = [
+          ...document.querySelectorAll<HTMLElement>(".receipts-tree, pre"),
+        ].filter((box) => {
+          const { contain, overflowX } = getComputedStyle(box);
+          return contain === "inline-size" && overflowX === "auto";
+        });
         for (const box of scrollBoxes) box.style.contentVisibility = "hidden";
         // Collapsed sections count too, because a reader can open them.
         for (const details of document.querySelectorAll("details")) details.open = true;
@@ -319,7 +319,7 @@ describe("a figure in a post", () => {
   test("opens a dialog with its output line by keyboard, and gets the focus back on Escape", async () => {
     const page = await openFreshTab();
     await page.goto(site.url("en/blog/why-the-watermark/"));
-    const figure = page.locator("article > p a.figure").first();
+    const figure = page.locator("article > p a.receipts-figure").first();
     const figureText = await figure.textContent();
     await figure.press("Enter");
     const line = page.getByRole("dialog");
@@ -339,7 +339,7 @@ describe("a figure in a post", () => {
   test("links to its output line without JavaScript", async () => {
     const page = await openIsolatedTab(site, { javaScriptEnabled: false });
     await page.goto(site.url("en/blog/why-the-watermark/"));
-    const figure = page.locator("article > p a.figure").first();
+    const figure = page.locator("article > p a.receipts-figure").first();
     const figureText = await figure.textContent();
     await figure.click();
     const line = page.locator("li:target mark");

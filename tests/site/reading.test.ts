@@ -29,7 +29,7 @@ describe("a page", () => {
     async (path) => {
       const readTexts = async (page: Page) => {
         await page.goto(site.url(path));
-        return page.locator("time, td, dd, .figure").allTextContents();
+        return page.locator("time, td, dd, .receipts-figure").allTextContents();
       };
       // Without JavaScript the page shows what was built, and scripts must not change that.
       const staticTexts = await readTexts(staticPage);
@@ -55,7 +55,7 @@ test("a post is printed on white, with collapsed sections open, full digests and
       isNavigationVisible: [...document.querySelectorAll(".site-header nav")].some(isVisible),
       linkSuffix: link === null ? "" : getComputedStyle(link, "::after").content,
       href: link?.getAttribute("href") ?? "",
-      areDigestsVisible: [...document.querySelectorAll(".digest .whole")].every(isVisible),
+      areDigestsVisible: [...document.querySelectorAll(".receipts-whole")].every(isVisible),
     };
   });
   expect(printed.background).toBe("rgb(255, 255, 255)");

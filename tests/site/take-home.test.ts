@@ -48,7 +48,7 @@ function readRerunCommand(id: string): string {
 /** Returns a page's HTML with each command as plain text, without the spans around its flags. */
 function readPage(page: string): string {
   const html = readSiteFile(`${page}/index.html`).toString();
-  return html.replaceAll(/<span class="flag">(.*?)<\/span>/g, "$1");
+  return html.replaceAll(/<span class="(?:receipts-)?flag">(.*?)<\/span>/g, "$1");
 }
 
 function readNpxCommand(page: string): string {
@@ -223,5 +223,5 @@ test.for([
   ["ledger/conversion", "convert-money, Node 20 or newer"],
   ["race/last-ticket", "yichus, Node 20 or newer, PostgreSQL 15 or newer"],
 ])("the page of %s lists its needs: %s", ([id, needs]) => {
-  expect(readSiteFile(`en/runs/${id}/index.html`).toString()).toContain(`class="needs">${needs}<`);
+  expect(readSiteFile(`en/runs/${id}/index.html`).toString()).toContain(`<dd>${needs}<`);
 });

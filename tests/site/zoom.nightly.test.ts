@@ -37,7 +37,7 @@ describe.each(pagePaths)("the page /%s", (path) => {
     expect(await page.evaluate(findOverlappingReceipts)).toEqual([]);
     await resize(390, 844);
     const heights = await page
-      .locator(".prose > .receipt summary")
+      .locator(".prose > .receipts-receipt summary")
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height));
     expect(heights.filter((height) => height > 40)).toEqual([]);
   });

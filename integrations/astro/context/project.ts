@@ -1,25 +1,46 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
-import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
+import { discardsStderr, type Run, type RunOutput } from "@receipts/formats/engine/manifest.ts";
 import {
   decodeSandboxes,
-  type Sandbox,
+  decodeSoftware,
   sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
+import { readSchemaName } from "@receipts/formats/json/schema-name.ts";
 import {
   findWithheldInputs,
   listWithheldOutputs,
   type WithheldInputs,
 } from "receipts/privacy/withheld-inputs.ts";
 import { failBuild } from "../reading/fail-build.ts";
-import type { ReadBytes } from "../reading/results.ts";
-import { createRunsReader, findRunOrFail, type PublishedRun } from "../reading/runs.ts";
+import { memoizeByBytes } from "../reading/memoize.ts";
+import { type LoadedFile, loadFile, type ReadBytes } from "../reading/results.ts";
+import {
+  createRunsReader,
+  findRunOrFail,
+  getInputPath,
+  type PublishedRun,
+} from "../reading/runs.ts";
+
+/** Every component reads the manifest, so a file is read again only if it has changed. */
+const fileCache = new Map<string, { readonly version: string; readonly bytes: Uint8Array }>();
+
+/** Larger files are read each time, so that a build does not keep all its data in memory. */
+const cachedBytesMax = 4_000_000;
+
+const decodeText = memoizeByBytes((bytes) => new TextDecoder().decode(bytes));
 
 /** Returns the bytes of a file, given its path relative to the manifest's directory. */
-export const readInput: ReadBytes = (name) => {
+const readInput: ReadBytes = (name) => {
   const file = path.join(settings.root, name);
-  return existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined;
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  const version = `${stats.ino} ${stats.size} ${stats.ctimeMs}`;
+  const cached = fileCache.get(name);
+  const bytes = cached?.version === version ? cached.bytes : readFileSync(file);
+  if (bytes.length <= cachedBytesMax) fileCache.set(name, { version, bytes });
+  return bytes;
 };
 
 /**
@@ -38,16 +59,37 @@ export const readBytes: ReadBytes = (name) => {
 };
 
 /** Returns every run (a command listed in the manifest) of the project, with the result of its latest rerun. */
-export const getPublishedRuns = createRunsReader((name) => {
-  const bytes = readStored(name);
-  return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
-});
+export const getPublishedRuns = createRunsReader(readStoredText);
 
-/** Returns the sandbox in which a run was executed, or undefined if the run was not executed. */
-export function getSandbox(id: string): Sandbox | undefined {
-  return decodeSandboxes(new TextDecoder().decode(readBytes(`artifacts/${sandboxesFileName}`))).get(
-    id,
-  );
+function readStoredText(name: string): string | undefined {
+  const bytes = readStored(name);
+  return bytes && decodeText(bytes);
+}
+
+/** Returns the sandbox in which a run was executed, and the programs and libraries that tracing showed. */
+export function getExecution(id: string) {
+  const text = readStoredText(`artifacts/${sandboxesFileName}`);
+  return { sandbox: decodeSandboxes(text).get(id), software: decodeSoftware(text).get(id) };
+}
+
+/** An input of a run. `from` is the ID of the run that writes it. */
+export type LoadedInput = LoadedFile & { readonly from: string | undefined };
+
+/** Loads an entry of a run's `materials`. The caller must check that it is not withheld. */
+export function loadInput(input: Run["materials"][number], usage?: string): LoadedInput {
+  const { name, from } = input;
+  const runs = getPublishedRuns().map(({ run }) => run);
+  const read = from === undefined ? readInput : readBytes;
+  return { ...loadFile(read, getInputPath(runs, input), { name, usage }), from };
+}
+
+/** Returns the schema that an output names. The manifest has none for an observed run, so the document is read. */
+export function getOutputSchema(
+  run: Run,
+  { name, mediaType, schema }: RunOutput,
+): string | undefined {
+  if (!run.observed || schema !== undefined || mediaType !== "application/json") return schema;
+  return readSchemaName(decodeText(loadFile(readBytes, `artifacts/${run.id}/${name}`).bytes));
 }
 
 /** Returns the run with this id. Fails the build if there is none. */
@@ -85,10 +127,12 @@ export function splitOutputs({ id, products }: Run) {
 }
 
 /** Splits the streams of a run, such as `stdout.txt`, into those that pages may show and the recorded ones that are withheld. */
-export function splitStreams({ id, byproducts }: Run) {
+export function splitStreams(run: Run) {
+  const { id, byproducts } = run;
+  const names = discardsStderr(run) ? ["stdout.txt"] : ["stdout.txt", "stderr.txt"];
   const isWithheld = (name: string) => getWithheldOutputs().includes(`artifacts/${id}/${name}`);
   return {
-    shown: ["stdout.txt", "stderr.txt"].filter((name) => !isWithheld(name)),
+    shown: names.filter((name) => !isWithheld(name)),
     withheld: byproducts.map(({ name }) => `${name}.txt`).filter(isWithheld),
   };
 }

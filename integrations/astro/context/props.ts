@@ -1,8 +1,34 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { checkOptions, type OptionTable } from "@receipts/formats/options.ts";
 import { failBuild } from "../reading/fail-build.ts";
 
+/** The props of every component that shows a run. */
+export type RunProps = {
+  /** The run's ID in the manifest. */
+  readonly run: string;
+  /** The location that error messages name, such as a file and line. Default: the page's path. */
+  readonly where?: string | undefined;
+};
+
+/** The props that the layout of the generated pages receives. */
+export type LayoutProps = {
+  readonly title: string;
+  readonly description: string;
+  readonly headings?: readonly { depth: number; slug: string; text: string }[];
+};
+
+/** A component that renders the text of the file `name`. `anchor` is a prefix for the ids of its lines. */
+export type CodeComponent = (props: {
+  text: string;
+  name: string;
+  anchor?: string | undefined;
+}) => unknown;
+
+/** A component that renders what a run printed. */
+export type StreamComponent = (props: { text: string; run: Run }) => unknown;
+
 /** Fails the build if a prop of a component is misspelled, and warns about other unknown props. */
-export function checkProps<Props extends object>(
+export function checkProps<Props extends RunProps>(
   { url, props }: { readonly url: URL; readonly props: Props },
   component: string,
   table: NoInfer<OptionTable<Props>>,
@@ -10,7 +36,7 @@ export function checkProps<Props extends object>(
   // Astro itself passes these to a component in a named slot, or on a page with scoped styles.
   const ownProps = Object.entries(props).filter(([name]) => !/^(slot$|data-astro-)/.test(name));
   const problem = checkOptions(`<${component}>`, Object.fromEntries(ownProps) as Props, table);
-  if (problem !== undefined) failBuild(decodeURI(url.pathname), problem.message);
+  if (problem !== undefined) failBuild(props.where ?? decodeURI(url.pathname), problem.message);
 }
 
 export const numberFormatOptions: OptionTable<Intl.NumberFormatOptions> = {

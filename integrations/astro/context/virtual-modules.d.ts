@@ -3,6 +3,14 @@ declare module "virtual:receipts/settings" {
 }
 
 declare module "virtual:receipts/layout" {
-  const Layout: (props: { readonly title: string }) => unknown;
+  const Layout: (props: import("./props.ts").LayoutProps) => unknown;
   export default Layout;
+}
+
+/** The site's own components. Only those that the chosen layout uses exist. */
+declare module "virtual:receipts/theme" {
+  export const StarlightPage: (props: { frontmatter: object; headings: object }) => unknown;
+  export const BaseHead: (props: { title: string; description: string }) => unknown;
+  export const Header: (props: object) => unknown;
+  export const Footer: (props: object) => unknown;
 }

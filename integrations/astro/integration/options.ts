@@ -10,6 +10,6 @@ export type Options = {
   readonly messages?: Readonly<Record<string, Partial<Messages>>>;
   /** @deprecated Use `messages`. Ignored when `messages` is set. */
   readonly words?: Readonly<Record<string, Partial<Messages>>>;
-  /** A layout for the integration's pages, such as `./src/layouts/base.astro`. It receives `title`. */
+  /** A layout for the integration's pages, such as `./src/layouts/base.astro`. It receives `title` and `description`. */
   readonly layout?: string;
 };

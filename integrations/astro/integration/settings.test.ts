@@ -27,7 +27,7 @@ test.each<[string, Options, string]>([
       root: "/",
       warn: expect.fail,
     });
-    expect(messagesByLanguage["en"]).toMatchObject({ good: expected, bad: "changed" });
+    expect(messagesByLanguage["en"]).toMatchObject({ good: expected, bad: "different" });
   },
 );
 
@@ -38,6 +38,20 @@ test("a language without a full translation falls back to English, with a warnin
     root: "/",
     warn: (text) => warnings.push(text),
   });
-  expect(messagesByLanguage["de"]).toMatchObject({ good: "reproduziert", bad: "changed" });
+  expect(messagesByLanguage["de"]).toMatchObject({ good: "reproduziert", bad: "different" });
   expect(warnings).toEqual([expect.stringContaining('receipts({ messages: { "de"')]);
+});
+
+test.each([
+  [undefined, undefined],
+  ["http://localhost:4321", undefined],
+  ["http://127.0.0.1/", undefined],
+  ["https://docs.example/guide/", "https://docs.example"],
+])("with the site %s, pages give readers the origin %s", (site, origin) => {
+  const settings = resolveSettings(
+    {},
+    { ...config, ...(site && { site }) },
+    { root: "/", warn: expect.fail },
+  );
+  expect(settings.origin).toBe(origin);
 });

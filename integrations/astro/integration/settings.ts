@@ -5,7 +5,7 @@ import { builtInMessages, isComplete, messageKeys } from "../language/messages.t
 import type { Options } from "./options.ts";
 
 /** A language of the site and the URL prefix of its pages. The prefix is either empty or a directory such as `ja/`. */
-export type SiteLanguage = { readonly code: string; readonly prefix: string };
+type SiteLanguage = { readonly code: string; readonly prefix: string };
 
 /** The site settings that components and pages need. */
 export type Settings = {
@@ -19,8 +19,12 @@ export type Settings = {
   readonly path: string;
   /** The suffix of a page's URL: `/`, `.html` or empty. */
   readonly pageSuffix: string;
-  /** The site's URL, if it is known. */
-  readonly site: string | undefined;
+  /** The origin at which readers reach the site, if it is known. */
+  readonly origin: string | undefined;
+  /** The kind of a figure that names none. */
+  readonly figureKind: "value" | "number";
+  /** The directory, below `path`, in which the site has a page of its own for each input. */
+  readonly inputPages?: string;
   /** The site's languages, starting with its default language. */
   readonly languages: readonly [SiteLanguage, ...SiteLanguage[]];
   readonly messagesByLanguage: Readonly<Record<string, Messages>>;
@@ -59,7 +63,8 @@ export function resolveSettings(
     base: `/${config.base}/`.replace(/\/+/g, "/"),
     path: trimmedPath,
     pageSuffix: getPageSuffix(config),
-    site: config.site,
+    origin: getPublicOrigin(config.site),
+    figureKind: "value",
     languages: resolvedLanguages,
     messagesByLanguage: Object.fromEntries(
       resolvedLanguages.map(({ code }) => [code, resolveMessages(code, messages, warn)]),
@@ -81,6 +86,12 @@ function createOptionTable({ messages, words }: Options): OptionTable<Options> {
     words: byLanguage(words),
     layout: true,
   };
+}
+
+function getPublicOrigin(site: string | undefined): string | undefined {
+  if (site === undefined) return undefined;
+  const { hostname, origin } = new URL(site);
+  return /^((.*\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1\])$/.test(hostname) ? undefined : origin;
 }
 
 function getPageSuffix({

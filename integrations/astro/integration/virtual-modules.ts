@@ -1,25 +1,25 @@
-import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
+import type { PageLayout } from "./layout.ts";
 import type { Settings } from "./settings.ts";
 
-/**
- * Provides the settings and the page layout to components as virtual modules. Throws if the layout file is
- * missing.
- */
-export function createVirtualModules(settings: Settings, layout: URL): Plugin {
-  const file = fileURLToPath(layout);
-  if (!existsSync(file))
-    throw new Error(
-      `receipts({ layout }): ${file} does not exist. Give a path relative to the site's root.`,
-    );
+/** Provides the settings to the components, and the layout to the generated pages, as virtual modules. */
+export function createVirtualModules(settings: Settings, layout?: PageLayout): Plugin {
   const modules = new Map([
     ["virtual:receipts/settings", `export const settings = ${JSON.stringify(settings)};`],
-    ["virtual:receipts/layout", `export { default } from ${JSON.stringify(file)};`],
   ]);
+  if (layout !== undefined) {
+    modules.set("virtual:receipts/layout", reexport({ default: layout.file }));
+    modules.set("virtual:receipts/theme", reexport(layout.theme));
+  }
   return {
     name: "receipts-virtual-modules",
     resolveId: (id) => (modules.has(id) ? `\0${id}` : undefined),
     load: (id) => (id.startsWith("\0") ? modules.get(id.slice(1)) : undefined),
   };
+}
+
+function reexport(components: Readonly<Record<string, string>>): string {
+  return Object.entries(components)
+    .map(([name, module]) => `export { default as ${name} } from ${JSON.stringify(module)};`)
+    .join("\n");
 }

@@ -1,4 +1,7 @@
-import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
+import { escapePointerToken, splitPointer } from "@receipts/formats/json/json-pointer.ts";
+import { isJson, isTable } from "./media.ts";
+import { previewBytesMax, previewRowsMax } from "./preview.ts";
+import { getBaseName, type LoadedOutput } from "./results.ts";
 
 /**
  * Builds the element id for a location on a run's page, from a file name and the keys of a JSON pointer. Table
@@ -6,10 +9,33 @@ import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
  */
 export function buildAnchor(file: string, ...keys: readonly (string | number)[]): string {
   const segments = keys.map((key) => `/${escapePointerToken(String(key))}`);
-  return toAnchorId(`${file}${segments.join("")}`);
+  return `${file}${segments.join("")}`.replaceAll(/\s/g, "_");
 }
 
-/** Converts a location that already includes its JSON pointer to an element id. */
-export function toAnchorId(location: string): string {
-  return location.replaceAll(/\s/g, "_");
+/** Returns the id of an output's heading. */
+export function getOutputAnchor(name: string): string {
+  return buildAnchor(`output-${name}`);
+}
+
+/** Returns the id of a value, or that of its output's heading if the run's page has no element for the value. */
+export function getValueAnchor({ name, bytes, mediaType }: LoadedOutput, pointer: string): string {
+  const keys = splitPointer(pointer);
+  if (isJson(mediaType) && bytes.length <= previewBytesMax) return buildAnchor(name, ...keys);
+  const isShownCell = isTable(mediaType) && Number(keys[0]) < previewRowsMax;
+  return isShownCell ? buildAnchor(name, ...keys.map((key) => key.trim())) : getOutputAnchor(name);
+}
+
+/** Returns the id of each input by its path: the base name, or a longer id if that is ambiguous or `taken`. */
+export function getInputAnchors(
+  paths: readonly string[],
+  taken: readonly string[],
+): ReadonlyMap<string, string> {
+  return new Map(
+    [...Map.groupBy(paths, getBaseName)].flatMap(([baseName, group]) =>
+      group.map((path) => {
+        const name = group.length === 1 ? baseName : path;
+        return [path, buildAnchor(taken.includes(name) ? `input-${path}` : name)] as const;
+      }),
+    ),
+  );
 }

@@ -1,3 +1,5 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+
 /**
  * Breaks a command into lines that can be pasted into a shell. A new line starts before each option, and before any
  * argument that would make the line longer than `columns` characters. The trailing backslash is not counted.
@@ -15,7 +17,33 @@ export function formatCommandLines(command: readonly string[], columns = 56): re
   return lines.map((line, index) => (index === lines.length - 1 ? line : `${line} \\`));
 }
 
+/** Returns the shell commands that prepare an empty directory for a run. `getUrl` returns a quoted argument. */
+export function formatSetupCommands(
+  { materials, directories = [], links = [], directory, command: [program] }: Run,
+  getUrl: (input: string) => string,
+): readonly string[] {
+  const quotePath = (path: string) => quoteArgument(path.replace(/^-/, "./-"));
+  const downloads = materials.map(
+    ({ name }) => `curl -fL --create-dirs -o ${quotePath(name)} \\\n  ${getUrl(name)}`,
+  );
+  const linkDirectories = links.flatMap(({ name }) => /.+(?=\/)/.exec(name)?.[0] ?? []);
+  const needed = [...directories, ...linkDirectories, directory].filter((name) => name !== ".");
+  const programPath = `${directory}/${program}`.replaceAll(/(?<=^|\/)\.\//g, "");
+  return [
+    ...downloads,
+    needed.length > 0 && `mkdir -p ${needed.map(quotePath).join(" ")}`,
+    ...links.map(({ name, target }) => `ln -s "$PWD"/${quotePath(target)} ${quotePath(name)}`),
+    directory !== "." && `cd ${quotePath(directory)}`,
+    materials.some(({ name }) => name === programPath) && `chmod +x ${quotePath(program)}`,
+  ].filter((line) => line !== false);
+}
+
+/** Splits code so that the parts with an odd index are flags, such as `--strict`. */
+export function splitAtFlags(code: string): readonly string[] {
+  return code.split(/(?<![\w-])(--?[a-z][\w-]*)/i);
+}
+
 /** Quotes an argument if a POSIX shell would split or expand it. */
-function quoteArgument(arg: string): string {
+export function quoteArgument(arg: string): string {
   return /^[\w@%+=:,./-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 }

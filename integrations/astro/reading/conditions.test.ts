@@ -1,6 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { englishMessages } from "../language/english.ts";
+import { formatSetupCommands } from "./command.ts";
 import { describeConditions } from "./conditions.ts";
 import { getInputPath } from "./runs.ts";
 
@@ -39,6 +40,23 @@ test("describeConditions lists a run's normalization patterns, tolerance and env
     expect.stringContaining("relative 1e-9"),
     "Environment: YEAR=2025, KEY (withheld: not published)",
     englishMessages.noStderr,
+  ]);
+});
+
+test("formatSetupCommands quotes names, creates a run's directories and links, and makes its script executable", () => {
+  const scriptRun: Run = {
+    ...run,
+    command: ["./$(a).sh"],
+    materials: [{ name: "work/$(a).sh" }],
+    directories: ["-out"],
+    links: [{ name: "in/a", target: "work" }],
+  };
+  expect(formatSetupCommands(scriptRun, () => "URL")).toEqual([
+    "curl -fL --create-dirs -o 'work/$(a).sh' \\\n  URL",
+    "mkdir -p ./-out in work",
+    'ln -s "$PWD"/work in/a',
+    "cd work",
+    "chmod +x './$(a).sh'",
   ]);
 });
 

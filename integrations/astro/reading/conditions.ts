@@ -16,6 +16,19 @@ export function formatVerdict(run: Run, verdict: Verdict, messages: Messages): s
   return isInexactMatch ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];
 }
 
+/** Explains a verdict. A match is called exact only if the run's outputs are compared byte for byte. */
+export function describeVerdict(run: Run, verdict: Verdict, messages: Messages): string {
+  return verdict === "good" && isInexact(run) ? messages.inexactMeans : messages[`${verdict}Means`];
+}
+
+/** Returns a run's tools, each with the version that produced the accepted result, and its requirements. */
+export function listNeeds({ tools = [], requires }: Run, messages: Messages): readonly string[] {
+  const names = tools.map(({ name, version }) =>
+    version === "any" ? name : interpolate(messages.acceptedWith, { name, version }),
+  );
+  return [...names, ...requires];
+}
+
 /**
  * Returns the notes to show beside a run's command: how its outputs were compared, and what it needs besides its input
  * files.

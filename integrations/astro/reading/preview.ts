@@ -1,7 +1,19 @@
+import { isUtf8 } from "node:buffer";
 import { decodeResultText, UnreadableResultError } from "receipts/results/result-text.ts";
 import { parseJsonResult } from "receipts/results/result-value.ts";
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
+
+/** A run's page links to a larger output instead of showing it, so that it loads quickly. */
+export const previewBytesMax = 100_000;
+
+/** A run's page shows this many rows of a table, and links to the rest. */
+export const previewRowsMax = 200;
+
+/** Returns the text of a file of unknown type, or undefined if it is not UTF-8 text. */
+export function getUtf8Text(bytes: Uint8Array): string | undefined {
+  return isUtf8(bytes) && !bytes.includes(0) ? new TextDecoder().decode(bytes) : undefined;
+}
 
 /** Decodes an output file as text for a preview. Bytes in an unknown encoding are shown as replacement characters. */
 export function getPreviewText({ name, bytes }: NamedBytes): string {

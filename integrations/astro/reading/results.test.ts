@@ -3,7 +3,7 @@ import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { readImageSize } from "./image-size.ts";
 import { isImage, isJson, isTable } from "./media.ts";
-import { selectOutput } from "./results.ts";
+import { selectFigureOutput, selectOutput } from "./results.ts";
 import { createRunsReader, findRunOrFail } from "./runs.ts";
 
 /** A one-pixel PNG. Its bytes are not valid UTF-8. */
@@ -56,9 +56,9 @@ const readBytes = (name: string) => {
   return name.endsWith(".csv") ? new TextEncoder().encode("a\n1\n") : undefined;
 };
 
-test("selectOutput loads an image's raw bytes, from which its digest and size are computed", async () => {
+test("selectOutput loads an image's raw bytes, from which its digest and size are computed", () => {
   const request = { name: undefined, acceptsMediaType: isImage, kind: "picture" };
-  const file = await selectOutput(readBytes, findRunOrFail(readRuns(), "cities/plot").run, request);
+  const file = selectOutput(readBytes, findRunOrFail(readRuns(), "cities/plot").run, request);
   expect(file.sha256).toBe(createHash("sha256").update(png).digest("hex"));
   expect(file.bytes).toEqual(png);
   expect(readImageSize(file.bytes, file.mediaType)).toEqual({ width: 1, height: 1 });
@@ -83,10 +83,41 @@ test.each([
   ["cities/lost", imageRequest, "artifacts/cities/lost/lost.png does not exist"],
 ])(
   "selectOutput rejects a missing, ambiguous or wrongly typed output of the run %s, with an error that names the page",
-  async (id, request, message) => {
-    const result = selectOutput(readBytes, findRunOrFail(readRuns(), id).run, request, "/a/: <It>");
-    await expect(result).rejects.toThrow(message);
-    await expect(result).rejects.toThrow("/a/: <It>: ");
+  (id, request, message) => {
+    const select = () =>
+      selectOutput(readBytes, findRunOrFail(readRuns(), id).run, request, "/a/: <It>");
+    expect(select).toThrow(message);
+    expect(select).toThrow("/a/: <It>: ");
+  },
+);
+
+const mediaTypes: Readonly<Record<string, string>> = {
+  json: "application/json",
+  csv: "text/csv",
+  png: "image/png",
+};
+
+test.each([
+  ["a.json b.csv c.png", undefined, "a.json"],
+  ["b.csv c.png", undefined, "b.csv"],
+  ["c.png", undefined, "stdout.txt"],
+  ["a.json", "stdout.txt", "stdout.txt"],
+  ["out/a.json out/data.json", "a.json", "out/a.json"],
+  ["out/a.json a.json", "a.json", "a.json"],
+  ["out/a.json", "work/out/a.json", "out/a.json"],
+  ["x/a.json y/a.json", "a.json", /one of: x.a.json, y.a.json/],
+  ["a.json b.json", undefined, /one of: a.json, b.json/],
+  ["a.json", "b.json", /no output b.json/],
+])(
+  "a figure of a run that writes %s, with the product %s, selects %s",
+  (names, product, expected) => {
+    const products = names
+      .split(" ")
+      .map((name) => ({ name, mediaType: mediaTypes[name.replace(/.*\./, "")] ?? "" }));
+    const run = { ...findRunOrFail(readRuns(), "cities/plot").run, directory: "work", products };
+    const select = () => selectFigureOutput(() => png, run, { product }).name;
+    if (typeof expected === "string") expect(select()).toBe(expected);
+    else expect(select).toThrow(expected);
   },
 );
 
@@ -96,8 +127,8 @@ test("findRunOrFail rejects an unknown run id and lists the runs in the manifest
   );
 });
 
-test("the runs reader gives a run that is missing from the rerun report the status unknown, and reloads when the manifest changes", () => {
-  expect(readRuns().map(({ verdict }) => verdict)).toEqual(["good", "unknown"]);
+test("the runs reader gives a run that is missing from the rerun report the verdict unavailable, and reloads when the manifest changes", () => {
+  expect(readRuns().map(({ verdict }) => verdict)).toEqual(["good", "unavailable"]);
   const { runs: manifestRuns } = decodeManifest(manifest);
   textFiles.set(
     "deploy-manifest.json",

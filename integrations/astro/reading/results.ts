@@ -1,14 +1,17 @@
+import { hash } from "node:crypto";
+import { posix } from "node:path";
 import type { Run, RunOutput } from "@receipts/formats/engine/manifest.ts";
-import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { failBuild } from "./fail-build.ts";
+import { getFigureMediaFilter, isText } from "./media.ts";
+import { memoizeByBytes } from "./memoize.ts";
 
 /** Returns the bytes of a file, given its path from the project root, or undefined if it does not exist. */
-export type ReadBytes = (path: string) => Uint8Array<ArrayBuffer> | undefined;
+export type ReadBytes = (path: string) => Uint8Array | undefined;
 
 /** An input or output of a run, with its raw bytes and their digest. */
 export type LoadedFile = {
   readonly name: string;
-  readonly bytes: Uint8Array<ArrayBuffer>;
+  readonly bytes: Uint8Array;
   readonly sha256: string;
 };
 
@@ -30,16 +33,15 @@ export type OutputRequest = {
  * Loads the requested output of a run (the manifest lists outputs under `products`). If there is no such output, fails
  * the build and lists the available ones. `usage` names the page and the component, for error messages.
  */
-export async function selectOutput(
+export function selectOutput(
   read: ReadBytes,
   run: Run,
   { name, acceptsMediaType, kind }: OutputRequest,
   usage?: string,
-): Promise<LoadedOutput> {
+): LoadedOutput {
   const outputNames = run.products.map((output) => output.name).join(", ") || "none";
   const matchingOutputs = run.products.filter(({ mediaType }) => acceptsMediaType(mediaType));
-  const candidates =
-    name === undefined ? matchingOutputs : run.products.filter((output) => output.name === name);
+  const candidates = name === undefined ? matchingOutputs : findNamedOutputs(run, name);
   const [selectedOutput] = candidates;
   if (selectedOutput === undefined) {
     const problem = name === undefined ? `writes no ${kind}` : `has no output ${name}`;
@@ -61,30 +63,60 @@ export async function selectOutput(
   return loadOutput(read, run, selectedOutput, usage);
 }
 
+/** Loads the output that a figure reads: the named one, or else the only JSON or text output, or standard output. */
+export function selectFigureOutput(
+  read: ReadBytes,
+  run: Run,
+  { product: name, row }: { readonly product?: string | undefined; readonly row?: unknown },
+  usage?: string,
+): LoadedOutput {
+  const hasText = run.products.some(({ mediaType }) => isText(mediaType));
+  if (name === "stdout.txt" || (name === undefined && !hasText))
+    return loadOutput(read, run, { name: "stdout.txt", mediaType: "text/plain" }, usage);
+  const acceptsMediaType =
+    name === undefined ? getFigureMediaFilter(run.products, row !== undefined) : () => true;
+  return selectOutput(read, run, { name, acceptsMediaType, kind: "file with figures" }, usage);
+}
+
 /** Loads the exact bytes of one of a run's outputs. */
-export async function loadOutput(
+export function loadOutput(
   read: ReadBytes,
   run: Run,
   { name, mediaType }: RunOutput,
   usage?: string,
-): Promise<LoadedOutput> {
+): LoadedOutput {
   return {
-    ...(await loadFile(read, `artifacts/${run.id}/${name}`, { name, usage })),
+    ...loadFile(read, `artifacts/${run.id}/${name}`, { name, usage }),
     mediaType,
   };
 }
 
 /** Loads a file, given its path from the project root. Fails the build if it does not exist. */
-export async function loadFile(
+export function loadFile(
   read: ReadBytes,
   path: string,
   { name = path, usage }: { readonly name?: string; readonly usage?: string | undefined } = {},
-): Promise<LoadedFile> {
+): LoadedFile {
   const bytes = read(path) ?? failBuild(usage, `${path} does not exist`);
-  return { name, bytes, sha256: await sha256Hex(bytes) };
+  return { name, bytes, sha256: computeDigest(bytes) };
 }
 
-/** Abbreviates a digest to its first and last characters, which is enough to compare by eye. */
-export function abbreviateDigest(sha256: string): string {
-  return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
+/** Returns the last segment of a path. */
+export function getBaseName(path: string): string {
+  return posix.basename(path);
+}
+
+/**
+ * Hashes synchronously. Astro places a component's script beside whichever instance finishes rendering first, so
+ * asynchronous hashing would make a page's HTML depend on thread timing.
+ */
+const computeDigest = memoizeByBytes((bytes) => hash("sha256", bytes));
+
+/** Returns the output with exactly this name, or else those whose path in the project ends with it. */
+function findNamedOutputs({ directory, products }: Run, name: string): readonly RunOutput[] {
+  const exact = products.filter((output) => output.name === name);
+  if (exact.length > 0) return exact;
+  return products.filter((output) =>
+    posix.join("/", directory, output.name).endsWith(`/${posix.normalize(name)}`),
+  );
 }

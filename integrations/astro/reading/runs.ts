@@ -65,7 +65,7 @@ function decodeRuns(manifestText: string, reportText: string): readonly Publishe
   const report = rerunReportSchema.parse(JSON.parse(reportText));
   return manifest.runs.map((run) => {
     const entry = report.runs.find(({ id }) => id === run.id);
-    return { run, verdict: entry?.verdict ?? "unknown", findings: entry?.findings ?? [] };
+    return { run, verdict: entry?.verdict ?? "unavailable", findings: entry?.findings ?? [] };
   });
 }
 

@@ -1,41 +1,12 @@
-import type { Verdict } from "@receipts/formats/engine/manifest.ts";
-import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
+import type { Messages } from "@receipts/astro/language/english.ts";
 
 export const messages = {
-  verdicts: {
-    good: "reproduced",
-    bad: "different",
-    fail: "failed",
-    unknown: "unknown",
-    unavailable: "not run",
-    edited: "edited",
-  } satisfies Record<Verdict, string>,
-  verdictDescriptions: {
-    good: "The output matches the accepted result byte for byte.",
-    bad: "The output differs from the accepted result.",
-    fail: "The run did not finish as declared.",
-    unknown: "The run finished, but it has no accepted result yet.",
-    unavailable: "This run was not executed for this build. The accepted result is shown.",
-    edited: "The inputs have changed, and the new result is not accepted yet.",
-  } satisfies Record<Verdict, string>,
-  inexactMatch: "The output matches the accepted result, but it was not compared byte for byte.",
-  needs: "Needs",
-  joinList: (items: readonly string[]) => items.join(", "),
+  /** Overrides or translates the text of the `@receipts/astro` components. */
+  components: { audit: "Verify all runs in your browser" } as Partial<Messages>,
+  indexDescription: "Every command behind this site’s results, grouped by subject.",
   orNewer: (tool: string) => `${tool} or newer`,
   acceptedWith: (tool: string, version: string) => `${tool} (accepted with ${version})`,
-  observed:
-    "receipts add found the inputs and outputs by observing this command. The run has a fixed time zone, locale and hash seed.",
-  binaryFile: "This file is not UTF-8 text. Use the raw link to download it.",
   notRunCaption: "Not run for this build: these are the accepted results.",
-  sandbox: "Sandbox",
-  sandboxes: {
-    "bubblewrap+node":
-      "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for Node and the program.",
-    bubblewrap:
-      "bubblewrap. The project and the home directory were hidden, except for installed tools. System files were readable.",
-    node: "Node’s permission model only. It limits file access through node:fs, but not through node:sqlite.",
-    none: "None. The command could read any file by its absolute path, and use the network.",
-  } satisfies Record<Sandbox, string>,
   permission: "Permission",
   childProcesses: "The run may start processes, so Node’s permission model does not apply to it.",
   receipt: "Receipt",
@@ -44,27 +15,6 @@ export const messages = {
   verdict: "Verdict",
   exit: (code: number) => `exit ${code}`,
   directory: "Directory",
-  raw: "raw",
-  rawLabel: (name: string) => `raw ${name}`,
-  pageLink: "page",
-  pageLabel: (name: string) => `page of ${name}`,
-  inputs: "Inputs",
-  inputsHelp: "The program ran in a directory that contained only these files.",
-  inputsHelpNotRun: "The accepted result was computed from these files.",
-  outputs: "Outputs",
-  outputsHelp: "The program wrote these files. Numbers on other pages come from them.",
-  outputsHelpNotRun: "These are the accepted outputs. Numbers on other pages come from them.",
-  asTree: "Tree view",
-  asText: "Text view",
-  stdout: "Standard output",
-  stderr: "Standard error",
-  noOutput: "No output.",
-  digest: "SHA-256",
-  size: (bytes: number) => `${bytes} bytes`,
-  schema: "schema",
-  entryCount: (count: number) => (count === 1 ? "1 entry" : `${count} entries`),
-  shownOn: "Shown on",
-  runYourself: "Run it yourself",
   rerunHelp:
     "This command repeats the run and compares its output with the published result. It needs Node and npm.",
   rerunNeedsTools: (tools: readonly string[]) => `It also needs ${tools.join(", ")}.`,
@@ -82,12 +32,6 @@ export const messages = {
   cloneRepository: "The inputs and the source code are in the repository:",
   thenRunCommand: "Then run the command from the directory shown.",
   howToGet: (program: string) => `How to get ${program}`,
-  expectExit: (code: number) => `Expected exit code: ${code}.`,
-  findings: "Findings",
-  more: (count: number) => `and ${count} more`,
-  accepted: "accepted",
-  actual: "actual",
-  openRun: "run details",
   runHere: "run it here",
   needsScript:
     "Rerunning in the browser requires JavaScript. You can run the same command on your machine.",

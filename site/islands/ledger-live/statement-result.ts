@@ -8,7 +8,7 @@ type StatementResult = LedgerResponses["statements"];
 /** Creates a collapsed box with the SQL that ran. */
 export function createSqlBox(sql: string): HTMLElement {
   const text = element("pre", { class: "sql", tabindex: 0 }, sql);
-  return element("details", "file", element("summary", "", "SQL"), text);
+  return element("details", "receipts-fold", element("summary", "", "SQL"), text);
 }
 
 /** Reports whether the database accepted the statements, and quotes its error if not. */

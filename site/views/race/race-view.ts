@@ -4,6 +4,7 @@ import {
   type InterleavingCounts,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-graph.ts";
+import type { MarkAttributes } from "receipts/results/marks.ts";
 import type { RaceMessages } from "../../i18n/messages/race.ts";
 import type { RaceLabels, WatchedColumn } from "../../i18n/race-label-types.ts";
 import {
@@ -24,6 +25,8 @@ export type RaceView = {
   readonly remainingCounts: readonly InterleavingCounts[];
   /** The URL of the result on the run's page. Append a JSON pointer to link to a value. */
   readonly documentUrl: string;
+  /** Returns the attributes that let an audit check a value of the result. */
+  readonly markValue?: (pointer: string, value: string) => MarkAttributes;
   /** Formats a statement for the log and for the button that runs it. By default, it is shown as it was sent. */
   readonly formatSql?: (text: string) => string;
 };

@@ -1,6 +1,7 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { countInterleavings } from "@receipts/formats/solver/race-graph.ts";
+import { markFigure } from "receipts/results/marks.ts";
 import { raceMessages } from "../../i18n/messages/race.ts";
 import { getRaceLabels } from "../../i18n/messages/race-labels.ts";
 import { showParameters } from "./parameters.ts";
@@ -9,7 +10,7 @@ import { findChangingColumns, type RaceView } from "./race-view.ts";
 export type RaceViewOptions = {
   readonly language: Language;
   readonly run: string;
-  /** The URL of the race's result on the run's page. */
+  /** The URL of the race's result on the run's page. Its fragment is the output's name. */
   readonly document: string;
   /** The statements of the race's SQL file that have parameters. */
   readonly templates?: readonly string[];
@@ -21,6 +22,7 @@ export function createRaceView(
   { language, run, document: documentUrl, templates = [] }: RaceViewOptions,
 ): RaceView {
   const messages = raceMessages[language];
+  const output = decodeURI(documentUrl.slice(documentUrl.indexOf("#") + 1));
   const rule = race.rules.map(({ name }) => name).join("; ");
   const labels = getRaceLabels(language, run) ?? {
     failurePhrase: messages.failing,
@@ -35,6 +37,7 @@ export function createRaceView(
     watchedColumns: labels.watchedColumns ?? findChangingColumns(race),
     remainingCounts: countInterleavings(race),
     documentUrl,
+    markValue: (pointer, value) => markFigure({ run, output, pointer, value, language }).attributes,
     formatSql: (text) => showParameters(text, templates),
   };
 }

@@ -32,8 +32,16 @@ export function renderHeadline({ view, state }: PlayerState, mode: RenderMode): 
   ];
 }
 
-function renderFigureLink({ documentUrl }: RaceView, pointer: string, text: string): Markup {
-  return element("a", { class: "figure", href: `${documentUrl}${pointer}` }, text);
+function renderFigureLink(
+  { documentUrl, markValue }: RaceView,
+  pointer: string,
+  text: string,
+): Markup {
+  return element(
+    "a",
+    { class: "receipts-figure", href: `${documentUrl}${pointer}`, ...markValue?.(pointer, text) },
+    text,
+  );
 }
 
 /** Renders which outcomes are still possible after the last step. */

@@ -1,7 +1,5 @@
-import { builtInMessages } from "@receipts/astro/language/messages.ts";
-import { describeConditions } from "@receipts/astro/reading/conditions.ts";
 import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
-import { isInexact, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { getNpmRequirements, needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { isSiteProgram, listMachineTools } from "@receipts/formats/site/run-tools.ts";
@@ -20,15 +18,4 @@ export function listRunNeeds(run: Run, language: Language): readonly string[] {
     ...(mayStartProcesses(run) ? ["bubblewrap"] : []),
     ...getNpmRequirements(run).map(({ name, version }) => `${name} ${version}`),
   ];
-}
-
-/** Returns notes on how a run's outputs are compared, and on its libraries and environment variables. */
-export function listRunConditions(run: Run, language: Language): readonly string[] {
-  return describeConditions(run, builtInMessages[language] ?? builtInMessages.en);
-}
-
-/** Explains a verdict. A match is called exact only if the run's outputs are compared byte for byte. */
-export function describeVerdict(run: Run, verdict: Verdict, language: Language): string {
-  const { inexactMatch, verdictDescriptions } = runMessages[language];
-  return verdict === "good" && isInexact(run) ? inexactMatch : verdictDescriptions[verdict];
 }

@@ -1,5 +1,15 @@
+import { success } from "@receipts/formats/result.ts";
+import { formatFigureValue } from "receipts/results/figure-format.ts";
 import { expect, test } from "vitest";
-import { type FigureKind, formatFigure, selectFigureFile } from "./figure.ts";
+import { findFigure } from "./figure.ts";
+import { type FigureKind, getKindFormat } from "./figure-kind.ts";
+
+function formatFigure(file: Parameters<typeof findFigure>[0], at: string, kind: FigureKind) {
+  const figure = findFigure(file, { at }, kind === "count" ? "count" : "value");
+  if (!figure.ok) return figure;
+  const format = getKindFormat(figure.value, kind, "value");
+  return format.ok ? success(formatFigureValue(figure.value.value, "en", format.value)) : format;
+}
 
 const files: Readonly<Record<string, string>> = {
   "a.json": `{ "count": 3, "amount": "-1250", "big": 9007199254740993, "price": 2.50, "word": "verified",
@@ -38,25 +48,4 @@ test.each<[string, string, FigureKind, string | RegExp]>([
       ? { ok: true, value: expected }
       : { ok: false, error: expect.stringMatching(expected) },
   );
-});
-
-const mediaTypes: Readonly<Record<string, string>> = {
-  json: "application/json",
-  csv: "text/csv",
-  png: "image/png",
-};
-
-test.each([
-  ["a.json b.csv c.png", undefined, "a.json"],
-  ["b.csv c.png", undefined, "b.csv"],
-  ["c.png", undefined, "stdout.txt"],
-  ["a.json", "stdout.txt", "stdout.txt"],
-  ["a.json b.json", undefined, expect.stringContaining("one of: a.json, b.json")],
-  ["a.json", "b.json", expect.stringContaining("no output b.json")],
-])("a figure of a run that writes %s, with the product %s, selects %s", (names, name, expected) => {
-  const products = names
-    .split(" ")
-    .map((output) => ({ name: output, mediaType: mediaTypes[output.slice(2)] ?? "" }));
-  const selected = selectFigureFile({ products }, name);
-  expect(selected.ok ? selected.value : selected.error).toEqual(expected);
 });

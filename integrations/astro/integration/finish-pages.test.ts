@@ -1,0 +1,57 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { finishPages } from "./finish-pages.ts";
+
+const title = '<h1 class="receipts-title">Rides</h1>';
+const placeholder =
+  '<template data-receipts-shown-on="/b/receipts/runs/rides/">Shown on</template>';
+const figure = '<a href="/b/receipts/runs/rides/#total.json/all">7</a>';
+
+/** Finishes a site with these pages, and returns its `run.html`. */
+function finish(pages: Readonly<Record<string, string>>): string {
+  const directory = mkdtempSync(path.join(tmpdir(), "finish-pages-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const [name, html] of Object.entries(pages)) {
+    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    writeFileSync(path.join(directory, name), html);
+  }
+  finishPages(directory, { base: "/b/", pageSuffix: "/" });
+  return readFileSync(path.join(directory, "run.html"), "utf8");
+}
+
+test.each([
+  [
+    "index.html",
+    `<title>A | Site</title></head><h1>Site</h1><h1><b>A</b></h1>`,
+    '<a href="/b/">A</a>',
+  ],
+  [
+    "a b/index.html",
+    "<title>$&amp; &lt;i&gt;</title></head>",
+    '<a href="/b/a%20b/">$&amp; &lt;i&gt;</a>',
+  ],
+  ["a.html", "<svg><title>Icon</title></svg>", '<a href="/b/a.html">/b/a.html</a>'],
+])("a run's page links once to %s, which shows the run twice", (name, start, link) => {
+  expect(finish({ "run.html": placeholder, [name]: start + figure + figure })).toBe(
+    `<dt>Shown on</dt><dd class="receipts-pages">${link}</dd>`,
+  );
+});
+
+test.each([
+  ["shows another run", figure.replace("rides", "rides/all")],
+  ["links to it only in its navigation", `<nav>${figure}</nav>`],
+  ["is hidden from search engines", `<meta content="noindex" name="robots">${figure}`],
+  ["is generated too", title + figure],
+])("a run's page does not list a page that %s", (_, html) => {
+  expect(finish({ "run.html": placeholder, "a.html": html })).toBe("");
+});
+
+test.each([
+  ['<h1 id="top"> Rides </h1>', ""],
+  ["<h1>My site</h1>", title],
+  ["", title],
+])("a generated page has its title once in a layout with the heading '%s'", (heading, rest) => {
+  expect(finish({ "run.html": heading + title })).toBe(heading + rest);
+});

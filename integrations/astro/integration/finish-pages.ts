@@ -1,0 +1,68 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import type { Settings } from "./settings.ts";
+
+// The patterns here read HTML as Astro writes it, before any minifier has run.
+
+type SiteSettings = Pick<Settings, "base" | "pageSuffix">;
+
+const placeholderPattern = /<template data-receipts-shown-on="([^"]*)">([^<]*)<\/template>/g;
+const ownTitlePattern = /<h1 class="receipts-title">([^<]*)<\/h1>/;
+const unlistedPattern = /<meta\b(?=[^>]*name="robots")[^>]*noindex/;
+
+/**
+ * Completes the generated pages with what is known only after rendering: the pages that show each run, and whether
+ * the site's layout has already shown the title.
+ */
+export function finishPages(directory: string, settings: SiteSettings): void {
+  const names = readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && entry.name.endsWith(".html"))
+    .map((entry) => path.relative(directory, path.join(entry.parentPath, entry.name)));
+  const generated: string[] = [];
+  const linksByRunUrl = new Map<string, Set<string>>();
+  for (const name of names.sort()) {
+    const file = path.join(directory, name);
+    const html = readFileSync(file, "utf8");
+    if (ownTitlePattern.test(html) || html.match(placeholderPattern)) generated.push(file);
+    else if (!unlistedPattern.test(html)) {
+      const link = renderLink(getPageUrl(name, settings), html);
+      const content = html.replaceAll(/<nav\b.*?<\/nav>/gs, "");
+      for (const [, url = ""] of content.matchAll(/ href="([^"#]*\/runs\/[^"#]*)/g))
+        linksByRunUrl.set(url, (linksByRunUrl.get(url) ?? new Set<string>()).add(link));
+    }
+  }
+  const renderList = (_: string, url: string, label: string) => {
+    const links = [...(linksByRunUrl.get(url) ?? [])].join("");
+    return links && `<dt>${label}</dt><dd class="receipts-pages">${links}</dd>`;
+  };
+  for (const file of generated) {
+    const html = removeRepeatedTitle(readFileSync(file, "utf8"));
+    writeFileSync(file, html.replaceAll(placeholderPattern, renderList));
+  }
+}
+
+function getPageUrl(name: string, { base, pageSuffix }: SiteSettings): string {
+  if (name === "index.html") return base;
+  const url = base + name.split(path.sep).map(encodeURIComponent).join("/");
+  return url.replace(/\/index\.html$/, pageSuffix === "" ? "" : "/");
+}
+
+/** Labels the link with the page's heading if its title starts with that, which leaves out the site's name. */
+function renderLink(url: string, html: string): string {
+  const [title] = listTexts(html.slice(0, html.indexOf("</head>") + 1), "title");
+  const heading = listTexts(html, "h1").find((text) => title?.startsWith(text) ?? true);
+  return `<a href="${url}">${heading ?? title ?? url}</a>`;
+}
+
+function removeRepeatedTitle(html: string): string {
+  const [, title = ""] = ownTitlePattern.exec(html) ?? [];
+  const rest = html.replace(ownTitlePattern, "");
+  return listTexts(rest, "h1").includes(title) ? rest : html;
+}
+
+/** Returns the texts of the elements with a tag, still escaped. */
+function listTexts(html: string, tag: string): readonly string[] {
+  return [...html.matchAll(new RegExp(`<${tag}\\b[^>]*>(.*?)</${tag}>`, "gs"))]
+    .map(([, content = ""]) => content.replaceAll(/<[^>]*>?/g, "").trim())
+    .filter((text) => text !== "");
+}

@@ -1,0 +1,31 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
+import { isNumeric } from "receipts/results/figure-format.ts";
+import type { ResolvedFigure } from "./figure.ts";
+
+/**
+ * What a `<Figure>` shows. A `value` or `word` is any single value, as it is written. A `number` must be numeric, and
+ * its digits are grouped. A `count` is the length of a list or table.
+ */
+export type FigureKind = "value" | "word" | "number" | "count";
+
+/** Matches the last word of a key or column whose numbers are labels and not quantities, such as `id` or `startYear`. */
+const labelKeyPattern = /(?:^|[^a-z])(?:[px]?ids?|year|seed|port|line|version|code|sqlstate)$/;
+
+/** Returns the format that a figure's kind implies. A count is formatted like the site's default kind. */
+export function getKindFormat(
+  { pointer, value }: ResolvedFigure,
+  kind: FigureKind | undefined,
+  defaultKind: FigureKind,
+): Result<"grouped" | undefined, string> {
+  if (kind === "count") return success(defaultKind === "number" ? "grouped" : undefined);
+  if ((kind ?? defaultKind) !== "number") return success(undefined);
+  if (isNumeric(value)) return success(isLabel(pointer) ? undefined : "grouped");
+  return failure(
+    `${pointer} is ${JSON.stringify(value)}, not a number. To show it, pass kind="word"`,
+  );
+}
+
+function isLabel(pointer: string): boolean {
+  const key = pointer.split("/").findLast((segment) => !/^\d*$/.test(segment)) ?? "";
+  return labelKeyPattern.test(key.replace(/(?<=[a-z])(?=[A-Z])/g, "_").toLowerCase());
+}

@@ -1,0 +1,63 @@
+import { hash } from "node:crypto";
+import { audit, folderPlace } from "receipts/audit/standalone/index.ts";
+import { expect, test } from "vitest";
+import { dist, listContentPages, readSiteFile } from "../support/built-site.ts";
+
+/** Matches the text of a figure's link, whether or not it has a mark, and that of any other marked element. */
+const figurePattern = /(?:class="receipts-figure"|data-receipts-mark=)[^>]*>([^<]+)/g;
+
+const pages = ["en", "ja"].flatMap((language) =>
+  ["blog/the-append-only-ledger", "demos/admission"].map(
+    (page) => `${language}/${page}/index.html`,
+  ),
+);
+
+test.each(pages)(
+  "changing any one figure of %s fails the audit, even with a matching page digest",
+  async (page) => {
+    const html = readSiteFile(page).toString();
+    const figures = [...html.matchAll(figurePattern)];
+    expect(figures.length).toBeGreaterThan(20);
+    // The digest is forged well enough to hide a change to other text.
+    expect(await auditForged(page, html.replace("<h1", "<h2"))).toMatchObject({
+      problems: [],
+      figures: figures.length,
+    });
+    for (const { 0: match, 1: text = "", index } of figures) {
+      const forged = text.replace(/[\da-z](?=[^\da-z]*$)/i, (last) => (last === "7" ? "8" : "7"));
+      const end = index + match.length;
+      const report = await auditForged(
+        page,
+        html.slice(0, end - text.length) + forged + html.slice(end),
+      );
+      expect(report, match).toMatchObject({
+        status: 1,
+        problems: [{ sentence: expect.stringContaining(page) }],
+      });
+      expect(report.problems[0]?.sentence).toContain(forged);
+    }
+  },
+);
+
+test("every figure of the site has a mark", () => {
+  const tags = listContentPages().flatMap(
+    ({ html }) => html.match(/<a class="receipts-figure"[^>]*>/g) ?? [],
+  );
+  expect(tags).not.toEqual([]);
+  expect(tags.filter((tag) => !tag.includes("data-receipts-mark="))).toEqual([]);
+});
+
+/** Audits one page after replacing it with HTML of the same size, and its digest in `execution.json`. */
+async function auditForged(page: string, html: string) {
+  const execution = readSiteFile("execution.json")
+    .toString()
+    .replace(hash("sha256", readSiteFile(page)), hash("sha256", html));
+  const texts = new Map([
+    [page, html],
+    ["execution.json", execution],
+  ]);
+  const site = await folderPlace(dist);
+  const read = async (name: string) =>
+    texts.has(name) ? new TextEncoder().encode(texts.get(name)) : site.read(name);
+  return audit({ address: "memory", read }, { skip: (name) => name !== page });
+}
