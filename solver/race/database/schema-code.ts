@@ -15,6 +15,11 @@ import { firstUserOid } from "./object-ids.ts";
  */
 export type SchemaCode = {
   readonly functions: FunctionHazards;
+  /**
+   * The functions and procedures of the setup, apart from those of extensions. The value is true for one that is volatile
+   * and runs queries: other calls could act between those.
+   */
+  readonly ownFunctions: ReadonlyMap<string, boolean>;
   /** The hazards of a relation's view definition, policies and partition key, by relation oid. */
   readonly onRead: ReadonlyMap<number, Hazards>;
   /** The hazards of a relation's defaults, constraints, indexes, triggers and rules, by relation oid. */
@@ -49,7 +54,8 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
   const [onRead, onWrite] = [new Map<number, Hazards>(), new Map<number, Hazards>()];
   const onAnyStatement = new Set<Hazard>();
   const getHazards = ({ name }: FunctionRow) => [...(functions.get(name) ?? [])];
-  const combined = new Set(userFunctions.filter((row) => !row.isInExtension).flatMap(getHazards));
+  const ownRows = userFunctions.filter((row) => !row.isInExtension);
+  const combined = new Set(ownRows.flatMap(getHazards));
   for (const { place, oid, source } of rows) {
     const hazards = findHazards(source ?? "", functions);
     const byOid = place === "read" ? onRead : onWrite;
@@ -59,8 +65,13 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
   }
   const mayChangeCatalog = combined.has("catalog");
   for (const hazard of userFunctions.flatMap(getHazards)) combined.add(hazard);
-  return { functions, onRead, onWrite, onAnyStatement, combined, mayChangeCatalog };
+  const ownFunctions = new Map<string, boolean>();
+  for (const { name, volatile, body } of ownRows)
+    ownFunctions.set(name, ownFunctions.get(name) || (volatile && queryPattern.test(body)));
+  return { functions, ownFunctions, onRead, onWrite, onAnyStatement, combined, mayChangeCatalog };
 }
+
+const queryPattern = /\b(?:select|insert|update|delete|merge|perform|execute|call)\b/i;
 
 type FunctionRow = {
   readonly name: string;

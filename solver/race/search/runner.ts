@@ -9,7 +9,7 @@ import type { ExecutedStep } from "../scheduler/executed-step.ts";
 import { type ExecutedInterleaving, runInterleaving } from "../scheduler/run-interleaving.ts";
 import { implicitCommitResponse, implicitCommitText } from "../scheduler/run-step.ts";
 import { compareSteps } from "../scheduler/varying.ts";
-import { definesOnlyTemporaryFunctions } from "../sql/hazards.ts";
+import { definesOnlyTemporaryFunctions, listCalledNames } from "../sql/hazards.ts";
 import type { InterleavingRunner } from "./graph.ts";
 import type { LevelOptions, LevelSearch, RepeatableInterleaving } from "./options.ts";
 import { checkWithRows } from "./refine-steps.ts";
@@ -127,7 +127,7 @@ function hasUnknownCode(
 }
 
 /** Adds notes about any behavior in a step that the race does not explore. */
-function noteUnexplored({ names, notes }: LevelSearch, step: ExecutedStep): void {
+function noteUnexplored({ dbState, names, notes }: LevelSearch, step: ExecutedStep): void {
   const { participantIndex, observation } = step;
   const expiry = "Interleavings in which it expires were not explored.";
   if (observation?.hazards.has("other timeout"))
@@ -138,6 +138,15 @@ function noteUnexplored({ names, notes }: LevelSearch, step: ExecutedStep): void
     notes.add(
       `${names[participantIndex]} sends a query text that runs several statements as one step. Other calls were not tried between them.`,
     );
+  else if (observation !== undefined) {
+    const { ownFunctions } = dbState.schema.code;
+    for (const name of listCalledNames(step.statement.text).filter((each) =>
+      ownFunctions.get(each),
+    ))
+      notes.add(
+        `The function ${name} ran as one step, so a race or a deadlock between its statements can be missed.`,
+      );
+  }
 }
 
 /** Removes the responses to implicit commits, because the calls never received those responses. */

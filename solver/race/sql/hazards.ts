@@ -132,13 +132,17 @@ export function findStatementHazards(
 /** Returns whether a text is one query that cannot write or lock. */
 export function isReadOnlyQuery(text: string, functions: FunctionHazards): boolean {
   const { kind, mayWriteOrLock } = describeStatement(text);
-  const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
   return (
     kind === "query" &&
     !mayWriteOrLock &&
     !findHazards(normalizeSql(text), functions).has("row locks") &&
-    !calls.some(([, name = ""]) => functions.has(name))
+    !listCalledNames(text).some((name) => functions.has(name))
   );
+}
+
+/** Returns the names that precede a parenthesis, in lower case. */
+export function listCalledNames(text: string): readonly string[] {
+  return text.toLowerCase().match(/(?<![\w$])[\w$]+(?="?\s*\()/g) ?? [];
 }
 
 /** Returns the hazards whose patterns match a text, and the names that it may refer to, even in its strings. */

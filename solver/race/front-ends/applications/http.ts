@@ -1,5 +1,6 @@
-import { type IncomingMessage, request } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { StringDecoder } from "node:string_decoder";
+import { openRequest } from "./open-request.ts";
 import type { RequestSettings } from "./parse-call.ts";
 import type { LoopbackAddress } from "./ports.ts";
 
@@ -31,12 +32,9 @@ export function sendRequest(address: LoopbackAddress, call: HttpRequest): Promis
     ...Object.fromEntries(headers),
   };
   return new Promise((resolve) => {
-    const onError = (error: Error) => resolve({ status: undefined, excerpt: error.message });
-    request({ ...address, method, path, headers: allHeaders, agent: false }, (response) =>
-      readResponse(response.on("error", onError), resolve),
-    )
-      .on("error", onError)
-      .end(body);
+    const onBroken = (error: Error) => resolve({ status: undefined, excerpt: error.message });
+    const onResponse = (response: IncomingMessage) => readResponse(response, resolve);
+    openRequest(address, { method, path, headers: allHeaders }, onResponse, onBroken).end(body);
   });
 }
 

@@ -23,6 +23,10 @@ export const recordingSchema = z.strictObject({
   ignoreOrder: z.optional(z.readonly(z.array(z.enum(ignorableOrders)))),
   /** When the first request was recorded, in milliseconds since the epoch. Later expiry times are postponed. */
   recordedAt: z.int(),
+  /** The time zone of the scan. The servers run in it, because rows may hold local times. */
+  timeZone: z.optional(
+    z.string().check(z.refine(isTimeZone, "expected a time zone, such as Asia/Tokyo")),
+  ),
   /** The values of the setup and the prepare command, such as a key that has signed the recorded tokens. */
   values: stringMapSchema,
   /** The tables that the first request changed. A race that leaves one unchanged has not repeated the request. */
@@ -81,4 +85,12 @@ export function parseRecordedCall(
       key === "content-length" ? String(bytes.length) : value,
     ]),
   };
+}
+
+export function isTimeZone(timeZone: string): boolean {
+  try {
+    return Boolean(new Intl.DateTimeFormat("en-US", { timeZone }));
+  } catch {
+    return false;
+  }
 }

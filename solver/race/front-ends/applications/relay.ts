@@ -1,6 +1,7 @@
 import { once } from "node:events";
-import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { type HttpResponse, readResponse } from "./http.ts";
+import { openRequest } from "./open-request.ts";
 import type { HeaderList } from "./parse-call.ts";
 import { reservePort } from "./ports.ts";
 import type { ServerCopy } from "./server-copy.ts";
@@ -20,6 +21,8 @@ export type RelayedRequest = {
   /** The method and the path without its query, such as `POST /cart`. */
   readonly label: string;
   response: HttpResponse;
+  /** Whether the client disconnected before the response had ended. */
+  isAbandoned?: boolean;
 };
 
 export type RelayOptions = {
@@ -34,16 +37,18 @@ export type RelayOptions = {
 export type HeldRequest = {
   readonly incoming: IncomingMessage;
   readonly relayed: RelayedRequest;
-  /** Passes the request on, unless that has been done. Resolves when its response has ended or broken. */
+  /** Passes the request on, unless that has been done. Resolves when its response has ended, or either side has disconnected. */
   readonly forward: () => Promise<void>;
-  /** Lets the client see the response. */
+  /** Lets the client see what has arrived of the response. */
+  readonly flush: () => void;
+  /** Lets the client see the whole response. */
   readonly release: () => void;
 };
 
-/** `released` resolves when the client may see the response. */
+/** `toClient` runs its argument when the client may see that part of the response. */
 type Exchange = Pick<HeldRequest, "incoming" | "relayed"> & {
   readonly outgoing: ServerResponse;
-  readonly released: Promise<void>;
+  readonly toClient: (send: () => unknown) => void;
 };
 
 const noResponse: HttpResponse = { status: undefined, excerpt: "" };
@@ -55,17 +60,14 @@ export async function openRelay(server: ServerCopy, options: RelayOptions = {}):
     const label = `${incoming.method} ${incoming.url?.replace(/\?.*/s, "")}`;
     const relayed = { label, response: noResponse };
     requests.push(relayed);
-    let release: () => void = () => undefined;
-    const released = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { toClient, flush, release } = createGate();
     let ended: Promise<void> | undefined;
-    const exchange = { incoming, outgoing, relayed, released };
+    const exchange = { incoming, outgoing, relayed, toClient };
     const start = () => {
       ended ??= new Promise((resolve) => forward(exchange, server, options, resolve));
       return ended;
     };
-    (options.hold ?? passAtOnce)({ incoming, relayed, forward: start, release }, server);
+    (options.hold ?? passAtOnce)({ incoming, relayed, forward: start, flush, release }, server);
   });
   const { port, release } = await reservePort();
   await once(listener.listen(port, "127.0.0.1"), "listening");
@@ -80,6 +82,22 @@ export async function openRelay(server: ServerCopy, options: RelayOptions = {}):
   };
 }
 
+function createGate(): Pick<Exchange, "toClient"> & Pick<HeldRequest, "flush" | "release"> {
+  const held: (() => unknown)[] = [];
+  let isReleased = false;
+  const flush = () => {
+    for (const send of held.splice(0)) send();
+  };
+  return {
+    toClient: (send) => void (isReleased ? send() : held.push(send)),
+    flush,
+    release: () => {
+      isReleased = true;
+      flush();
+    },
+  };
+}
+
 function passAtOnce(request: HeldRequest): void {
   void request.forward();
   request.release();
@@ -87,7 +105,7 @@ function passAtOnce(request: HeldRequest): void {
 
 /** Forwards one request. Its response is recorded before the client can see the end of it. */
 function forward(
-  { incoming, outgoing, relayed, released }: Exchange,
+  { incoming, outgoing, relayed, toClient }: Exchange,
   server: ServerCopy,
   { headers = [], onMissingServer }: RelayOptions,
   onEnd: () => void,
@@ -99,28 +117,50 @@ function forward(
     onEnd();
     return;
   }
-  const toClient = (send: () => unknown) => void released.then(send);
+  let hasEnded = false;
   const end = (response: HttpResponse) => {
-    relayed.response = response;
+    if (hasEnded) return;
+    [relayed.response, hasEnded] = [response, true];
+    // The server may have responded without reading the body, and the client may not read before it has sent all of it.
+    incoming.unpipe().resume();
+    upstream.destroy();
     onEnd();
   };
   const onBroken = ({ message }: Error) => {
+    if (hasEnded) return;
     end({ status: undefined, excerpt: message });
     server.markLost();
     toClient(() => outgoing.destroy());
   };
+  const onResponse = (reply: IncomingMessage) => {
+    // A client may exit as soon as it has read the status.
+    relayed.response = { status: reply.statusCode, excerpt: "" };
+    toClient(() => writeHead(outgoing, reply));
+    readResponse(reply, end);
+    reply.on("data", (chunk) => toClient(() => outgoing.write(chunk)));
+    reply.on("end", () => toClient(() => outgoing.end()));
+  };
   const { method, url: path } = incoming;
   const allHeaders = { ...incoming.headers, connection: "close", ...Object.fromEntries(headers) };
-  const upstream = request(
-    { ...address, method, path, headers: allHeaders, agent: false },
-    (reply) => {
-      // A client may exit as soon as it has read the status.
-      relayed.response = { status: reply.statusCode, excerpt: "" };
-      toClient(() => outgoing.writeHead(reply.statusCode ?? 502, reply.rawHeaders).flushHeaders());
-      readResponse(reply.on("error", onBroken), end);
-      reply.on("data", (chunk) => toClient(() => outgoing.write(chunk)));
-      reply.on("end", () => toClient(() => outgoing.end()));
-    },
+  const upstream = openRequest(
+    address,
+    { method, path, headers: allHeaders },
+    onResponse,
+    onBroken,
   );
-  incoming.on("error", () => upstream.destroy()).pipe(upstream.on("error", onBroken));
+  outgoing.on("close", () => {
+    relayed.isAbandoned = !hasEnded;
+    end(relayed.response);
+  });
+  incoming.pipe(upstream);
+}
+
+/** Passes a response's head on. While the client is still sending, closing the connection would make it lose the response. */
+function writeHead(
+  outgoing: ServerResponse,
+  { statusCode = 502, rawHeaders }: IncomingMessage,
+): void {
+  const isKept = (_: string, index: number) =>
+    outgoing.req.complete || rawHeaders[index - (index % 2)]?.toLowerCase() !== "connection";
+  outgoing.writeHead(statusCode, rawHeaders.filter(isKept)).flushHeaders();
 }

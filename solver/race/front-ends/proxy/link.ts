@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import { serialize } from "pg-protocol";
 import { addLogListener, parseAwaitedLock } from "../../database/server-log.ts";
+import { isFollowedBySync } from "./late-sync.ts";
 import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
 import { type MessageUnit, parseAction, takeUnit } from "./message-units.ts";
 import {
@@ -68,7 +69,7 @@ function openLink(
     },
   });
   const channel = createChannel(owner, upstream, proxy, startup);
-  const serve = createUnitHandler(channel, socket);
+  const serve = createUnitHandler(channel, socket, inbox);
   const pause = async () => {
     isPaused = true;
     await new Promise<void>((resolve) => proxy.resumeCallbacks?.push(resolve));
@@ -159,13 +160,16 @@ function createChannel(
 function createUnitHandler(
   channel: ProxyChannel,
   socket: Socket,
+  inbox: readonly Buffer[],
 ): (unit: MessageUnit) => Promise<void> {
   const { upstream, prepared } = channel;
   let replies: (readonly Buffer[])[] = [];
   /** After an error, the server ignores the rest of a pipeline. */
   let isSkipping = false;
   const run = async (unit: MessageUnit) => {
-    const serverMessages = await performAction(channel, parseAction(unit, prepared), unit.end);
+    const action = parseAction(unit, prepared);
+    const isSynced = unit.end === "flush" && (await isFollowedBySync(channel, action, inbox));
+    const serverMessages = await performAction(channel, action, isSynced ? "sync" : unit.end);
     const error = serverMessages.find(isError);
     if (error !== undefined && upstream.isClosed()) {
       reportUndecided(channel, `lost its connection: ${parseErrorFields(error).get("M")}`);

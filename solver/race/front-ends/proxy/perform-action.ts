@@ -17,6 +17,7 @@ import {
   recordTransactionState,
   wouldTakeTransactionSnapshot,
 } from "./session-state.ts";
+import { readTableLocks } from "./table-locks.ts";
 import { explainRejectedCommit, explainUnreadableText } from "./unsupported.ts";
 
 // A message unit is a client's messages up to one Query or Execute. The proxy sends the server a Sync after every
@@ -189,14 +190,38 @@ async function runVisible(channel: ProxyChannel, action: UnitAction): Promise<Se
     action.step === "execute" ? { ...statement, sendAs, redirected } : statement,
   );
   if (scheduled === undefined) {
-    serverMessages = await passThrough(channel, action);
+    serverMessages = await runUnscheduled(channel, action);
     recordTransactionState(channel, text, "unscheduled");
     return serverMessages;
   }
   const driverResult = await awaitScheduledResult(channel, scheduled);
   recordTransactionState(channel, text, "scheduled");
+  return withCommitError(action, serverMessages, driverResult);
+}
+
+/** Runs a statement that belongs to no call. If its locks are wanted, an autocommit query commits after they were read. */
+async function runUnscheduled(channel: ProxyChannel, action: UnitAction): Promise<ServerMessages> {
+  const { upstream, proxy } = channel;
+  const { onTableLocks } = proxy;
+  const isQuery = action.step === "execute" && describeStatement(action.text).kind === "query";
+  if (onTableLocks === undefined || !isQuery) return passThrough(channel, action);
+  const isAutocommit = upstream.state() === "none";
+  if (isAutocommit) await upstream.run("begin");
+  const serverMessages = await passThrough(channel, action);
+  const locks = await readTableLocks(upstream);
+  if (locks !== undefined) onTableLocks(action.text, locks);
+  if (!isAutocommit) return serverMessages;
+  const [, driverResult] = await upstream.run("commit");
+  return withCommitError(action, serverMessages, driverResult);
+}
+
+/** Adds the error of an autocommit statement's commit. A Query reports that in place of its command tag. */
+function withCommitError(
+  action: UnitAction,
+  serverMessages: ServerMessages,
+  driverResult: DriverResult,
+): ServerMessages {
   if (driverResult.ok || serverMessages.some(isError)) return serverMessages;
-  // The commit of an autocommit statement has failed. A Query reports that in place of its command tag.
   const isQuery = action.request.length === 1;
   return [
     ...serverMessages.filter((message) => !isQuery || getMessageType(message) !== "C"),

@@ -8,6 +8,7 @@ import type { Hazard } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
 import { createClassifier, type VisibilityClassifier } from "../../sql/visibility.ts";
 import type { PreparedObjects } from "./message-units.ts";
+import type { TableLock } from "./table-locks.ts";
 import type { UpstreamConnection } from "./upstream.ts";
 
 /** A statement or an explicit step that a call has requested and that must be scheduled. */
@@ -51,11 +52,15 @@ export type ProxyState = {
    * this is `undefined`, such a statement ends the interleaving with an `UnattributedStatementError`.
    */
   onStatementOutsideCalls: ((text: string, values: readonly unknown[]) => void) | undefined;
+  /** While this is set, it receives the locks that are held after each such query, unless the query failed. */
+  onTableLocks?: ((text: string, locks: readonly TableLock[]) => void) | undefined;
   /**
    * The shapes (texts without literals) of the queries that the application sends in the background. They are not
    * scheduled.
    */
   readonly pollingShapes: Set<string>;
+  /** The statements after whose Flush the application waits for the reply, instead of sending a Sync. */
+  readonly flushedKeys: Set<string>;
   /** The isolation levels that the application has set explicitly. */
   readonly clientLevels: Set<string>;
   /** During a database reset, the callbacks that resume the paused connections. */
@@ -149,6 +154,7 @@ export function createProxyState(address: DatabaseAddress): ProxyState {
     classify: createClassifier(),
     onStatementOutsideCalls: () => undefined,
     pollingShapes: new Set(),
+    flushedKeys: new Set(),
     clientLevels: new Set(),
     resumeCallbacks: undefined,
     callers: [],

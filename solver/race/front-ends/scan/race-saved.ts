@@ -15,18 +15,60 @@ import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ProxyState } from "../proxy/proxy-state.ts";
 import { loadWhilePaused } from "./copies.ts";
 import { loadSchema } from "./load-state.ts";
-import { postponeExpiry } from "./postpone-expiry.ts";
+import { postponeExpiry, restoreAges } from "./postpone-expiry.ts";
 import { adaptToRecording } from "./race-requests.ts";
 import { createStateReader, type SavedState } from "./saved-states.ts";
 import { hasOtherStatus, judgeRace } from "./scan-result.ts";
 import { writesWhenLast } from "./skipped-writes.ts";
 
+const expiryAdvice =
+  "A session, a token or the period of a limit may have expired: scan again with --save.";
+
+/** Adapts the saved rows to the time that has passed. */
+type Renew = (state: SavedState) => SavedState;
+
+/** Races a finding with its expiry times postponed. If its requests do not work, tries again with all recent times moved. */
 export async function raceSavedFinding(
   socketDirectory: string,
   settings: ApplicationSettings,
-  recording: SavedRecording,
+  saved: SavedRecording,
   options: ApplicationOptions,
 ): Promise<RaceResult> {
+  const { recordedAt, timeZone, values } = saved;
+  const recording = { ...saved, values: { ...(timeZone && { TZ: timeZone }), ...values } };
+  const race = (renew: Renew) =>
+    raceRenewed(socketDirectory, { ...settings, recording }, options, renew);
+  const restore = (state: SavedState) => restoreAges(state, recordedAt, timeZone);
+  let loaded: SavedState | undefined;
+  try {
+    return await race((state) => {
+      loaded = state;
+      return postponeExpiry(state, recordedAt) ?? state;
+    });
+  } catch (error) {
+    if (!(error instanceof RaceProblem) || loaded === undefined) throw error;
+    const fail = (): never => {
+      if (error instanceof SavedFindingError || options.mode?.interceptor) throw error;
+      throw new RaceProblem(`${error.message}\n${expiryAdvice}`);
+    };
+    if (restore(loaded) === undefined) return fail();
+    return race((state) => restore(state) ?? state).catch((second: unknown) => {
+      if (second instanceof RaceProblem) return fail();
+      throw second;
+    });
+  }
+}
+
+/** A problem whose message already says what to do about the file. */
+class SavedFindingError extends RaceProblem {}
+
+async function raceRenewed(
+  socketDirectory: string,
+  settings: ApplicationSettings & { readonly recording: SavedRecording },
+  options: ApplicationOptions,
+  renew: Renew,
+): Promise<RaceResult> {
+  const { recording } = settings;
   // A call that the user has added has no recorded status.
   const recorded = settings.calls.map((call) =>
     "method" in call ? call.recorded?.status : undefined,
@@ -39,7 +81,7 @@ export async function raceSavedFinding(
       notes: { ...backend.notes },
     }),
     boot: (proxy, calls) =>
-      bootWithRows(proxy, calls, recording).catch((error: unknown) => {
+      bootWithRows(proxy, calls, recording, renew).catch((error: unknown) => {
         throw isServerError(error) ? createMisfitError(error.message) : error;
       }),
   });
@@ -57,8 +99,8 @@ function assertRepeated(
   const { levels, tables, transactions } = race;
   const outcomes = levels.flatMap((level) => level.outcomes);
   const refuse = (problem: string, pointer: string) => {
-    throw new RaceProblem(
-      `${problem}, so the finding was not tested. A session, a token or the period of a limit may have expired: scan again with --save. If the application has changed in that way, edit ${pointer} in the settings file.`,
+    throw new SavedFindingError(
+      `${problem}, so the finding was not tested. ${expiryAdvice} If the application has changed in that way, edit ${pointer} in the settings file.`,
     );
   };
   for (const [index, name] of transactions.entries()) {
@@ -88,6 +130,7 @@ async function bootWithRows(
   proxy: ProxyState,
   calls: readonly ApplicationCall[],
   recording: SavedRecording,
+  renew: Renew,
 ): Promise<void> {
   const reader = createStateReader(proxy.address);
   const findMissingTable = async () => {
@@ -97,7 +140,7 @@ async function bootWithRows(
     )?.[0];
   };
   const load = async () =>
-    loadWhilePaused({ proxy, reader }, toState(recording, await reader.read()));
+    loadWhilePaused({ proxy, reader }, renew(toState(recording, await reader.read())));
   try {
     if (recording.schema !== undefined)
       await loadSchema(proxy.address, { dump: { ok: true, value: recording.schema } });
@@ -118,26 +161,22 @@ async function bootWithRows(
 }
 
 /** Returns the saved rows as a state of the current schema. New tables keep their rows, and new columns get defaults. */
-function toState(
-  { tables, sequences, recordedAt }: SavedRecording,
-  current: SavedState,
-): SavedState {
+function toState({ tables, sequences }: SavedRecording, current: SavedState): SavedState {
   const { definition } = current.schema;
   const saved = new Map(Object.entries(tables));
   const savedTables = definition.tables.flatMap((table) => {
     const columns = saved.get(table.name)?.columns;
     return columns === undefined ? [] : { ...table, columns, generated: [] };
   });
-  const state = {
+  return {
     schema: { ...current.schema, definition: { ...definition, tables: savedTables } },
     rows: new Map([...saved].map(([name, { rows }]) => [name, rows])),
     sequences: new Map(Object.entries(sequences).filter(([name]) => current.sequences.has(name))),
   };
-  return postponeExpiry(state, recordedAt) ?? state;
 }
 
 function createMisfitError(cause: string): RaceProblem {
-  return new RaceProblem(
+  return new SavedFindingError(
     `The saved rows do not fit the application's schema: ${cause}. Edit /recording/tables in the settings file, or scan again with --save.`,
   );
 }

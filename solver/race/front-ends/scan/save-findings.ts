@@ -14,7 +14,7 @@ import { isBroken } from "@receipts/formats/solver/race-graph.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { hasError } from "../../result/verdict.ts";
-import type { RecordedCall, SavedRecording } from "../applications/recording.ts";
+import { isTimeZone, type RecordedCall, type SavedRecording } from "../applications/recording.ts";
 import type { SavedState } from "./saved-states.ts";
 import { formatRoutes } from "./scan-document.ts";
 import {
@@ -101,10 +101,12 @@ function toSettingsFile(
   const correctOutcomes = (result?.levels ?? [])
     .flatMap(({ outcomes }) => outcomes)
     .filter((outcome) => !isBroken(outcome) && !hasError(outcome));
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   const recording: SavedRecording = {
     verdict: verdict === "broken" ? verdict : "differs",
     ...options,
     recordedAt: requests[0].recordedAt,
+    timeZone: isTimeZone(timeZone) ? timeZone : undefined,
     // The setup provides a path again, and the old one may be gone.
     values: Object.fromEntries([...origin.values].filter(([, value]) => !isAbsolute(value))),
     changedTables: requests[0].ownTables.filter((name) =>
