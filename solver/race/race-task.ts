@@ -45,7 +45,8 @@ export async function runRaceCommand(
     if ("settings" in input && !isSandboxed()) {
       if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");
-      if (!shouldSkipSandbox(options, context)) return await rerunInSandbox(input.directory);
+      if (!shouldSkipSandbox(options, context))
+        return await rerunInSandbox(input.directory, options.scan !== undefined);
     }
     if ("settings" in input && input.settings.scan !== undefined)
       return await runScan(input, input.settings.scan, options, context);

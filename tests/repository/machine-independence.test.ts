@@ -58,6 +58,7 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
       "solver/race/front-ends/proxy/silence.ts",
       "solver/race/front-ends/scan/effects.ts",
       "solver/race/front-ends/scan/postpone-expiry.ts",
+      "solver/race/front-ends/scan/race-requests.ts",
       "solver/race/front-ends/scan/record.ts",
       "solver/race/front-ends/scan/saved-states.ts",
       "solver/race/front-ends/scan/shared-watch.ts",
@@ -67,8 +68,13 @@ const machineDependencies: readonly (readonly [string, RegExp, string, readonly 
     "the locale",
     /\blocaleCompare\b|\.toLocale\w+\(|\bIntl\./,
     "a.localeCompare(b)",
-    // Splits text into graphemes, with a fixed locale.
-    ["solver/race/result/text/lanes.ts"],
+    // Splits text into graphemes, with a fixed locale. A saved finding records the time zone of its rows.
+    [
+      "solver/race/front-ends/applications/recording.ts",
+      "solver/race/front-ends/scan/postpone-expiry.ts",
+      "solver/race/front-ends/scan/save-findings.ts",
+      "solver/race/result/text/lanes.ts",
+    ],
   ],
   [
     "names of the machine, its user or its directories",

@@ -34,9 +34,18 @@ const scannedRaceSchema = z.strictObject({
 /** The result of `yichus race --scan`. It has no headers, bodies or rows, which may hold tokens and random values. */
 export const scanSchema = z.strictObject({
   schema: z.literal("yichus.scan/1"),
+  /** Present if a signal ended the scan, so that races are missing and the counts do not add up. */
+  interrupted: z.optional(z.literal(true)),
   races: z.array(scannedRaceSchema),
   /** The requests that may have written, but could not be raced. */
-  leftOut: z.array(z.strictObject({ ...requestSchema.shape, reason: z.string() })),
+  leftOut: z.array(
+    z.strictObject({
+      ...requestSchema.shape,
+      reason: z.string(),
+      /** False if it only read, like an event stream. Absent from the results of 0.5.0. */
+      mayHaveWritten: z.optional(z.boolean()),
+    }),
+  ),
   /** Numbers of requests. `recorded` is the sum of `raced`, `repeated`, `readOnly` and the length of `leftOut`. */
   counts: z.strictObject({
     recorded: countSchema,

@@ -65,13 +65,14 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
   }
   const mayChangeCatalog = combined.has("catalog");
   for (const hazard of userFunctions.flatMap(getHazards)) combined.add(hazard);
-  const ownFunctions = new Map<string, boolean>();
-  for (const { name, volatile, body } of ownRows)
-    ownFunctions.set(name, ownFunctions.get(name) || (volatile && queryPattern.test(body)));
+  const ownFunctions = new Map(ownRows.map(({ name }) => [name, false]));
+  for (const { name } of ownRows.filter(runsQueries)) ownFunctions.set(name, true);
   return { functions, ownFunctions, onRead, onWrite, onAnyStatement, combined, mayChangeCatalog };
 }
 
-const queryPattern = /\b(?:select|insert|update|delete|merge|perform|execute|call)\b/i;
+function runsQueries({ volatile, body }: FunctionRow): boolean {
+  return volatile && /\b(?:select|insert|update|delete|merge|perform|execute|call)\b/i.test(body);
+}
 
 type FunctionRow = {
   readonly name: string;

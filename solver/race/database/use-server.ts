@@ -1,10 +1,7 @@
 import { isAbsolute } from "node:path";
 import { RaceProblem } from "../common/problem.ts";
-import { resumeAllProcesses } from "./pause-process.ts";
+import { exitOnSignal } from "./exit-on-signal.ts";
 import { type RaceServer, startServer } from "./start-server.ts";
-
-/** The exit code that a shell expects after each signal. */
-const exitCodesBySignal = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
  * Runs `work` with a private server, and then stops the server. A process that is not allowed to spawn others, such as
@@ -15,16 +12,9 @@ export async function useServer<Result>(
   parent?: string,
 ): Promise<Result> {
   const server = canSpawn() ? await startServer(undefined, parent) : getProvidedServer();
-  const exitOnSignal = (signal: keyof typeof exitCodesBySignal) => {
-    resumeAllProcesses();
-    process.exit(exitCodesBySignal[signal]);
-  };
-  for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, exitOnSignal);
   try {
-    return await work(server.directory);
+    return await exitOnSignal(() => work(server.directory));
   } finally {
-    for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const)
-      process.off(signal, exitOnSignal);
     await server.stop();
   }
 }

@@ -116,6 +116,10 @@ export function readExpectedScan(path: string, context: InputContext): Scan {
   const { text } = readText(path, context);
   const schema = readSchemaName(text);
   const scan = schema === "yichus.scan/1" ? scanSchema.safeParse(JSON.parse(text)).data : undefined;
+  if (scan?.interrupted)
+    throw new RaceProblem(
+      `${path}: this scan was interrupted, so its result is incomplete. Run a scan to its end with --result.`,
+    );
   if (scan !== undefined) return scan;
   const problem =
     schema === "yichus.race/1"

@@ -65,6 +65,10 @@ export function readResponse(
   response.on("end", () => onEnd({ status: response.statusCode, excerpt: getExcerpt(text) }));
 }
 
+export function hasSafeMethod({ method }: Pick<HttpRequest, "method">): boolean {
+  return ["GET", "HEAD", "OPTIONS"].includes(method);
+}
+
 export function formatStatus(status: number | undefined): string {
   return status === undefined ? "no response" : `HTTP ${status}`;
 }

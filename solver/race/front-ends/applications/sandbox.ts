@@ -1,7 +1,9 @@
-import { spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
+import { Socket } from "node:net";
 import { constants, networkInterfaces } from "node:os";
 import { RaceProblem } from "../../common/problem.ts";
+import { endingSignals } from "../../database/exit-on-signal.ts";
 import { findHostSockets, findSqliteFiles } from "./host-databases.ts";
 
 /** Set for the copy of this program that runs inside the sandbox. */
@@ -37,6 +39,9 @@ const isolationVariants = [[...isolationArgs, "--unshare-pid", "--proc", "/proc"
  */
 const attemptsMax = 10;
 
+/** How long the copy in the sandbox has to report after a signal. It is then killed. */
+const reportMsMax = 30_000;
+
 /** Returns whether this process is the copy inside the sandbox. */
 export function isSandboxed(): boolean {
   if (process.env[sandboxVariable] === undefined) return false;
@@ -53,9 +58,9 @@ export function getUnreachableHint(): string {
 /**
  * Runs this process's command line again in a bubblewrap sandbox, and returns its exit code. The sandbox has its own
  * network namespace, hides the machine's Unix sockets, and makes the SQLite files in the working directory and in
- * `directory` read-only. Throws if bubblewrap does not work.
+ * `directory` read-only. Throws if bubblewrap does not work. A signal kills the sandbox, unless `forwardsSignals`.
  */
-export async function rerunInSandbox(directory: string): Promise<number> {
+export async function rerunInSandbox(directory: string, forwardsSignals = false): Promise<number> {
   const probes = isolationVariants.map((variant) => ({
     variant,
     reason: findSandboxError(variant),
@@ -63,7 +68,7 @@ export async function rerunInSandbox(directory: string): Promise<number> {
   const { variant } = probes.find(({ reason }) => reason === undefined) ?? {};
   if (variant === undefined) throw createNoSandboxError(probes.at(-1)?.reason);
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
-    const status = await runInSandbox(variant, directory);
+    const status = await runInSandbox(variant, directory, forwardsSignals);
     if (status !== undefined) return status;
   }
   throw createNoSandboxError("bwrap could not hide this machine's sockets");
@@ -92,6 +97,7 @@ function createNoSandboxError(reason: string | undefined): RaceProblem {
 async function runInSandbox(
   variant: readonly string[],
   directory: string,
+  forwardsSignals: boolean,
 ): Promise<number | undefined> {
   const files = new Set([".", directory].flatMap(findSqliteFiles));
   // A bind mount creates a missing target on the host. Each socket is therefore bound to itself first, which fails if
@@ -107,10 +113,14 @@ async function runInSandbox(
   // standard error redirected to descriptor 4.
   const entryCommand = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
   const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const child = spawn("bwrap", [...variant, ...mountArgs, ...entryCommand, ...command], {
+  const args = [...variant, ...mountArgs, ...entryCommand, ...command];
+  // Ctrl-C also reaches bubblewrap, whose end would kill the sandbox. Node stops ignoring the signals when it starts.
+  const script = `${forwardsSignals ? "trap '' HUP INT TERM; " : ""}exec bwrap "$@"`;
+  const child = spawn("/bin/sh", ["-c", script, "sh", ...args], {
     env: { ...process.env, [sandboxVariable]: "1" },
-    stdio: ["ignore", "inherit", "ignore", "pipe", 2],
+    stdio: [forwardsSignals ? "pipe" : "ignore", "inherit", "ignore", "pipe", 2],
   });
+  if (forwardsSignals) forwardSignals(child);
   let hasStarted = false;
   child.stdio[3]?.on("data", () => {
     hasStarted = true;
@@ -118,6 +128,27 @@ async function runInSandbox(
   const [code, signal] = (await once(child, "close")) as [number | null, NodeJS.Signals];
   if (code === null) return 128 + constants.signals[signal];
   return hasStarted ? code : undefined;
+}
+
+/** Writes the name of each signal to the sandbox's standard input, because bubblewrap does not pass signals on. */
+function forwardSignals(child: ChildProcess): void {
+  const forward = (signal: NodeJS.Signals) => {
+    child.stdin?.write(signal);
+    setTimeout(() => child.kill("SIGKILL"), reportMsMax).unref();
+  };
+  child.stdin?.on("error", () => undefined);
+  for (const signal of endingSignals) {
+    process.on(signal, forward);
+    child.once("close", () => process.off(signal, forward));
+  }
+}
+
+/** In the sandbox, passes the forwarded signals to this process's listeners. */
+export function receiveSignals(): void {
+  if (!isSandboxed() || !(process.stdin instanceof Socket)) return;
+  process.stdin.unref().on("data", (chunk: Buffer) => {
+    for (const signal of endingSignals) if (chunk.includes(signal)) process.emit(signal, signal);
+  });
 }
 
 function toReadOnlyBindArgs(path: string): readonly string[] {

@@ -1,27 +1,28 @@
-import querystring from "node:querystring";
-import { diffRows, type Rows } from "../../common/row-diff.ts";
-import { mayMatch } from "../../sql/conditions.ts";
 import { toReadKey } from "../../sql/literals.ts";
-import type { TableReference } from "../../sql/statement-access.ts";
+import { hasSafeMethod } from "../applications/http.ts";
 import { getWrittenTables, readAccesses } from "./effects.ts";
-import { replaceUrlTokens } from "./find-secrets.ts";
 import type { RecordedRequest } from "./record.ts";
+import { findRoutes, type Routes } from "./routes.ts";
+import {
+  getTouchedRows,
+  type RowChange,
+  selectsRow,
+  type TouchedRows,
+  touchesRowOf,
+} from "./touched-rows.ts";
 
 /** A recorded request, with what the choice of races needs to know about it. */
-export type ScannedRequest = RecordedRequest & {
-  readonly hasWritten: boolean;
-  /** The method and the path, with `:id` for each segment that identifies a row. */
-  readonly route: string;
-  /** Equal for requests with the same status and statements, and the same kind of effect. */
-  readonly behavior: string;
-  /** Equal for requests that repeat the same route and behavior. */
-  readonly kind: string;
-  /** Those of the written tables that its statements name. Another process may have written the others. */
-  readonly ownTables: readonly string[];
-  /** The uses of tables in its statements. */
-  readonly references: readonly TableReference[];
-  readonly changedRows: readonly Rows[];
-};
+export type ScannedRequest = RecordedRequest &
+  Routes &
+  TouchedRows & {
+    readonly hasWritten: boolean;
+    /** Equal for requests with the same status and statements, and the same kind of effect. */
+    readonly behavior: string;
+    /** Equal for requests that repeat the same route and behavior. */
+    readonly kind: string;
+    /** Those of the written tables that its statements used. Another process may have written the others. */
+    readonly ownTables: readonly string[];
+  };
 
 /** How many of the following requests can be raced as partners. */
 export const lookaheadMax = 20;
@@ -32,37 +33,24 @@ export const partnersMax = 3;
 /** How many partners, or possible causes of a rejection, are tried, including those from whose state a pair does not work. */
 export const triedPartnersMax = 10;
 
-/** A number, or a long word with a digit, such as a UUID or a token. */
-const idPattern = /^\d+$|^(?=.*\d).{16,}$/;
-
 const fieldNamePattern = /(?<=")[\w-]+(?="\s*:)|(?<=[?&])[^?&=]+(?==)|(?<=; name=")[^"]+/g;
 
 export function describeRequest(request: RecordedRequest): ScannedRequest {
   const accesses = readAccesses(request);
   const references = accesses.flatMap((access) => access.references);
-  const values = new Set(accesses.flatMap((access) => [...access.values]));
-  // A nested route may not use the slug of the parent row. A plain word may be stored by coincidence.
-  const isStored = (value: string) =>
-    /[^a-z_]/.test(value) &&
-    [...request.before.rows.values()].some((rows) => rows.some((row) => row.includes(value)));
-  const route = toRoute(request.label, (value) => values.has(value) || isStored(value));
+  const touched = getTouchedRows(request, references);
+  const routes = findRoutes(request, accesses, touched);
   const written = getWrittenTables(request);
-  const named = references.map(({ table }) => request.before.schema.definition.tables[table]?.name);
-  const ownTables = written.filter((name) => named.includes(name));
+  const used = [...references.map(({ table }) => table), ...touched.indirectTables].map(
+    (table) => request.before.schema.definition.tables[table]?.name,
+  );
+  const ownTables = written.filter((name) => used.includes(name));
   // A set, because a loop sends a statement once for each row.
   const shapes = [...new Set(request.statements.map(({ text }) => toReadKey(text)))].sort();
   const behavior = JSON.stringify([request.status, ownTables, shapes]);
-  const kind = `${route} ${behavior}`;
+  const kind = `${routes.route} ${behavior}`;
   const hasWritten = written.length > 0 || request.lateWrite !== undefined;
-  const changedRows = getChangedRows(request);
-  return { ...request, hasWritten, route, behavior, kind, ownTables, references, changedRows };
-}
-
-/** Replaces each segment of a path that looks like an id or a token, or for which `isData` holds. */
-export function toRoute(label: string, isData = (_: string) => false): string {
-  return replaceUrlTokens(label, () => ":id").replace(/(?<=\/)[^/]+/g, (segment) =>
-    idPattern.test(segment) || isData(querystring.unescape(segment)) ? ":id" : segment,
-  );
+  return { ...request, ...routes, ...touched, hasWritten, behavior, kind, ownTables };
 }
 
 /**
@@ -77,7 +65,7 @@ export function findRejectionCauses(
   const writes = earlier.filter(
     (other) => isAcceptedWrite(other) && other.before.schema === request.before.schema,
   );
-  // The check may be in a function or a view, so that no statement names its rows.
+  // The check may be a constraint or a trigger, whose error leaves no trace of its rows.
   const isOnRoute = (other: ScannedRequest) => fitsRoute(request.route, other.route);
   if (hasSafeMethod(request) && !writes.some(isOnRoute)) return [];
   return writes.filter((other) => isOnRoute(other) || touchesRowOf(request, other)).reverse();
@@ -86,10 +74,6 @@ export function findRejectionCauses(
 /** A rejection may write an audit row, or have the status 200. */
 export function isAcceptedWrite({ hasWritten, status }: ScannedRequest): boolean {
   return hasWritten && status < 400;
-}
-
-export function hasSafeMethod({ method }: ScannedRequest): boolean {
-  return ["GET", "HEAD", "OPTIONS"].includes(method);
 }
 
 /** Returns whether a path fits a route. A request may be rejected before its statements show which segments are ids. */
@@ -101,13 +85,26 @@ export function fitsRoute(path: string, route: string): boolean {
   );
 }
 
-/**
- * Returns the `following` requests that may read or write a row that `request` wrote. Those that write come first,
- * because only they can leave wrong data.
- */
+/** Rates a change between 0 and 1. One that nearly every route makes, such as that of `last_seen`, is close to 0. */
+export type WeighChange = (change: RowChange) => number;
+
+export function createWeigher(requests: readonly ScannedRequest[]): WeighChange {
+  const routesByColumns = new Map<string, Set<string>>();
+  for (const { route, changes } of requests)
+    for (const { columnsKey } of changes.values())
+      routesByColumns.set(
+        columnsKey,
+        (routesByColumns.get(columnsKey) ?? new Set<string>()).add(route),
+      );
+  const routeCount = new Set([...routesByColumns.values()].flatMap((routes) => [...routes])).size;
+  return ({ columnsKey }) => 1 - (routesByColumns.get(columnsKey)?.size ?? 0) / (routeCount + 1);
+}
+
+/** Returns the `following` requests that may read or write a row that `request` wrote, the most promising first. */
 export function findPartners(
   request: ScannedRequest,
   following: readonly ScannedRequest[],
+  weigh: WeighChange,
 ): readonly ScannedRequest[] {
   const partners = following.filter(
     (other) =>
@@ -116,7 +113,34 @@ export function findPartners(
       touchesRowOf(other, request) &&
       !isSameRequest(request, other),
   );
-  return partners.toSorted((one, other) => Number(other.hasWritten) - Number(one.hasWritten));
+  return partners
+    .map((partner) => ({ partner, score: scorePartner(request, partner, weigh) }))
+    .sort((one, other) => other.score - one.score)
+    .map(({ partner }) => partner);
+}
+
+/**
+ * Rates a pair by its weightiest shared row. A row that both write counts twice as much as one that the partner selects,
+ * and that twice as much as one in a table that it reaches indirectly. Only a partner that writes can leave wrong data.
+ */
+function scorePartner(
+  request: ScannedRequest,
+  partner: ScannedRequest,
+  weigh: WeighChange,
+): number {
+  if (!partner.hasWritten) return -1;
+  const getMax = (values: readonly number[]) =>
+    values.reduce((max, value) => Math.max(max, value), 0);
+  const ownWeight = getMax([...partner.changes.values()].map(weigh));
+  const weighUse = (key: string, change: RowChange) => {
+    const shared = partner.changes.get(key);
+    return getMax([
+      shared === undefined ? 0 : 2 * weigh(shared),
+      selectsRow(partner.references, change) ? ownWeight : 0,
+      partner.indirectTables.includes(change.table) ? ownWeight / 2 : 0,
+    ]);
+  };
+  return getMax([...request.changes].map(([key, change]) => weigh(change) * weighUse(key, change)));
 }
 
 /**
@@ -131,30 +155,6 @@ export function toPairKey(one: ScannedRequest, other: ScannedRequest): string {
 /** Returns the names in a request's query, and in its body as JSON or a form. */
 function listFieldNames({ path, body }: ScannedRequest): string {
   return [...new Set(`${path}&${body}`.match(fieldNamePattern))].sort().join();
-}
-
-/** Returns whether a request may read or write a row that `writer` wrote. */
-function touchesRowOf(
-  { references, changedRows }: ScannedRequest,
-  writer: ScannedRequest,
-): boolean {
-  const writtenRows = writer.changedRows;
-  return (
-    references.some(
-      ({ action, table, conditions }) =>
-        action !== "insert" && writtenRows[table]?.some((row) => mayMatch(conditions, row)),
-    ) ||
-    // A trigger or a function may write a row that no statement names.
-    changedRows.some((rows, table) => rows.some((row) => writtenRows[table]?.includes(row)))
-  );
-}
-
-/** Returns, for each table, the old and the new versions of the rows that a request changed. */
-function getChangedRows({ before, after }: RecordedRequest): readonly Rows[] {
-  return before.schema.definition.tables.map(({ name }) => {
-    const [old, current] = [before.rows.get(name), after.rows.get(name)];
-    return old === current ? [] : Object.values(diffRows(old, current)).flat();
-  });
 }
 
 export function isSameRequest(one: RecordedRequest, other: RecordedRequest): boolean {

@@ -36,12 +36,25 @@ export function compareScans(
 
 /** Returns whether a scan missed requests or writes in a way that the `earlier` one did not. That fails a strict scan. */
 export function isIncomplete(current: Scan, earlier?: Scan): boolean {
+  const isExpected = (route: string) =>
+    earlier?.leftOut.some((other) => other.route === route && other.mayHaveWritten !== false);
+  if (current.leftOut.some(({ route, mayHaveWritten }) => mayHaveWritten && !isExpected(route)))
+    return true;
   return (["commandFailed", "wroteBetweenRequests"] as const).some(
     (gap) => current[gap] && !earlier?.[gap],
   );
 }
 
-function toKey({ requests: [first, second] }: ScanEntry): string {
+type RacedPair = Pick<ScanEntry, "requests">;
+
+/** Returns whether the `earlier` scan has more races of a pair's routes than `races`. */
+export function lacksRace(earlier: Scan, pair: RacedPair, races: readonly RacedPair[]): boolean {
+  const count = (list: readonly RacedPair[]) =>
+    list.filter((race) => toKey(race) === toKey(pair)).length;
+  return count(races) < count(earlier.races);
+}
+
+function toKey({ requests: [first, second] }: RacedPair): string {
   return formatRoutes(first.route <= second.route ? [first, second] : [second, first]);
 }
 

@@ -2,7 +2,13 @@
 
 import { idleMsMax } from "../../common/limits.ts";
 import { createChildEnv } from "../applications/environment.ts";
-import { describeResponse, formatStatus, sendRequest } from "../applications/http.ts";
+import {
+  describeResponse,
+  formatStatus,
+  type HttpRequest,
+  type HttpResponse,
+  sendRequest,
+} from "../applications/http.ts";
 import { bootServers, type PreparedApplication } from "../applications/race-application.ts";
 import { createServerCopy, type ServerCopy } from "../applications/server-copy.ts";
 import { resetSessions, resumeLinks, watchIdle } from "../proxy/between-interleavings.ts";
@@ -111,13 +117,13 @@ export async function loadWhilePaused(
   }
 }
 
-/** Sends a request alone from a state, and compares what it does with the recording. */
-export async function tryAlone(
+/** Sends a request alone from a state, and observes it. */
+export async function sendAlone(
   copies: Copies,
   { server }: Copy,
-  request: ScannedRequest,
+  request: HttpRequest,
   state: SavedState,
-): Promise<Trial> {
+): Promise<{ readonly effect: RequestEffect; readonly response: HttpResponse }> {
   const { proxy, reader } = copies;
   await enterState(copies, state);
   const before = await reader.read();
@@ -131,18 +137,33 @@ export async function tryAlone(
     return pending;
   };
   const response = await collectStatements(proxy, statements, send);
+  if (response.status === undefined) server.markLost();
+  return { effect: { before, after: await reader.read(), statements }, response };
+}
+
+/** Sends a request alone from a state, and compares what it does with the recording. */
+export async function tryAlone(
+  copies: Copies,
+  copy: Copy,
+  request: ScannedRequest,
+  state: SavedState,
+): Promise<Trial> {
+  const { effect, response } = await sendAlone(copies, copy, request, state);
   const { status } = response;
-  if (status === undefined) server.markLost();
-  const effect = { before, after: await reader.read(), statements };
   const subject = `Sent again alone, request ${request.number}`;
   if (status !== request.status) {
-    const advice = status === 429 ? "Turn rate limits off." : memoryAdvice;
-    const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${advice}`;
+    const mismatch = `${subject} got ${describeResponse(response)} instead of ${formatStatus(request.status)}. ${getStatusAdvice(status)}`;
     return { effect, status, mismatch };
   }
   copies.isUsed = true;
   const difference = compareWrites(request, effect, state === request.before);
   return { effect, status, mismatch: difference && `${subject} ${difference}` };
+}
+
+function getStatusAdvice(status: number | undefined): string {
+  if (status === undefined)
+    return `The server crashed, or paused for more than ${idleMsMax / 1000} s. Shorten such a pause for the scan.`;
+  return status === 429 ? "Turn rate limits off." : memoryAdvice;
 }
 
 function compareWrites(

@@ -7,9 +7,15 @@ import type { ServerCopy } from "../applications/server-copy.ts";
 import { runOutsideCalls } from "../proxy/between-interleavings.ts";
 import type { ProxyState } from "../proxy/proxy-state.ts";
 import { waitUntilSilent } from "../proxy/silence.ts";
+import type { TableLock } from "../proxy/table-locks.ts";
 import type { SavedState } from "./saved-states.ts";
 
-export type SeenStatement = { readonly text: string; readonly parameters: (string | null)[] };
+export type SeenStatement = {
+  readonly text: string;
+  readonly parameters: (string | null)[];
+  /** The locks of its transaction afterwards. They are unknown unless it is a single query that succeeded. */
+  locks?: readonly TableLock[];
+};
 
 /** The statements of a request, and the committed states around it. */
 export type RequestEffect = {
@@ -27,12 +33,18 @@ export function collectStatements<Result>(
   statements: SeenStatement[],
   work: () => Promise<Result>,
 ): Promise<Result> {
+  proxy.onTableLocks = (text, locks) => {
+    const statement = statements.findLast((each) => each.text === text && !each.locks);
+    if (statement !== undefined) statement.locks = locks;
+  };
   return runOutsideCalls(proxy, work, (text, values) =>
     statements.push({
       text,
       parameters: values.map((value) => (value === null ? null : String(value))),
     }),
-  );
+  ).finally(() => {
+    proxy.onTableLocks = undefined;
+  });
 }
 
 /** Returns the names of the tables to which a write was committed, even one that changed no value. */

@@ -19,8 +19,50 @@ const credentialPattern =
 /** A segment that is no word, and so is a token if the path has announced one. */
 const nonWordPattern = /^(?=.*[A-Z\d]).{6,}$|^[a-z]{16,}$/;
 
+/** The name of a field that holds a credential. In a body, `key` or `session` alone is more often data. */
+const credentialFieldPattern =
+  /token|secret|passw|passphrase|otp|api.?key|(?:^|[\W_])(?:code|pin|pass)\W*$/i;
+
+export type SecretSource = {
+  readonly headers: HeaderList;
+  readonly path: string;
+  readonly shownRoute: string;
+  readonly body?: string | Buffer;
+};
+
+/** Returns the credentials in a request's headers, URL and body. */
+export function findSecrets(request: SecretSource): readonly string[] {
+  const fields = readFields(request).filter(
+    // The password "password" would hide that word in every message.
+    ([name, value]) => credentialFieldPattern.test(name) && !name.includes(value),
+  );
+  return [
+    ...findHeaderSecrets(request.headers),
+    ...findUrlSecrets(request),
+    ...fields.map(([, value]) => value),
+  ];
+}
+
+export function hasPassword(request: SecretSource): boolean {
+  return readFields(request).some(([name]) => /passw/i.test(name));
+}
+
+export function isCredentialHeader(name: string): boolean {
+  return /cookie|auth|token|session|[cx]srf/.test(name);
+}
+
+/** Returns the names and values in a body that is JSON or a form. */
+function readFields({ body = "" }: SecretSource): readonly (readonly [string, string])[] {
+  const text = body.toString();
+  if (/^[\w%.[\]-]+=/.test(text)) return [...new URLSearchParams(text)];
+  const fields = text.matchAll(
+    /"([\w[\]-]+)"(?:\s*:\s*(?:"|(?=\d))|\r\n\r\n)((?<!")\d+\b|[^"\r]{0,1000})/g,
+  );
+  return [...fields].map(([, name = "", value = ""]) => [name, value]);
+}
+
 /** Returns the credentials in the headers, as sent and decoded. */
-export function findHeaderSecrets(headers: HeaderList): readonly string[] {
+function findHeaderSecrets(headers: HeaderList): readonly string[] {
   return headers.flatMap(([name, value]) =>
     publicHeaderPattern.test(name) ? [] : splitHeader(name, value),
   );
@@ -45,19 +87,24 @@ function splitHeader(name: string, value: string): readonly string[] {
 }
 
 /** Returns the tokens in a request's path and query, as sent and decoded. */
-export function findUrlSecrets({ path, route }: { path: string; route: string }): string[] {
+export function findUrlSecrets({
+  path,
+  shownRoute,
+}: Pick<SecretSource, "path" | "shownRoute">): string[] {
   const tokens: string[] = [];
   replaceUrlTokens(path, (token) => String(tokens.push(token)));
   // The route also shows which plain words are data.
   const segments = path.replace(/\?.*/s, "").split("/");
-  const words = route
+  const words = shownRoute
     .split("/")
     .flatMap((segment, index, all) =>
       segment === ":id" && credentialPattern.test(all[index - 1] ?? "")
         ? (segments[index] ?? [])
         : [],
     );
-  return [...tokens, ...words].flatMap((token) => [token, querystring.unescape(token)]);
+  return [...tokens, ...words]
+    .filter((token) => !shownRoute.split("/").includes(token))
+    .flatMap((token) => [token, querystring.unescape(token)]);
 }
 
 /** Replaces each segment of a path, and each value of its query, that may be a token. */

@@ -1,4 +1,6 @@
+import { getWorstKind } from "../../result/verdict.ts";
 import {
+  createWeigher,
   findPartners,
   findRejectionCauses,
   fitsRoute,
@@ -8,10 +10,17 @@ import {
   type ScannedRequest,
   toPairKey,
   triedPartnersMax,
+  type WeighChange,
 } from "./choose-races.ts";
 import type { RequestPair } from "./race-requests.ts";
 import type { LeftOutRequest } from "./record.ts";
-import type { ScanCounts, ScannedRace, ScanResult, ScanVerdict } from "./scan-result.ts";
+import {
+  formatNumbers,
+  type ScanCounts,
+  type ScannedRace,
+  type ScanResult,
+  type ScanVerdict,
+} from "./scan-result.ts";
 import {
   getNoWriteNote,
   getRejectionNote,
@@ -20,20 +29,36 @@ import {
   getUntriedNote,
 } from "./unraced-notes.ts";
 
-/** What to do with a pair: the name of a function in `race-requests.ts` or `race-rejected.ts`. */
-export type PairTask = "raceRequests" | "raceIfAccepted" | "confirmRejection";
+/** What to do with a pair: the name of a function in `bring-session.ts` or `race-rejected.ts`. */
+export type PairTask = "racePair" | "raceIfAccepted" | "confirmRejection";
 
 /** Returns `undefined` if the task gives no race, as when the second request does not work before the first. */
 type RunRace = (pair: RequestPair, task: PairTask) => Promise<ScannedRace | undefined>;
 
+export type RaceSummary = Pick<ScanResult, "races" | "leftOut" | "notes"> & {
+  readonly counts: Omit<ScanCounts, "recorded">;
+};
+
+export type RaceAllOptions = {
+  /** Called before the first race and after each, with what is known so far. */
+  readonly onProgress?: (summary: RaceSummary) => void;
+  /** Returns whether an expected result has a race of a pair's routes that `races` lacks. No limit excludes that pair. */
+  readonly isMissing?: ((pair: RequestPair, races: readonly ScannedRace[]) => boolean) | undefined;
+};
+
+/** Unlike other `broken` races, one that is only `accepted` twice does not end the search for wrong data on its route. */
+type KnownVerdict = ScanVerdict | "accepted";
+
 /** What a scan has done so far. */
 type Tally = {
   readonly run: RunRace;
+  readonly weigh: WeighChange;
+  readonly report: () => void;
   readonly kinds: Map<string, KindProgress>;
   /** The keys of the pairs that were tried. */
   readonly tried: Set<string>;
-  /** For the key of each pair that a limit excluded, the numbers of the first such pair. */
-  readonly excluded: Map<string, string>;
+  /** For the key of each pair that a limit excluded, the first such pair. */
+  readonly excluded: Map<string, RequestPair>;
   readonly races: ScannedRace[];
   readonly leftOut: LeftOutRequest[];
   readonly repeats: Set<ScannedRequest>;
@@ -50,7 +75,7 @@ type Tally = {
 type KindProgress = {
   undecidedCount: number;
   /** The verdicts of the decided races among requests of this kind, and against a rejected one on their route. */
-  readonly verdicts: Set<ScanVerdict>;
+  readonly verdicts: Set<KnownVerdict>;
   /** How many partners were raced. The others did not work from the state before the request. */
   partnerCount: number;
   triedCount: number;
@@ -66,15 +91,14 @@ const attemptsMax = 3;
 export async function raceAll(
   requests: readonly ScannedRequest[],
   run: RunRace,
-): Promise<
-  Pick<ScanResult, "races" | "leftOut" | "notes"> & {
-    readonly counts: Omit<ScanCounts, "recorded">;
-  }
-> {
+  { onProgress, isMissing }: RaceAllOptions = {},
+): Promise<RaceSummary> {
   const counts = { raced: 0, readOnly: 0 };
   const kinds = new Map<string, KindProgress>();
   const tally: Tally = {
     run,
+    weigh: createWeigher(requests),
+    report: () => onProgress?.(summarize(requests, tally)),
     kinds,
     races: [],
     leftOut: [],
@@ -86,6 +110,7 @@ export async function raceAll(
     tried: new Set(),
     excluded: new Map(),
   };
+  tally.report();
   const lastOfKind = new Map(requests.map((request) => [request.kind, request]));
   for (const [index, request] of requests.entries()) {
     await raceRejected(request, findRejectionCauses(request, requests.slice(0, index)), tally);
@@ -104,8 +129,16 @@ export async function raceAll(
     if (progress.verdicts.size === 0) continue;
     await racePartners(request, requests.slice(index + 1), progress, tally);
   }
-  const { races, leftOut, repeats, skipped, tried, excluded } = tally;
-  const untried = [...excluded].flatMap(([key, pair]) => (tried.has(key) ? [] : pair));
+  for (const [key, pair] of tally.excluded)
+    if (!tally.tried.has(key) && isMissing?.(pair, tally.races)) await racePartner(pair, tally);
+  return summarize(requests, tally);
+}
+
+function summarize(requests: readonly ScannedRequest[], tally: Tally): RaceSummary {
+  const { races, leftOut, repeats, skipped, tried, excluded, counts } = tally;
+  const untried = [...excluded].flatMap(([key, pair]) =>
+    tried.has(key) ? [] : formatNumbers(pair),
+  );
   const notes = [
     ...getNoWriteNote(requests),
     ...getRepeatNote([...repeats]),
@@ -114,7 +147,7 @@ export async function raceAll(
     ...getUntriedNote(untried),
   ];
   return {
-    races,
+    races: [...races],
     leftOut,
     counts: { ...counts, skippedPairs: skipped.length, repeated: repeats.size },
     notes,
@@ -128,11 +161,17 @@ async function raceAgainstItself(
   tally: Tally,
 ): Promise<void> {
   const { leftOut, repeats, counts } = tally;
-  const { number, label } = request;
+  const { number, label, shownRoute } = request;
   const { verdicts } = progress;
   if (verdicts.has("broken") || (verdicts.size > 0 && !isLast)) repeats.add(request);
   else if (verdicts.size === 0 && progress.undecidedCount === attemptsMax)
-    leftOut.push({ number, label, reason: `${attemptsMax} requests like it were not decided` });
+    leftOut.push({
+      number,
+      label,
+      shownRoute,
+      reason: `${attemptsMax} requests like it were not decided`,
+      mayHaveWritten: true,
+    });
   else {
     counts.raced += 1;
     const result = await race(tally, [request, request], verdicts);
@@ -162,12 +201,19 @@ async function raceAgainstCause(pair: RequestPair, tally: Tally): Promise<boolea
   // A unique key may stop two equal requests, but not two different ones.
   const isCopy = isSameRequest(cause, rejected);
   const key = `${isCopy} ${cause.kind} ${rejected.kind}`;
-  const known = fitsRoute(rejected.route, cause.route) ? progress.verdicts : new Set<ScanVerdict>();
+  const known = fitsRoute(rejected.route, cause.route)
+    ? progress.verdicts
+    : new Set<KnownVerdict>();
   // A rejection with the status 200 may have been raced as a partner.
   const earlier = tally.races.find(
-    ({ requests }) => requests[1] === rejected && requests[0] === cause,
+    ({ requests }) => formatNumbers(requests) === formatNumbers(pair),
   );
-  if (rejections.has(key) || known.has("broken") || earlier?.verdict === "broken") return true;
+  if (
+    rejections.has(key) ||
+    known.has("broken") ||
+    (earlier && toKnownVerdict(earlier) === "broken")
+  )
+    return true;
   if (!isCopy && (await race(tally, pair, known, "raceIfAccepted")) === undefined) return false;
   rejections.add(key);
   if (repeats.delete(cause)) await raceAgainstItself(cause, true, progress, tally);
@@ -182,33 +228,43 @@ async function racePartners(
   progress: KindProgress,
   tally: Tally,
 ): Promise<void> {
-  const { tried, excluded, skipped } = tally;
-  for (const partner of findPartners(request, following)) {
+  const { tried, excluded, weigh } = tally;
+  for (const partner of findPartners(request, following, weigh)) {
     const key = toPairKey(request, partner);
     if (tried.has(key)) continue;
-    const numbers = `#${request.number}+#${partner.number}`;
     const hasRoom = progress.partnerCount < partnersMax && progress.triedCount < triedPartnersMax;
     if (!hasRoom || partner.number - request.number > lookaheadMax) {
-      excluded.set(key, excluded.get(key) ?? numbers);
+      excluded.set(key, excluded.get(key) ?? [request, partner]);
       continue;
     }
     progress.triedCount += 1;
-    if ((await race(tally, [request, partner])) === undefined) skipped.push(numbers);
-    else progress.partnerCount += 1;
-    tried.add(key);
+    if (await racePartner([request, partner], tally)) progress.partnerCount += 1;
   }
+}
+
+/** Returns false if the pair was skipped. */
+async function racePartner(pair: RequestPair, tally: Tally): Promise<boolean> {
+  tally.tried.add(toPairKey(...pair));
+  const isRaced = (await race(tally, pair)) !== undefined;
+  if (!isRaced) tally.skipped.push(formatNumbers(pair));
+  return isRaced;
 }
 
 /** Runs a race and records it. `known` holds the verdicts that would repeat an earlier finding, and gets this one. */
 async function race(
-  { run, races }: Tally,
+  { run, races, report }: Tally,
   pair: RequestPair,
-  known?: Set<ScanVerdict>,
-  task: PairTask = "raceRequests",
+  known?: Set<KnownVerdict>,
+  task: PairTask = "racePair",
 ): Promise<ScannedRace | undefined> {
   const result = await run(pair, task);
   if (result === undefined) return undefined;
-  races.push({ ...result, isDuplicate: known?.has(result.verdict) });
-  if (result.verdict !== "undecided") known?.add(result.verdict);
+  races.push({ ...result, isDuplicate: known?.has(toKnownVerdict(result)) });
+  if (result.verdict !== "undecided") known?.add(toKnownVerdict(result));
+  report();
   return result;
+}
+
+function toKnownVerdict({ verdict, result }: ScannedRace): KnownVerdict {
+  return result !== undefined && getWorstKind(result) === "accepted" ? "accepted" : verdict;
 }

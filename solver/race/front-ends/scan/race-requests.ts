@@ -13,7 +13,7 @@ import type { ApplicationSettings } from "../applications/settings.ts";
 import type { ScannedRequest } from "./choose-races.ts";
 import { type Copies, enterState, stopCopies, tryAlone } from "./copies.ts";
 import { type RequestEffect, readAccesses } from "./effects.ts";
-import { postponeExpiry } from "./postpone-expiry.ts";
+import { postponeExpiry, restoreAges } from "./postpone-expiry.ts";
 import type { SavedState } from "./saved-states.ts";
 import { findUnfinishedPass, judgeRace, type ScannedRace } from "./scan-result.ts";
 import { createSharedWatch } from "./shared-watch.ts";
@@ -21,6 +21,7 @@ import { createSharedWatch } from "./shared-watch.ts";
 /** What the races of a scan share. */
 export type Racer = {
   readonly copies: Copies;
+  readonly recorded: readonly ScannedRequest[];
   readonly getSettings: (state: SavedState) => ApplicationSettings;
   readonly options: ApplicationOptions;
   /** The behaviors of requests that have been watched for work after the response. */
@@ -48,9 +49,7 @@ export async function raceRequests(
 ): Promise<ScannedRace | undefined> {
   const { copies } = racer;
   const wasUsed = copies.isUsed;
-  let attempt = await attemptRace(racer, recorded, "shared");
-  const requests = attempt.end === "check" || attempt.end === "race" ? renew(recorded) : recorded;
-  if (requests !== recorded) attempt = await attemptRace(racer, requests, "shared");
+  let { attempt, requests } = await attemptWithRenewal(racer, recorded);
   if (attempt.end === "check" && requests[0] !== requests[1]) return undefined;
   if (attempt.end === "race" || (attempt.end === "check" && wasUsed)) {
     await stopCopies(copies);
@@ -64,13 +63,21 @@ export async function raceRequests(
   return { ...race, notes, requests, state: requests[0].before };
 }
 
-/** Returns the requests with a starting state in which nothing has expired since the recording. */
-function renew(requests: RequestPair): RequestPair {
-  const [first, second] = requests;
-  const before = postponeExpiry(first.before, first.recordedAt);
-  if (before === undefined) return requests;
-  const renewed = { ...first, before };
-  return [renewed, second === first ? renewed : second];
+/** Attempts a race. If it is not decided, tries again from a state in which nothing has expired since the recording. */
+async function attemptWithRenewal(racer: Racer, recorded: RequestPair) {
+  const [first, second] = recorded;
+  const attemptFrom = async (request: ScannedRequest) => {
+    const requests: RequestPair = [request, second === first ? request : second];
+    return { requests, attempt: await attemptRace(racer, requests, "shared") };
+  };
+  let last = { requests: recorded, attempt: await attemptRace(racer, recorded, "shared") };
+  if (last.attempt.end !== "check" && last.attempt.end !== "race") return last;
+  const postponed = postponeExpiry(first.before, first.recordedAt);
+  if (postponed !== undefined) last = await attemptFrom({ ...first, before: postponed });
+  const restored = last.attempt.end === "check" && restoreAges(first.before, first.recordedAt);
+  if (!restored) return last;
+  const next = await attemptFrom({ ...first, before: restored, recordedAt: Date.now() });
+  return next.attempt.end === undefined ? next : last;
 }
 
 async function attemptRace(

@@ -1,10 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { blockedMsMin } from "../../common/limits.ts";
+import { blockedMsMin, silenceMs } from "../../common/limits.ts";
 import { RaceProblem } from "../../common/problem.ts";
 import { isReadOnlyQuery } from "../../sql/hazards.ts";
 import { toStatementShape } from "../../sql/literals.ts";
-import { formatStatus, type HttpRequest } from "../applications/http.ts";
+import { formatStatus, type HttpRequest, hasSafeMethod } from "../applications/http.ts";
 import type { CommandSettings, HeaderList } from "../applications/parse-call.ts";
 import { formatOutput } from "../applications/processes.ts";
 import type { HeldRequest } from "../applications/relay.ts";
@@ -20,6 +20,7 @@ import {
   waitUntilSettled,
   waitWhileActive,
 } from "./effects.ts";
+import { toShownRoute } from "./routes.ts";
 import type { SavedState, StateReader } from "./saved-states.ts";
 
 /** A request as the application received it. `number` counts from 1, in the order of arrival. */
@@ -38,9 +39,27 @@ export type RecordedRequest = SentRequest &
     readonly lateWrite?: string | undefined;
   };
 
-export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & { readonly reason: string };
+export type LeftOutRequest = Pick<SentRequest, "number" | "label"> & {
+  readonly shownRoute: string;
+  readonly reason: string;
+  /** False if it is known only to have read, like an event stream. */
+  readonly mayHaveWritten: boolean;
+};
 
-type StrayWrite = { readonly number: number; readonly shape: string };
+/** A request whose end was not observed, because its client disconnected or the next request could not wait. */
+export type UnfinishedRequest = SentRequest &
+  Pick<RecordedRequest, "before" | "recordedAt"> &
+  Pick<LeftOutRequest, "mayHaveWritten"> &
+  Pick<HeldRequest, "relayed"> & { hasEnded: boolean };
+
+/** A write that arrived while no request was being observed. */
+export type StrayWrite = {
+  /** The number of the request that preceded it. */
+  readonly number: number;
+  readonly shape: string;
+  /** Whether an unfinished request was still open. */
+  readonly isOverlapped: boolean;
+};
 
 export type Recording = {
   /** The state in which the command started. */
@@ -48,8 +67,8 @@ export type Recording = {
   /** The requests that can be sent again. */
   readonly requests: readonly RecordedRequest[];
   readonly leftOut: readonly LeftOutRequest[];
-  /** The first write of the application that belongs to no recorded request, with the request that preceded it. */
-  readonly strayWrite: StrayWrite | undefined;
+  readonly unfinished: readonly UnfinishedRequest[];
+  readonly strayWrites: readonly StrayWrite[];
   /** How the command failed, with the end of its output. */
   readonly failure: string | undefined;
   /** The end of the server's output, for an error message. */
@@ -70,8 +89,8 @@ type Recorder = RecordOptions & {
   readonly leftOut: LeftOutRequest[];
   /** The shapes of the queries that the application has sent while no request was running. */
   readonly backgroundShapes: Set<string>;
-  /** For the number of a request, the first write that followed its response. */
-  readonly lateWrites: Map<number, string>;
+  readonly unfinished: UnfinishedRequest[];
+  readonly strayWrites: StrayWrite[];
   /** The number of the request that was forwarded last. */
   lastNumber: number;
   /** How many requests are still running, although later ones have been forwarded. */
@@ -93,7 +112,8 @@ export async function recordRequests(
     requests: [],
     leftOut: [],
     backgroundShapes: new Set(),
-    lateWrites: new Map(),
+    unfinished: [],
+    strayWrites: [],
     lastNumber: 0,
     overdueCount: 0,
     isAwaited: (number) => hasExited || count > number,
@@ -126,21 +146,25 @@ export async function recordRequests(
   const requests = recorder.requests.map((request) => ({
     ...request,
     statements: request.statements.filter(isOwn),
-    lateWrite: recorder.lateWrites.get(request.number),
   }));
-  // A write before the first request belongs to the server's start.
-  const [strayWrite] = [...recorder.lateWrites].flatMap(([number, shape]) =>
-    number === 0 ? [] : { number, shape },
-  );
-  return { requests, leftOut: recorder.leftOut, strayWrite, ...ending };
+  const { leftOut, unfinished, strayWrites } = recorder;
+  return { requests, leftOut, unfinished, strayWrites, ...ending };
 }
 
 function recordBackgroundStatement(recorder: Recorder, text: string): void {
-  const { requests, backgroundShapes, lateWrites, lastNumber, overdueCount } = recorder;
-  if (overdueCount > 0) return;
-  const functions = requests.at(-1)?.after.schema.definition.code.functions ?? new Map();
-  if (isReadOnlyQuery(text, functions)) backgroundShapes.add(toStatementShape(text));
-  else if (!lateWrites.has(lastNumber)) lateWrites.set(lastNumber, toStatementShape(text));
+  const { requests, unfinished, backgroundShapes, strayWrites, lastNumber, overdueCount } =
+    recorder;
+  const [shape, isOverlapped] = [toStatementShape(text), overdueCount > 0];
+  if (isQuery(text, requests.at(-1)?.after ?? unfinished.at(-1)?.before)) {
+    if (!isOverlapped && unfinished.at(-1)?.number !== lastNumber) backgroundShapes.add(shape);
+  } else if (lastNumber > 0) {
+    // A write before the first request belongs to the server's start.
+    strayWrites.push({ number: lastNumber, shape, isOverlapped });
+  }
+}
+
+function isQuery(text: string, state: SavedState | undefined): boolean {
+  return isReadOnlyQuery(text, state?.schema.definition.code.functions ?? new Map());
 }
 
 type QueuedRequest = HeldRequest & { readonly number: number; readonly headers: HeaderList };
@@ -151,15 +175,29 @@ async function recordRequest(
   server: ServerCopy,
   queued: QueuedRequest,
 ): Promise<void> {
-  const { number, relayed, forward, release } = queued;
+  const { number, incoming, relayed, forward, release } = queued;
+  const statements: SeenStatement[] = [];
+  const mayWrite = (state?: SavedState) =>
+    !hasSafeMethod({ method: `${incoming.method}` }) ||
+    statements.some(({ text }) => !isQuery(text, state));
   try {
     if (server.needsBoot()) await server.boot();
-    const request = await observeRequest(recorder, server, queued);
-    assertRepeatable(request);
-    recorder.requests.push(request);
+    const { hasEnded, ...started } = await observeRequest(recorder, server, queued, statements);
+    const { status } = relayed.response;
+    if (!hasEnded) {
+      const unfinished = {
+        ...started,
+        relayed,
+        hasEnded,
+        mayHaveWritten: mayWrite(started.before),
+      };
+      return keepUnfinished(recorder, unfinished, forward());
+    }
+    if (status === undefined) throw new RaceProblem("its connection broke");
+    addRequest(recorder, { ...started, after: await recorder.reader.read(), statements, status });
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
-    recorder.leftOut.push({ number, label: relayed.label, reason: error.message });
+    recorder.leftOut.push(toLeftOut({ number, label: relayed.label }, error.message, mayWrite()));
   } finally {
     void forward();
     release();
@@ -169,36 +207,61 @@ async function recordRequest(
 async function observeRequest(
   recorder: Recorder,
   server: ServerCopy,
-  { number, headers, incoming, relayed, forward }: QueuedRequest,
-): Promise<RecordedRequest> {
+  { number, headers, incoming, relayed, forward, flush }: QueuedRequest,
+  statements: SeenStatement[],
+) {
   const { proxy, reader, isAwaited } = recorder;
   const before = await reader.read();
   if (incoming.destroyed) throw new RaceProblem("the command gave up before it was forwarded");
   const recordedAt = Date.now();
   const chunks: Buffer[] = [];
-  const statements: SeenStatement[] = [];
-  // The command may be waiting for the start of a stream, and the application for its own request to the relay.
-  const getIdleMsMax = () =>
-    isAwaited(number) || relayed.response.status !== undefined ? blockedMsMin : Infinity;
+  // The next request may come from the application itself, or be what a stream is waiting for.
+  const getIdleMsMax = () => (isAwaited(number) ? blockedMsMin : Infinity);
   const exchange = async () => {
     recorder.lastNumber = number;
     incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
-    if (await waitWhileActive(forward(), { proxy, server }, getIdleMsMax))
-      return waitUntilSettled(proxy, server);
-    recorder.overdueCount += 1;
-    void forward().then(() => recorder.overdueCount--);
-    throw new RaceProblem(
-      "it did not end in time, like a stream or a request that waits for another",
-    );
+    // The command may be waiting for a part of a stream.
+    const timer = setInterval(flush, blockedMsMin);
+    const isOver = await waitWhileActive(forward(), { proxy, server }, getIdleMsMax);
+    clearInterval(timer);
+    if (isOver) await waitUntilSettled(proxy, server);
+    return isOver && !relayed.isAbandoned;
   };
-  await collectStatements(proxy, statements, exchange);
-  const { status } = relayed.response;
+  const hasEnded = await collectStatements(proxy, statements, exchange);
   if (isUpgrade(incoming)) throw new RaceProblem("it asks for a WebSocket, which is not forwarded");
-  if (status === undefined) throw new RaceProblem("its connection broke");
+  await waitForBody(incoming, chunks);
   const { method = "", url: path = "" } = incoming;
-  const sent = { method, path, headers: [...listHeaders(incoming), ...headers] };
-  const effect = { before, after: await reader.read(), statements, recordedAt };
-  return { ...sent, ...effect, body: Buffer.concat(chunks), number, label: relayed.label, status };
+  const sent = {
+    method,
+    path,
+    headers: [...listHeaders(incoming), ...headers],
+    body: Buffer.concat(chunks),
+  };
+  return { ...sent, number, label: relayed.label, before, recordedAt, hasEnded };
+}
+
+/** Waits for the rest of a body that the server has not read. Throws if no more of it arrives. */
+async function waitForBody(incoming: IncomingMessage, chunks: readonly Buffer[]): Promise<void> {
+  for (let idleMs = 0; !incoming.readableEnded; ) {
+    if (idleMs > blockedMsMin) throw new RaceProblem("its body did not arrive completely");
+    const count = chunks.length;
+    await sleep(silenceMs);
+    idleMs = chunks.length === count ? idleMs + silenceMs : 0;
+  }
+}
+
+function keepUnfinished(
+  recorder: Recorder,
+  request: UnfinishedRequest,
+  ended: Promise<void>,
+): void {
+  recorder.unfinished.push(request);
+  recorder.overdueCount += 1;
+  void ended.then(() => {
+    recorder.overdueCount -= 1;
+    request.hasEnded =
+      !request.relayed.isAbandoned && request.relayed.response.status !== undefined;
+  });
 }
 
 function isUpgrade({ headers }: IncomingMessage): boolean {
@@ -213,16 +276,30 @@ function listHeaders({ headers }: IncomingMessage): HeaderList {
   );
 }
 
-/** Throws if a request changed the database in a way that a race cannot repeat. */
-function assertRepeatable(request: RecordedRequest): void {
+/** Adds a request to a recording, or leaves it out if it changed the database in a way that a race cannot repeat. */
+export function addRequest(
+  { requests, leftOut }: Pick<Recorder, "requests" | "leftOut">,
+  request: RecordedRequest,
+): void {
   const { before, after, statements, status } = request;
-  if (after.schema !== before.schema) throw new RaceProblem("it changes the schema");
-  if (after.fileVersion !== before.fileVersion && statements.length > 0)
-    throw new RaceProblem("it truncates or recreates a table, which a race cannot undo");
-  if (getWrittenTables(request).length === 0) return;
-  if (status >= 500) throw new RaceProblem(`it got ${formatStatus(status)} even alone`);
-  if (
-    statements.every(({ text }) => isReadOnlyQuery(text, before.schema.definition.code.functions))
-  )
-    throw new RaceProblem("it sent only queries, and something else wrote at the same time");
+  const hasWritten = getWrittenTables(request).length > 0;
+  const onlyReads = statements.every(({ text }) => isQuery(text, before));
+  const reason = [
+    after.schema !== before.schema && "it changes the schema",
+    after.fileVersion !== before.fileVersion &&
+      statements.length > 0 &&
+      "it truncates or recreates a table, which a race cannot undo",
+    hasWritten && status >= 500 && `it got ${formatStatus(status)} even alone`,
+    hasWritten && onlyReads && "it sent only queries, and something else wrote at the same time",
+  ].find((each) => each !== false);
+  if (reason === undefined) requests.push(request);
+  else leftOut.push(toLeftOut(request, reason, !onlyReads));
+}
+
+export function toLeftOut(
+  { number, label }: Pick<SentRequest, "number" | "label">,
+  reason: string,
+  mayHaveWritten: boolean,
+): LeftOutRequest {
+  return { number, label, shownRoute: toShownRoute(label), reason, mayHaveWritten };
 }

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { decodeResult } from "../../result/stored-result.ts";
 import { renderRaceText } from "../../result/text/text.ts";
-import { toRoute } from "./choose-races.ts";
 import { createRedactor, redactRace } from "./redact.ts";
+import { toRoute, toShownRoute } from "./routes.ts";
 
 const headers = [
   ["authorization", "Bearer opensesame"],
@@ -15,12 +15,21 @@ const headers = [
 ] as const;
 
 const requests = [
-  { headers, path: "/verify?user=lena&otp=482913&token=a%2Bb%2Fc", route: "GET /verify" },
-  { headers: [], path: "/teams/blue/invites/qwhzkx", route: "POST /teams/:id/invites/:id" },
+  { headers, path: "/verify?user=lena&otp=482913&token=a%2Bb%2Fc", shownRoute: "GET /verify" },
+  { headers: [], path: "/teams/blue/invites/qwhzkx", shownRoute: "POST /teams/:id/invites/:id" },
+  {
+    headers: [],
+    path: "/auth/resetPassword",
+    shownRoute: "POST /auth/resetPassword",
+    body: '{"name": "lena", "password": "tulips", "code": 771204}',
+  },
+  { headers: [], path: "/login", shownRoute: "POST /login", body: "user%5Bpassword%5D=red+roses" },
 ];
 
 test.for<[string, string?]>([
   ["opensesame, s:plain, a2V5cw==, opensesame", "(hidden 1), (hidden 2), (hidden 3), (hidden 1)"],
+  ["lena tulips 771204 red roses", "lena (hidden 1) (hidden 2) (hidden 3)"],
+  ["POST /auth/resetPassword"],
   ["signed, admin, hunter2", "(hidden 1), admin, (hidden 2)"],
   ["'9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d'", "'(hidden 1)'"],
   ["2031-02-03 04:05:06.789+00 2031-02-03T04:05:06Z", "(time) (time)"],
@@ -43,8 +52,22 @@ test.for<[string, string?]>([
   ["POST /v1beta1/token/refresh"],
   ["POST /rpc/users.findPasswordResetRequestByID"],
 ])("the route of %s has its words, and no token", ([label, route = label]) => {
-  expect(toRoute(label)).toBe(route);
+  expect([toRoute(label), toShownRoute(label)]).toEqual([route, route]);
 });
+
+test.for<[string, string?]>([
+  ["POST /auth/signInWithOAuth2"],
+  ["POST /Auth/Register"],
+  ["POST /auth/verify-2fa"],
+  ["GET /auth/google/callback"],
+  ["GET /invites/google", "GET /invites/:id"],
+  ["GET /invites/aeKoBu", "GET /invites/:id"],
+])(
+  "if a query looks up google, the printed route of %s hides only data",
+  ([label, route = label]) => {
+    expect(toShownRoute(label, (value) => value === "google")).toBe(route);
+  },
+);
 
 test("a header's value is hidden in a race's statements, rows and differences", () => {
   const stored = readFileSync("accepted/race/shop/last-ticket/race.json", "utf8");

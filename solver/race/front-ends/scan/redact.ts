@@ -4,12 +4,19 @@ import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
 import type { CallSettings } from "../applications/parse-call.ts";
-import { findHeaderSecrets, findUrlSecrets, isRandom, replaceUrlTokens } from "./find-secrets.ts";
-import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
+import {
+  findSecrets,
+  findUrlSecrets,
+  isRandom,
+  replaceUrlTokens,
+  type SecretSource,
+} from "./find-secrets.ts";
+import type { RacedRequest, ScannedRace } from "./scan-result.ts";
 
 type Redactor = (text: string) => string;
 
-type SecretSource = Pick<RacedRequest, "headers" | "path" | "route">;
+/** Hides the credentials of some requests in any text, and also the random words in a value from the database. */
+type TokenHider = (text: string, kind?: "value") => string;
 
 /** A shorter value, such as a tenant's number, would also match unrelated data. */
 const secretCharactersMin = 4;
@@ -26,20 +33,24 @@ const urlPattern = /(^|[\s'"(=]|:\/\/[^/\s]+)(\/[a-z][a-z\d._-]*[/?][^\s'"<>()]*
  * words in a text. Equal values get the same number, so that rows can still be told apart.
  */
 export function createRedactor(requests: readonly SecretSource[]): Redactor {
-  const secretPattern = toSecretPattern(
-    requests.flatMap((request) => [
-      ...findHeaderSecrets(request.headers),
-      ...findUrlSecrets(request),
-    ]),
-  );
+  const hide = createOutputHider(requests);
+  return (text) => hide(text.replace(timePattern, "(time)").replace(portPattern, ""), "value");
+}
+
+export function createOutputHider(requests: readonly SecretSource[]): TokenHider {
+  const secretPattern = toSecretPattern(requests.flatMap(findSecrets));
+  const routeWords = new Set(requests.flatMap(({ shownRoute }) => shownRoute.split("/")));
   const hide = createHider();
-  return (text) =>
-    text
-      .replace(secretPattern, hide)
-      .replace(timePattern, "(time)")
-      .replace(portPattern, "")
-      .replace(urlPattern, (_, start, url) => `${start}${replaceUrlTokens(url, hide)}`)
+  const hideToken = (token: string) => (routeWords.has(token) ? token : hide(token));
+  const hideSecret = (secret: string, index: number, text: string) =>
+    text[index - 1] === "/" ? hideToken(secret) : hide(secret);
+  return (text, kind) => {
+    const withoutSecrets = text.replace(secretPattern, hideSecret);
+    if (kind !== "value") return withoutSecrets;
+    return withoutSecrets
+      .replace(urlPattern, (_, start, url) => `${start}${replaceUrlTokens(url, hideToken)}`)
       .replace(longWordPattern, (word) => (isRandom(word) ? hide(word) : word));
+  };
 }
 
 function toSecretPattern(secrets: readonly string[]): RegExp {
@@ -58,34 +69,22 @@ function createHider(): Redactor {
   };
 }
 
-function createSecretHider(secrets: readonly string[]): Redactor {
-  const [pattern, hide] = [toSecretPattern(secrets), createHider()];
-  return (text) => text.replace(pattern, hide);
-}
-
-/** Prepares a scan for printing. The text keeps the values that a diagnosis needs, except for the tokens in URLs. */
-export function hideScanTokens(scan: ScanResult): ScanResult {
-  const leftOut = scan.leftOut.map((request) => ({
-    ...request,
-    label: replaceUrlTokens(request.label, createHider()),
-  }));
-  return { ...scan, races: scan.races.map(hideRaceTokens), leftOut };
-}
-
+/** Prepares a race for printing. The text keeps the values that a diagnosis needs, such as times. */
 export function hideRaceTokens(race: ScannedRace): ScannedRace {
   const { requests, reason, result } = race;
-  const secrets = requests.flatMap(findUrlSecrets);
-  if (secrets.length === 0) return race;
-  const redact = createSecretHider(secrets);
-  const relabel = (request: RacedRequest) => ({ ...request, label: redact(request.label) });
+  const hide = createOutputHider(requests);
+  const relabel = (request: RacedRequest) => {
+    const pattern = toSecretPattern(findUrlSecrets({ ...request, path: request.label }));
+    return { ...request, label: request.label.replace(pattern, (token) => hide(token)) };
+  };
   const first = relabel(requests[0]);
   return {
     ...race,
     requests: [first, requests[1] === requests[0] ? first : relabel(requests[1])],
-    reason: reason && redact(reason),
+    reason: reason && hide(reason, "value"),
     result: result && {
-      ...hideValues(result, redact),
-      source: { ...result.source, path: redact(result.source.path) },
+      ...hideValues(result, hide),
+      source: { ...result.source, path: hide(result.source.path) },
     },
   };
 }
@@ -107,17 +106,21 @@ export function redactSavedRace(race: RaceResult, calls: readonly CallSettings[]
   return redactRace(race, listSavedRequests(race.title, calls));
 }
 
-/** Returns a function that hides the tokens of a saved finding's URLs in printed text, as `hideScanTokens` would. */
+/** Returns a function that hides the tokens of a saved finding in printed text, as `hideRaceTokens` would. */
 export function createTokenHider(
   title: string | undefined,
   calls: readonly CallSettings[],
-): Redactor {
-  return createSecretHider(listSavedRequests(title, calls).flatMap(findUrlSecrets));
+): TokenHider {
+  return calls.length === 0 ? String : createOutputHider(listSavedRequests(title, calls));
 }
 
 /** Prepares a race for printing. Hiding must come first, because the text shortens and wraps values. */
-export function hideValues(race: RaceResult, hide: Redactor): RaceResult {
-  return redactValues(race, hide, (rows) => rows);
+export function hideValues(race: RaceResult, hide: TokenHider): RaceResult {
+  return redactValues(
+    race,
+    (text) => hide(text, "value"),
+    (rows) => rows,
+  );
 }
 
 /** The title of a saved finding has its routes. */
@@ -127,7 +130,13 @@ function listSavedRequests(
 ): readonly SecretSource[] {
   const routes = title?.match(/[A-Z]+ \/\S*/g) ?? [];
   return calls.flatMap((call, index) =>
-    "method" in call ? { ...call, route: routes[index] ?? routes[0] ?? "" } : [],
+    "method" in call
+      ? {
+          ...call,
+          body: call.recorded?.bytes ?? call.body,
+          shownRoute: routes[index] ?? routes[0] ?? "",
+        }
+      : [],
   );
 }
 

@@ -16,8 +16,8 @@ import { RaceProblem } from "../../common/problem.ts";
 import { hasError } from "../../result/verdict.ts";
 import { isTimeZone, type RecordedCall, type SavedRecording } from "../applications/recording.ts";
 import type { SavedState } from "./saved-states.ts";
-import { formatRoutes } from "./scan-document.ts";
 import {
+  formatShownRoutes,
   hasOtherStatus,
   isFinding,
   type RacedRequest,
@@ -47,21 +47,28 @@ export function assertSaveDirectory(directory: string): void {
   });
 }
 
-/** Writes a settings file for each finding, readable only by the user, and returns a message that lists them. */
-export function saveFindings(scan: ScanResult, directory: string, options: SavedOptions): string {
-  const findings = scan.races.filter(isFinding);
-  if (findings.length === 0) return "\nNo finding, so nothing was saved.\n";
-  const lines = withDirectory(directory, () => {
+/** Writes a finding as a settings file, readable only by the user, and returns its path. */
+export function saveFinding(
+  scan: ScanResult,
+  race: ScannedRace,
+  directory: string,
+  options: SavedOptions,
+): string {
+  return withDirectory(directory, () => {
     const workingDirectory = relative(realpathSync.native(directory), process.cwd()) || ".";
-    return findings.map((race) => {
-      const name = findFreeName(directory, race);
-      const file = toSettingsFile(scan, race, workingDirectory, options);
-      const text = `${joinScalarLists(JSON.stringify(file, null, 2))}\n`;
-      writeFileSync(`${directory}/${name}`, text, { flag: "wx", mode: 0o600 });
-      return `  yichus race ${join(directory, name)}\n`;
-    });
+    const name = findFreeName(directory, race);
+    const file = toSettingsFile(scan, race, workingDirectory, options);
+    const text = `${joinScalarLists(JSON.stringify(file, null, 2))}\n`;
+    writeFileSync(`${directory}/${name}`, text, { flag: "wx", mode: 0o600 });
+    return join(directory, name);
   });
-  const notes = new Set(findings.flatMap((race) => getNotes(scan, race)));
+}
+
+/** Returns a message that lists the saved findings. */
+export function formatSavedFindings(scan: ScanResult, paths: readonly string[]): string {
+  if (paths.length === 0) return "\nNo finding, so nothing was saved.\n";
+  const lines = paths.map((path) => `  yichus race ${path}\n`);
+  const notes = new Set(scan.races.filter(isFinding).flatMap((race) => getNotes(scan, race)));
   return `\nTo race a finding again:\n${lines.join("")}These files contain the requests and all rows, which may include tokens and passwords. Review them before you commit them.\n${[...notes].join("")}`;
 }
 
@@ -79,7 +86,7 @@ function withDirectory<Value>(
 }
 
 function findFreeName(directory: string, { requests }: ScannedRace): string {
-  const words = formatRoutes(requests).toLowerCase().match(/\w+/g) ?? [];
+  const words = formatShownRoutes(requests).toLowerCase().match(/\w+/g) ?? [];
   const stem = words.join("-").slice(0, nameCharactersMax);
   const taken = readdirSync(directory);
   for (let count = 1; ; count += 1) {
@@ -117,7 +124,7 @@ function toSettingsFile(
     ...toSavedState(state, origin.initial),
   };
   return {
-    title: formatRoutes(requests),
+    title: formatShownRoutes(requests),
     directory,
     setup,
     prepare,

@@ -8,31 +8,41 @@ import { fillValues } from "../applications/fill-values.ts";
 import { formatStatus } from "../applications/http.ts";
 import type { CommandSettings } from "../applications/parse-call.ts";
 import { type ApplicationOptions, withApplication } from "../applications/race-application.ts";
+import type { Prepared } from "../applications/run-prepare.ts";
 import { getUnreachableHint } from "../applications/sandbox.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
+import { racePair } from "./bring-session.ts";
 import { describeRequest, type ScannedRequest } from "./choose-races.ts";
-import { openCopies } from "./copies.ts";
-import { type PairTask, raceAll } from "./race-all.ts";
+import { type Copies, openCopies } from "./copies.ts";
+import { finishRecording } from "./finish-recording.ts";
+import { type PairTask, type RaceAllOptions, type RaceSummary, raceAll } from "./race-all.ts";
 import { confirmRejection, raceIfAccepted } from "./race-rejected.ts";
-import { formatRequests, type Racer, type RequestPair, raceRequests } from "./race-requests.ts";
+import type { Racer, RequestPair } from "./race-requests.ts";
 import { type Recording, recordRequests } from "./record.ts";
+import { createOutputHider } from "./redact.ts";
 import {
   createStateReader,
   getSqlName,
   type SavedState,
   type StateReader,
 } from "./saved-states.ts";
-import type { ScannedRace, ScanResult } from "./scan-result.ts";
+import {
+  formatNumbers,
+  formatShownRoutes,
+  type ScannedRace,
+  type ScanResult,
+} from "./scan-result.ts";
 
-export type ScanOptions = Omit<ApplicationOptions, "onRun"> & {
-  readonly command: CommandSettings;
-  /** Called when the scan command has failed, with the end of its output. */
-  readonly onCommandFailure: (failure: string) => void;
-  /** Called when a race has ended. */
-  readonly onRace: (race: ScannedRace) => void;
-};
+export type ScanOptions = Omit<ApplicationOptions, "onRun"> &
+  Pick<RaceAllOptions, "isMissing"> & {
+    readonly command: CommandSettings;
+    /** Called when the scan command has failed, with the end of its output. */
+    readonly onCommandFailure: (failure: string) => void;
+    /** Called before the first race and after each, with what is known so far. */
+    readonly onProgress: (scan: ScanResult) => void;
+  };
 
-const pairTasks = { raceRequests, raceIfAccepted, confirmRejection };
+const pairTasks = { racePair, raceIfAccepted, confirmRejection };
 
 /** Starts an application, records the requests of the scan command, races those that wrote, and stops it. */
 export function scanApplication(
@@ -47,7 +57,7 @@ export function scanApplication(
     const reader = createStateReader(prepared.proxy.address);
     try {
       onStage?.("starting the application");
-      const recording = await recordRequests(
+      const observed = await recordRequests(
         prepared.proxy,
         { ...options.command, ...filled.calls[0] },
         {
@@ -58,75 +68,87 @@ export function scanApplication(
           onRequest: (count) => onStage?.(`recording request ${count}`),
         },
       );
-      const requests = recording.requests.map(describeRequest);
-      if (!requests.some(({ hasWritten }) => hasWritten)) throw createNoWriteError(recording);
-      await assertValidSettings(reader, requests, settings);
-      if (recording.failure !== undefined) options.onCommandFailure(recording.failure);
-      const racer: Racer = {
-        copies: await openCopies(prepared, { serve, reader, watchMs }),
-        getSettings: (state) => omitAbsentTables(settings, state, requests),
-        options,
-        watched: new Set(),
-      };
-      const { races, leftOut, counts, notes } = await raceAll(requests, (pair, task) =>
-        runRace(racer, pair, task, options),
-      );
-      return {
-        races,
-        leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
-        counts: { recorded: requests.length + recording.leftOut.length, ...counts },
-        commandFailure: recording.failure,
-        wroteBetweenRequests: recording.strayWrite !== undefined,
-        notes: [...prepared.notes, ...filled.notes, ...getStrayWriteNote(recording), ...notes],
-        origin: {
-          initial: recording.initial,
-          values: prepared.values,
-          getSettings: racer.getSettings,
-        },
-      };
+      const copies = await openCopies(prepared, { serve, reader, watchMs });
+      const recording = await finishRecording(observed, copies);
+      const notes = [...prepared.notes, ...filled.notes];
+      return await raceRecording(recording, { ...prepared, notes, copies, settings }, options);
     } finally {
       await reader.disconnect();
     }
   });
 }
 
-/** Runs one race, and reports its progress and its result. */
-async function runRace(
+async function raceRecording(
+  recording: Recording,
+  {
+    copies,
+    settings,
+    ...prepared
+  }: Prepared & { readonly copies: Copies; readonly settings: ApplicationSettings },
+  options: ScanOptions,
+): Promise<ScanResult> {
+  const requests = recording.requests.map(describeRequest);
+  if (!requests.some(({ hasWritten }) => hasWritten)) throw createNoWriteError(recording, requests);
+  await assertValidSettings(copies.reader, requests, settings);
+  if (recording.failure !== undefined)
+    options.onCommandFailure(createOutputHider(requests)(recording.failure));
+  const getSettings = (state: SavedState) => omitAbsentTables(settings, state, requests);
+  const racer: Racer = { copies, recorded: requests, getSettings, options, watched: new Set() };
+  const toResult = ({ races, leftOut, counts, notes }: RaceSummary): ScanResult => ({
+    races,
+    leftOut: [...recording.leftOut, ...leftOut].sort((one, other) => one.number - other.number),
+    counts: { recorded: requests.length + recording.leftOut.length, ...counts },
+    commandFailure: recording.failure,
+    wroteBetweenRequests: recording.strayWrites.length > 0,
+    notes: [...prepared.notes, ...getStrayWriteNote(recording), ...notes],
+    origin: { initial: recording.initial, values: prepared.values, getSettings },
+  });
+  const summary = await raceAll(requests, (pair, task) => runRace(racer, pair, task, options), {
+    isMissing: options.isMissing,
+    onProgress: (known) => options.onProgress(toResult(known)),
+  });
+  return toResult(summary);
+}
+
+/** Runs one race, and reports its progress. */
+function runRace(
   racer: Racer,
   pair: RequestPair,
   task: PairTask,
-  { onStage, onRace }: ScanOptions,
+  { onStage }: ScanOptions,
 ): Promise<ScannedRace | undefined> {
-  const stage = `racing ${formatRequests(pair)}`;
+  const stage = `racing ${formatNumbers(pair)} ${formatShownRoutes(pair)}`;
   const onRun = (_: string, runs: number) => onStage?.(`${stage}: ${runs} interleavings run`);
   onStage?.(stage);
   const options = { ...racer.options, onStage: undefined, onRun };
-  const race = await pairTasks[task]({ ...racer, options }, pair);
-  if (race !== undefined) onRace(race);
-  return race;
+  return pairTasks[task]({ ...racer, options }, pair);
 }
 
-function getStrayWriteNote({ strayWrite }: Recording): readonly string[] {
+function getStrayWriteNote({ strayWrites: [strayWrite] }: Recording): readonly string[] {
   if (strayWrite === undefined) return [];
   return [`The first write between requests followed #${strayWrite.number}: ${strayWrite.shape}`];
 }
 
-function createNoWriteError({ requests, leftOut, failure, serverOutput }: Recording): RaceProblem {
+function createNoWriteError(
+  { leftOut, failure, serverOutput }: Recording,
+  requests: readonly ScannedRequest[],
+): RaceProblem {
   const rejected = requests.find(({ status }) => status >= 400);
+  const hide = createOutputHider(requests);
   const isSilent = requests.every(({ statements }) => statements.length === 0);
   const causes = [
     requests.length + leftOut.length === 0 &&
       `The scan command sent no request to $${urlVariable}. Make it use that URL instead of a server of its own.${getUnreachableHint()}`,
     leftOut[0] &&
-      `Request ${leftOut[0].number} (${leftOut[0].label}) was left out: ${leftOut[0].reason}.`,
+      `Request ${leftOut[0].number} (${leftOut[0].shownRoute}) was left out: ${leftOut[0].reason}.`,
     rejected &&
-      `Request ${rejected.number} (${rejected.label}) got ${formatStatus(rejected.status)}.`,
+      `Request ${rejected.number} (${rejected.shownRoute}) got ${formatStatus(rejected.status)}.`,
     isSilent &&
       "The application sent no statement. Make it read DATABASE_URL or the PG* variables.",
     "Scan a command whose requests change data.",
   ];
   return new RaceProblem(
-    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${failure}`}${serverOutput}`,
+    `No request that can be raced wrote to the database, so nothing was tested. ${causes.find(Boolean)}${failure === undefined ? "" : ` The scan command failed with ${hide(failure)}`}${hide(serverOutput)}`,
   );
 }
 

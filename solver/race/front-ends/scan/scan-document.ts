@@ -2,8 +2,8 @@ import { getPasses } from "@receipts/formats/solver/race-graph.ts";
 import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
 import { getRaceNotes } from "../../result/text/notes.ts";
 import { countErrors, getWorstKind } from "../../result/verdict.ts";
-import { toRoute } from "./choose-races.ts";
 import { createRedactor } from "./redact.ts";
+import { toRoute } from "./routes.ts";
 import type { RacedRequest, ScannedRace, ScanResult } from "./scan-result.ts";
 
 /** Returns the document `yichus.scan/1`. */
@@ -13,11 +13,13 @@ export function toScanDocument(scan: ScanResult): Scan {
   const toText = (text: string) => redact(text.replace(/\n.*/s, ""));
   return {
     schema: "yichus.scan/1",
+    ...(scan.isInterrupted && { interrupted: true }),
     races: scan.races.map((race) => toEntry(race, toText)),
-    leftOut: scan.leftOut.map(({ number, label, reason }) => ({
+    leftOut: scan.leftOut.map(({ number, label, reason, mayHaveWritten }) => ({
       number,
       route: toRoute(label),
       reason: toText(reason),
+      mayHaveWritten,
     })),
     counts: scan.counts,
     commandFailed: scan.commandFailure !== undefined,

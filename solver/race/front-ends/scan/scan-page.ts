@@ -1,13 +1,20 @@
-import type { Scan, ScanEntry } from "@receipts/formats/solver/scan.ts";
+import type { Scan } from "@receipts/formats/solver/scan.ts";
 import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
 import { renderEntry, renderPage, renderRaceSections } from "../../result/page/race-page.ts";
 import type { ReportOptions } from "../../result/text/text.ts";
+import { listFindings } from "./bugs.ts";
 import { isIncomplete } from "./compare-scans.ts";
 import { redactRace } from "./redact.ts";
-import { formatRoutes, listRequests } from "./scan-document.ts";
-import { failsScan, type ScanResult } from "./scan-result.ts";
-import { listFindings, renderCounts, verdictLabels } from "./scan-text.ts";
+import { listRequests } from "./scan-document.ts";
+import {
+  failsScan,
+  formatNumbers,
+  formatShownRoutes,
+  type ScannedRace,
+  type ScanResult,
+} from "./scan-result.ts";
+import { renderCounts, verdictLabels } from "./scan-text.ts";
 
 /** Renders a scan as one self-contained HTML page: a list of the races, and a player for each finding. */
 export function renderScanPage(
@@ -17,18 +24,18 @@ export function renderScanPage(
   options: ReportOptions,
 ): string {
   const findings = listFindings(scan, isStrict);
-  const positions = findings.map((race) => scan.races.indexOf(race));
-  const lines = document.races.map((entry, index) => {
-    const position = positions.indexOf(index);
-    return renderRaceEntry(entry, position < 0 ? undefined : `finding-${position + 1}`);
+  const lines = scan.races.map((race, index) => {
+    const position = findings.indexOf(race);
+    const id = position < 0 ? undefined : `finding-${position + 1}`;
+    return renderRaceEntry(race, document.races[index]?.reason ?? null, id);
   });
   const leftOut = document.leftOut.map(
-    ({ number, route, reason }) => `#${number} ${route}: ${reason}`,
+    ({ number, reason }, index) => `#${number} ${scan.leftOut[index]?.shownRoute}: ${reason}`,
   );
   const notes = new Set([...document.notes, ...document.races.flatMap((race) => race.notes)]);
   const sections = findings.map(({ requests, result }, index) => {
     if (result === undefined) return "";
-    const [id, title] = [`finding-${index + 1}`, formatRoutes(requests)];
+    const [id, title] = [`finding-${index + 1}`, formatShownRoutes(requests)];
     // The digest covers the values of --header.
     const source = { path: title, sha256: "0".repeat(64) };
     const race = { ...redactRace(result, listRequests(scan)), source };
@@ -37,7 +44,7 @@ ${renderRaceSections(race, isStrict, options, `${id}-`)}`;
   });
   return renderPage({
     ...getHeadline(scan, document, isStrict),
-    title: `a scan of ${formatCount(document.counts.recorded, "request")}`,
+    title: `${document.interrupted ? "an interrupted" : "a"} scan of ${formatCount(document.counts.recorded, "request")}`,
     source: "--scan",
     body: `<dl class="summary">
 ${lines.join("")}${renderEntry("Left out", leftOut.map(escapeHtmlContent))}${renderEntry("Counts", renderCounts(scan).trim().split("\n"))}${renderEntry("Notes", [...notes].map(escapeHtmlContent))}</dl>
@@ -46,6 +53,7 @@ ${sections.join("")}`,
 }
 
 function getHeadline({ races }: ScanResult, document: Scan, isStrict: boolean) {
+  if (document.interrupted) return { headline: "Incomplete", badgeClass: "unknown" };
   const failing = races.filter((race) => failsScan(race, isStrict));
   if (failing.some(({ verdict }) => verdict !== "undecided"))
     return { headline: "Failed", badgeClass: "bad" };
@@ -57,11 +65,12 @@ function getHeadline({ races }: ScanResult, document: Scan, isStrict: boolean) {
 }
 
 function renderRaceEntry(
-  { verdict, requests, runs, reason, ignoredTables }: ScanEntry,
+  { verdict, requests, runs, result }: ScannedRace,
+  reason: string | null,
   id: string | undefined,
 ): string {
-  const numbers = [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
-  const name = escapeHtmlContent(`${numbers} ${formatRoutes(requests)}`);
+  const name = escapeHtmlContent(`${formatNumbers(requests)} ${formatShownRoutes(requests)}`);
+  const ignoredTables = result?.ignoredTables ?? [];
   const ignored = ignoredTables.length === 0 ? "" : `; ignoring ${ignoredTables.join(" and ")}`;
   const badgeClass = { broken: "bad", good: "good" }[verdict as string] ?? "unknown";
   return `<div><dt class="mark ${badgeClass}">${verdictLabels[verdict]}</dt><dd>${id === undefined ? name : `<a href="#${id}">${name}</a>`}, ${formatCount(runs, "run")}${escapeHtmlContent(ignored)}${reason === null ? "" : `. ${escapeHtmlContent(reason)}`}</dd></div>\n`;

@@ -5,6 +5,7 @@ import { formatStatus } from "../applications/http.ts";
 import type { ApplicationSettings } from "../applications/settings.ts";
 import type { RaceValues } from "../applications/values.ts";
 import type { LeftOutRequest, SentRequest } from "./record.ts";
+import type { Routes } from "./routes.ts";
 import type { SavedState } from "./saved-states.ts";
 
 /** The result of a whole scan. */
@@ -18,6 +19,8 @@ export type ScanResult = {
   /** Whether the application wrote while no recorded request was running: in a job, or for a request to its own port. */
   readonly wroteBetweenRequests: boolean;
   readonly notes: readonly string[];
+  /** Whether a signal ended the scan before all races had run. */
+  readonly isInterrupted?: boolean;
   /** What is needed to repeat a race. `initial` is the state in which the scan command started. */
   readonly origin: {
     readonly initial: SavedState;
@@ -56,12 +59,22 @@ export type ScannedRace = {
   readonly isDuplicate?: boolean | undefined;
 };
 
-export type RacedRequest = SentRequest & {
-  readonly route: string;
-  readonly status: number;
-  readonly recordedAt: number;
-  readonly ownTables: readonly string[];
-};
+export type RacedRequest = SentRequest &
+  Routes & {
+    readonly status: number;
+    readonly recordedAt: number;
+    readonly ownTables: readonly string[];
+  };
+
+/** Names a race by the numbers of its requests, as in `#3+#4`. */
+export function formatNumbers(requests: readonly { readonly number: number }[]): string {
+  return [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
+}
+
+/** Names a race by its printed routes, as in `POST /cart and POST /orders/:id/pay`. */
+export function formatShownRoutes([first, second]: ScannedRace["requests"]): string {
+  return `${first.shownRoute} ${first.number === second.number ? "twice" : `and ${second.shownRoute}`}`;
+}
 
 export function isFinding({ verdict, isDuplicate }: ScannedRace): boolean {
   return (verdict === "broken" || verdict === "differs") && !isDuplicate;

@@ -1,20 +1,32 @@
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { getFailureKind, harmLabels } from "../../common/violation.ts";
+import { renderDiagnosis } from "../../result/text/diagnosis-text.ts";
+import { getIgnoreHint, renderDifferences } from "../../result/text/differences.ts";
 import { getRaceNotes, renderNotes } from "../../result/text/notes.ts";
-import { type ReportOptions, renderRaceText } from "../../result/text/text.ts";
+import {
+  formatOutcomeSummary,
+  type ReportOptions,
+  renderRaceText,
+} from "../../result/text/text.ts";
 import { formatIgnoredTables } from "../../result/text/verdict-text.ts";
 import { urlVariable } from "../applications/environment.ts";
+import { type Bug, listBugs } from "./bugs.ts";
 import { formatRequests } from "./race-requests.ts";
+import { createOutputHider } from "./redact.ts";
 import {
-  failsScan,
-  isFinding,
+  formatNumbers,
+  formatShownRoutes,
   type ScannedRace,
   type ScanResult,
   type ScanVerdict,
 } from "./scan-result.ts";
+import { formatList } from "./unraced-notes.ts";
 
 export type ScanTextOptions = ReportOptions & {
   readonly width: number;
   readonly isStrict: boolean;
+  /** The message about the files of --save. */
+  readonly saved: string;
 };
 
 /** The verdicts as printed, the most serious first. */
@@ -34,61 +46,130 @@ export function renderRaceLine({ verdict, requests, runs, reason, result }: Scan
   return reason === undefined ? line : `${line}${reason.replace(/^/gm, " ".repeat(labelWidth))}\n`;
 }
 
-/** Renders what follows the lines of the races: the findings, the notes, the left-out requests and the counts. */
+/** Renders what follows the lines of the races: each bug, the notes, the counts, and one line for each bug and gap. */
 export function renderScanText(scan: ScanResult, options: ScanTextOptions): string {
-  const { width, isStrict } = options;
-  const findings = listFindings(scan, isStrict);
-  const findingTexts = findings.flatMap(({ result, verdict }) => {
-    if (result === undefined) return [];
-    const text = renderRaceText(result, width, isStrict, options);
-    // A single race is BROKEN even if only a status differs.
-    const label = verdict === "differs" ? verdictLabels.differs : "$&";
-    return `\n${"-".repeat(width)}\n${text.replace(/BROKEN(?=, not counted| with at most \d| in \d+ of )/g, label)}`;
-  });
+  const bugs = listBugs(scan, options.isStrict);
+  const traceHint =
+    bugs.length === 0 || options.isFullTrace
+      ? ""
+      : "\nFor every step of an interleaving, pass --report or --full-trace, or race a file of --save.\n";
   return [
-    ...findingTexts,
-    findings.length === 0 ? "" : `\n${"-".repeat(width)}\n`,
-    renderNotes([...groupNotes(scan.races, findings), ...scan.notes]),
+    ...bugs.map((bug) => renderBug(bug, options)),
+    traceHint,
+    renderNotes([...groupNotes(scan.races), ...scan.notes]),
     renderLeftOut(scan),
+    options.saved,
     renderCounts(scan),
+    renderSummary(scan, bugs),
   ].join("");
 }
 
-/** Returns the races to explain, the most serious first. With --strict, a database error is enough. */
-export function listFindings({ races }: ScanResult, isStrict: boolean): readonly ScannedRace[] {
-  return (["broken", "differs", "good"] as const).flatMap((verdict) =>
-    races.filter(
-      (race) =>
-        race.verdict === verdict &&
-        (verdict === "good" ? failsScan(race, isStrict) : isFinding(race)),
-    ),
-  );
+function renderBug(bug: Bug, options: ScanTextOptions): string {
+  const { requests, result, level, outcome, diagnosis, others, verdict } = bug;
+  const { width, isStrict, isFullTrace } = options;
+  const separator = `\n${"-".repeat(width)}\n`;
+  const numbers = others.map((other) => formatNumbers(other.requests));
+  const repeats = others.length === 0 ? "" : `Also found in ${numbers.join(", ")}.\n`;
+  if (isFullTrace) {
+    const text = renderRaceText(result, width, isStrict, options);
+    // A single race is BROKEN even if only a status differs.
+    const label = verdict === "differs" ? verdictLabels.differs : "$&";
+    return `${separator}${text.replace(/BROKEN(?=, not counted| with at most \d| in \d+ of )/g, label)}${repeats}`;
+  }
+  return [
+    `${separator}${formatRequests(requests)}: ${formatHarm(bug)}\n`,
+    `At ${level}: ${formatOutcomeSummary(result, outcome)}\n`,
+    renderDiagnosis(diagnosis, width),
+    renderOtherDifferences(bug),
+    ...getIgnoreHint(outcome.violation).map((hint) => `${hint}\n`),
+    repeats,
+  ].join("");
 }
 
-/** Returns each note once, with the requests whose races have it. A finding's own text has the notes of its result. */
-function groupNotes(
-  races: readonly ScannedRace[],
-  findings: readonly ScannedRace[],
-): readonly string[] {
+/** Leaves out the difference that the diagnosis has stated. */
+function renderOtherDifferences({ outcome: { violation }, diagnosis }: Bug): string {
+  if (violation?.closest === undefined || diagnosis.difference === undefined)
+    return renderDifferences(violation);
+  const stated = `${diagnosis.difference.description} instead of`;
+  const differences = violation.closest.differences.filter(({ text }) => !text.startsWith(stated));
+  if (differences.length === 0) return "";
+  return renderDifferences({ ...violation, closest: { ...violation.closest, differences } });
+}
+
+function formatHarm({ outcome }: Bug): string {
+  const kind = getFailureKind(outcome);
+  return kind === undefined ? "database error" : harmLabels[kind];
+}
+
+/** Returns each note once, with the requests whose races have it. */
+function groupNotes(races: readonly ScannedRace[]): readonly string[] {
   const racesByNote = new Map<string, ScannedRace[]>();
-  const passing = races.filter((race) => race.result !== undefined && !findings.includes(race));
   for (const race of races) {
-    const resultNotes = race.result && passing.includes(race) ? getRaceNotes(race.result) : [];
-    for (const note of [...race.notes, ...resultNotes])
+    const hide = createOutputHider(race.requests);
+    const resultNotes = race.result === undefined ? [] : getRaceNotes(race.result);
+    for (const note of [...race.notes, ...resultNotes.map((text) => hide(text))])
       racesByNote.set(note, [...(racesByNote.get(note) ?? []), race]);
   }
-  const name = ({ requests }: ScannedRace) =>
-    [...new Set(requests.map(({ number }) => `#${number}`))].join("+");
+  const passing = races.filter(({ verdict }) => verdict === "good" || verdict === "bounded");
   return [...racesByNote].map(([note, noted]) =>
     passing.length > 0 && passing.every((race) => noted.includes(race))
       ? note
-      : `${noted.map(name).join(", ")}: ${note}`,
+      : `${noted.map(({ requests }) => formatNumbers(requests)).join(", ")}: ${note}`,
   );
 }
 
 function renderLeftOut({ leftOut }: ScanResult): string {
-  const lines = leftOut.map(({ number, label, reason }) => `  #${number} ${label}: ${reason}\n`);
+  const lines = leftOut.flatMap(({ number, shownRoute, reason, mayHaveWritten }) =>
+    mayHaveWritten ? [] : `  #${number} ${shownRoute}: ${reason}\n`,
+  );
   return lines.length === 0 ? "" : `\nLeft out:\n${lines.join("")}`;
+}
+
+/** Renders the last lines: the writing requests that were not raced, the undecided races, and the bugs. */
+function renderSummary(
+  { races, leftOut, isInterrupted }: ScanResult,
+  bugs: readonly Bug[],
+): string {
+  const format = (label: string, text: string, numbers: readonly string[]) =>
+    `${label.padEnd(labelWidth)}${text} (${formatList(numbers)})\n`;
+  const gaps = [
+    ...leftOut
+      .filter(({ mayHaveWritten }) => mayHaveWritten)
+      .map((request) => ({
+        label: "not raced",
+        text: `${request.shownRoute}: ${request.reason}`,
+        requests: [request],
+      })),
+    ...races
+      .filter(({ verdict }) => verdict === "undecided")
+      .map(({ requests }) => ({
+        label: verdictLabels.undecided,
+        text: formatShownRoutes(requests),
+        requests,
+      })),
+  ];
+  const lines = [
+    ...[...new Map(gaps.map(({ text, label }) => [text, label]))].map(([text, label]) =>
+      format(
+        label,
+        text,
+        gaps.flatMap((gap) => (gap.text === text ? formatNumbers(gap.requests) : [])),
+      ),
+    ),
+    ...bugs.map((bug) =>
+      format(
+        bug.verdict === "good" ? "FAILED" : verdictLabels[bug.verdict],
+        `${formatShownRoutes(bug.requests)}: ${formatHarm(bug)}`,
+        [bug, ...bug.others].map(({ requests }) => formatNumbers(requests)),
+      ),
+    ),
+    ...(isInterrupted
+      ? [
+          `${"INCOMPLETE".padEnd(labelWidth)}The scan was interrupted, and its other races did not run.\n`,
+        ]
+      : []),
+  ];
+  return lines.length === 0 ? "" : `\n${lines.join("")}`;
 }
 
 export function renderCounts(scan: ScanResult): string {
@@ -100,7 +181,10 @@ export function renderCounts(scan: ScanResult): string {
   });
   const lines = [
     `${formatCount(recorded, "request")} recorded: ${raced} raced, ${leftOut.length} left out, ${repeated} repeated an earlier one, ${readOnly} wrote nothing.`,
-    `${formatCount(races.length, "race")}: ${verdicts.join(", ")}.`,
+    `${formatCount(races.length, "race")}${races.length === 0 ? "" : ": "}${verdicts.join(", ")}.`,
+    ...(leftOut.some(({ mayHaveWritten }) => mayHaveWritten)
+      ? ["A request that may have written was not raced. With --strict, that fails the scan."]
+      : []),
     ...(skippedPairs === 0
       ? []
       : [

@@ -1,8 +1,8 @@
 // The notes that name what a scan did not race.
 
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { hasSafeMethod } from "../applications/http.ts";
 import {
-  hasSafeMethod,
   lookaheadMax,
   partnersMax,
   type ScannedRequest,
@@ -15,9 +15,9 @@ const listedMax = 10;
 /** Names the routes that were expected to write. Their write may have come during a later request, or after the last. */
 export function getNoWriteNote(requests: readonly ScannedRequest[]): readonly string[] {
   const routes = requests.flatMap((request) => {
-    const { hasWritten, status, route } = request;
+    const { hasWritten, status, shownRoute } = request;
     const isExpected = status === 202 || !hasSafeMethod(request);
-    return isExpected && status < 400 && !hasWritten ? route : [];
+    return isExpected && status < 400 && !hasWritten ? shownRoute : [];
   });
   if (routes.length === 0) return [];
   return [
@@ -37,14 +37,14 @@ export function getRejectionNote(unexplained: readonly ScannedRequest[]): readon
   const requests = unexplained.filter(({ status }) => status >= 400);
   if (requests.length === 0) return [];
   return [
-    `No earlier state was found in which these rejected requests succeed: ${formatByRoute(requests)}. If another request causes the rejection, put the two next to each other in the scan command, after both logins.`,
+    `No earlier state was found in which these rejected requests succeed: ${formatByRoute(requests)}. If another request causes the rejection, put the two next to each other in the scan command.`,
   ];
 }
 
 export function getSkippedNote(pairs: readonly string[]): readonly string[] {
   if (pairs.length === 0) return [];
   return [
-    `These pairs were skipped: ${formatList(pairs)}. If the later request only lacks its session, log in before the earlier one.`,
+    `These pairs were skipped: ${formatList(pairs)}. To race one, create what the later request needs before the earlier one.`,
   ];
 }
 
@@ -57,12 +57,12 @@ export function getUntriedNote(pairs: readonly string[]): readonly string[] {
 
 function formatByRoute(requests: readonly ScannedRequest[]): string {
   const routes = [...new Set(requests.map(({ route }) => route))].map((name) => {
-    const numbers = requests.flatMap(({ route, number }) => (route === name ? `#${number}` : []));
-    return `${name} (${formatList(numbers)})`;
+    const onRoute = requests.filter(({ route }) => route === name);
+    return `${onRoute[0]?.shownRoute} (${formatList(onRoute.map(({ number }) => `#${number}`))})`;
   });
   return routes.join(", ");
 }
 
-function formatList(items: readonly string[]): string {
+export function formatList(items: readonly string[]): string {
   return `${items.slice(0, listedMax).join(", ")}${items.length > listedMax ? ", …" : ""}`;
 }
