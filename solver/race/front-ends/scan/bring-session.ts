@@ -137,6 +137,8 @@ function withOldSession(
 function selectsFrom({ references, indirectTables }: ScannedRequest, table: number): boolean {
   return (
     indirectTables.includes(table) ||
-    references.some((each) => each.table === table && each.action !== "insert")
+    references.some(
+      (each) => each.table === table && each.action !== "insert" && each.action !== "delete",
+    )
   );
 }

@@ -1,18 +1,23 @@
 import { expect, test } from "vitest";
 import type { ScannedRequest } from "./choose-races.ts";
-import { raceAll } from "./race-all.ts";
+import { type RaceAllOptions, raceAll } from "./race-all.ts";
 import { isFinding, type ScannedRace, type ScanVerdict } from "./scan-result.ts";
+
+const toChanges = (...rows: string[]) =>
+  new Map(rows.map((row) => [row, { table: 0, current: [row], columnsKey: row }]));
 
 /**
  * Chooses the races of requests that are given as letters. `a` and `b` write a row of their own, and `A` is a rejection
  * on the route of `a`. `w` writes a shared row, `r` reads it, `s` too but only after `w`, and `-` does nothing. Each of the
  * last four is of its own kind. `R` is a rejection that reads the shared row. A rejected request works only before the
- * request numbered `cause`. Returns the races, such as `1 1+2`, with `!` after a finding.
+ * request numbered `cause`. `v` only records when the user was seen, and `e` also edits a task.
+ * Returns the races, such as `1 1+2`, with `!` after a finding.
  */
 async function choose(
   letters: string,
   verdicts: Record<number, ScanVerdict> = {},
   cause = Infinity,
+  options: RaceAllOptions = {},
 ) {
   const requests = [...letters].map((letter, index) => {
     const kind = /[ab]/i.test(letter) ? letter : `${index}`;
@@ -20,6 +25,7 @@ async function choose(
       number: index + 1,
       kind,
       route: kind.toLowerCase(),
+      shownRoute: kind.toLowerCase(),
       method: letter === "R" ? "POST" : "GET",
       path: `/${index}`,
       behavior: kind,
@@ -27,8 +33,9 @@ async function choose(
       before: {},
       statements: [{}],
       status: /[AR]/.test(letter) ? 409 : 200,
-      hasWritten: /[abw]/.test(letter),
-      changedRows: letter === "w" ? [[["1"]]] : [],
+      hasWritten: /[abwev]/.test(letter),
+      changes: toChanges(...({ w: ["shared"], e: ["seen", "task"], v: ["seen"] }[letter] ?? [])),
+      indirectTables: [],
       references: /[rRs]/.test(letter) ? [{ action: "select", table: 0, conditions: [] }] : [],
     };
   });
@@ -43,6 +50,7 @@ async function choose(
             requests: pair,
             verdict: verdicts[pair[1].number] ?? "good",
           } as unknown as ScannedRace),
+    options,
   );
   const format = (race: ScannedRace) =>
     [...new Set(race.requests.map(({ number }) => number))].join("+") +
@@ -82,7 +90,7 @@ test.for([
   ["post[title]=x", "post[title]=y", "post[title]=z", "post[status]=x"],
 ])("edits such as %s are raced once for each pair of fields", async (bodies) => {
   const edit = { kind: "edit", path: "/", status: 200, hasWritten: true, before: {} };
-  const rows = { references: [], changedRows: [[["1"]]] };
+  const rows = { references: [], indirectTables: [], changes: toChanges("shared") };
   const requests = bodies.map((body, index) => ({ ...edit, ...rows, body, number: index + 1 }));
   const { races } = await raceAll(
     requests as unknown as ScannedRequest[],
@@ -114,4 +122,13 @@ test("a pair that is skipped does not use up a partner, but the attempts are lim
     counts: { skippedPairs: 10 },
     notes: [expect.stringContaining("skipped: #1+#2, "), expect.stringContaining(": #1+#12.")],
   });
+});
+
+test("a partner that writes the same task precedes those that share only a row that every request writes", async () => {
+  expect((await choose("evvve")).races).toMatch(/^1 1\+5 1\+2 1\+3 2 /);
+});
+
+test("a pair of an expected result is raced beyond the limit on partners", async () => {
+  const options: RaceAllOptions = { isMissing: ([, partner]) => partner.number === 6 };
+  expect((await choose("wrrrrr", {}, Infinity, options)).races).toBe("1 1+2 1+3 1+4 1+6");
 });

@@ -81,8 +81,8 @@ test("a scan races each distinct request that wrote from the state before it, al
   ]);
   expect(out).toContain("Result: accounts.balance = 101. Every serial order gives 111.");
   expect(out).toContain('#1: The rule "select count(*) > 0 from files" was not checked');
-  expect(out).toContain("#5 GET /reset: it truncates or recreates a table");
-  expect(out).toContain("#9 GET /note: it changes the schema");
+  expect(out).toContain("not raced    GET /reset: it truncates or recreates a table");
+  expect(out).toContain("not raced    GET /note: it changes the schema (#9)");
   expect(out).toContain("were not raced against themselves: GET /borrow (#7).");
   expect(out).toContain(
     "9 requests recorded: 5 raced, 2 left out, 1 repeated an earlier one, 1 wrote nothing.",
@@ -125,7 +125,7 @@ test("a request that needs a session in another process's memory is not decided,
     /request 2 got HTTP 401 instead of HTTP 200\. .* in the memory of one process/,
   );
   expect(out).toContain("between requests followed #4: update accounts");
-  expect(out).toMatch(/wrote between requests.* \$YICHUS_URL.* --strict.*\n$/);
+  expect(out).toMatch(/wrote between requests.* \$YICHUS_URL.* --strict.*\n\nnot decided .*\n$/);
   expect(status).toBe(1);
 });
 
@@ -169,10 +169,10 @@ if (includesNightly) {
       expect.stringMatching(/^good #\d GET \/deposit\/kim twice$/),
       "good #5 GET /deposit/lee twice",
     ]);
-    expect(out).toContain("#4 GET /forward/lee: it did not end in time");
+    expect(out).toContain("#4 GET /forward/lee: it did not end");
     expect(out).toContain("#6 GET /socket: it asks for a WebSocket");
-    expect(out).toContain("#7 GET /crash/kim: it got HTTP 500");
-    expect(out).toContain("#8 GET /stream: it did not end in time");
+    expect(out).toContain("not raced    GET /crash/kim: it got HTTP 500");
+    expect(out).toContain("#8 GET /stream: it did not end");
     expect(out).toContain("2 raced, 4 left out, 0 repeated an earlier one, 2 wrote nothing.");
     expect(status).toBe(0);
   });
@@ -208,7 +208,7 @@ if (includesNightly) {
   test("a status that differs for the first and the last of the same requests is explained once", async () => {
     const { races, out } = await scan(runSteps("/close/kim", "/close/lee"));
     expect(races).toEqual(["differs #1 GET /close/kim twice", "differs #2 GET /close/lee twice"]);
-    expect(out.match(/^#\d GET .* twice$/gm)).toEqual(["#1 GET /close/kim twice"]);
+    expect(out.match(/^#\d GET .* twice(?=: )/gm)).toEqual(["#1 GET /close/kim twice"]);
   });
 
   test("a passing race names a serialization failure that the application did not retry", async () => {
@@ -246,9 +246,10 @@ if (includesNightly) {
     expect((await scan(command, { strict: true })).status).toBe(0);
   });
 
-  test("a request that truncates in a DO block is left out", async () => {
+  test("a request that truncates in a DO block is named in the last line, and fails only --strict", async () => {
     const { status, out } = await scan(runSteps("/wipe", "/deposit/kim"));
-    expect(out).toContain("#1 GET /wipe: it truncates or recreates a table");
+    expect(out).toMatch(/\nnot raced +GET \/wipe: it truncates or recreates a table.*\n$/);
+    expect((await scan(runSteps("/wipe", "/deposit/kim"), { strict: true })).status).toBe(1);
     expect(status).toBe(0);
   });
 
