@@ -36,6 +36,7 @@ function renderTable(): string {
     output: "a.csv",
     headers,
     rows: all.slice(0, 3),
+    rowCount: 4,
     language: "ja",
     formats,
   });
@@ -89,6 +90,12 @@ test.for([
   ["a changed table in a marker", markedTable.replace("0.25", "0.26"), "/0/share is 0.25"],
 ] as const)("the comparison of %s with its output", ([, html, expected]) => {
   expect(check(html)).toEqual([expect.stringContaining(expected)]);
+});
+
+test("a table differs from an output that has since gained a row", () => {
+  expect(check(table, { "a.csv": `${outputs["a.csv"]}Riga,2\n` })).toEqual([
+    "a/b a.csv has 5 rows; the page was built from 4",
+  ]);
 });
 
 test("marks in scripts, comments and code examples are not figures", () => {

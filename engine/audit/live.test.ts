@@ -43,6 +43,8 @@ function createReport(status: AuditReport["status"], found = 0): AuditReport {
     manifest: null,
     execution: null,
     heldByManifest: 0,
+    pages: 0,
+    figures: 0,
     trusted: "nothing" as const,
     notChecked: [],
     signatures: [],

@@ -30,10 +30,11 @@ export type FigureMark = Source & {
   readonly format?: MarkFormat | undefined;
 };
 
-/** Marks the heading and the first `rows` rows of a table. `formats` has one entry for each column. */
+/** Marks the heading and the first `rows` of a table's `rowCount` rows. `formats` has one entry for each column. */
 export type TableMark = Source & {
   readonly kind: "table";
   readonly rows: number;
+  readonly rowCount: number;
   readonly formats: readonly (MarkFormat | null)[];
 };
 
@@ -69,11 +70,13 @@ export function markTable(
   table: Source & {
     readonly headers: readonly string[];
     readonly rows: Cells;
+    /** The number of rows in the whole output. */
+    readonly rowCount: number;
     readonly language: string;
     readonly formats?: readonly (FigureFormat | undefined)[] | undefined;
   },
 ): { readonly rows: Cells; readonly attributes: MarkAttributes } {
-  const { run, output, headers, language } = table;
+  const { run, output, headers, rowCount, language } = table;
   const rows = table.rows.map((cells) =>
     headers.map((_, column) => {
       const [cell = "", format] = [cells[column], table.formats?.[column]];
@@ -87,7 +90,7 @@ export function markTable(
   });
   return {
     rows,
-    attributes: toAttributes({ kind: "table", run, output, rows: rows.length, formats }),
+    attributes: toAttributes({ kind: "table", run, output, rows: rows.length, rowCount, formats }),
   };
 }
 

@@ -7,10 +7,10 @@ import { audit, folderPlace } from "receipts/audit/standalone/index.ts";
 import {
   compareWithPreviousDeploy,
   describeThisBuilder,
-  publish,
   readPreviousDeploy,
 } from "receipts/publish/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { publish } from "../../engine/publish/publish.ts";
 import { listBuiltFiles } from "./built-pages.ts";
 import { checkSite } from "./check-site.ts";
 import { retainAssets } from "./retained-assets.ts";

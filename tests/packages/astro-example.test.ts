@@ -231,6 +231,34 @@ describe('a site built with --root, an adapter that copies it, a base path and b
   });
 });
 
+test("the audit of the site's own directory covers a file from an integration that another one adds, and compares the figures", () => {
+  const config = `import { writeFileSync } from "node:fs";
+import example from "./astro.config.mjs";
+const late = { name: "late", hooks: { "astro:build:done": ({ dir }) => writeFileSync(new URL("search.js", dir), "") } };
+const adding = (name, added) => ({ name, hooks: { "astro:config:setup": ({ updateConfig }) => void updateConfig({ integrations: [added] }) } });
+export default { ...example, integrations: [...example.integrations, adding("theme", adding("plugin", late))] };`;
+  writeFileSync(path.join(directory, "late.config.mjs"), config);
+  expect(build(directory, "--config", "late.config.mjs")).toMatchObject({
+    status: 0,
+    output: expect.stringContaining("receipts publish dist"),
+  });
+  expect(readBuiltFile("receipts/execution.json").toString()).toContain('"search.js"');
+  const audit = () =>
+    spawnSync(process.execPath, ["dist/receipts/audit.mjs", "dist"], {
+      cwd: directory,
+      encoding: "utf8",
+    });
+  expect(audit().status).toBe(0);
+  const page = readBuiltFile("index.html").toString();
+  writeFileSync(
+    path.join(directory, "dist/index.html"),
+    page.replace(/>[\d.]+(?=<\/a> m\/s²)/, ">1.5"),
+  );
+  expect(audit().stdout).toMatch(
+    /wrong figure: \/index.html: .* \/gravity is [\d.]+; the page says 1.5/,
+  );
+});
+
 test("the built example shows the script's outputs and withholds an ignored input, and a changed result fails the build", () => {
   appendFileSync(path.join(directory, ".gitignore"), "swings.csv\n");
   expect(build()).toMatchObject({ status: 0, output: expect.stringContaining("1 run, 1 good") });

@@ -4,6 +4,7 @@ import {
   audit,
   folderPlace,
   type PublishedCopy,
+  sha256Of,
 } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
@@ -32,6 +33,43 @@ if (includesNightly) {
     expect(await audit(addressPlace(site.url("")))).toMatchObject({ status: 0, problems: [] });
   });
 }
+
+test.for(
+  ["en", "ja"].flatMap((language) =>
+    ["blog/the-append-only-ledger", "demos/admission"].map(
+      (page) => `${language}/${page}/index.html`,
+    ),
+  ),
+)(
+  "each changed figure of %s fails the audit, although the page's digest was changed too",
+  async (page) => {
+    const original = readSiteFile(page).toString();
+    // The class finds a figure that lacks a mark. Its last character is replaced.
+    const figure =
+      /(<\w+ [^>]*(?:class="receipts-figure"|data-receipts-mark)[^>]*>[^<]*)([^<])(?=<)/g;
+    const forged = Buffer.from(
+      original.replaceAll(figure, (_, start, last) => start + (last === "7" ? "1" : "7")),
+    );
+    const execution = JSON.parse(readSiteFile("execution.json").toString());
+    Object.assign(
+      execution.files.find(({ name }: { name: string }) => name === page),
+      { digest: { sha256: await sha256Of(forged) }, bytes: forged.length },
+    );
+    const copy = new Map([
+      ...files,
+      [page, forged],
+      ["execution.json", Buffer.from(JSON.stringify(execution))],
+    ]);
+    const { problems, figures } = await audit(
+      { address: "memory", read: async (name) => copy.get(name) },
+      { skip: (name) => name !== page },
+    );
+    expect(figures).toBeGreaterThan(10);
+    expect(problems.map(({ kind }) => kind)).toEqual(
+      original.match(figure)?.map(() => "wrong figure"),
+    );
+  },
+);
 
 /** Audits the built site in memory, with a byte flipped in each of these files. */
 function auditWithFlipped(

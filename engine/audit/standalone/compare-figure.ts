@@ -58,7 +58,13 @@ function compareMark(
   bytes: Uint8Array,
 ): Comparison {
   if (mark.kind === "table") {
-    const table = parseTableResult(mark.output, bytes).slice(0, mark.rows + 1);
+    const [heading = [], ...rows] = parseTableResult(mark.output, bytes);
+    if (rows.length !== mark.rowCount) {
+      return {
+        difference: `${source} has ${rows.length} rows; the page was built from ${mark.rowCount}`,
+      };
+    }
+    const table = [heading, ...rows.slice(0, mark.rows)];
     return compareTable(source, table, cells, ({ label, value, shown, row, column }) => {
       const format = row === 0 ? undefined : mark.formats[column];
       return compareText(

@@ -17,6 +17,7 @@ export function parseMark(text: string): Mark | undefined {
     ...source,
     kind: (kind) => kind === "table",
     rows: (rows) => Number.isInteger(rows) && Number(rows) >= 0,
+    rowCount: Number.isInteger,
     formats: (formats) => isListOf(formats, isFormat),
   });
   return isFigure || isTable ? (mark as Mark) : undefined;

@@ -50,7 +50,15 @@ export function parseTableView(
       );
   }
   const shownRows = rows.slice(0, rowsMax);
-  const marked = markTable({ run, output: name, headers, rows: shownRows, language, formats });
+  const marked = markTable({
+    run,
+    output: name,
+    headers,
+    rows: shownRows,
+    rowCount: rows.length,
+    language,
+    formats,
+  });
   return { ...marked, headers, rowCount: rows.length, isNumeric };
 }
 
