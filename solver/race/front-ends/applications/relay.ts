@@ -23,6 +23,8 @@ export type RelayedRequest = {
   response: HttpResponse;
   /** Whether the client disconnected before the response had ended. */
   isAbandoned?: boolean;
+  /** The headers and the start of the body, in which a response issues credentials. */
+  responseStart?: string;
 };
 
 export type RelayOptions = {
@@ -50,6 +52,9 @@ type Exchange = Pick<HeldRequest, "incoming" | "relayed"> & {
   readonly outgoing: ServerResponse;
   readonly toClient: (send: () => unknown) => void;
 };
+
+/** How many bytes of a body `responseStart` has. A later credential is not recognized. */
+const responseStartMax = 8000;
 
 const noResponse: HttpResponse = { status: undefined, excerpt: "" };
 
@@ -136,6 +141,7 @@ function forward(
     // A client may exit as soon as it has read the status.
     relayed.response = { status: reply.statusCode, excerpt: "" };
     toClient(() => writeHead(outgoing, reply));
+    keepResponseStart(relayed, reply);
     readResponse(reply, end);
     reply.on("data", (chunk) => toClient(() => outgoing.write(chunk)));
     reply.on("end", () => toClient(() => outgoing.end()));
@@ -153,6 +159,15 @@ function forward(
     end(relayed.response);
   });
   incoming.pipe(upstream);
+}
+
+function keepResponseStart(relayed: RelayedRequest, reply: IncomingMessage): void {
+  let room = responseStartMax;
+  relayed.responseStart = reply.rawHeaders.join("\n");
+  reply.on("data", (chunk: Buffer) => {
+    if (room > 0) relayed.responseStart += chunk.toString("latin1", 0, room);
+    room -= chunk.length;
+  });
 }
 
 /** Passes a response's head on. While the client is still sending, closing the connection would make it lose the response. */

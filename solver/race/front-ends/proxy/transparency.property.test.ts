@@ -161,3 +161,30 @@ test("a client receives the same replies through the scheduling proxy as from a 
   });
   port.close();
 });
+
+test("a client receives the same replies while the proxy reads its table locks", async () => {
+  const address = await createPersistentDatabase(server.directory);
+  const admin = await connect(address);
+  const locked = new Set<string>();
+  const proxy = createProxyState(address);
+  proxy.onTableLocks = (_, locks) => {
+    for (const { table } of locks) locked.add(table);
+  };
+  const port = await openPort(proxy, "ana");
+  await admin.query(schema);
+  await admin.query("create table initial_t as table t; create table initial_late as table late");
+  const run = async (target: Parameters<typeof connectWire>[0], script: readonly Exchange[]) => {
+    await admin.query(`delete from late; delete from t;
+      insert into t table initial_t; insert into late table initial_late`);
+    return runScript(await connectWire(target), script);
+  };
+  const direct = { path: getSocketPath(server.directory), database: address.database };
+  const proxied = new URL(toConnectionUrl(port, address.database));
+  const property = fc.asyncProperty(fc.array(exchanges, { maxLength: 6 }), async (script) => {
+    expect(await run(proxied, script)).toEqual(await run(direct, script));
+  });
+  await fc.assert(property, { numRuns: 15 * Number(process.env["RACE_PROGRAMS"] ?? 1) });
+  expect([...locked].sort()).toEqual(["late", "t"]);
+  port.close();
+  await admin.end();
+});

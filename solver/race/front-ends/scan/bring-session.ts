@@ -11,6 +11,9 @@ import { type Row, type RowChange, selectsRow, toRowKey, touchesRowOf } from "./
 
 type Variant = { readonly pair: RequestPair; readonly note: string };
 
+/** A shorter value of a header may occur in a response by coincidence. */
+const tokenCharactersMin = 8;
+
 /** Races a pair as it was recorded, or else with the later request's session. */
 export async function racePair(racer: Racer, pair: RequestPair): Promise<ScannedRace | undefined> {
   return (await raceRequests(racer, pair)) ?? raceWithSession(racer, pair, raceRequests);
@@ -118,14 +121,19 @@ function withOldSession(
   [first, second]: RequestPair,
   between: readonly ScannedRequest[],
 ): readonly Variant[] {
-  const earlier = [first, ...between];
-  const isRotated = earlier.some((issuer) =>
-    [...issuer.changes.values()].some(
-      ({ table }) =>
-        selectsFrom(issuer, table) && selectsFrom(first, table) && selectsFrom(second, table),
-    ),
+  const known = findSecrets(first);
+  const tokens = findSecrets({ ...second, path: "", body: "" }).filter(
+    (secret) => secret.length >= tokenCharactersMin && !known.includes(secret),
   );
-  if (!isRotated || earlier.some(hasPassword)) return [];
+  const earlier = [first, ...between];
+  const issuer = earlier.find(({ responseStart }) =>
+    tokens.some((token) => responseStart?.includes(token)),
+  );
+  // A login may be that of another user. Unlike a rotation, it has a password or looks no session up.
+  const looksUpSession = [...(issuer?.changes.values() ?? [])].some(({ table }) =>
+    [first, issuer ?? first, second].every((request) => selectsFrom(request, table)),
+  );
+  if (!looksUpSession || earlier.some(hasPassword)) return [];
   const old = new Map(first.headers.filter(([name]) => isCredentialHeader(name)));
   const headers = second.headers.map(([name, value]) => [name, old.get(name) ?? value] as const);
   const request = { ...second, headers };

@@ -87,10 +87,7 @@ function splitHeader(name: string, value: string): readonly string[] {
 }
 
 /** Returns the tokens in a request's path and query, as sent and decoded. */
-export function findUrlSecrets({
-  path,
-  shownRoute,
-}: Pick<SecretSource, "path" | "shownRoute">): string[] {
+function findUrlSecrets({ path, shownRoute }: Pick<SecretSource, "path" | "shownRoute">): string[] {
   const tokens: string[] = [];
   replaceUrlTokens(path, (token) => String(tokens.push(token)));
   // The route also shows which plain words are data.

@@ -33,6 +33,7 @@ export type SentRequest = HttpRequest & {
 export type RecordedRequest = SentRequest &
   RequestEffect & {
     readonly status: number;
+    readonly responseStart?: string | undefined;
     /** In milliseconds since the epoch. */
     readonly recordedAt: number;
     /** A write that the application sent after the response, while no request was running. */
@@ -237,7 +238,8 @@ async function observeRequest(
     headers: [...listHeaders(incoming), ...headers],
     body: Buffer.concat(chunks),
   };
-  return { ...sent, number, label: relayed.label, before, recordedAt, hasEnded };
+  const { label, responseStart } = relayed;
+  return { ...sent, number, label, responseStart, before, recordedAt, hasEnded };
 }
 
 /** Waits for the rest of a body that the server has not read. Throws if no more of it arrives. */

@@ -4,13 +4,7 @@ import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { RaceResult, ResultOutcome, ResultPass } from "../../result/race-result.ts";
 import { replaceLiterals } from "../../sql/literals.ts";
 import type { CallSettings } from "../applications/parse-call.ts";
-import {
-  findSecrets,
-  findUrlSecrets,
-  isRandom,
-  replaceUrlTokens,
-  type SecretSource,
-} from "./find-secrets.ts";
+import { findSecrets, isRandom, replaceUrlTokens, type SecretSource } from "./find-secrets.ts";
 import type { RacedRequest, ScannedRace } from "./scan-result.ts";
 
 type Redactor = (text: string) => string;
@@ -74,7 +68,9 @@ export function hideRaceTokens(race: ScannedRace): ScannedRace {
   const { requests, reason, result } = race;
   const hide = createOutputHider(requests);
   const relabel = (request: RacedRequest) => {
-    const pattern = toSecretPattern(findUrlSecrets({ ...request, path: request.label }));
+    const pattern = toSecretPattern(
+      findSecrets(request).filter((secret) => !request.shownRoute.includes(secret)),
+    );
     return { ...request, label: request.label.replace(pattern, (token) => hide(token)) };
   };
   const first = relabel(requests[0]);
