@@ -30,7 +30,7 @@ const sheetLabels = {
     ),
   currency: [...headerLabels.currency, "通貨"],
   category: [...headerLabels.category, "カテゴリ"],
-  note: "note,notes,comment,comments,memo,メモ,備考".split(","),
+  note: "note,notes,comment,comments,remark,remarks,memo,メモ,備考".split(","),
 };
 
 const columns = {
@@ -159,13 +159,13 @@ function findCurrency(
   return fallback;
 }
 
-/** Parses a row. `payers` collects the first spelling of each name, because people type names in any case. */
+/** Parses a row. `payers` collects the first spelling of each name, because people vary the case or add a period. */
 function parseBill(
   { row, day, getText, parseNumber, reject }: RowCells,
   currency: string,
   payers: Map<string, string>,
 ): Bill {
-  const key = normalizeLabel(getText("payer"));
+  const key = normalizeLabel(getText("payer")).replace(/[.。]$/, "");
   const name = payers.get(key) ?? getText("payer");
   payers.set(key, name);
   const text = getText("amount");

@@ -20,7 +20,7 @@ describe("reading a plain sheet", () => {
       undefined,
     ],
     [
-      "Date,Description,Category,Cost,Currency,Payer,Notes\n13 Oct 2026,Rent,Home,1200,eur,Ann\n14 Oct 2026,Tea,,EUR 4.50,,Bea",
+      "Date,Description,Category,Cost,Currency,Payer,Remarks\n13 Oct 2026,Rent,Home,1200,eur,Ann\n14 Oct 2026,Tea,,EUR 4.50,,Bea",
       undefined,
     ],
   ])("reads %j", (text, currency) => {
@@ -75,7 +75,7 @@ describe("importing a plain sheet", () => {
 
   test("a new group consists of the payers, and the warning's advice adds another member", async () => {
     const { run, write, balances } = createTestShell(await ledgers.fresh());
-    const { err } = await run(command, { csv: `${sheet}2026-10-15,Bus,2, ann ` });
+    const { err } = await run(command, { csv: `${sheet}2026-10-15,Bus,2, ann. ` });
     expect(err).toContain('split equally among the payers: "Ann", "Bea".');
     expect(await balances()).toEqual(["Ann 598.75 EUR", "Bea -598.75 EUR"]);
     await write("undo", "group add Flat Cal");
