@@ -251,7 +251,7 @@ export function verify(ledger: Ledger): Promise<Result<VerifyResult>> {
 }
 
 /**
- * Recomputes the balances of one group, or of all, from the postings.
+ * Recomputes the balances of the group with this id, or of all groups, from the postings.
  *
  *     const rebuilt = await rebuild(ledger);
  *     if (rebuilt.ok) console.log(`${rebuilt.value.changed.length} balances were wrong`);

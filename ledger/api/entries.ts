@@ -31,7 +31,7 @@ import type {
 } from "../types.ts";
 import {
   checkArgument,
-  inputFields,
+  checkInput,
   optionalText,
   text,
   type WriteInputs,
@@ -208,7 +208,7 @@ function write<Name extends keyof WriteInputs>(
   return withLedgerDatabase(
     ledger,
     async (database, nameRule) =>
-      checkArgument(call.name, call.input, inputFields[call.name]) ??
+      checkInput(call.name, call.input) ??
       checkArgument(call.name, options, writeOptions) ??
       operation(database, call.input, { ...options, call, nameRule, localDay: undefined }),
   );

@@ -32,6 +32,17 @@ export function checkArgument<Options>(
   return problem && apiFailure("shape", problem.message, problem.path);
 }
 
+/** Checks the input of a function that writes. */
+export function checkInput<Name extends keyof WriteInputs>(
+  name: Name,
+  input: WriteInputs[Name],
+): OperationResult<never> | undefined {
+  const invalid = checkArgument(name, input, inputFields[name]);
+  if (invalid !== undefined || name !== "settle" || !("rates" in input)) return invalid;
+  // A nested table checks keys, but cannot require the fields of an optional object.
+  return checkArgument(name, { rates: input.rates }, { rates: optional(rates) });
+}
+
 /** Returns a `shape` problem unless the argument locates a ledger. */
 export function checkLocation(
   name: string,
@@ -100,27 +111,26 @@ export type WriteInputs = {
   readonly undo: EntrySelector;
 };
 
-export const inputFields: { readonly [Name in keyof WriteInputs]: OptionTable<WriteInputs[Name]> } =
-  {
-    addPeople: { group: text, members },
-    rename: { group, member: optionalText, to: text },
-    leave: { group, member: text, date },
-    add: { group, title: text, amount, paid: names, for: optional(names), date },
-    pay: { group, from: text, to: text, amount, date },
-    forgive: { group, creditor: text, debtor: text, amount, date, force: true },
-    settle: { group, by: optional(names), rates: optional(rates), date },
-    edit: {
-      group,
-      entry,
-      title: optionalText,
-      amount: optional(amount),
-      paid: optional(names),
-      for: optional(names),
-      date,
-    },
-    remove: { group, entry },
-    undo: { group, entry: optional(entry) },
-  };
+const inputFields: { readonly [Name in keyof WriteInputs]: OptionTable<WriteInputs[Name]> } = {
+  addPeople: { group: text, members },
+  rename: { group, member: optionalText, to: text },
+  leave: { group, member: text, date },
+  add: { group, title: text, amount, paid: names, for: optional(names), date },
+  pay: { group, from: text, to: text, amount, date },
+  forgive: { group, creditor: text, debtor: text, amount, date, force: true },
+  settle: { group, by: optional(names), rates: { into: true, rates: true }, date },
+  edit: {
+    group,
+    entry,
+    title: optionalText,
+    amount: optional(amount),
+    paid: optional(names),
+    for: optional(names),
+    date,
+  },
+  remove: { group, entry },
+  undo: { group, entry: optional(entry) },
+};
 
 export const writeOptions: OptionTable<WriteOptions> = {
   at: text,
