@@ -41,6 +41,7 @@ listen_addr =
 unix_socket_dir = ${directory}
 auth_type = trust
 auth_file = ${users}
+admin_users = ${user}
 pool_mode = transaction
 default_pool_size = ${connections}
 `,

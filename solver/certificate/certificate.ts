@@ -7,6 +7,7 @@ import { checkDeferred } from "./deferred.ts";
 import { isBound } from "./inconclusive.ts";
 import { type CheckGroup, type IndexedResult, indexResult } from "./indexed-result.ts";
 import { checkKeys } from "./keys.ts";
+import { checkMovedLimit } from "./moved-limit.ts";
 import { canEnumerateSubsets, checkPrice } from "./price.ts";
 import { splitSteps } from "./steps.ts";
 import { checkTotals } from "./totals.ts";
@@ -47,7 +48,7 @@ export function verifyAdmission(admission: Admission): CertificateResult {
   try {
     const rerun = splitSteps(admission, check).flatMap(({ result, locate }) => {
       const checkStep: ClaimCheck = (pointer, ...values) => check(locate(pointer), ...values);
-      const indexedResult = indexResult(result, checkStep);
+      const indexedResult = indexResult(checkMovedLimit(result, checkStep), checkStep);
       for (const checkGroup of checkGroups) checkGroup(indexedResult, checkStep);
       return listRerunClaims(indexedResult);
     });

@@ -27,7 +27,7 @@ export async function convertRules(
   if (!declaration.ok) return failure(`${path}:${declaration.error}.`);
   const rules = resolveRules(declaration.value);
   if (!rules.ok) return failure(`${path}:${rules.error}.`);
-  const rowProblem = findRowProblem(rules.value, hasDatabase);
+  const rowProblem = hasDatabase ? undefined : findRowProblem(rules.value);
   if (rowProblem !== undefined) return failure(`${path}:${rowProblem}.`);
   const generated = { path, text: generateRulesProgram(declaration.value, rules.value) };
   // Whether a name really clashes depends on the other rules, so a clash is reported only if the program fails to
@@ -39,23 +39,16 @@ export async function convertRules(
   return success({ ...generated, sha256: await sha256OfText(text), rules: rules.value });
 }
 
-/** Returns an error message if the rules contain SQL, but a key may have no row to evaluate it on. */
-function findRowProblem(
-  { bounds, conditions, newKeys, writes }: Rules,
-  hasDatabase: boolean,
-): string | undefined {
-  if (writes.length > 0 && !hasDatabase)
+/** Returns an error message if the rules contain SQL, which needs a database. */
+function findRowProblem({ bounds, conditions, writes }: Rules): string | undefined {
+  if (writes.length > 0)
     return " at /writes: the statements need a database; use these rules with yichus admit --database or yichus/postgres";
   const [pointer] = [
     ...bounds.filter(isRowBound).map(({ name }) => `/limits/${name}`),
     ...conditions.map(({ name }) => `/conditions/${name}`),
   ];
   if (pointer === undefined) return undefined;
-  const problem = ` at ${pointer}: "sql" is evaluated on a row of a table`;
-  if (!hasDatabase)
-    return `${problem}; use these rules with yichus admit --database or yichus/postgres`;
-  if (newKeys === undefined) return undefined;
-  return `${problem}, and a new key has none; remove newKeys and insert the rows yourself`;
+  return ` at ${pointer}: "sql" is evaluated on a row of a table; use these rules with yichus admit --database or yichus/postgres`;
 }
 
 /**

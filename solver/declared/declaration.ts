@@ -88,6 +88,8 @@ const boundSchema = z
         'a list of keys, or a condition as in {"sql": "allow_negative"}',
       )
       .optional(),
+    /** Whether a bound from SQL is evaluated before or after the operation's own writes. */
+    check: z.enum(["before", "after"], '"before" or "after"').optional(),
   })
   .refine(
     ({ atLeast, atMost }) => (atLeast === undefined) !== (atMost === undefined),
@@ -120,6 +122,8 @@ const declarationSchema = z.strictObject({
   newKeys: numberSchema.optional(),
   /** SQL statements to run in the transaction of each batch. */
   writes: z.array(z.string().min(1), "a list of SQL statements").optional(),
+  /** What rules that read other rows lock against other admitters with such rules. The default is `database`. */
+  lock: z.enum(["database", "tables"], '"database" or "tables"').optional(),
 });
 
 type RawDeclaration = z.output<typeof declarationSchema>;
@@ -159,7 +163,7 @@ export function readDeclaration(text: string, scale = 0): Result<RulesDeclaratio
 }
 
 function scaleDeclaration(
-  { operations, limits, conditions, newKeys, writes }: RawDeclaration,
+  { operations, limits, conditions, newKeys, writes, lock }: RawDeclaration,
   scale: number,
 ): Result<RulesDeclaration, string> {
   const problems: string[] = [];
@@ -193,6 +197,7 @@ function scaleDeclaration(
     })),
     conditions,
     writes,
+    lock,
     newKeys: newKeys === undefined ? undefined : toUnits(newKeys, "/newKeys"),
   };
   const [problem] = problems;

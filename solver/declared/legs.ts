@@ -1,6 +1,6 @@
 import { fromBigInt, type Int, subtract } from "../bosatsu/evaluate/int.ts";
 import type { Value } from "../bosatsu/tree/value.ts";
-import { expectData, expectInt, getDataField, listToArray } from "../program/values.ts";
+import { expectData, expectInt, getDataField, listToArray, toList } from "../program/values.ts";
 import { joinKeyParts } from "./composite-key.ts";
 import type { FieldReference, KeyPart, Movement, RuleOperation } from "./rules.ts";
 
@@ -39,6 +39,32 @@ export function findFailedRequirement(
     }
   }
   return movesSomething ? undefined : "an amount above 0";
+}
+
+/** Returns the input with each field that is a part of a key changed. `position` is the part's index in its key. */
+export function mapKeyFields(
+  { movements }: RuleOperation,
+  input: Value,
+  change: (text: string, position: number) => string,
+): Value {
+  let changed = input;
+  for (const movement of movements) {
+    const { list = 0, takes, adds } = movement;
+    for (const [position, part] of [...takes, ...adds].flatMap((parts) => [...parts.entries()])) {
+      if (typeof part === "string") continue;
+      const changeIn = (struct: Value) =>
+        replaceField(struct, part.position, change(readKeyPart(part, struct, struct), position));
+      changed = part.isInItem
+        ? replaceField(changed, list, toList(listItems(movement, changed).map(changeIn)))
+        : changeIn(changed);
+    }
+  }
+  return changed;
+}
+
+function replaceField(struct: Value, position: number, value: Value): Value {
+  const [tag, ...fields] = expectData(struct);
+  return [tag, ...fields.with(position, value)];
 }
 
 /** Returns the items that a movement is repeated for. Without a list, it happens once. */

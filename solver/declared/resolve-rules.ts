@@ -38,6 +38,7 @@ export function resolveRules(declaration: RulesDeclaration): Result<Rules, strin
     })),
     keyLength: keyLength ?? 1,
     writes: declaration.writes ?? [],
+    lock: declaration.lock ?? "database",
     newKeys: declaration.newKeys === undefined ? undefined : BigInt(declaration.newKeys),
   };
   const problem = findMalformedKey(rules);
@@ -45,7 +46,7 @@ export function resolveRules(declaration: RulesDeclaration): Result<Rules, strin
 }
 
 function resolveBounds({ limits }: RulesDeclaration): readonly RuleBound[] {
-  return Object.entries(limits).map(([name, { atLeast, atMost, key, sumOf, except }]) => {
+  return Object.entries(limits).map(([name, { atLeast, atMost, key, sumOf, except, check }]) => {
     const limit = atLeast ?? atMost ?? 0;
     const kind = atLeast === undefined ? "at_most" : "at_least";
     return {
@@ -55,6 +56,7 @@ function resolveBounds({ limits }: RulesDeclaration): readonly RuleBound[] {
       key,
       sumOf,
       except,
+      check,
     };
   });
 }
@@ -113,6 +115,7 @@ function resolveOperation(declared: OperationDeclaration): Result<RuleOperation,
     return { ...movement, list };
   });
   for (const note of declared.notes) refer(note, "note", new Set());
+  if (fields.length === 0) problems.push("the operation has no input field; name one in notes");
   const [problem] = problems;
   if (problem !== undefined) return failure(problem);
   return success({ fields, movements, allowsZero: declared.legs !== undefined });

@@ -10,6 +10,7 @@ export type Rules = {
   readonly newKeys: bigint | undefined;
   /** SQL statements to run in the transaction of each batch. */
   readonly writes: readonly string[];
+  readonly lock: "database" | "tables";
 };
 
 export type RuleOperation = {
@@ -57,6 +58,8 @@ export type RuleBound = {
   readonly sumOf: readonly string[] | undefined;
   /** The keys, or the rows, that the bound does not apply to. */
   readonly except: readonly string[] | RowExpression | undefined;
+  /** Whether the bound is evaluated before or after the operation's own writes, if the rules say. */
+  readonly check: "before" | "after" | undefined;
 };
 
 /** A condition on the rows that an operation names. `on` restricts it to those that it takes from or adds to. */

@@ -13,6 +13,8 @@ import {
   getStoredInput,
   type TableModel,
 } from "./commit/model.ts";
+import { normalizeKeys } from "./commit/normalize-keys.ts";
+import type { BalanceTable } from "./table/table.ts";
 
 export type BatchFiles = {
   /** The queued operations followed by those of the batch, each in the form in which it is written to the next queue. */
@@ -32,16 +34,21 @@ export function readBatchFiles(
   model: TableModel,
   { batch, carried }: Pick<AdmissionSubmission, "batch" | "carried">,
   layout: FileLayout,
+  keyColumns: BalanceTable["keyColumns"] = [],
 ): BatchFiles {
   const { program, reader } = model;
+  const readEntry = (...[operation, createError]: Parameters<typeof reader.read>) =>
+    createBatchEntry(
+      model,
+      normalizeKeys(model, keyColumns, reader.read(operation, createError), createError),
+    );
   const queue = carried && readQueue(requireDatabaseQueue(carried), undefined, layout);
   const operations = new Map<BatchEntry, BatchOperation | DeferredOperation>();
   const queued = new Map<string, BatchEntry>();
   for (const [index, operation] of queue?.operations.entries() ?? []) {
-    const request = reader.read(operation, (pointer, message, hint) =>
+    const entry = readEntry(operation, (pointer, message, hint) =>
       createInputError(`${queue?.path}: at /operations/${index}${pointer}: ${message}.`, hint),
     );
-    const entry = createBatchEntry(model, request);
     queued.set(operation.id, entry);
     operations.set(entry, operation);
   }
@@ -49,7 +56,7 @@ export function readBatchFiles(
     `${entry.request.handler} ${getStoredInput(model, entry)}`;
   const readOperations = createBatchReader(program, batch, { ...layout, requiresIds: true });
   const problem = readOperations(batch.text, (operation, createError) => {
-    const entry = createBatchEntry(model, reader.read(operation, createError));
+    const entry = readEntry(operation, createError);
     const queuedEntry = queued.get(operation.id);
     if (queuedEntry === undefined) operations.set(entry, operation);
     else if (serializeContents(queuedEntry) !== serializeContents(entry)) {

@@ -16,6 +16,7 @@ import {
 } from "../tasks/admit.ts";
 import { reportErrors } from "../tasks/task-result.ts";
 import { type BatchFiles, readBatchFiles } from "./batch-files.ts";
+import { announceWarnings } from "./commit/commit-batch.ts";
 import { compileModel } from "./commit/compile-model.ts";
 import { commitWithoutFaults, type IsolatedOutcome } from "./commit/isolate-faults.ts";
 import type { TableModel } from "./commit/model.ts";
@@ -23,6 +24,7 @@ import { openTarget } from "./commit/open-target.ts";
 import { asAdmissionError } from "./commit/solver-errors.ts";
 import type { CommitTarget } from "./commit/target.ts";
 import { AdmissionError } from "./error.ts";
+import { temporalTypes } from "./table/temporal-keys.ts";
 
 type DatabaseFlags = AdmitFlags & {
   readonly database: string | undefined;
@@ -48,13 +50,18 @@ export async function admitToDatabase(
   let target: CommitTarget | undefined;
   try {
     model = compileModel(inputs, flags.warn ? "warn" : "error", onNotice);
-    const files = readBatchFiles(model, inputs, flags);
+    let files = readBatchFiles(model, inputs, flags);
     const settings = { isDryRun: flags.dryRun, failsOnIdConflict: true, onNotice };
     target = await openTarget(model, { ...flags, ...tableOptions, ...settings });
+    const { keyColumns } = target.table;
+    // The files are first read without a connection, but only the table tells which keys are dates.
+    if (keyColumns.some(({ type }) => temporalTypes.has(type)))
+      files = readBatchFiles(model, inputs, flags, keyColumns);
     const outcome = await commitWithoutFaults(target, [...files.operations.keys()], {
       queued: files.queued,
       abortOnFailure: flags.abortOnFailure,
     });
+    announceWarnings(target, outcome);
     reportFailures(outcome, files, context);
     await writeOutputs({ flags, inputs, files, target, outcome }, context);
     const isDecided = outcome.steps.every(({ batchDecision }) => isClean(batchDecision));
@@ -145,17 +152,25 @@ async function writeOutputs(run: CompletedRun, context: CommandContext): Promise
 }
 
 async function buildResult(
-  { inputs, target, outcome }: CompletedRun,
+  { inputs, files, target, outcome }: CompletedRun,
   decisions: readonly BatchDecision[],
 ): Promise<LazyAdmission> {
   const { scale, schema, name } = target.table;
   const balancesRead = decisions.flatMap(({ problem }) =>
     problem.keys.map(({ key, initial }) => [key, String(initial)]),
   );
-  const keys = decisions.reduce((sum, { startState }) => sum + (startState?.size ?? 0), 0);
+  const keys = countRowsRead(decisions);
   const sha256 = await sha256OfText(JSON.stringify(balancesRead));
   const { sources, batch, carried } = await digestInputFiles(inputs);
-  const failed = Array.from(outcome.failures.values(), ({ id = "", message }) => ({ id, message }));
+  const listed = [...files.operations.keys()].filter((entry) => !outcome.alreadyApplied.has(entry));
+  const failed = listed.flatMap((entry, index) => {
+    const { id, handler: operation } = entry.request;
+    const message = outcome.failures.get(entry)?.message;
+    return message === undefined ? [] : [{ id, message, operation, index }];
+  });
+  const warnings = outcome.steps.flatMap((step) =>
+    step.warnings.map(({ message }) => ({ id: step.newEntries[0]?.request.id ?? "", message })),
+  );
   return buildSerialResult(decisions, {
     sources,
     batch,
@@ -165,10 +180,25 @@ async function buildResult(
       committed: outcome.isCommitted,
       alreadyApplied: Array.from(outcome.alreadyApplied, ({ request }) => request.id),
       ...(failed.length === 0 ? {} : { failed }),
+      ...(warnings.length === 0 ? {} : { warnings }),
     },
     ...(target.model.isDeclared ? { handlers: "none" } : {}),
     ...(scale === 0 ? {} : { scale }),
   });
+}
+
+/** Counts the rows that existed when a decision first read their keys. */
+function countRowsRead(decisions: readonly BatchDecision[]): number {
+  const seen = new Set<string>();
+  let count = 0;
+  for (const { problem, startState } of decisions) {
+    const repeated = problem.keys.filter(
+      ({ key }) => seen.has(key) && startState?.getBalance(key) !== undefined,
+    );
+    count += (startState?.size ?? 0) - repeated.length;
+    for (const { key } of problem.keys) seen.add(key);
+  }
+  return count;
 }
 
 /** The maximum number of ids in the summary. The result file lists them all. */

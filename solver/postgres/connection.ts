@@ -30,6 +30,9 @@ const connectMsDefault = 10_000;
 /** The default of `keepalives_idle`: how long a reply may take before the server is asked about it, in milliseconds. */
 const silenceMsDefault = 5000;
 
+/** How long a pooler may queue statements, in milliseconds, as PgBouncer does by default. The connection then counts as lost. */
+const queuedMsMax = 120_000;
+
 /** How long to wait for a reply that has been sent, or for the server to close the socket, in milliseconds. */
 const transitMs = 500;
 
@@ -102,13 +105,14 @@ type OpenClient = {
 
 function openClient(server: Server, isReconnect: boolean): Promise<OpenClient> {
   const { tag } = server;
-  const isServerWorking = () =>
-    connect(server, async (client) => {
-      const isWorking = await backends.isWorking(client, tag);
-      await endClient(client);
-      return isWorking;
-    });
-  return connect(server, async (client, silenceMs) => {
+  const askIfWorking = async (client: pg.Client) => {
+    const isWorking = await backends.isWorking(client, tag);
+    await endClient(client);
+    return isWorking;
+  };
+  const isServerWorking = (isAwaited: () => boolean) =>
+    connectThroughPause(server, askIfWorking, isAwaited);
+  const start = async (client: pg.Client, silenceMs: number) => {
     const isDirect = await isDirectConnection(client);
     // The server may not have noticed the loss, and would keep the old transaction's locks.
     if (isReconnect) await backends.endAbandonedTransactions(client, tag);
@@ -116,8 +120,34 @@ function openClient(server: Server, isReconnect: boolean): Promise<OpenClient> {
     const watch = watchForSilence(socket, { silenceMs, transitMs, isServerWorking });
     const send: SendQuery = (query) => watch(client.query({ ...query, text: tag + query.text }));
     return { client, watch, send, session: createSession({ query: send }, isDirect) };
-  });
+  };
+  return connectThroughPause(server, start);
 }
+
+/** Connects again for as long as the login succeeds but `start` gets no answer, as during PgBouncer's `PAUSE`. */
+async function connectThroughPause<Result>(
+  server: Server,
+  start: (client: pg.Client, silenceMs: number) => Promise<Result>,
+  isAwaited = () => true,
+): Promise<Result> {
+  const deadline = performance.now() + queuedMsMax;
+  for (;;) {
+    let isQueued = false;
+    try {
+      return await connect(server, (client, silenceMs) =>
+        start(client, silenceMs).catch((error: Error) => {
+          isQueued = error.message === timeoutMessage;
+          throw error;
+        }),
+      );
+    } catch (error) {
+      if (!isQueued || !isAwaited() || performance.now() > deadline) throw error;
+    }
+  }
+}
+
+/** After the driver's own message for a timeout, the next host is tried. */
+const timeoutMessage = "timeout expired";
 
 /** Connects and calls `start`. The timeout covers both, because a pooler accepts clients while its server is down. */
 async function connect<Result>(
@@ -133,8 +163,7 @@ async function connect<Result>(
       keepAliveInitialDelayMillis: 30_000,
       pipeline: true,
     });
-    // After the driver's own message for a timeout, the next host is tried.
-    const expire = () => client.connection.stream.destroy(new Error("timeout expired"));
+    const expire = () => client.connection.stream.destroy(new Error(timeoutMessage));
     const timer = connectMs === 0 ? undefined : setTimeout(expire, connectMs);
     try {
       await client.connect();

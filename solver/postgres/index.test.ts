@@ -135,12 +135,12 @@ describe("submit", () => {
 
   test("reports an unknown outcome if it cannot reconnect after COMMIT, and recovers later", async () => {
     const db = await createDatabase();
-    const { submit } = await db.open();
-    // The admitter does not know of this trigger, so it runs during COMMIT.
-    await db.sql(`create function wait() returns trigger language plpgsql as $$
-        begin perform pg_sleep(600); return null; end $$;
-      create constraint trigger wait after insert on yichus_applied_accounts_balance initially deferred
-        for each row execute function wait()`);
+    let seconds = 600;
+    // The query of a holdable cursor runs during COMMIT.
+    const { submit } = await db.open({
+      write: (_, client) =>
+        client.query(`declare c cursor with hold for select pg_sleep(${seconds})`),
+    });
     const lost = collectOutcomes([submit(transfer("a", "ann", "bo", 5))]);
     const sleeping = "from pg_stat_activity where wait_event = 'PgSleep'";
     await expect.poll(() => db.sql(`select ${sleeping}`)).toHaveLength(1);
@@ -148,7 +148,7 @@ describe("submit", () => {
     await admin.query(`select pg_terminate_backend(pid) ${sleeping}`);
     expect(await lost).toEqual(["unknown outcome"]);
     await admin.query(`alter role ${db.role} login`);
-    await db.sql("drop function wait cascade");
+    seconds = 0;
     expect(await submit(transfer("a", "ann", "bo", 5))).toMatchObject({ verdict: "admitted" });
   });
 

@@ -83,7 +83,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
           const misspelled = checkOptions("submit", operation, operationFields, onNotice);
           if (misspelled !== undefined) throw new AdmissionError("operation", misspelled.message);
           enqueue({
-            entry: readOperation(operation),
+            entry: readOperation(operation, target.table),
             resolve,
             reject,
             signal: getSignal(submitOptions),

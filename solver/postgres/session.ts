@@ -56,8 +56,14 @@ export function createSession(
   client: { readonly query: SendQuery },
   isDirect: boolean,
 ): QuerySession {
+  // A statement's text can change with the schema, and then needs another name.
+  const names = new Map<string, string>();
+  const getName = (name: string, text: string): string => {
+    if (!names.has(text)) names.set(text, `${names.size} ${name}`);
+    return names.get(text) ?? name;
+  };
   const run = async ({ text, values = [], name, isUserCode }: SqlStatement): Promise<QueryRows> => {
-    const prepared = isDirect && name !== undefined ? { name } : {};
+    const prepared = isDirect && name !== undefined ? { name: getName(name, text) } : {};
     try {
       const result = await client.query({
         text,
@@ -77,6 +83,32 @@ export function createSession(
     for (const statement of statements) results.push(await run(statement));
     return results;
   };
+}
+
+/** A statement with the check of its result. */
+export type QueryRequest = SqlStatement & { readonly onRows?: (rows: QueryRows) => void };
+
+/** Sends the statements together, and then checks their results in order. */
+export async function sendRequests(
+  session: QuerySession,
+  requests: readonly QueryRequest[],
+): Promise<readonly QueryRows[]> {
+  const results = await session(...requests);
+  for (const [index, rows] of results.entries()) requests[index]?.onRows?.(rows);
+  return results;
+}
+
+/** Returns the rows of a query as objects. */
+export async function selectJson<Row>(
+  session: QuerySession,
+  query: string,
+  values: readonly Parameter[],
+): Promise<readonly Row[]> {
+  const [rows = []] = await session({
+    text: `select to_json(r)::text from (${query}) as r`,
+    values,
+  });
+  return rows.map(([json]) => JSON.parse(json ?? ""));
 }
 
 /**

@@ -11,7 +11,7 @@ export type SilenceSettings = {
   /** How long to wait for data that is already on its way, in milliseconds. */
   readonly transitMs: number;
   /** Asks the server, through another connection, whether it is still working on the request. */
-  readonly isServerWorking: () => Promise<boolean>;
+  readonly isServerWorking: (isAwaited: () => boolean) => Promise<boolean>;
 };
 
 /** Passes on the reply to a request, and has the socket watched until then. */
@@ -29,7 +29,7 @@ export function watchForSilence(socket: Socket, settings: SilenceSettings): Repl
     const isSilent = () => pendingCount > 0 && socket.bytesRead === bytesRead && !socket.destroyed;
     let refusedCount = 0;
     while (isSilent()) {
-      const answer = await askServer(settings);
+      const answer = await askServer(settings, isSilent);
       refusedCount = answer === "refused" ? refusedCount + 1 : 0;
       const isLost = answer === "lost" || refusedCount === refusedChecksMax;
       await setTimeout(isLost ? settings.transitMs : settings.silenceMs, undefined, { ref: false });
@@ -55,9 +55,9 @@ export function watchForSilence(socket: Socket, settings: SilenceSettings): Repl
   };
 }
 
-async function askServer({ isServerWorking }: SilenceSettings) {
+async function askServer({ isServerWorking }: SilenceSettings, isAwaited: () => boolean) {
   try {
-    return (await isServerWorking()) ? "working" : "lost";
+    return (await isServerWorking(isAwaited)) ? "working" : "lost";
   } catch (error) {
     const sqlState = error instanceof QueryFailure ? error.sqlState : undefined;
     // Too many connections: the server is up, and this connection could not be replaced.

@@ -103,7 +103,7 @@ export type Verdict = {
    * verdict this submission has changed nothing.
    */
   readonly verdict: "admitted" | "already applied" | "deferred" | "refused" | "inconclusive";
-  /** Messages that explain why the operation was not applied. */
+  /** Messages that explain why the operation was not applied, or warn that its writes left a limit false. */
   readonly reasons: readonly string[];
 };
 

@@ -29,6 +29,8 @@ export function runExplainCommand(
   );
   for (const operation of selected) {
     for (const message of formatVerdict(operation, admission)) out(`${message}\n`);
+    for (const { id, message } of admission.database?.warnings ?? [])
+      if (id === operation.id) out(`${message}\n`);
   }
   return 0;
 }

@@ -29,12 +29,13 @@ export function formatUnits(units: string, scale: Scale): string {
 
 /** Returns a line such as `5 admitted, 3 deferred, 0 inconclusive`. */
 export function formatVerdictCounts(
-  operations: Iterable<Pick<AdmissionOperation, "verdict">>,
+  operations: Iterable<{ readonly verdict: AdmissionOperation["verdict"] | "failed" }>,
 ): string {
-  const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
+  const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0, failed: 0 };
   for (const { verdict } of operations) counts[verdict] += 1;
   const refusedClause = counts.refused === 0 ? "" : `, ${counts.refused} refused`;
-  return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refusedClause}`;
+  const failedClause = counts.failed === 0 ? "" : `, ${counts.failed} failed`;
+  return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refusedClause}${failedClause}`;
 }
 
 /**
@@ -84,6 +85,10 @@ function explainBound(id: string, deferralReason: BoundWhyTrace, scale: Scale): 
   const format = (units: string): string => formatUnits(units, scale);
   const isLowerBound = heldBy.side === "debits";
   const rule = `${bound} (${key} ${isLowerBound ? "at least" : "at most"} ${format(limit)})`;
+  if (BigInt(need) <= 0n)
+    return [
+      `${id} is deferred by ${rule}: its writes move the limit there, so it is ${format(shortfall)} short.`,
+    ];
   const direction = isLowerBound ? "takes" : "adds";
   const capacity = isLowerBound ? subtract(initial, limit) : subtract(limit, initial);
   const reservedText = `${format(heldBy.total)} of ${format(capacity)} is reserved by ${formatHolders(heldBy)}`;

@@ -18,7 +18,8 @@ export const boundWhyTraceSchema = z.strictObject({
   initial: integerSchema,
   /**
    * The headroom that remains after the holders. `need` is the amount that the operation requires, and `shortfall` is
-   * the difference between the two.
+   * the difference between the two. If only the operation's writes to a database move the limit past the balance, `need`
+   * is zero or negative, and the operation lists no effects.
    */
   headroom: integerSchema,
   need: integerSchema,

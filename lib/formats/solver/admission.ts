@@ -137,11 +137,23 @@ export const admissionV2Schema = z.strictObject({
     z.strictObject({
       committed: z.boolean(),
       alreadyApplied: z.array(z.string()),
-      /** The operations that the database rejected. Absent if there are none. */
-      failed: z.optional(z.array(z.strictObject({ id: z.string(), message: z.string() }))),
+      /** The operations that the database rejected, if any. `index` is the position among these and `operations`. */
+      failed: z.optional(
+        z.array(
+          z.strictObject({
+            id: z.string(),
+            message: z.string(),
+            operation: z.optional(z.string()),
+            index: z.optional(countSchema),
+          }),
+        ),
+      ),
+      /** The operations whose writes leave a limit without `check` false. Absent if there are none. */
+      warnings: z.optional(z.array(z.strictObject({ id: z.string(), message: z.string() }))),
       /**
        * Present if the operations were decided one at a time, because their rules read rows that they may change. Each
-       * operation then has a step with the keys that it was decided on, and the result's own `keys` is empty.
+       * operation then has a step with the keys that it was decided on. The result's own `keys` adds up the steps, and has
+       * each key's first bounds. Release 0.5.0 left it empty.
        */
       steps: z.optional(
         z.array(z.strictObject({ keys: z.array(keySchema), price: z.nullable(priceSchema) })),

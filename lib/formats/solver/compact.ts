@@ -94,6 +94,7 @@ function toCompactVerdict(operation: AdmissionOperation): unknown {
   const isDeferredByBound =
     operation.verdict === "deferred" &&
     operation.path === "escrow" &&
+    operation.effects.length > 0 &&
     operation.why.every((deferralReason) => "bound" in deferralReason);
   return isDeferredByBound ? 0 : omitInput(operation);
 }

@@ -62,6 +62,7 @@ export type KeyEffect = { readonly key: number; readonly delta: Int };
 /** Why an operation is inconclusive, or which domain rule rejects it. */
 export type BlockingReason =
   | { readonly reason: "refused"; readonly rule: string }
+  | MovedLimit
   // A handler can write the state, but the specification declares no effects for it.
   | { readonly reason: "unclassified write"; readonly operation: string }
   // The specification declares effects for a handler that never writes the state.
@@ -80,9 +81,18 @@ export type BlockingReason =
       readonly bound: number;
     };
 
+/** Defers an operation whose writes to a database move a limit past a balance that does not itself approach it. */
+export type MovedLimit = {
+  readonly reason: "moved limit";
+  readonly key: string;
+  readonly initial: Int;
+  readonly delta: Int;
+  readonly limit: KeyLimit;
+};
+
 /** Returns whether the operation is inconclusive. A rejection by a rule counts as decided. */
 export function isUndecided(reason: BlockingReason | undefined): boolean {
-  return reason !== undefined && reason.reason !== "refused";
+  return reason !== undefined && reason.reason !== "refused" && reason.reason !== "moved limit";
 }
 
 /** The direction of a change: debits move a balance toward its lower bound, and credits toward its upper bound. */

@@ -18,8 +18,13 @@ export async function formatAdmissionLines(
   admission: LazyAdmission,
   explain: boolean,
 ): Promise<Iterable<string>> {
+  const warned = new Set(admission.database?.warnings?.map(({ id }) => id));
   // Iterate only once, because each pass rebuilds the operations.
-  const rows = Array.from(admission.operations, (each) => toRow(each, admission));
+  const rows = Array.from(admission.operations, (each) =>
+    toRow(each, admission, warned.has(each.id)),
+  );
+  for (const { id, operation = "", index = rows.length } of admission.database?.failed ?? [])
+    rows.splice(index, 0, { verdict: "failed", cells: [id, operation, "failed", ""] });
   const measure = await loadWidthMeasure(rows.flatMap(({ cells }) => cells.slice(0, -1)));
   return generateReport(admission, { rows, measure, explain });
 }
@@ -72,7 +77,8 @@ function* generateSummary(
   verdicts: readonly Verdict[],
   resultPath: string | undefined,
 ): Generator<string> {
-  for (const line of formatTotals(admission, verdicts)) yield `${line}\n`;
+  const failed = (admission.database?.failed ?? []).map((): Verdict => ({ verdict: "failed" }));
+  for (const line of formatTotals(admission, [...verdicts, ...failed])) yield `${line}\n`;
   const notAdmitted = verdicts.filter(({ verdict }) => verdict !== "admitted").length;
   if (notAdmitted > 0) yield "\n";
   let remaining = Math.min(notAdmitted, explainedOperationsMax);
@@ -156,13 +162,14 @@ function* formatTable(rows: readonly Row[], measure: WidthMeasure): Generator<st
 
 const columnTitles = ["id", "operation", "verdict", ""];
 
-type Verdict = Pick<AdmissionOperation, "verdict">;
+type Verdict = { readonly verdict: AdmissionOperation["verdict"] | "failed" };
 
 type Row = Verdict & { readonly cells: readonly string[] };
 
-function toRow(operation: AdmissionOperation, admission: LazyAdmission): Row {
+function toRow(operation: AdmissionOperation, admission: LazyAdmission, isWarned: boolean): Row {
   const { id, operation: handler, verdict } = operation;
-  return { verdict, cells: [id, handler, verdict, formatRemark(operation, admission)] };
+  const warning = isWarned ? '; a limit is false after its writes: set "check"' : "";
+  return { verdict, cells: [id, handler, verdict, formatRemark(operation, admission) + warning] };
 }
 
 function formatRow(

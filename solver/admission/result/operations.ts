@@ -3,9 +3,11 @@ import type {
   BoundWhyTrace,
   PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
+import { subtract } from "../../bosatsu/evaluate/int.ts";
+import { getLimitedSide, getLimitHeadroom } from "../decide/escrow.ts";
 import { type BoundViolation, createExplainer, type Deferral } from "../decide/explain.ts";
 import { type HolderIndex, type MinimalHolderSet, namedHoldersMax } from "../decide/holders.ts";
-import type { AdmissionProblem, BlockingReason } from "../decide/question.ts";
+import type { AdmissionProblem, BlockingReason, MovedLimit } from "../decide/question.ts";
 import { createFitsAfterWriteCheck, getAdmittedRanges } from "../decide/ranges.ts";
 import type { BatchDecision } from "../decide-batch.ts";
 import { getAge } from "../program/requests.ts";
@@ -82,16 +84,42 @@ function getBlockedFields(
   const reason = decision.reasons[index];
   if (reason === undefined) return undefined;
   if (reason.reason === "refused") return { verdict: "refused", rule: reason.rule } as const;
+  if (reason.reason === "moved limit") {
+    const why = [toMovedLimitTrace(reason)];
+    return { path: "escrow", verdict: "deferred", why } as const;
+  }
   return {
     verdict: "inconclusive",
     ...toInconclusiveFields(reason, problem, startState?.findSimilarKeys),
   } as const;
 }
 
+function toMovedLimitTrace({ key, initial, delta, limit }: MovedLimit): BoundWhyTrace {
+  const side = getLimitedSide(limit);
+  const headroom = getLimitHeadroom(initial, limit);
+  const need = side === "debits" ? subtract(0, delta) : delta;
+  const shortfall = String(subtract(need, headroom));
+  const change =
+    side === "debits" ? { depositAtLeast: shortfall } : { withdrawalAtLeast: shortfall };
+  return {
+    bound: limit.name,
+    key,
+    limit: String(limit.limit),
+    initial: String(initial),
+    headroom: String(headroom),
+    need: String(need),
+    shortfall,
+    heldBy: { side, upTo: 0, total: "0", ids: [] },
+    smallest: { count: 0, ids: [] },
+    repair: null,
+    admissibleIf: { ...change, amountAtMost: String(headroom) },
+  };
+}
+
 type InconclusiveOperation = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
 function toInconclusiveFields(
-  reason: Exclude<BlockingReason, { readonly reason: "refused" }>,
+  reason: Exclude<BlockingReason, { readonly reason: "refused" | "moved limit" }>,
   problem: AdmissionProblem,
   findSimilarKeys: ((key: string) => readonly string[]) | undefined,
 ): Pick<InconclusiveOperation, "reason" | "about"> {

@@ -104,7 +104,8 @@ function findRepeatedlyDeferred(
   if (replay.drift !== undefined) return [];
   return (operations ?? []).flatMap((operation, index) => {
     const age = getAge(operation) ?? 0;
-    const isDeferred = reasons[index] === undefined && admitted[index] !== true;
+    const reason = reasons[index]?.reason;
+    const isDeferred = reason === undefined ? admitted[index] !== true : reason === "moved limit";
     return isDeferred && age + 1 >= starvingAge ? [operation.id] : [];
   });
 }

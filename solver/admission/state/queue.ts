@@ -7,6 +7,7 @@ import {
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { createInputError, type InputError } from "../../program/input-error.ts";
+import { isUndecided } from "../decide/question.ts";
 import type { BatchDecision } from "../decide-batch.ts";
 import { type DeferredQueue, getAge } from "../program/requests.ts";
 
@@ -145,7 +146,7 @@ export function getDeferredOperations({
     const age = getAge(operation) ?? 0;
     const reason = decision.reasons[index];
     if (replayResult.drift === undefined && reason?.reason === "refused") return [];
-    if (replayResult.drift !== undefined || reason !== undefined) {
+    if (replayResult.drift !== undefined || isUndecided(reason)) {
       return age === 0 ? [] : [{ ...operation, age }];
     }
     return decision.admitted[index] === true ? [] : [{ ...operation, age: age + 1 }];

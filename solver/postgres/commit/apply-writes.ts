@@ -1,73 +1,111 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { Int } from "../../bosatsu/evaluate/int.ts";
 import { AdmissionError } from "../error.ts";
-import { QueryFailure, type QueryRows, type QuerySession } from "../session.ts";
+import { QueryFailure, type QueryRequest, type QueryRows, sendRequests } from "../session.ts";
 import { formatUnits, parseUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
+import { addPaddedKeys } from "../table/padded-keys.ts";
 import * as sql from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
+import { createRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
+import type { Transaction } from "./transaction.ts";
+import { bindWrites, explainEmptyNotes, runCallback } from "./user-writes.ts";
 import type { WriteSet } from "./write-set.ts";
 
-/** Creates and changes the rows, and records the ids. Returns whether the table has user triggers at this moment. */
-export async function applyWriteSet(
-  session: QuerySession,
-  table: BalanceTable,
-  ids: IdsTable,
-  { applied, changes, created }: WriteSet,
-): Promise<{ readonly hasTriggers: boolean }> {
-  if (created.keys.length > 0) {
-    const [count] = await session(sql.createRows(table, created));
-    if (Number(count?.[0]?.[0]) !== created.keys.length) {
-      throw new TransactionConflict(
-        `new rows of ${table.sql} collide with rows that this role cannot see, or a trigger alters them`,
-      );
-    }
-  }
-  const [rows] = await session(sql.write(table, ids, changes, applied)).catch((error: unknown) => {
+export type StepWrites = WriteSet & {
+  readonly ids: IdsTable;
+  /** The balances that the decision relied on. */
+  readonly before: ReadonlyMap<string, Int>;
+  /** The admitted operations, if the user has writes. */
+  readonly operations: readonly EncodedOperation[];
+  /** The number of operations that earlier steps have admitted. */
+  readonly earlierCount: number;
+  /** Sent after everything else. */
+  readonly checks: readonly QueryRequest[];
+};
+
+/**
+ * Makes a step's writes and verifies them, in one round trip unless it creates rows or has a callback. Returns a
+ * function that calls the callback, finishes, and returns the rows as they are then, if they were read again.
+ */
+export async function startWrites(
+  { session, target, dependencies, mustVerify }: Transaction,
+  writes: StepWrites,
+): Promise<() => Promise<QueryRows | undefined>> {
+  const { connection, table, userWrites, paddedKeys } = target;
+  const { ids, created, operations, earlierCount, checks } = writes;
+  if (created.keys.length > 0) await sendRequests(session, [createRows(table, created)]);
+  if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, created.keys);
+  let rowsAfter: QueryRows | undefined;
+  const keepRows = (rows: QueryRows): void => {
+    rowsAfter = rows;
+  };
+  const isVerified =
+    mustVerify || dependencies.runsUserCode || userWrites !== undefined || created.keys.length > 0;
+  const closing = [...(isVerified ? verifyBalances(table, writes, keepRows) : []), ...checks];
+  const callback = userWrites?.callback;
+  await sendRequests(session, [
+    changeRows(table, writes),
+    ...bindWrites(userWrites, operations, earlierCount),
+    ...(callback === undefined ? closing : []),
+  ]).catch((error: unknown) => {
     const isDuplicateId =
       error instanceof QueryFailure && error.sqlState === "23505" && error.table === ids.name;
     throw isDuplicateId
       ? new TransactionConflict(`${ids.sql} has ids that this role cannot see`)
-      : error;
+      : explainEmptyNotes(error, operations);
   });
-  const [count, hasTriggers] = rows?.[0] ?? [];
-  if (Number(count) !== changes.keys.length) {
-    throw new AdmissionError(
-      "operation",
-      `A trigger or policy on ${table.sql} skipped or altered an update, so nothing was written.`,
-    );
-  }
-  return { hasTriggers: hasTriggers === "true" };
+  return async () => {
+    if (callback === undefined) return rowsAfter;
+    await runCallback(connection, callback, operations);
+    await sendRequests(session, closing);
+    return rowsAfter;
+  };
+}
+
+function changeRows(table: BalanceTable, { ids, changes, applied }: StepWrites): QueryRequest {
+  return {
+    ...sql.write(table, ids, changes, applied),
+    onRows: ([row]) => {
+      if (Number(row?.[0]) === changes.keys.length) return;
+      throw new AdmissionError(
+        "operation",
+        `A trigger or policy on ${table.sql} skipped or altered an update, so nothing was written.`,
+      );
+    },
+  };
 }
 
 /**
  * Runs the deferred triggers and constraints, and then checks that every row that the decision relied on has the
- * balance that was decided. `before` has the balances that were read. Returns the rows as they are now.
+ * balance that was decided.
  */
-export async function verifyBalances(
-  session: QuerySession,
+function verifyBalances(
   table: BalanceTable,
-  before: ReadonlyMap<string, Int>,
-  { changes, created }: WriteSet,
-): Promise<QueryRows> {
+  { before, changes, created }: StepWrites,
+  onVerified: (rows: QueryRows) => void,
+): readonly QueryRequest[] {
   const { scale } = table;
   const expected = new Map(Array.from(before, ([key, units]) => [key, formatUnits(units, scale)]));
   for (const { keys, balances } of [changes, created])
     for (const [index, key] of keys.entries()) expected.set(key, balances[index] ?? "");
-  const [, rows = []] = await session(
+  const onRows = (rows: QueryRows): void => {
+    const actual = new Map(rows.map(([key, balance]) => [key, balance]));
+    for (const [key, balance] of expected) {
+      const found = actual.get(key);
+      if (typeof found === "string" && parseUnits(found, scale) === parseUnits(balance, scale))
+        continue;
+      throw new AdmissionError(
+        "operation",
+        `A trigger or one of your writes changed the balance of ${quoteInput(key)} in ${table.sql} from ${balance} to ${found ?? "nothing"}, so nothing was written. Declare that change in the rules instead.`,
+      );
+    }
+    onVerified(rows);
+  };
+  return [
     { text: "set constraints all immediate" },
-    sql.readRows(table, [...expected.keys()]),
-  );
-  const actual = new Map(rows.map(([key, balance]) => [key, balance]));
-  for (const [key, balance] of expected) {
-    const found = actual.get(key);
-    if (typeof found === "string" && parseUnits(found, scale) === parseUnits(balance, scale))
-      continue;
-    throw new AdmissionError(
-      "operation",
-      `A trigger or one of your writes changed the balance of ${quoteInput(key)} in ${table.sql} from ${balance} to ${found ?? "nothing"}, so nothing was written. Declare that change in the rules instead.`,
-    );
-  }
-  return rows;
+    { ...sql.readRows(table, [...expected.keys()]), onRows },
+  ];
 }

@@ -3,6 +3,7 @@ import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
 import { verifyAdmission } from "../../certificate/certificate.ts";
 import { collectOutcomes, createRulesFile, useTestServer } from "../database.testing.ts";
+import type { Operation } from "../index.ts";
 
 const { createDatabase } = await useTestServer();
 
@@ -16,6 +17,7 @@ create table sales (tier text, seats int)`;
 const table = { table: "tiers", keyColumn: "id", balanceColumn: "sold" };
 const operations = {
   buy: { adds: ["items.tier"], amount: "items.seats" },
+  move: { takes: ["source"], adds: ["'adult'"] },
   refund: { takes: ["items.tier"], amount: "items.seats" },
 };
 const cart = (id: string, seatsByTier: Record<string, number>, operation = "buy") => {
@@ -33,11 +35,17 @@ const triggerSql = `create function record_sale() returns trigger language plpgs
 const shareQuota =
   "update tiers set quota = 10 - (select sum(sold) from tiers o where o.id <> tiers.id)";
 
-type Case = { sql: string; except?: object; writes?: readonly string[]; setup?: string };
+type Case = {
+  sql: string;
+  check?: string;
+  except?: object;
+  writes?: readonly string[];
+  setup?: string;
+};
 
-async function createVenue({ sql, except, writes, setup = "" }: Case) {
+async function createVenue({ sql, check, except, writes, setup = "" }: Case) {
   const db = await createDatabase(`${venueSql}; ${setup}`);
-  const limits = { venue: { atMost: { sql }, except } };
+  const limits = { venue: { atMost: { sql }, check, except } };
   const rules = createRulesFile({ operations, limits, writes });
   const readSold = async () => (await db.sql("select sold from tiers order by id")).flat();
   return { db, rules, readSold, open: () => db.open({ ...table, sources: [rules] }) };
@@ -94,9 +102,15 @@ const endQuota = ["update tiers set quota = 0"];
 const [single, refund] = [cart("a", { adult: 6 }), cart("a", { adult: 1, child: 1 }, "refund")];
 
 // biome-ignore format: one case per line.
-test.for<readonly [string, string, Case, typeof single]>([
+test.for<readonly [string, string, Case, Operation]>([
   ["lowers its row's quota for later ones", "admitted", { sql: "quota", writes: endQuota }, single],
+  ["lowers a quota that is checked after", "deferred", { sql: "quota", check: "after", writes: endQuota }, single],
+  ["lowers two quotas that are checked before", "admitted", { sql: "quota", check: "before", writes: endQuota }, tooLarge],
   ["ends its own exemption", "admitted", { sql: "quota", except: { sql: "quota > 0" }, writes: endQuota }, tooLarge],
+  ["ends an exemption that is checked after", "deferred", { sql: "quota", check: "after", except: { sql: "quota > 0" }, writes: endQuota }, single],
+  ["moves a seat within a full venue", "admitted", { sql: manualSql, setup: "update tiers set sold = 5" }, { id: "a", operation: "move", input: { source: "child" } }],
+  ["breaks a limit and a constraint alike", "deferred", { sql: manualSql, setup: "alter table tiers add check (sold <= 10)" }, cart("a", { adult: 11 })],
+  ["uses up a shared voucher", "admitted", { sql: "(select seats from venues)", check: "before", writes: ["update venues set seats = 0"] }, single],
   ["repairs rows that stay beyond their limit", "admitted", { sql: manualSql, setup: "update tiers set sold = 9" }, refund],
   ["uses up a shared limit in its write", "deferred", { sql: "(select seats from venues)", writes: ["update venues set seats = 5"] }, single],
   ["leaves a shared limit NULL", "refused", { sql: "(select seats from venues)", writes: ["delete from venues"] }, single],
@@ -108,4 +122,83 @@ test.for<readonly [string, string, Case, typeof single]>([
 test("the refusal of a limit that reads its own balance names the form for a shared total", async () => {
   const { open } = await createVenue({ sql: "sold + (select seats from venues)" });
   await expect(open()).rejects.toThrow(/subtracts the sum of the other rows.*Shared limits/);
+});
+
+const tierFlags = {
+  table: "tiers",
+  "key-column": "id",
+  "balance-column": "sold",
+  batch: "batch.json",
+};
+
+test.for([
+  ["admitted", "quota", endQuota],
+  ["deferred", "(select seats from venues)", ["update venues set seats = 0"]],
+] as const)(
+  "without check, an operation that is %s for its writes names the field",
+  async ([verdict, sql, writes]) => {
+    const { db, rules } = await createVenue({ sql, writes });
+    const { stdout, stderr } = await db.admit(
+      { "rules.json": rules.text, "batch.json": JSON.stringify([single]) },
+      tierFlags,
+    );
+    expect(stdout).toMatch(new RegExp(`a +buy +${verdict} .*"check"`));
+    expect(stderr).toMatch(
+      /Warning: operation "a".* "venue" false on adult \(6 is not at most 0\).*"check": "after"/,
+    );
+  },
+);
+
+test("an operation whose writes alone break a limit is deferred, queued, and verifiable", async () => {
+  const { db, rules } = await createVenue({
+    sql: "quota",
+    check: "after",
+    writes: endQuota,
+    setup: "update tiers set sold = 5",
+  });
+  const inputs = { "rules.json": rules.text, "batch.json": JSON.stringify([refund]) };
+  const { stdout, files } = await db.admit(inputs, {
+    ...tierFlags,
+    format: "json",
+    carry: "queue.json",
+  });
+  const result: Admission = JSON.parse(stdout);
+  expect(result.operations).toMatchObject([
+    { verdict: "deferred", why: [{ limit: "0", shortfall: "4" }] },
+  ]);
+  expect(files.find(({ name }) => name === "queue.json")?.text).toContain('"refund"');
+  expect(verifyAdmission(result)).toMatchObject({ ok: true });
+  expect(
+    verifyAdmission(JSON.parse(stdout.replace('"shortfall": "4"', '"shortfall": "3"'))),
+  ).toMatchObject({ ok: false });
+});
+
+test("ordinals, keys and failed rows are the same whether operations are decided together or alone", async () => {
+  const requests = [
+    cart("a", { adult: 1 }),
+    cart("b", { child: 11 }),
+    cart("c", { child: 3 }),
+    cart("d", { adult: 2, child: 1 }),
+  ];
+  for (const sql of ["quota", manualSql]) {
+    const writes = ["insert into sales select ordinal, delta from admitted"];
+    const { db, rules } = await createVenue({
+      sql,
+      writes,
+      setup: "alter table sales add check (seats <> 3)",
+    });
+    const inputs = { "rules.json": rules.text, "batch.json": JSON.stringify(requests) };
+    const { stdout, files } = await db.admit(inputs, { ...tierFlags, result: "result.json" });
+    expect(stdout).toMatch(
+      /\nc +buy +failed\nd .*\n\n2 admitted, 1 deferred, 0 inconclusive, 1 failed/,
+    );
+    expect((await db.sql("select tier from sales order by 1")).flat()).toEqual(["1", "2", "2"]);
+    expect(JSON.parse(files.find(({ name }) => name === "result.json")?.text ?? "")).toMatchObject({
+      state: { keys: 2 },
+      keys: [
+        { key: "adult", initial: "0", final: "3", credits: [{ id: "a" }, { id: "d" }] },
+        { key: "child", initial: "0", final: "1" },
+      ],
+    });
+  }
 });

@@ -1,49 +1,167 @@
-import { breaksLimit, getLimitedSide } from "../../admission/decide/escrow.ts";
-import { type AdmissionProblem, getSide } from "../../admission/decide/question.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { breaksLimit, getLimitedSide, getLimitHeadroom } from "../../admission/decide/escrow.ts";
+import {
+  type AdmissionProblem,
+  type BlockingReason,
+  getSide,
+} from "../../admission/decide/question.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import { isRowBound, type RuleBound } from "../../declared/rules.ts";
 import type { QueryRows } from "../session.ts";
-import { parseUnits } from "../table/column-types.ts";
-import type { RowExpressions } from "../table/row-expressions.ts";
+import { formatUnits, parseUnits } from "../table/column-types.ts";
+import type { RowSnapshot } from "./decide-rows.ts";
 import { getLimitColumn, isBoundBy } from "./row-rules.ts";
+import type { CommitTarget } from "./target.ts";
 
-/** The results of `readRows` around one operation, its writes and its triggers. */
-type RowsAround = { readonly before: QueryRows; readonly after: QueryRows };
+/** Says that a verdict would differ with the other value of a limit's `check`, which the rules leave out. */
+export type LimitWarning = { readonly limit: string; readonly message: string };
 
-/**
- * Checks the limits on the state that the problem's only operation has left. If it has broken any, returns the rows as
- * they were before, but with the new values of those limits. The operation is not admitted on these rows.
- */
-export function findBrokenLimits(
-  bounds: readonly RuleBound[],
-  expressions: RowExpressions,
-  { keys, operations }: AdmissionProblem,
-  { before, after }: RowsAround,
-): QueryRows | undefined {
-  const effects = operations[0]?.effects.filter(({ key }) => keys[key]?.sumOf === undefined) ?? [];
-  const amended = new Map(before.map((row) => [row[0], [...row]]));
-  const rowsAfter = new Map(after.map((row) => [row[0], row]));
-  let isBroken = false;
-  for (const [index, bound] of bounds.filter(isRowBound).entries()) {
-    const side = getLimitedSide(bound);
-    const approaching = effects.filter(({ delta }) => getSide(delta) === side);
-    // A write may lower a row's own quota for later operations. With several rows, the column could be a shared total.
-    if (approaching.length < 2 && !expressions.bounds[index]?.readsOtherRows) continue;
-    const column = getLimitColumn(index);
-    for (const { key, delta } of approaching) {
-      const { key: name, initial = 0 } = keys[key] ?? {};
-      const [row = [], rowAfter = []] = [amended.get(name), rowsAfter.get(name)];
-      const isBound = [row, rowAfter].every((each) => isBoundBy(each, bound, index));
-      if (!isBound || fitsLimit(bound, rowAfter[column], initial, delta)) continue;
-      row[column] = rowAfter[column] ?? null;
-      isBroken = true;
-    }
-  }
-  return isBroken ? [...amended.values()] : undefined;
+/** The rows on which the decision gives an operation's final verdict. */
+type Judgment = Pick<RowSnapshot, "selectedRows" | "blockedBy"> & {
+  readonly warnings: readonly LimitWarning[];
+};
+
+/** One limit on one row that the operation names. A limit is undefined if it is not a number. */
+type Comparison = {
+  readonly bound: RuleBound;
+  readonly key: string;
+  readonly initial: Int;
+  readonly delta: Int;
+  readonly before: Int | "exempt" | undefined;
+  readonly after: Int | "exempt" | undefined;
+};
+
+/** Returns the rows, exempt from the limits that are checked only after the writes. */
+export function waiveLaterLimits(target: CommitTarget, rows: QueryRows): QueryRows {
+  const columns = listRowBounds(target).flatMap(({ index, isAfter }) =>
+    isAfter ? [getLimitColumn(index) + 1] : [],
+  );
+  return rows.map((row) => row.map((value, column) => (columns.includes(column) ? "true" : value)));
 }
 
-/** A limit that is not a number admits no change in its direction. */
-function fitsLimit(bound: RuleBound, text: string | null | undefined, initial: Int, delta: Int) {
-  const limit = parseUnits(text ?? "NULL", 0);
+/** Checks the limits on the state that the problem's only operation has left, given its rows before and after. */
+export function judgeLimits(
+  target: CommitTarget,
+  problem: AdmissionProblem,
+  before: QueryRows,
+  after: QueryRows,
+): Judgment {
+  const rows = new Map(before.map((row) => [row[0], [...row]]));
+  const warnings: LimitWarning[] = [];
+  const blocking: Comparison[] = [];
+  for (const { bound, index, isAfter } of listRowBounds(target)) {
+    const comparisons = compareRows(problem, { bound, index }, before, after);
+    // If several rows move towards a limit, its column could be a total that they share.
+    const mayBeTotal = bound.check === undefined && comparisons.filter(isApproaching).length > 1;
+    const broken = comparisons.filter((each) => !holdsAfter(each));
+    const isEnforced =
+      isAfter ||
+      (mayBeTotal && broken.some((each) => isApproaching(each) && each.before !== "exempt"));
+    const unexpected = bound.check === undefined && comparisons.every(fitsBefore) ? broken : [];
+    warnings.push(...unexpected.map((each) => createWarning(each, isEnforced, target.table.scale)));
+    if (!isEnforced) continue;
+    for (const each of comparisons)
+      rows.get(each.key)?.splice(getLimitColumn(index), 2, ...toColumns(each));
+    blocking.push(...broken.filter((each) => !isApproaching(each)));
+  }
+  const [first] = blocking;
+  return {
+    selectedRows: [...rows.values()],
+    blockedBy: first && toBlockingReason(first),
+    warnings,
+  };
+}
+
+function listRowBounds({ model, table }: CommitTarget) {
+  return (model.program.rules?.bounds ?? []).filter(isRowBound).map((bound, index) => {
+    const { check = table.rowExpressions.bounds[index]?.isShared ? "after" : "before" } = bound;
+    return { bound, index, isAfter: check === "after" };
+  });
+}
+
+function compareRows(
+  { keys, operations: [operation] }: AdmissionProblem,
+  { bound, index }: { readonly bound: RuleBound; readonly index: number },
+  rowsBefore: QueryRows,
+  rowsAfter: QueryRows,
+): readonly Comparison[] {
+  const readLimit = (row: QueryRows[number]) =>
+    isBoundBy(row, bound, index)
+      ? parseUnits(row[getLimitColumn(index)] ?? "NULL", 0)
+      : ("exempt" as const);
+  const indexLimits = (rows: QueryRows) =>
+    new Map(rows.map((row) => [row[0], readLimit(row)] as const));
+  const [before, after] = [indexLimits(rowsBefore), indexLimits(rowsAfter)];
+  const deltas = new Map(operation?.effects.map(({ key, delta }) => [key, delta]));
+  return (operation?.touches ?? []).map((position) => {
+    const { key = "", initial = 0 } = keys[position] ?? {};
+    return {
+      bound,
+      key,
+      initial,
+      delta: deltas.get(position) ?? 0,
+      before: before.get(key),
+      after: after.get(key),
+    };
+  });
+}
+
+function isApproaching({ bound, delta }: Comparison): boolean {
+  return delta !== 0 && getSide(delta) === getLimitedSide(bound);
+}
+
+function fitsBefore(comparison: Comparison): boolean {
+  return fitsLimit(comparison, comparison.before);
+}
+
+/** Returns whether the change of the balance fits a limit that stays as it is. */
+function fitsLimit(comparison: Comparison, limit: Comparison["before"]): boolean {
+  const { bound, initial, delta } = comparison;
+  if (limit === "exempt" || !isApproaching(comparison)) return true;
   return limit !== undefined && !breaksLimit({ ...bound, limit }, delta, add(initial, delta));
+}
+
+/** A row that was beyond its limit may come closer to it, or keep its distance without a change in that direction. */
+function holdsAfter(comparison: Comparison): boolean {
+  const { bound, initial, delta, before, after } = comparison;
+  if (after === "exempt") return true;
+  if (after === undefined) return before === undefined && !isApproaching(comparison);
+  const headroom = getLimitHeadroom(add(initial, delta), { ...bound, limit: after });
+  if (headroom >= 0) return true;
+  if (before === "exempt" || before === undefined) return false;
+  const earlier = getLimitHeadroom(initial, { ...bound, limit: before });
+  return isApproaching(comparison) ? headroom > earlier : headroom >= earlier;
+}
+
+/** Returns the limit and the exemption. A row whose limit has come closer, but is still false, counts as exempt. */
+function toColumns(comparison: Comparison): readonly (string | null)[] {
+  const { after } = comparison;
+  const isExempt = after === "exempt" || (holdsAfter(comparison) && !fitsLimit(comparison, after));
+  return [isExempt || after === undefined ? null : String(after), String(isExempt)];
+}
+
+function toBlockingReason({
+  bound: { name, kind },
+  key,
+  initial,
+  delta,
+  after,
+}: Comparison): BlockingReason {
+  return after === undefined || after === "exempt"
+    ? { reason: "refused", rule: `${name} is a number on ${key}` }
+    : { reason: "moved limit", key, initial, delta, limit: { name, kind, limit: after } };
+}
+
+function createWarning(
+  { bound, key, initial, delta, after }: Comparison,
+  isEnforced: boolean,
+  scale: number,
+): LimitWarning {
+  const limit = after === undefined || after === "exempt" ? "NULL" : formatUnits(after, scale);
+  const values = `${formatUnits(add(initial, delta), scale)} is not ${bound.kind.replace("_", " ")} ${limit}`;
+  const fix = isEnforced
+    ? 'Set "check": "before" on the limit to use its earlier value, or "check": "after" to keep this verdict.'
+    : 'Set "check": "after" on the limit to defer such an operation, or "check": "before" to allow it.';
+  const problem = `Its writes ${isEnforced ? "would leave" : "leave"} the limit ${quoteInput(bound.name)} false on ${key} (${values}).`;
+  return { limit: bound.name, message: `${problem} ${fix}` };
 }

@@ -2,12 +2,16 @@ import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { IdConflictError } from "../error.ts";
 import type { QueryRows, QuerySession } from "../session.ts";
 import { formatRecordedInput, isSameInput } from "./applied-inputs.ts";
+import { inspectDependencies } from "./dependencies.ts";
 import { lockAndRead } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
 import { transact } from "./retry.ts";
 import { computeScope } from "./scope.ts";
-import { type DecidedStep, runSerially, runStep } from "./steps.ts";
+import { formatSerialNotice } from "./serial-cause.ts";
+import { runSerially } from "./serial-steps.ts";
+import { type DecidedStep, runTogether } from "./steps.ts";
 import type { CommitTarget } from "./target.ts";
+import type { BatchNeeds } from "./transaction.ts";
 import { waitForRows } from "./wait-for-rows.ts";
 
 export type CommitOutcome = {
@@ -40,32 +44,47 @@ export function commitBatch(
   entries: readonly BatchEntry[],
   { isTrial = false, selectEntries = () => entries, isInDoubt = false, onStep }: CommitOptions = {},
 ): Promise<CommitOutcome> {
-  const { connection, model } = target;
+  const { connection, model, table, inspection, isDryRun } = target;
   const scope = computeScope(model.program, entries);
-  /** The keys to read. The set grows when a handler reads a key outside its footprint (its declared keys). */
-  const keys = new Set(scope.keys);
-  const savepoints = { areNeeded: false };
+  const needs: BatchNeeds = {
+    keys: new Set(scope.keys),
+    savepoints: false,
+    serialCause: undefined,
+  };
   const work = async (session: QuerySession, commit: () => Promise<void>) => {
     onStep?.(undefined);
-    const { records, isSerial, ...locked } = await waitForRows(
-      session,
-      target,
-      keys,
-      (lockWaitMs) => lockAndRead(session, { ...target, lockWaitMs }, entries, keys),
+    inspection.dependencies ??= await inspectDependencies(session, target);
+    const { dependencies } = inspection;
+    const { locks, readsOtherRows, serialCause = needs.serialCause } = dependencies;
+    const isSerial = serialCause !== undefined && !isDryRun;
+    if (isSerial) target.noticeOnce("serial", formatSerialNotice(table, serialCause, false));
+    const locked = await waitForRows(session, target, needs.keys, (lockWaitMs) =>
+      lockAndRead(session, { ...target, lockWaitMs, locks, readsOtherRows }, entries, needs.keys),
     );
-    const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), records);
-    const transaction = { session, target, keys, savepoints, mustVerify: isTrial || isSerial };
+    const { newEntries, ...known } = partitionByAppliedIds(target, selectEntries(), locked.records);
+    const transaction = { session, target, dependencies, needs, mustVerify: isTrial || isSerial };
     const newScope =
       newEntries.length === entries.length ? scope : computeScope(model.program, newEntries);
     const steps =
-      isSerial && newEntries.length > 1
-        ? await runSerially(transaction, newEntries, onStep)
-        : [await runStep(transaction, newEntries, { ...locked, scope: newScope })];
+      isSerial && newEntries.length > 0
+        ? await runSerially(transaction, newEntries, locked, onStep)
+        : [await runTogether(transaction, newEntries, locked, newScope)];
     const isCommitted = !isTrial && steps.some(({ isWritten }) => isWritten);
     await (isCommitted ? commit() : session({ text: "rollback" }));
     return { ...known, steps, isCommitted };
   };
   return transact(connection, work, isInDoubt);
+}
+
+/** Gives notice of the first warning about each limit. Every operation's verdict has its own. */
+export function announceWarnings({ noticeOnce }: CommitTarget, { steps }: CommitOutcome): void {
+  for (const { newEntries, warnings } of steps) {
+    for (const { limit, message } of warnings)
+      noticeOnce(
+        `limit ${limit}`,
+        `Warning: operation ${quoteInput(newEntries[0]?.request.id ?? "")}: ${message}`,
+      );
+  }
 }
 
 function partitionByAppliedIds(

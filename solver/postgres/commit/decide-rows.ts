@@ -1,5 +1,6 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { type AdmissionMode, decide } from "../../admission/decide/decide.ts";
+import type { BlockingReason } from "../../admission/decide/question.ts";
 import { type BatchDecision, indexKeys } from "../../admission/decide-batch.ts";
 import type { BalanceView } from "../../admission/program/balances.ts";
 import {
@@ -35,6 +36,8 @@ export type RowSnapshot = {
   readonly rows: ReadonlyMap<string, Int>;
   /** The result of `readRows` or `lockRows`, which includes the values of the SQL expressions in the rules. */
   readonly selectedRows: QueryRows;
+  /** Set if the writes of the only operation were tried, and moved a limit past its balance. */
+  readonly blockedBy?: BlockingReason | undefined;
   /** Returns whether a row could be created for the key. */
   readonly canStore: (key: string) => boolean;
 };
@@ -60,16 +63,19 @@ export function decideRows(
   snapshot: RowSnapshot,
   { searchBound, mode, replay: replayMode }: DecisionSettings,
 ): DecidedRows {
-  const { scope } = snapshot;
+  const { scope, blockedBy } = snapshot;
   const requests = entries.map(({ request }) => request);
   const buildProblem = createProblemBuilderFromBalances(
     scope.program,
     resolveBalances(snapshot),
     true,
   );
+  const built = buildProblem(requests, searchBound);
+  const blocked =
+    blockedBy && built.operations.map((each) => ({ ...each, effects: [], blockedBy }));
   const declaredProblem = applyRowRules(
     scope.program,
-    { ...buildProblem(requests, searchBound), defersBeyondBounds: true },
+    { ...built, operations: blocked ?? built.operations, defersBeyondBounds: true },
     requests,
     snapshot.selectedRows,
   );
@@ -118,17 +124,21 @@ function prepareReplay(model: TableModel, snapshot: RowSnapshot) {
 }
 
 /** Returns the balance of each key in scope, in order of first use. A key without a row gets its default, if any. */
-function resolveBalances({ scope, rows, canStore }: RowSnapshot): ReadonlyMap<string, Int> {
-  const findDefault = (key: string): Int | undefined =>
-    listKeyParts(scope.program, key).every((part) => part.trim() !== "") && canStore(key)
-      ? getDefaultBalance(scope.program, key)
-      : undefined;
+function resolveBalances(snapshot: RowSnapshot): ReadonlyMap<string, Int> {
+  const { scope, rows } = snapshot;
   const balances = new Map<string, Int>();
   for (const key of scope.keys) {
-    const balance = rows.get(key) ?? findDefault(key);
+    const balance = rows.get(key) ?? findNewBalance(snapshot, key);
     if (balance !== undefined) balances.set(key, balance);
   }
   return balances;
+}
+
+/** Returns the initial balance of a key that has no row, or undefined if none may be created. */
+export function findNewBalance({ scope, canStore }: RowSnapshot, key: string): Int | undefined {
+  return listKeyParts(scope.program, key).every((part) => part.trim() !== "") && canStore(key)
+    ? getDefaultBalance(scope.program, key)
+    : undefined;
 }
 
 /**

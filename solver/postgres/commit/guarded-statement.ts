@@ -1,7 +1,7 @@
 import { fromBigInt } from "../../bosatsu/evaluate/int.ts";
 import { isRowBound, isRowExpression, type RuleBound, type Rules } from "../../declared/rules.ts";
 import type { SqlStatement } from "../session.ts";
-import { tryLockOwnTables } from "../table/admitter-locks.ts";
+import { formatTryLocks } from "../table/admitter-locks.ts";
 import { canConflateKeys, formatUnits } from "../table/column-types.ts";
 import type { IdsTable } from "../table/ids-table.ts";
 import {
@@ -10,6 +10,8 @@ import {
   quoteColumns,
 } from "../table/statements.ts";
 import type { BalanceTable } from "../table/table.ts";
+import { selectAdmitted } from "./admitted-table.ts";
+import type { Dependencies } from "./dependencies.ts";
 import type { KeyTotals } from "./key-totals.ts";
 
 // The SQL of a guarded write. The rules' own SQL appears only in the first `with` query, where no other query's name
@@ -19,12 +21,17 @@ export type GuardedTables = {
   readonly rules: Rules;
   readonly table: BalanceTable;
   readonly ids: IdsTable;
+  readonly dependencies: Dependencies;
   readonly lockWaitMs: number | undefined;
 };
 
 export type GuardedBatch = {
   readonly totals: ReadonlyMap<string, KeyTotals>;
   readonly applied: AppliedOperations;
+  /** The parameter of `admitted`, with balances that start from zero, if the rules have a write. */
+  readonly legs: string | undefined;
+  /** The stamp that `probe` has selected. */
+  readonly stamp: string;
   /** The time on the server's clock after which the statement writes nothing, in milliseconds since 1970. */
   readonly expiresAt: number;
   /** Whether a row that another transaction has locked makes the batch not fit, instead of being waited for. */
@@ -33,21 +40,23 @@ export type GuardedBatch = {
 
 const serverTimeSql = "date_part('epoch', clock_timestamp()) * 1000";
 
-/**
- * The condition that a write to the tables in `$1` runs no code of the user. Under read committed, a statement takes
- * its snapshot after its table locks, so it sees every trigger that it would fire. Given a join instead of a subquery
- * for each table, the planner reads all of `pg_class`, which takes a third of a small batch's time.
- */
-const isPlainSql = `current_setting('transaction_isolation') = 'read committed' and not exists (
-    select from unnest((select $1::regclass[]::oid[])) as target (oid) where (select r.relhasrules or r.relrowsecurity or r.relhassubclass or r.relhastriggers and exists (
-      select from pg_trigger t
-      where t.tgrelid = r.oid and not t.tgisinternal and t.tgenabled <> 'D' and t.tgtype & 20 <> 0 offset 0)
-    from pg_class r where r.oid = target.oid))`;
+/** Selects whether the tables allow a guarded write, the server's time, and the catalog's stamp. */
+export function probe({ catalog }: Dependencies): SqlStatement {
+  const isPlain = `current_setting('transaction_isolation') = 'read committed' and not exists (
+    select from pg_class where oid = any($1::oid[]) and (relhasrules or relrowsecurity or relhassubclass))`;
+  const text = `select (${isPlain})::text, (${serverTimeSql})::bigint::text, ${formatStamp(catalog)}`;
+  return { text, values: [catalog.relations] };
+}
 
-/** Selects whether the tables allow a guarded write, and the server's time. */
-export function probe({ table, ids }: GuardedTables): SqlStatement {
-  const text = `select (${isPlainSql})::text, (${serverTimeSql})::bigint::text`;
-  return { text, values: [[table.sql, ids.sql]] };
+/**
+ * Returns a text that changes if plain tables get code of the user: a short form of the catalog's version. Under read
+ * committed, a statement takes its snapshot after its table locks, so it sees every trigger that it would fire.
+ */
+function formatStamp({ relations, functions }: Dependencies["catalog"]): string {
+  const listVersions = (rows: string, oids: readonly string[]) =>
+    oids.length === 0 ? "null" : `array(select xmin from ${rows} = any('{${oids.join()}}'))`;
+  return `concat(current_setting('transaction_isolation'), ${listVersions("pg_class where oid", relations)},
+    ${listVersions("pg_trigger where not tgisinternal and tgrelid", relations)}, ${listVersions("pg_proc where oid", functions)})`;
 }
 
 /**
@@ -57,11 +66,15 @@ export function probe({ table, ids }: GuardedTables): SqlStatement {
 export function prepareGuardedStatement(
   tables: GuardedTables,
 ): (batch: GuardedBatch) => SqlStatement {
-  const { table, ids } = tables;
+  const { table } = tables;
   const { rowTest, keyLists } = buildRowTest(tables);
-  const waiting = { name: "guarded", text: formatStatement(tables, rowTest, "") };
-  const skipping = { name: "guarded skip", text: formatStatement(tables, rowTest, " skip locked") };
-  return ({ totals, applied, expiresAt, skipsLocked }) => {
+  const insert = formatInsert(tables, `$${fixedParameterCount + keyLists.length + 1}`);
+  const waiting = { name: "guarded", text: formatStatement(tables, rowTest, insert, "") };
+  const skipping = {
+    name: "guarded skip",
+    text: formatStatement(tables, rowTest, insert, " skip locked"),
+  };
+  return ({ totals, applied, legs, stamp, expiresAt, skipsLocked }) => {
     const formatSide = (side: keyof KeyTotals): string => {
       const amounts: string[] = [];
       for (const { [side]: units } of totals.values())
@@ -69,10 +82,17 @@ export function prepareGuardedStatement(
       return `{${amounts.join()}}`;
     };
     const values = [
-      [table.sql, ids.sql],
-      ...[[...totals.keys()], formatSide("debits"), formatSide("credits")],
-      ...[applied.ids, applied.operations, applied.inputs],
-      ...[String(totals.size), String(expiresAt), ...keyLists],
+      stamp,
+      [...totals.keys()],
+      formatSide("debits"),
+      formatSide("credits"),
+      applied.ids,
+      applied.operations,
+      applied.inputs,
+      String(totals.size),
+      String(expiresAt),
+      ...keyLists,
+      ...(legs === undefined ? [] : [legs]),
     ];
     return { ...(skipsLocked ? skipping : waiting), values };
   };
@@ -89,11 +109,13 @@ const fixedParameterCount = 9;
  * - `verdict` aggregates, so it has every lock before it reads the clock and before anything is written.
  * - A statement-level trigger fires even if no row changes, so only an error undoes it. Plain SQL has no `raise`, so
  *   a cast fails instead; `concat` keeps the planner from evaluating it.
+ * - The same error undoes a row that the user's insert makes from an empty `admitted`.
  * - The subqueries around arrays hide their lengths from the planner, which would otherwise plan every batch again.
  */
 function formatStatement(
-  { table, ids, lockWaitMs }: GuardedTables,
+  { table, ids, dependencies: { locks, catalog }, lockWaitMs }: GuardedTables,
   rowTest: string,
+  insert: string,
   waitPolicy: string,
 ): string {
   const { key, balance, amountArrayType: amounts } = quoteColumns(table);
@@ -106,13 +128,13 @@ with locked as materialized (
   from unnest((select $2::${key.arrayType}), (select $3::${amounts}), (select $4::${amounts}))
     with ordinality as yichus_totals (yichus_key, yichus_debits, yichus_credits, yichus_position)
   join ${table.sql} as a on ${key.equals("yichus_key")}
-  where ${tryLockOwnTables([table.sql, ids.sql])}${lockWaitMs === undefined ? "" : limitWait}
+  where ${formatTryLocks(locks)}${lockWaitMs === undefined ? "" : limitWait}
   order by ${key.columns} for no key update of a${waitPolicy}),
 verdict as materialized (
   select count(*) = $8::int and count(distinct position) = $8::int and bool_and(fits)
       and ${serverTimeSql} < $9::float8 as fits,
     count(*) filter (where ${isChanged}) as change_count,
-    ${isPlainSql} as is_plain
+    ${formatStamp(catalog)} = $1 as is_plain
   from locked),
 recorded as (
   insert into ${ids.sql} (id, operation, input)
@@ -122,10 +144,29 @@ changed as (
   update ${table.sql} as a set ${balance} = c.balance + c.delta${formatVersionIncrement(table)}
   from (select * from locked where ${isChanged}) as c
   where ${key.equals("c.key")} and (select fits and is_plain from verdict)
-  returning a.${balance} = c.balance + c.delta as is_intended)
-select case when is_plain and (not fits or change_count = (select count(*) from changed where is_intended))
-  then fits else concat('yichus: the table has changed, so this batch runs as a transaction')::boolean end::text
+  returning a.${balance} = c.balance + c.delta as is_intended)${insert}
+select case when is_plain and case when fits then change_count = (select count(*) from changed where is_intended)
+    else ${insert === "" ? "true" : "not exists (select from written)"} end
+  then fits else concat('yichus: this batch runs as a transaction')::boolean end::text
 from verdict`;
+}
+
+/** Returns the user's insert, if any, as a further `with` query. The line break ends a comment in it. */
+function formatInsert(
+  { table, dependencies: { blindInsert } }: GuardedTables,
+  parameter: string,
+): string {
+  if (blindInsert === undefined) return "";
+  const admitted = selectAdmitted(
+    table,
+    parameter,
+    "(select jsonb_object_agg(key::text, balance) from locked)",
+  );
+  return `,
+written as (
+  with admitted as (${admitted} where (select fits and is_plain from verdict))
+  ${blindInsert}
+  returning 1)`;
 }
 
 /** Returns the condition under which the transaction would admit every operation on the row `a`. */

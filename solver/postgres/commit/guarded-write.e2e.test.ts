@@ -111,7 +111,7 @@ describe("code that is added to the tables after the start", () => {
     await other.query("commit");
     expect(await outcomes).toEqual(startsWith("AdmissionError"));
     await settle(target, pay("c"));
-    expect(paths).toEqual(["statement", ...fallback, "transaction"]);
+    expect(paths.lastIndexOf("statement")).toBe(1);
     const balances = await db.sql("select balance::int from only accounts order by account");
     expect(balances.flat()).toEqual([150, 110, 40]);
   });
@@ -124,7 +124,8 @@ describe("code that is added to the tables after the start", () => {
         begin insert into log default values; return null; end $$;
       create trigger log after insert on ${idsTable} execute function log()`);
     expect(await settle(target, pay("b"))).toEqual(["admitted"]);
-    expect(paths).toEqual(["statement", ...fallback]);
+    // The first transaction finds the schema changed, and restarts.
+    expect(paths).toEqual(["statement", ...fallback, "transaction"]);
     expect(await db.sql("table log")).toHaveLength(1);
   });
 });

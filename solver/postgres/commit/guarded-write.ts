@@ -1,7 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import { AdmissionError, LockTimeoutError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
+import { readCatalogVersion } from "../table/catalog-version.ts";
+import { listAdmittedOperations } from "./admitted-operations.ts";
+import { encodeLegs } from "./admitted-table.ts";
 import { encodeAppliedInput } from "./applied-inputs.ts";
+import type { Dependencies } from "./dependencies.ts";
 import { type GuardedTables, prepareGuardedStatement, probe } from "./guarded-statement.ts";
 import { sumByKey } from "./key-totals.ts";
 import type { BatchEntry } from "./model.ts";
@@ -27,8 +31,7 @@ const skippedBatchesMax = 63;
 
 export type GuardedWriter = {
   readonly target: CommitTarget;
-  readonly tables: GuardedTables;
-  readonly buildStatement: ReturnType<typeof prepareGuardedStatement>;
+  readonly tables: Omit<GuardedTables, "dependencies">;
   /** The keys of the bounded sums, which the statement does not test. */
   readonly summedKeys: ReadonlySet<string>;
   lastProbe: Probe | undefined;
@@ -38,7 +41,10 @@ export type GuardedWriter = {
 
 type Probe = {
   readonly session: QuerySession;
-  readonly isPlain: boolean;
+  readonly dependencies: Dependencies;
+  /** Undefined if the tables allow no guarded write. */
+  readonly buildStatement: ReturnType<typeof prepareGuardedStatement> | undefined;
+  readonly stamp: string;
   /** When the reply arrived, on the clock of `performance.now`. The server's clock then showed `serverTime` or later. */
   readonly receivedAt: number;
   readonly serverTime: number;
@@ -49,19 +55,14 @@ export type GuardedOutcome = "committed" | "not written" | "in doubt";
 
 /** Returns undefined if the target's batches always need a transaction. */
 export function createGuardedWriter(target: CommitTarget): GuardedWriter | undefined {
-  const { model, table, ids, facts, userWrites, lockWaitMs, isDryRun } = target;
+  const { model, table, ids, lockWaitMs, isDryRun } = target;
   const { rules, handlers } = model.program;
-  if (rules === undefined || ids === undefined || userWrites !== undefined || isDryRun)
-    return undefined;
-  if (facts.triggers.length > 0 || facts.hasRowSecurity || ids.hasTriggers) return undefined;
-  if (table.rowExpressions.readsOtherRows) return undefined;
+  if (rules === undefined || ids === undefined || isDryRun) return undefined;
   // Bosatsu sources beside the rules can add a handler, which makes every operation inconclusive.
   if ([...handlers.keys()].some((name) => !rules.operations.has(name))) return undefined;
-  const tables = { rules, table, ids, lockWaitMs };
   return {
     target,
-    tables,
-    buildStatement: prepareGuardedStatement(tables),
+    tables: { rules, table, ids, lockWaitMs },
     summedKeys: new Set(rules.bounds.flatMap(({ sumOf = [] }) => sumOf)),
     lastProbe: undefined,
     skips: { remaining: 0, next: 0 },
@@ -83,12 +84,17 @@ export async function attemptGuardedWrite(
     return "not written";
   }
   const current = await refreshProbe(writer);
-  if (current?.isPlain !== true) return "not written";
+  if (current?.buildStatement === undefined) return "not written";
   const batch = summarizeBatch(writer, selectEntries());
   if (batch === undefined) return "not written";
   const expiry = performance.now() + statementAgeMsMax;
   const expiresAt = current.serverTime + (expiry - current.receivedAt);
-  const statement = writer.buildStatement({ ...batch, expiresAt, skipsLocked: isAbortable });
+  const statement = current.buildStatement({
+    ...batch,
+    stamp: current.stamp,
+    expiresAt,
+    skipsLocked: isAbortable,
+  });
   const outcome = await sendStatement(writer, current.session, statement);
   writer.skips =
     outcome === "committed"
@@ -103,22 +109,50 @@ export async function attemptGuardedWrite(
   return outcome;
 }
 
-/** Returns a recent probe of the open connection, or undefined after an error, which the transaction then meets too. */
+/**
+ * Returns a recent probe of the open connection. Returns undefined if the batch needs a transaction, and after an
+ * error, which the transaction then meets too.
+ */
 async function refreshProbe(writer: GuardedWriter): Promise<Probe | undefined> {
   const { target, tables, lastProbe } = writer;
+  const { dependencies } = target.inspection;
+  if (dependencies === undefined || needsTransaction(target, dependencies)) return undefined;
   try {
     const session = await target.connection.getSession();
-    const age = performance.now() - (lastProbe?.receivedAt ?? 0);
-    if (lastProbe?.session === session && age < probeIntervalMs) return lastProbe;
-    const [rows] = await session(probe(tables));
-    const [isPlain, time] = rows?.[0] ?? [];
-    const clocks = { receivedAt: performance.now(), serverTime: Number(time) };
-    writer.lastProbe = { session, isPlain: isPlain === "true", ...clocks };
+    const isSame = lastProbe?.session === session && lastProbe.dependencies === dependencies;
+    if (isSame && performance.now() - lastProbe.receivedAt < probeIntervalMs) return lastProbe;
+    // The version is read last, so that it covers every change that the stamp includes.
+    const [rows, version] = await session(
+      probe(dependencies),
+      readCatalogVersion(dependencies.catalog),
+    );
+    if (version?.[0]?.[0] !== dependencies.catalog.version) {
+      target.inspection.dependencies = undefined;
+      return undefined;
+    }
+    const [isPlain, time, stamp] = rows?.[0] ?? [];
+    writer.lastProbe = {
+      session,
+      dependencies,
+      buildStatement:
+        isPlain === "true" ? prepareGuardedStatement({ ...tables, dependencies }) : undefined,
+      stamp: stamp ?? "",
+      receivedAt: performance.now(),
+      serverTime: Number(time),
+    };
     return writer.lastProbe;
   } catch (error) {
     if (error instanceof QueryFailure || error instanceof AdmissionError) return undefined;
     throw error;
   }
+}
+
+function needsTransaction({ userWrites }: CommitTarget, dependencies: Dependencies): boolean {
+  const { serialCause, readsOtherRows, runsUserCode, changesOtherTables, blindInsert } =
+    dependencies;
+  if (serialCause !== undefined || readsOtherRows || runsUserCode || changesOtherTables)
+    return true;
+  return userWrites !== undefined && blindInsert === undefined;
 }
 
 /** Returns the statement's data, or undefined if the statement could not admit the batch. */
@@ -133,7 +167,9 @@ function summarizeBatch({ target, summedKeys }: GuardedWriter, entries: readonly
     operations: entries.map(({ request }) => request.handler),
     inputs: entries.map((entry) => encodeAppliedInput(inputFormat, entry)),
   };
-  return { totals, applied };
+  const legs =
+    target.userWrites && encodeLegs(listAdmittedOperations(target, entries, new Map()), 0);
+  return { totals, applied, legs };
 }
 
 /**

@@ -6,7 +6,6 @@ import { QueryFailure, type QuerySession } from "../session.ts";
 import { type IdsOptions, openIdsTable } from "../table/ids-table.ts";
 import { checkNamedKeys } from "../table/named-keys.ts";
 import { readPaddedKeys } from "../table/padded-keys.ts";
-import { inspectInTransaction } from "../table/reach.ts";
 import { inspectTable, type TableOptions } from "../table/table.ts";
 import { listNetChangeObservers, readTableFacts } from "../table/table-facts.ts";
 import { checkUrlSchema } from "../table/url-schema.ts";
@@ -14,8 +13,9 @@ import { chooseVersionColumn } from "../table/version-column.ts";
 import type { AdmitterOptions } from "../types.ts";
 import type { InputFormat } from "./applied-inputs.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
+import { inspectDependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
-import { createSerialNotice, inspectSharedRows } from "./shared-rows.ts";
+import { formatSerialNotice, listReadColumns } from "./serial-cause.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { CommitTarget } from "./target.ts";
 import { prepareUserWrites } from "./user-writes.ts";
@@ -70,13 +70,16 @@ export async function inspectTarget(
   const hasUserWrites = statements.length > 0 || options.write !== undefined;
   const ids = await openIdsTable(session, table, options, listNetChangeObservers(facts));
   const userWrites = hasUserWrites ? { statements, callback: options.write } : undefined;
-  const onSerial = createSerialNotice(table, options);
-  if (table.rowExpressions.readsOtherRows) {
-    const inspect = () => inspectSharedRows(session, { table, ids, userWrites, isDryRun });
-    const { isSerial } = await inspectInTransaction(session, inspect);
-    // A dry run may lack the privileges to plan the writes.
-    if (isSerial || (isDryRun && rules?.writes.length)) onSerial();
-  }
+  const dependencies = await inspectDependencies(session, { model, table, ids, userWrites });
+  const noticeOnce = createNoticeFilter(options.onNotice);
+  const readsRows = dependencies.readsOtherRows || listReadColumns(table).length > 0;
+  // A dry run may lack the privileges to plan the writes.
+  const unplanned =
+    isDryRun && readsRows && rules?.writes.length
+      ? "the writes may change what the rules read"
+      : undefined;
+  const cause = dependencies.serialCause ?? unplanned;
+  if (cause !== undefined) noticeOnce("serial", formatSerialNotice(table, cause, isDryRun));
   return {
     model,
     table,
@@ -89,10 +92,18 @@ export async function inspectTarget(
     failsOnIdConflict,
     lockWaitMs,
     userWrites,
-    onSerial,
-    ruleValues: { haveChanged: false },
+    noticeOnce,
+    inspection: { dependencies },
     inputFormat: createInputFormat(model, options, table.scale, ids?.scale),
     paddedKeys: createsRows ? await readPaddedKeys(session, table) : undefined,
+  };
+}
+
+function createNoticeFilter(onNotice: TargetOptions["onNotice"]): CommitTarget["noticeOnce"] {
+  const topics = new Set<string>();
+  return (topic, message) => {
+    if (!topics.has(topic)) onNotice(message);
+    topics.add(topic);
   };
 }
 

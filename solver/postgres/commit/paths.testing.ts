@@ -43,7 +43,7 @@ export async function settle(
   const submissions = operations.map((operation, index) =>
     createSubmission(
       {
-        entry: read(operation),
+        entry: read(operation, target.table),
         resolve: ({ verdict, reasons }) => {
           outcomes[index] = [verdict, ...reasons].join(": ");
         },

@@ -5,7 +5,10 @@ import { includesNightly, nightly } from "../../../tests/support/nightly.ts";
 import { expectNoRace } from "../../race/expect-no-race.ts";
 import { accountsTableSql, transfer } from "../database.testing.ts";
 import type { Operation } from "../index.ts";
-import { createSession, type QuerySession } from "../session.ts";
+import { createSession, type QueryRows, type QuerySession } from "../session.ts";
+import { readCatalogVersion } from "../table/catalog-version.ts";
+import { inspectDependencies } from "./dependencies.ts";
+import { probe } from "./guarded-statement.ts";
 import { createGuardedWriter } from "./guarded-write.ts";
 import { inspectTarget } from "./open-target.ts";
 import { compileRules, settle, targetSettings } from "./paths.testing.ts";
@@ -30,20 +33,30 @@ async function raceBatches(
 ) {
   const model = await compileRules(rules);
   let tables: Omit<CommitTarget, "connection"> | undefined;
+  /** The catalog does not change, so reading it would only add interleavings. */
+  const catalogReplies = new Map<string, readonly QueryRows[]>();
   const schema = (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       await session({ text: `${accountsTableSql}; ${setup}` });
       tables = await inspectTarget(session, model, { ...targetSettings, ...table });
       // The timestamp would make every run's final state differ.
       await session({ text: `alter table ${tables.ids?.sql} drop applied_at` });
+      const dependencies = await inspectDependencies(session, tables);
+      tables.inspection.dependencies = dependencies;
+      for (const statement of [probe(dependencies), readCatalogVersion(dependencies.catalog)])
+        catalogReplies.set(statement.text, await session(statement));
     });
   const createCall = (name: string, batch: readonly Operation[]) => (pool: pg.Pool) =>
     withSession(pool, async (unedited) => {
       if (tables === undefined) throw new Error("the schema has not run");
-      const session: QuerySession = (...statements) =>
-        unedited(
-          ...statements.map((each) => ({ ...each, text: withoutLockTimeout(editSql(each.text)) })),
-        );
+      const session: QuerySession = async (...statements) => {
+        const results: QueryRows[] = [];
+        for (const each of statements) {
+          const text = withoutTimeLimits(editSql(each.text));
+          results.push(...(catalogReplies.get(each.text) ?? (await unedited({ ...each, text }))));
+        }
+        return results;
+      };
       const connection = {
         getSession: async () => session,
         queryAsUser: () => Promise.reject(new Error("these rules have no callback")),
@@ -52,20 +65,19 @@ async function raceBatches(
         getConnectError: () => undefined,
         disconnect: async () => undefined,
       };
-      const target = { ...tables, connection };
+      const target = { ...tables, connection, inspection: { ...tables.inspection } };
       const guardedWriter = guarded.includes(name) ? createGuardedWriter(target) : undefined;
-      // The race pauses its calls, so their statements must not expire.
-      const clocks = { receivedAt: performance.now(), serverTime: Number.POSITIVE_INFINITY };
-      if (guardedWriter) guardedWriter.lastProbe = { session, isPlain: true, ...clocks };
       return settle({ ...target, guardedWriter }, batch);
     });
   const calls = Object.entries(batches).map(([name, batch]) => [name, createCall(name, batch)]);
   return expectNoRace({ schema, calls: Object.fromEntries(calls), ...search });
 }
 
-/** The race pauses its calls, so on a busy machine a short lock wait would expire. */
-function withoutLockTimeout(sql: string): string {
-  return sql.replace(/lock_timeout = \d+/, "lock_timeout = 0");
+/** The race pauses its calls, so on a busy machine a short lock wait or a guarded statement would expire. */
+function withoutTimeLimits(sql: string): string {
+  return sql
+    .replace(/lock_timeout = \d+/, "lock_timeout = 0")
+    .replace("date_part('epoch', clock_timestamp())", "0");
 }
 
 async function withSession<Result>(

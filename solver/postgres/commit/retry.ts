@@ -114,10 +114,11 @@ function isConflict(error: unknown): boolean {
 
 /**
  * Matches a missing reply, a connection exception, a server shutdown, an idle timeout and the error for too many
- * connections.
+ * connections. A prepared statement whose result has other columns since a migration needs a new connection too.
  */
 function isConnectionLost(error: unknown): boolean {
   if (isRaised(error)) return false;
+  if (error instanceof QueryFailure && error.routine === "RevalidateCachedQuery") return true;
   if (error instanceof QueryFailure && error.isInUserCode && error.isStatementError) return false;
   return hasSqlState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
 }
@@ -148,6 +149,12 @@ function isServerOrSchemaError(error: unknown): boolean {
  */
 function isUsableAfter(error: unknown): boolean {
   return isConflict(error) || isLockTimeout(error) || !isServerOrSchemaError(error);
+}
+
+/** Returns whether the error concerns the operations alone, and leaves the transaction usable from a savepoint. */
+export function isRejection(error: unknown): boolean {
+  const reported = isConflict(error) ? undefined : toReportedError(error);
+  return reported instanceof AdmissionError && reported.code === "operation";
 }
 
 function toReportedError(error: unknown): unknown {

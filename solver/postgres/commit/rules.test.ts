@@ -91,7 +91,7 @@ describe("limits and conditions from the row", () => {
     [{ conditions: { a: { sql: "spare > 0" } } }, 'reads "balance" or "spare"'],
     [{ conditions: { a: { sql: "status" } } }, "must be type boolean"],
     [{ conditions: { a: { sql: "true) is true); select ((true" } } }, "multiple commands"],
-    [{ conditions: { active }, newKeys: 0 }, "remove newKeys"],
+    [{ operations: { tick: { adds: ["'ann'"] } } }, "has no input field"],
     [{ limits: { a: { atLeast: 0, except: ["World"] } } }, 'did you mean "world"'],
   ])("refuses to start with %j", async (rules, message) => {
     const db = await createDatabase(walletsSql);

@@ -1,162 +1,111 @@
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { BatchDecision } from "../../admission/decide-batch.ts";
+import { getWitnessOrder } from "../../admission/replay/orders.ts";
 import type { Int } from "../../bosatsu/evaluate/int.ts";
 import { AdmissionError } from "../error.ts";
-import type { QueryRows, QuerySession } from "../session.ts";
-import { lockAsWriter } from "../table/admitter-locks.ts";
+import type { QueryRows } from "../session.ts";
 import { parseUnits } from "../table/column-types.ts";
-import { addPaddedKeys, assertNoPaddedDuplicates } from "../table/padded-keys.ts";
-import * as sql from "../table/statements.ts";
+import { assertNoPaddedDuplicates } from "../table/padded-keys.ts";
 import type { BalanceTable } from "../table/table.ts";
 import { listAdmittedOperations } from "./admitted-operations.ts";
-import { applyWriteSet, verifyBalances } from "./apply-writes.ts";
-import { findBrokenLimits } from "./broken-limits.ts";
+import { type StepWrites, startWrites } from "./apply-writes.ts";
+import type { LimitWarning } from "./broken-limits.ts";
 import { type DecidedRows, decideRows, type RowSnapshot } from "./decide-rows.ts";
 import type { LockedRows } from "./lock-and-read.ts";
 import type { BatchEntry } from "./model.ts";
+import { previewNewRows, previewsRows } from "./new-rows.ts";
 import { TransactionConflict } from "./retry.ts";
-import { computeScope } from "./scope.ts";
-import { haveRuleValuesChanged } from "./shared-rows.ts";
-import { type CommitTarget, runsUserCode } from "./target.ts";
-import { runUserWrites } from "./user-writes.ts";
-import { buildWriteSet, type WriteSet } from "./write-set.ts";
+import type { BatchScope } from "./scope.ts";
+import type { CommitTarget } from "./target.ts";
+import { listFinalChecks, type Transaction } from "./transaction.ts";
+import { buildWriteSet } from "./write-set.ts";
 
 /** Operations that were decided together. Indexes in `batchDecision` refer to `newEntries`. */
 export type DecidedStep = {
   readonly newEntries: readonly BatchEntry[];
   readonly batchDecision: BatchDecision;
   readonly isWritten: boolean;
+  /** Empty unless the step has a single operation. */
+  readonly warnings: readonly LimitWarning[];
 };
-
-/** A transaction that has locked the rows of `keys`. */
-type Transaction = {
-  readonly session: QuerySession;
-  readonly target: CommitTarget;
-  readonly keys: Set<string>;
-  /** Whether to run the deferred triggers after each step, even if none are known. */
-  readonly mustVerify: boolean;
-  /** Set once an operation of the batch had to be undone. Until then, no step pays for a subtransaction. */
-  readonly savepoints: { areNeeded: boolean };
-};
-
-/** Decides each operation on the rows as the operations before it, with their writes and triggers, have left them. */
-export async function runSerially(
-  transaction: Transaction,
-  entries: readonly BatchEntry[],
-  onStep: ((entry: BatchEntry | undefined) => void) | undefined,
-): Promise<readonly DecidedStep[]> {
-  const { session, target } = transaction;
-  const { model, table } = target;
-  const steps: DecidedStep[] = [];
-  for (const entry of entries) {
-    onStep?.(entry);
-    const scope = computeScope(model.program, [entry]);
-    // The previous step has made the constraints immediate, to run the deferred triggers.
-    const reset = steps.at(-1)?.isWritten ? [{ text: "set constraints all deferred" }] : [];
-    const read = sql.readRows(table, [...scope.keys].filter(table.canStore));
-    const [rows = []] = await session(read, ...reset);
-    const step = await runStep(transaction, [entry], { rows, scope, spellings: undefined });
-    if (step.batchDecision.replay.drift !== undefined)
-      throw new Error(`the handler that JSON rules define has drifted on ${entry.request.id}`);
-    steps.push(step);
-  }
-  onStep?.(undefined);
-  return steps;
-}
 
 /** Decides the operations together, and writes those that are admitted. After drift, the caller must roll back. */
-export async function runStep(
+export async function runTogether(
   transaction: Transaction,
   newEntries: readonly BatchEntry[],
-  { rows, spellings, scope }: Pick<LockedRows, "rows" | "spellings"> & Pick<RowSnapshot, "scope">,
+  { rows, spellings }: LockedRows,
+  scope: BatchScope,
 ): Promise<DecidedStep> {
-  const { session, target, keys, mustVerify, savepoints } = transaction;
-  const { model, table, ids, isDryRun } = target;
+  const { target, needs } = transaction;
+  const snapshot = await takeSnapshot(transaction, scope, newEntries.length === 0 ? [] : rows);
+  const decided = decideRows(target.model, newEntries, snapshot, target);
+  checkSpellings(target, decided, snapshot, spellings);
+  const writes = prepareWrites(target, newEntries, decided, snapshot);
+  // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
+  const pending =
+    writes &&
+    startWrites(transaction, { ...writes, earlierCount: 0, checks: listFinalChecks(transaction) });
+  const { batchDecision, missedKeys } = await runAlongside(pending, decided.replay);
+  restartIfKeysMissed(missedKeys, needs.keys);
+  const finish = batchDecision.replay.drift === undefined ? await pending : undefined;
+  const rowsAfter = await finish?.();
+  if (rowsAfter !== undefined && haveRuleValuesChanged(snapshot.selectedRows, rowsAfter)) {
+    needs.serialCause = "the value of a rule changed while a batch was being written";
+    throw new TransactionConflict(needs.serialCause);
+  }
+  return { newEntries, batchDecision, isWritten: finish !== undefined, warnings: [] };
+}
+
+/** Parses the rows that were read, and evaluates the rules on those that would be created. */
+export async function takeSnapshot(
+  { session, target }: Transaction,
+  scope: BatchScope,
+  rows: QueryRows,
+): Promise<RowSnapshot> {
+  const { table } = target;
   const snapshot = {
     scope,
-    rows: parseBalances(newEntries.length === 0 ? [] : rows, table),
+    rows: parseBalances(rows, table),
     selectedRows: rows,
     canStore: table.canStore,
   };
-  const decidedRows = decideRows(model, newEntries, snapshot, target);
-  if (spellings !== undefined)
-    assertNoPaddedDuplicates(table, decidedRows.problem, snapshot.rows, spellings);
-  const writes = isDryRun ? undefined : buildWriteSet(decidedRows, newEntries, snapshot, target);
-  if (writes !== undefined && savepoints.areNeeded)
-    await session({ text: "savepoint yichus_step" });
-  // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
-  const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
-  const { batchDecision, missedKeys } = await runAlongside(pendingWrite, decidedRows.replay);
-  restartIfKeysMissed(missedKeys, keys);
-  if (
-    writes === undefined ||
-    pendingWrite === undefined ||
-    batchDecision.replay.drift !== undefined
-  )
-    return { newEntries, batchDecision, isWritten: false };
-  const { hasTriggers } = await pendingWrite;
-  // A trigger that was added after the target was opened may have changed any table.
-  if (hasTriggers && !runsUserCode(target)) await session({ text: lockAsWriter });
-  const written = { entries: newEntries, decidedRows, snapshot, writes };
-  const amendedRows = await finishWrites(session, target, written, hasTriggers || mustVerify);
-  await endStep(transaction, amendedRows !== undefined);
-  return amendedRows === undefined
-    ? { newEntries, batchDecision, isWritten: true }
-    : runStep(transaction, newEntries, { rows: amendedRows, spellings, scope });
+  if (!previewsRows(target)) return snapshot;
+  return {
+    ...snapshot,
+    selectedRows: [...rows, ...(await previewNewRows(session, table, snapshot))],
+  };
 }
 
-/** Keeps or undoes the writes of a step. Undoing one that has no savepoint restarts the transaction. */
-async function endStep({ session, savepoints }: Transaction, mustUndo: boolean): Promise<void> {
-  if (savepoints.areNeeded) {
-    const undo = mustUndo ? "rollback to yichus_step; " : "";
-    await session({ text: `${undo}release yichus_step` });
-  } else if (mustUndo) {
-    savepoints.areNeeded = true;
-    throw new TransactionConflict("an operation breaks a limit that it changes");
-  }
+export function checkSpellings(
+  { table }: CommitTarget,
+  { problem }: DecidedRows,
+  { rows }: RowSnapshot,
+  spellings: LockedRows["spellings"],
+): void {
+  if (spellings !== undefined) assertNoPaddedDuplicates(table, problem, rows, spellings);
 }
 
-type WrittenBatch = {
-  readonly entries: readonly BatchEntry[];
-  readonly decidedRows: DecidedRows;
-  readonly snapshot: RowSnapshot;
-  readonly writes: WriteSet;
-};
-
-/**
- * Makes the user's writes, and verifies the rows if any code but ours has run. Otherwise it sends nothing.
- * If the operation has left a limit broken, returns the rows on which to decide it again.
- */
-async function finishWrites(
-  session: QuerySession,
+/** Returns undefined if no operation is admitted, and in a dry run. */
+export function prepareWrites(
   target: CommitTarget,
-  { entries, decidedRows, snapshot, writes }: WrittenBatch,
-  mustVerify: boolean,
-): Promise<QueryRows | undefined> {
-  const { connection, model, table, userWrites, paddedKeys } = target;
-  if (userWrites !== undefined) {
-    const operations = listAdmittedOperations(target, entries, decidedRows);
-    await runUserWrites({ session, connection }, userWrites, operations);
-  }
-  if (mustVerify || runsUserCode(target)) {
-    const rows = await verifyBalances(session, table, snapshot.rows, writes);
-    if (haveRuleValuesChanged(snapshot.selectedRows, rows)) {
-      target.ruleValues.haveChanged = true;
-      // Any of the operations may have caused the change, and those after it were decided on the old value.
-      if (entries.length > 1) throw new TransactionConflict("the writes change a rule's value");
-      const bounds = model.program.rules?.bounds ?? [];
-      const around = { before: snapshot.selectedRows, after: rows };
-      const amendedRows = findBrokenLimits(
-        bounds,
-        table.rowExpressions,
-        decidedRows.problem,
-        around,
-      );
-      if (amendedRows !== undefined) return amendedRows;
-    }
-  }
-  if (paddedKeys !== undefined) addPaddedKeys(paddedKeys, writes.created.keys);
-  return undefined;
+  entries: readonly BatchEntry[],
+  decided: DecidedRows,
+  snapshot: RowSnapshot,
+): Omit<StepWrites, "earlierCount" | "checks"> | undefined {
+  const { ids, isDryRun, userWrites } = target;
+  const writeSet = isDryRun ? undefined : buildWriteSet(decided, entries, snapshot, target);
+  if (writeSet === undefined || ids === undefined) return undefined;
+  if (userWrites === undefined) return { ...writeSet, ids, operations: [], before: snapshot.rows };
+  const ordered = getWitnessOrder(decided.decision).flatMap((index) => entries[index] ?? []);
+  const balances = new Map(decided.problem.keys.map(({ key, initial }) => [key, initial]));
+  const operations = listAdmittedOperations(target, ordered, balances);
+  return { ...writeSet, ids, operations, before: snapshot.rows };
+}
+
+/** Returns whether a limit, an exemption or a condition differs between two results of `readRows`. */
+function haveRuleValuesChanged(before: QueryRows, after: QueryRows): boolean {
+  const earlier = new Map(before.map(([key, , ...values]) => [key, values.join()]));
+  return after.some(([key, , ...values]) => (earlier.get(key) ?? "") !== values.join());
 }
 
 /**

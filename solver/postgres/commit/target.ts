@@ -5,6 +5,7 @@ import type { BalanceTable } from "../table/table.ts";
 import type { TableFacts } from "../table/table-facts.ts";
 import type { InputFormat } from "./applied-inputs.ts";
 import type { DecisionSettings } from "./decide-rows.ts";
+import type { Dependencies } from "./dependencies.ts";
 import type { TableModel } from "./model.ts";
 import type { UserWrites } from "./user-writes.ts";
 
@@ -25,12 +26,8 @@ export type CommitTarget = DecisionSettings & {
   readonly isDryRun: boolean;
   /** Whether the whole batch fails if one of its ids was already applied to a different operation or input. */
   readonly failsOnIdConflict: boolean;
-  /** Called whenever operations have to be decided one at a time. */
-  readonly onSerial: () => void;
-  /** Set once a transaction has changed the value of a rule on one of its rows. All later ones are then serial. */
-  readonly ruleValues: { haveChanged: boolean };
+  /** Passes on the first notice about each topic. */
+  readonly noticeOnce: (topic: string, message: string) => void;
+  /** A transaction that finds the schema changed clears this, and the next one inspects it again. */
+  readonly inspection: { dependencies: Dependencies | undefined };
 };
-
-export function runsUserCode({ userWrites, facts, ids }: CommitTarget): boolean {
-  return userWrites !== undefined || facts.triggers.length > 0 || ids?.hasTriggers === true;
-}

@@ -2,14 +2,15 @@ import type pg from "pg";
 import type { DatabaseConnection } from "../connection.ts";
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
-import { quoteIdentifier } from "../table/catalog.ts";
 import type { BalanceTable } from "../table/table.ts";
-import type { AdmittedOperation, TransactionClient, WriteCallback } from "../types.ts";
+import type { TransactionClient, WriteCallback } from "../types.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
+import { encodeLegs, listAdmittedColumns, selectAdmitted } from "./admitted-table.ts";
 
 /** The user's own writes, which run in a batch's transaction after the balances have changed. */
 export type UserWrites = {
   /** The `writes` of the JSON rules, each preceded by the definition of `admitted`. */
-  readonly statements: readonly string[];
+  readonly statements: readonly SqlStatement[];
   readonly callback: WriteCallback | undefined;
 };
 
@@ -26,87 +27,65 @@ export async function prepareUserWrites(
   session: QuerySession,
   table: BalanceTable,
   writes: readonly string[],
-): Promise<readonly string[]> {
+): Promise<readonly SqlStatement[]> {
   const statements = writes.map((text) => {
     const match = withPattern.exec(text);
     const rest = match === null ? text : `, ${text.slice(match[0].length)}`;
-    return `with ${match?.[1] ?? ""} ${defineAdmitted(table)}\n${rest}`;
+    return `with ${match?.[1] ?? ""} admitted as (${selectAdmitted(table, "$1")})\n${rest}`;
   });
   for (const [index, text] of statements.entries()) {
     await session({ text: `explain ${text}`, values: ["[]"] }).catch((error: unknown) => {
       if (!(error instanceof QueryFailure) || error.sqlState === undefined) throw error;
+      const columns = listAdmittedColumns(table).map(([name]) => name);
       throw new AdmissionError(
         "setup",
-        `The rules' statement at /writes/${index} cannot be run: ${error.message}. It must be one insert, update, delete or select, and can read admitted (${listColumns(
-          table,
-        )
-          .map(([name]) => name)
-          .join(", ")}).`,
+        `The rules' statement at /writes/${index} cannot be run: ${error.message}. It must be one insert, update, delete or select, and can read admitted (${columns.join(", ")}).`,
       );
     });
   }
-  return statements;
+  return statements.map((text, index) => ({
+    text,
+    isUserCode: true,
+    ...(relativeTimePattern.test(text) ? {} : { name: `write ${index}` }),
+  }));
 }
 
-/** Returns the name and type of each column of `admitted`, in the order of `toLegRows`. */
-function listColumns({ keyColumns, balance }: BalanceTable) {
-  const amountType = balance.type === "numeric" ? "numeric" : "bigint";
-  return [
-    ["ordinal", "integer"],
-    ["operation_id", "text"],
-    ["operation", "text"],
-    ["input", "jsonb"],
-    ["leg", "integer"],
-    ["delta", amountType],
-    ["balance_before", amountType],
-    ["balance_after", amountType],
-    ...keyColumns.map(({ name, cast }) => [quoteIdentifier(name), cast] as const),
-  ] as const;
+/** The server reads these literals when it parses a statement, so a prepared one would keep their first value. */
+const relativeTimePattern = /['$][^'$]*\b(?:now|today|tomorrow|yesterday)\b(?!\s*\()/i;
+
+const insertPattern = new RegExp(String.raw`^(${blank}insert\b[^;]*);?\s*$`, "i");
+
+/** Returns an insert without its semicolon, or undefined if the statement cannot be part of a prepared `with` query. */
+export function toEmbeddedInsert(sql: string): string | undefined {
+  return /\breturning\b/i.test(sql) || relativeTimePattern.test(sql)
+    ? undefined
+    : insertPattern.exec(sql)?.[1];
 }
 
-function defineAdmitted(table: BalanceTable): string {
-  const columns = listColumns(table).map(
-    ([name, type], index) => `(leg ->> ${index})::${type} as ${name}`,
-  );
-  return `admitted as (select ${columns.join(", ")} from jsonb_array_elements($1::jsonb) as legs (leg))`;
-}
-
-function toLegRows(operations: readonly AdmittedOperation[]): readonly unknown[] {
-  return operations.flatMap(({ id, operation, input, legs }, index) => {
-    const fields = [index + 1, id, operation, JSON.stringify(input)];
-    return legs.map(({ keyParts, delta, before, after }, leg) => [
-      ...fields,
-      ...[leg + 1, delta, before, after],
-      ...keyParts,
-    ]);
-  });
-}
-
-/** Runs the statements and then the callback. Rejects if any of them fails. */
-export async function runUserWrites(
-  { session, connection }: { session: QuerySession; connection: DatabaseConnection },
-  { statements, callback }: UserWrites,
-  operations: readonly AdmittedOperation[],
-): Promise<void> {
-  if (statements.length > 0) {
-    const values = [JSON.stringify(toLegRows(operations))];
-    const writes = statements.map((text): SqlStatement => ({ text, values, isUserCode: true }));
-    await session(...writes).catch((error: unknown) => {
-      throw explainEmptyNotes(error, operations);
-    });
-  }
-  if (callback !== undefined) await runCallback(connection, callback, operations);
+/** Returns the statements for these operations, which follow `earlierCount` admitted ones in their batch. */
+export function bindWrites(
+  userWrites: UserWrites | undefined,
+  operations: readonly EncodedOperation[],
+  earlierCount: number,
+): readonly SqlStatement[] {
+  if (!userWrites?.statements.length) return [];
+  const values = [encodeLegs(operations, earlierCount)];
+  return userWrites.statements.map((statement) => ({ ...statement, values }));
 }
 
 /** Names the empty fields of the input if a write failed to cast an empty string. Returns any other error unchanged. */
-function explainEmptyNotes(error: unknown, operations: readonly AdmittedOperation[]): unknown {
+export function explainEmptyNotes(
+  error: unknown,
+  operations: readonly EncodedOperation[],
+): unknown {
   const isEmptyCast =
     error instanceof QueryFailure &&
     error.sqlState?.startsWith("22") &&
     error.message.includes('""');
-  const fields = operations.flatMap(({ input }) => Object.entries(input ?? {}));
+  if (!isEmptyCast) return error;
+  const fields = operations.flatMap(({ input }) => Object.entries(JSON.parse(input) ?? {}));
   const names = [...new Set(fields.filter(([, value]) => value === "").map(([name]) => name))];
-  if (!isEmptyCast || names.length === 0) return error;
+  if (names.length === 0) return error;
   return new AdmissionError(
     "operation",
     `PostgreSQL rejected the write: ${error.message}. The input has no value for ${names.join(", ")}. Pass one, or read an optional note as nullif(input ->> '${names[0]}', '').`,
@@ -114,10 +93,11 @@ function explainEmptyNotes(error: unknown, operations: readonly AdmittedOperatio
   );
 }
 
-async function runCallback(
+/** Rejects if the callback or any of its queries fails. */
+export async function runCallback(
   connection: DatabaseConnection,
   callback: WriteCallback,
-  operations: readonly AdmittedOperation[],
+  operations: readonly EncodedOperation[],
 ): Promise<void> {
   const failures: unknown[] = [];
   const pending: Promise<unknown>[] = [];
@@ -133,7 +113,10 @@ async function runCallback(
     return result;
   };
   try {
-    await callback(operations, { query });
+    await callback(
+      operations.map((each) => ({ ...each, input: JSON.parse(each.input) })),
+      { query },
+    );
   } catch (error) {
     failures.push(error);
   }

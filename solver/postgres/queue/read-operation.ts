@@ -5,7 +5,9 @@ import type { FileLayout } from "../../admission/layout/layout.ts";
 import type { Operation } from "../../index.ts";
 import { createInputError } from "../../program/input-error.ts";
 import { type BatchEntry, createBatchEntry, type TableModel } from "../commit/model.ts";
+import { normalizeKeys } from "../commit/normalize-keys.ts";
 import { AdmissionError } from "../error.ts";
+import type { BalanceTable } from "../table/table.ts";
 
 /**
  * Returns a function that parses a submitted operation. Throws if the layout is invalid, and the returned function
@@ -14,10 +16,10 @@ import { AdmissionError } from "../error.ts";
 export function createOperationReader(
   model: TableModel,
   layout: FileLayout,
-): (submitted: Operation) => BatchEntry {
+): (submitted: Operation, table: BalanceTable) => BatchEntry {
   const { scale = 0 } = layout;
   const amountFields = findAmountFieldsByOperation(model.program, layout);
-  return (submitted) => {
+  return (submitted, { keyColumns }) => {
     const { id, operation, input }: Partial<Operation> = submitted ?? {};
     if (typeof id !== "string" || id === "" || typeof operation !== "string") {
       throw new AdmissionError(
@@ -35,10 +37,8 @@ export function createOperationReader(
         : toMinorUnits(json, { amounts, scale }, (pointer, reason) =>
             createFieldError(`/input${pointer}`, reason),
           );
-    return createBatchEntry(
-      model,
-      model.reader.read({ id, operation, input: scaled }, createFieldError),
-    );
+    const request = model.reader.read({ id, operation, input: scaled }, createFieldError);
+    return createBatchEntry(model, normalizeKeys(model, keyColumns, request, createFieldError));
   };
 }
 

@@ -1,5 +1,5 @@
 import { bisect } from "../commit/bisect.ts";
-import { type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
+import { announceWarnings, type CommitOutcome, commitBatch } from "../commit/commit-batch.ts";
 import { attemptGuardedWrite, type GuardedWriter } from "../commit/guarded-write.ts";
 import { asAdmissionError } from "../commit/solver-errors.ts";
 import type { DecidedStep } from "../commit/steps.ts";
@@ -54,10 +54,9 @@ export async function settleBatch(
     const isInDoubt = attempt === "in doubt";
     for (const submission of batch) submission.mayCommit = isInDoubt;
     const outcome = await commitBatch(target, listEntries(), { selectEntries, isInDoubt });
-    return {
-      retried: deliverVerdicts(batch, outcome, target.table.scale, fundingWaits),
-      timedOut: [],
-    };
+    const retried = deliverVerdicts(batch, outcome, target.table.scale, fundingWaits);
+    announceWarnings(target, outcome);
+    return { retried, timedOut: [] };
   } catch (thrown) {
     error = asAdmissionError(thrown, target.model, "operation");
   }
@@ -118,7 +117,7 @@ function deliverStep(
   scale: number,
   fundingWaits: FundingWaits,
 ): readonly Submission[] {
-  const getVerdict = createVerdictLookup(step.batchDecision, scale);
+  const getVerdict = createVerdictLookup(step, scale);
   // Deferred operations are retried only after a write, because otherwise the next batch would see the same balances.
   const retryIndexes = step.isWritten ? findRetryable(step.batchDecision) : new Set<number>();
   holdFundable(fundingWaits, submissions, step, retryIndexes);

@@ -3,21 +3,24 @@ import { indexHolders } from "../../admission/decide/holders.ts";
 import type { BatchDecision } from "../../admission/decide-batch.ts";
 import { createOperationEntryBuilder } from "../../admission/result/operations.ts";
 import { toReplayEntry } from "../../admission/result/result.ts";
+import type { DecidedStep } from "../commit/steps.ts";
 import type { Verdict } from "../types.ts";
 
 /** Returns a lookup of each operation's verdict by index. Reasons are computed only if an operation is not admitted. */
 export function createVerdictLookup(
-  batchDecision: BatchDecision,
+  { batchDecision, warnings }: DecidedStep,
   scale: number,
 ): (index: number) => Verdict {
   const { requests, decision, replay } = batchDecision;
   let explain: ((index: number) => Verdict) | undefined;
   return (index) => {
+    const reasons = warnings.map(({ message }) => message);
     if (replay.drift === undefined && decision.admitted[index] === true) {
-      return { id: requests[index]?.id ?? "", verdict: "admitted", reasons: [] };
+      return { id: requests[index]?.id ?? "", verdict: "admitted", reasons };
     }
     explain ??= createExplainer(batchDecision, scale);
-    return explain(index);
+    const verdict = explain(index);
+    return { ...verdict, reasons: [...verdict.reasons, ...reasons] };
   };
 }
 

@@ -6,8 +6,6 @@ export type CatalogRelation = {
   /** False for a view, a foreign table or a sequence. */
   readonly isTable: boolean;
   readonly comment: string | null;
-  /** Whether the table has triggers other than those of foreign keys. */
-  readonly hasTriggers: boolean;
   readonly columns: readonly CatalogColumn[];
 };
 
@@ -19,7 +17,10 @@ export type CatalogColumn = {
   readonly cast: string;
   /** The encoded length or precision, or -1. */
   readonly modifier: number;
+  readonly isEnum: boolean;
   readonly isGenerated: boolean;
+  /** The expression of a generated column. */
+  readonly generation: string | null;
   /** False if the collation treats different strings as equal. */
   readonly isDeterministic: boolean;
   /** Whether a valid, non-partial and non-deferred unique index covers exactly this column. */
@@ -34,12 +35,14 @@ const describeRelationSql = `
 select json_build_object(
   'schema', n.nspname, 'name', c.relname, 'isTable', c.relkind in ('r', 'p'),
   'comment', obj_description(c.oid, 'pg_class'),
-  'hasTriggers', exists (select from pg_trigger g where g.tgrelid = c.oid and not g.tgisinternal),
   'columns', (
     select coalesce(json_agg(json_build_object(
       'name', a.attname, 'type', base.typname, 'cast', format_type(base.oid, -1),
       'modifier', greatest(a.atttypmod, t.typtypmod),
       'isGenerated', a.attgenerated <> '' or a.attidentity = 'a',
+      'isEnum', base.typtype = 'e',
+      'generation', (select pg_get_expr(adbin, adrelid) from pg_attrdef
+        where adrelid = c.oid and adnum = a.attnum and a.attgenerated <> ''),
       'isDeterministic', coalesce(l.collisdeterministic, true),
       'isUnique', exists (
         select from pg_index i

@@ -1,6 +1,7 @@
 import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { fromBigInt, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { CatalogColumn } from "./catalog.ts";
+import { normalizeTemporalKey, temporalTypes } from "./temporal-keys.ts";
 
 const integerBits: Readonly<Record<string, number>> = { int2: 16, int4: 32, int8: 64 };
 
@@ -15,12 +16,15 @@ const headerSize = 4;
 export function createKeyValidator({
   type,
   modifier,
+  isEnum,
 }: CatalogColumn): ((key: string) => boolean) | undefined {
   const fits = (key: string): boolean =>
     !key.includes("\0") && (modifier < 0 || [...key].length <= modifier - headerSize);
-  if (type === "text" || type === "varchar" || type === "citext") return fits;
+  if (isEnum || type === "text" || type === "varchar" || type === "citext") return fits;
   if (type === "bpchar") return (key) => fits(key) && !key.endsWith(" ");
   if (type === "uuid") return (key) => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(key);
+  if (temporalTypes.has(type))
+    return (key) => normalizeTemporalKey(key, { type, modifier }) === key;
   const bits = integerBits[type];
   if (bits === undefined) return undefined;
   return (key) =>

@@ -18,7 +18,6 @@ export type IdsTable = {
   readonly sql: string;
   /** The scale of the recorded amounts that have no decimal point. */
   readonly scale: number;
-  readonly hasTriggers: boolean;
 };
 
 export type IdsOptions = {
@@ -60,7 +59,7 @@ export async function openIdsTable(
     await checkIdsPrivileges(session, sql),
   ];
   for (const warning of warnings) if (warning !== undefined) options.onNotice(warning);
-  return { name: relation.name, sql, scale: record.scale, hasTriggers: relation.hasTriggers };
+  return { name: relation.name, sql, scale: record.scale };
 }
 
 async function findOrCreate(context: IdsContext): Promise<CatalogRelation | undefined> {

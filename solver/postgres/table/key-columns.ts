@@ -67,7 +67,7 @@ function checkKeyType(
   if (canStore === undefined) {
     throw new AdmissionError(
       "setup",
-      `${subject} has the type ${column.cast}; use a text, varchar, char, citext, integer or uuid column.`,
+      `${subject} has the type ${column.cast}; use a text, varchar, char, citext, integer, uuid, enum, date or timestamp column.`,
     );
   }
   if (createsRows && canConflateKeys(column)) {

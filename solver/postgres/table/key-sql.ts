@@ -1,4 +1,5 @@
 import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";
+import { temporalTypes } from "./temporal-keys.ts";
 
 /**
  * The SQL for a table's key, which has one column or several. A statement names the table `a`, and takes its keys as
@@ -28,7 +29,12 @@ export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
   const lists = { names: names.join(", "), columns: qualified.join(", ") };
   const { columns } = lists;
   const [first, second] = keyColumns;
-  if (first !== undefined && second === undefined) {
+  if (
+    first !== undefined &&
+    second === undefined &&
+    !first.isEnum &&
+    !temporalTypes.has(first.type)
+  ) {
     return {
       ...lists,
       arrayType: `${first.cast}[]`,
@@ -38,24 +44,39 @@ export function createKeySql(keyColumns: readonly CatalogColumn[]): KeySql {
       isAnyOf: (parameter) => `${columns} = any(${parameter}::${first.cast}[])`,
     };
   }
-  const toValues = (key: string): string =>
-    keyColumns
-      .map(({ cast }, index) => {
-        const part = `split_part(${key}, '/', ${index + 1})`;
-        return `replace(replace(${part}, '%2F', '/'), '%25', '%')::${cast}`;
-      })
-      .join(", ");
-  // `replace` does not accept a nondeterministic collation.
-  const parts = qualified.map(
-    (column) => `replace(replace(${column}::text collate "C", '%', '%25'), '/', '%2F')`,
-  );
+  const isComposite = second !== undefined;
+  const getPart = (key: string, index: number): string =>
+    isComposite
+      ? `replace(replace(split_part(${key}, '/', ${index + 1}), '%2F', '/'), '%25', '%')`
+      : key;
+  const toSought = (key: string): string =>
+    keyColumns.map((column, index) => formatSoughtValue(column, getPart(key, index))).join(", ");
+  const parts = keyColumns.map(({ type }, index) => {
+    const column = qualified[index] ?? "";
+    const text = temporalTypes.get(type)?.toText(column) ?? `${column}::text`;
+    // `replace` does not accept a nondeterministic collation.
+    return isComposite ? `replace(replace(${text} collate "C", '%', '%25'), '/', '%2F')` : text;
+  });
+  // A domain over an enum has no equality operator.
+  const compared = keyColumns
+    .map(({ isEnum, cast }, index) => `${qualified[index]}${isEnum ? `::${cast}` : ""}`)
+    .join(", ");
   return {
     ...lists,
     arrayType: "text[]",
     text: `(${parts.join(" || '/' || ")})`,
-    toValues,
-    equals: (key) => `(${columns}) = (${toValues(key)})`,
+    toValues: (key) =>
+      keyColumns.map(({ cast }, index) => `${getPart(key, index)}::${cast}`).join(", "),
+    equals: (key) => `(${compared}) = (${toSought(key)})`,
     isAnyOf: (parameter) =>
-      `(${columns}) in (select ${toValues("k.key")} from unnest(${parameter}::text[]) as k (key))`,
+      `(${compared}) in (select ${toSought("k.key")} from unnest(${parameter}::text[]) as k (key))`,
   };
+}
+
+/** Converts text for a comparison with the column. An unknown label of an enum matches no row, where a cast would fail. */
+function formatSoughtValue({ isEnum, cast }: CatalogColumn, text: string): string {
+  const value = `${text}::${cast}`;
+  return isEnum
+    ? `case when ${text} = any((select enum_range(null::${cast}))::text[]) then ${value} end`
+    : value;
 }

@@ -3,7 +3,7 @@ import { isRowBound, isRowExpression, type Rules } from "../../declared/rules.ts
 import { AdmissionError } from "../error.ts";
 import { QueryFailure, type QuerySession, type SqlStatement } from "../session.ts";
 import { type CatalogColumn, quoteIdentifier } from "./catalog.ts";
-import { findReach, inspectInTransaction } from "./reach.ts";
+import { findReads, inspectInTransaction } from "./reach.ts";
 
 /** The SQL expressions of JSON rules, over the columns of the row `a`. */
 export type RowExpressions = {
@@ -14,15 +14,13 @@ export type RowExpressions = {
   readonly bounds: readonly {
     readonly limit: string;
     readonly isExempt: string;
-    readonly readsOtherRows: boolean;
+    /** Whether the limit names a table or calls a function of the user. */
+    readonly isShared: boolean;
   }[];
   /** One `boolean` per condition, in the order of the rules. It is never NULL. */
   readonly conditions: readonly string[];
-  /**
-   * Whether an expression may read other rows. A statement that has waited for a lock sees those as they were before
-   * the wait, so such an expression needs a statement of its own, after the locks.
-   */
-  readonly readsOtherRows: boolean;
+  /** All expressions as the user wrote them. It is empty if there are none. */
+  readonly source: string;
   /** A query with every expression, which names the table only if an expression does. It is planned, but never run. */
   readonly probe: SqlStatement;
 };
@@ -63,16 +61,14 @@ export async function prepareRowExpressions(
         ? `${round}(${await toNumeric(session, table, limit.sql)} * ${10n ** BigInt(table.scale)})`
         : `(${limit})::numeric`,
       isExempt: isRowExpression(except) ? toBoolean(except.sql) : "false",
-      readsOtherRows:
-        isRowExpression(limit) && (await mayReadOtherRows(session, createProbe([limit]))),
+      isShared: isRowExpression(limit) && (await mayReadOtherRows(session, createProbe([limit]))),
     });
   }
-  const probe = createProbe(checks);
   return {
-    probe,
+    probe: createProbe(checks),
     bounds,
     conditions: (rules?.conditions ?? []).map(({ sql }) => toBoolean(sql)),
-    readsOtherRows: checks.length > 0 && (await mayReadOtherRows(session, probe)),
+    source: checks.map(({ sql }) => sql).join("\n"),
   };
 }
 
@@ -100,8 +96,10 @@ async function toNumeric(session: QuerySession, table: CheckedTable, sql: string
 }
 
 async function mayReadOtherRows(session: QuerySession, probe: SqlStatement): Promise<boolean> {
-  const reach = await inspectInTransaction(session, () => findReach(session, [probe]));
-  return reach.isOpaque || reach.relations.length > 0;
+  const { relations, functions } = await inspectInTransaction(session, () =>
+    findReads(session, probe),
+  );
+  return relations.length + functions.length > 0;
 }
 
 /**

@@ -28,9 +28,10 @@ export function begin(
   return { text: `begin isolation level read committed; ${timeout}${lock}${lockTimeout}` };
 }
 
-export const beginDryRun: SqlStatement = {
-  text: "begin isolation level repeatable read read only",
-};
+/** Begins a transaction that is always rolled back. */
+export function beginDryRun(previewsRows: boolean): SqlStatement {
+  return { text: `begin isolation level repeatable read${previewsRows ? "" : " read only"}` };
+}
 
 /** Selects the key and balance of each existing row, and the values of the SQL expressions in the rules. */
 export function readRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
@@ -88,7 +89,7 @@ export type AppliedOperations = {
 
 /**
  * Records the ids, adds the deltas and increments the version column. Selects how many rows ended with the intended
- * balance, and whether the table has user triggers, since one may have been added after the table was inspected.
+ * balance.
  */
 export function write(
   table: BalanceTable,
@@ -104,11 +105,10 @@ changed as (
   update ${table.sql} as a set ${balance} = a.${balance} + c.delta${formatVersionIncrement(table)}
   from unnest($4::${key.arrayType}, $5::${amountArrayType}, $6::${amountArrayType}) as c (key, delta, balance)
   where ${key.equals("c.key")} returning a.${balance} = c.balance as is_intended)
-select count(*)::text, exists (select from pg_trigger where tgrelid = $7::regclass and not tgisinternal)::text
-from changed where is_intended`;
+select count(*)::text from changed where is_intended`;
   const { keys, deltas, balances } = changes;
   const values = [applied.ids, applied.operations, applied.inputs, keys, deltas, balances];
-  return { name: "write", text, values: [...values, table.sql] };
+  return { name: "write", text, values };
 }
 
 /** Returns the further item of a `set` list that increments the version column of the row `a`, if there is one. */

@@ -10,7 +10,6 @@ export type TableFacts = {
   readonly constraints: readonly string[];
   /** The policies on inserts and updates. */
   readonly policies: readonly string[];
-  readonly hasRowSecurity: boolean;
   /** The connection's `lock_timeout`, or 0 if it has none. */
   readonly lockTimeoutMs: number;
 };
@@ -32,7 +31,6 @@ select json_build_object(
   'policies', array(
     select polname from pg_policy
     where polrelid = r.oid and r.relrowsecurity and polcmd in ('*', 'a', 'w') order by 1),
-  'hasRowSecurity', r.relrowsecurity,
   'lockTimeoutMs', (select setting::int from pg_settings where name = 'lock_timeout')
 )::text
 from pg_class r where r.oid = to_regclass($1)`;

@@ -25,6 +25,7 @@ export type BalanceTable = {
   readonly name: string;
   /** The qualified name, as SQL. */
   readonly sql: string;
+  readonly columns: readonly CatalogColumn[];
   /** The columns of the key, in the order of its parts. */
   readonly keyColumns: readonly CatalogColumn[];
   readonly key: KeySql;
@@ -82,7 +83,7 @@ export async function inspectTable(
   const checked = { name, sql, columns: relation.columns, balance, scale };
   const rowExpressions = await prepareRowExpressions(session, checked, rules);
   const key = createKeySql(keyColumns);
-  return { schema, name, sql, keyColumns, key, balance, scale, rowExpressions, canStore };
+  return { ...checked, schema, keyColumns, key, rowExpressions, canStore };
 }
 
 export function requirePrivilege(

@@ -1,0 +1,61 @@
+import { quoteIdentifier } from "../table/catalog.ts";
+import type { BalanceTable } from "../table/table.ts";
+import type { EncodedOperation } from "./admitted-operations.ts";
+
+// The relation `admitted`, from which the user's statements read a batch. Its one parameter is a JSON array of legs.
+
+/** The index in a leg's array of the first key column. */
+const keyOffset = 8;
+
+/** Returns the name and type of each column, in the order of `encodeLegs`. */
+export function listAdmittedColumns({ keyColumns, balance }: BalanceTable) {
+  const amountType = balance.type === "numeric" ? "numeric" : "bigint";
+  return [
+    ["ordinal", "integer"],
+    ["operation_id", "text"],
+    ["operation", "text"],
+    ["input", "jsonb"],
+    ["leg", "integer"],
+    ["delta", amountType],
+    ["balance_before", amountType],
+    ["balance_after", amountType],
+    ...keyColumns.map(({ name, cast }) => [quoteIdentifier(name), cast] as const),
+  ] as const;
+}
+
+/** Returns the query. If the legs' balances start from zero, `initialBalances` is a `jsonb` object with those to add, by key. */
+export function selectAdmitted(
+  table: BalanceTable,
+  parameter: string,
+  initialBalances?: string,
+): string {
+  const initial = `(${initialBalances} ->> (leg ->> -1))::numeric`;
+  const columns = listAdmittedColumns(table).map(([name, type], index) => {
+    const isRelative = initialBalances !== undefined && name.startsWith("balance_");
+    const value = `(leg ->> ${index})`;
+    return `${isRelative ? `round(${value}::numeric + ${initial}, ${table.scale})` : value}::${type} as ${name}`;
+  });
+  return `select ${columns.join(", ")} from jsonb_array_elements(${parameter}::jsonb) as legs (leg)`;
+}
+
+/** Returns the parameter for operations that follow `earlierCount` admitted ones. Each leg ends with its whole key. */
+export function encodeLegs(operations: readonly EncodedOperation[], earlierCount: number): string {
+  const rows: unknown[] = [];
+  for (const [index, { id, operation, input, legs }] of operations.entries()) {
+    for (const [leg, { key, keyParts, delta, before, after }] of legs.entries()) {
+      const row = [
+        earlierCount + index + 1,
+        id,
+        operation,
+        input,
+        leg + 1,
+        delta,
+        before,
+        after,
+        key,
+      ];
+      rows.push(keyParts.length === 1 ? row : row.toSpliced(keyOffset, 0, ...keyParts));
+    }
+  }
+  return JSON.stringify(rows);
+}

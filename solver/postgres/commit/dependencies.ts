@@ -1,0 +1,112 @@
+import type { QuerySession } from "../session.ts";
+import { type AdmitterLocks, chooseReadLocks } from "../table/admitter-locks.ts";
+import { type InspectedObjects, readCatalogVersion } from "../table/catalog-version.ts";
+import { findChanges, findSources, listWritten } from "../table/changes.ts";
+import type { IdsTable } from "../table/ids-table.ts";
+import { findReach, findReads, inspectInTransaction } from "../table/reach.ts";
+import type { BalanceTable } from "../table/table.ts";
+import type { TableModel } from "./model.ts";
+import { findSerialCause } from "./serial-cause.ts";
+import { bindWrites, toEmbeddedInsert, type UserWrites } from "./user-writes.ts";
+
+/** What the rules read and what a transaction changes. It holds while the `catalog` keeps its version. */
+export type Dependencies = {
+  /** Why one operation may change the value of a rule, so that operations must be decided one at a time. */
+  readonly serialCause: string | undefined;
+  /**
+   * Whether a rule may read other rows. A statement that has waited for a lock sees those as they were before the
+   * wait, so such a rule needs a statement of its own, after the locks.
+   */
+  readonly readsOtherRows: boolean;
+  /** Whether a write runs a trigger, a callback or a function that may change rows. */
+  readonly runsUserCode: boolean;
+  readonly locks: AdmitterLocks;
+  /** Whether a transaction may change tables that `locks` does not cover. */
+  readonly changesOtherTables: boolean;
+  /** The user's only statement, if it is an insert that reads no table, and so cannot tell when the balances change. */
+  readonly blindInsert: string | undefined;
+  readonly catalog: InspectedObjects & { readonly version: string };
+};
+
+type InspectedTarget = {
+  readonly model: TableModel;
+  readonly table: BalanceTable;
+  readonly ids: IdsTable | undefined;
+  readonly userWrites: UserWrites | undefined;
+  readonly lockWaitMs?: number | undefined;
+};
+
+/** Inspects the catalog. No transaction may be open. */
+export function inspectDependencies(
+  session: QuerySession,
+  target: InspectedTarget,
+): Promise<Dependencies> {
+  return inspectInTransaction(session, () => inspect(session, target), target.lockWaitMs);
+}
+
+async function inspect(
+  session: QuerySession,
+  { model, table, ids, userWrites }: InspectedTarget,
+): Promise<Dependencies> {
+  const names = ids === undefined ? [table.sql] : [table.sql, ids.sql];
+  const [oids = []] = await session({
+    text: "select unnest($1::regclass[])::oid::text",
+    values: [names],
+  });
+  const ownTables = oids.map(([oid]) => oid ?? "");
+  const [oid = ""] = ownTables;
+  const reads = await findReads(session, table.rowExpressions.probe);
+  const writes = await planWrites(session, userWrites, model.program.rules?.writes ?? []);
+  const found = await findChanges(
+    session,
+    ownTables,
+    writes,
+    writes.map(({ text }) => text).join("\n"),
+  );
+  const changes =
+    userWrites?.callback === undefined ? found : { ...found, opaque: "the write callback" };
+  const serialCause = findSerialCause({ ...table, oid }, reads, changes);
+  const readTables =
+    reads.opaque === undefined ? await findSources(session, reads.relations) : "all";
+  const { exclusive, shared } = chooseReadLocks(readTables, model.program.rules?.lock === "tables");
+  const relations = [
+    ...[reads, ...writes].flatMap((each) => each.relations),
+    ...changes.tables.map((each) => each.oid),
+  ];
+  const functions = [...reads.functions, ...changes.functions].map((each) => each.oid);
+  const objects = { names, relations: [...new Set(relations)], functions };
+  const [version] = await session(readCatalogVersion(objects));
+  const [write, secondWrite] = writes;
+  const isBlind =
+    secondWrite === undefined &&
+    write?.relations.length === 1 &&
+    !ownTables.includes(write.relations[0] ?? "") &&
+    changes.functions.every((each) => each.relations.length === 0);
+  const hasWritingCode = changes.opaque !== undefined || changes.writers.length > writes.length;
+  return {
+    serialCause,
+    readsOtherRows: reads.opaque !== undefined || reads.relations.length > 0,
+    runsUserCode: hasWritingCode || changes.tables.some(({ triggers }) => triggers.length > 0),
+    locks: {
+      // Writes may keep a total in every row. Two transactions would then compute it from stale rows, or deadlock.
+      exclusive: serialCause === undefined ? exclusive : [...exclusive, oid],
+      shared: [...shared, ...ownTables, ...listWritten(writes)],
+    },
+    changesOtherTables: hasWritingCode || changes.tables.some((each) => each.isThroughForeignKey),
+    blindInsert: isBlind ? toEmbeddedInsert(write.sql) : undefined,
+    catalog: { ...objects, version: version?.[0]?.[0] ?? "" },
+  };
+}
+
+async function planWrites(
+  session: QuerySession,
+  userWrites: UserWrites | undefined,
+  sqls: readonly string[],
+) {
+  const writes = [];
+  for (const [index, statement] of bindWrites(userWrites, [], 0).entries()) {
+    const reach = await findReach(session, statement);
+    writes.push({ ...reach, label: `the statement at /writes/${index}`, sql: sqls[index] ?? "" });
+  }
+  return writes;
+}

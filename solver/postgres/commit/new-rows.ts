@@ -1,0 +1,51 @@
+import { type QueryRequest, type QueryRows, type QuerySession, sendRequests } from "../session.ts";
+import { formatUnits } from "../table/column-types.ts";
+import * as sql from "../table/statements.ts";
+import type { BalanceTable } from "../table/table.ts";
+import { findNewBalance, type RowSnapshot } from "./decide-rows.ts";
+import { TransactionConflict } from "./retry.ts";
+import type { CommitTarget } from "./target.ts";
+
+/** Inserts rows, and restarts the transaction if another one has just inserted one of them. */
+export function createRows(table: BalanceTable, rows: sql.NewRows): QueryRequest {
+  return {
+    ...sql.createRows(table, rows),
+    onRows: ([row]) => {
+      if (Number(row?.[0]) === rows.keys.length) return;
+      throw new TransactionConflict(
+        `new rows of ${table.sql} collide with rows that this role cannot see, or a trigger alters them`,
+      );
+    },
+  };
+}
+
+/** Returns whether the rules have SQL to evaluate on rows that do not exist yet. */
+export function previewsRows({ model, table }: CommitTarget): boolean {
+  return model.program.rules?.newKeys !== undefined && table.rowExpressions.source !== "";
+}
+
+/**
+ * Returns the result of `readRows` for the keys that would be created. Their rows are inserted and rolled back, because
+ * only the server knows what defaults and triggers make of them.
+ */
+export async function previewNewRows(
+  session: QuerySession,
+  table: BalanceTable,
+  snapshot: RowSnapshot,
+): Promise<QueryRows> {
+  const created: sql.NewRows = { keys: [], balances: [] };
+  for (const key of snapshot.scope.keys) {
+    const balance = snapshot.rows.has(key) ? undefined : findNewBalance(snapshot, key);
+    if (balance === undefined) continue;
+    created.keys.push(key);
+    created.balances.push(formatUnits(balance, table.scale));
+  }
+  if (created.keys.length === 0) return [];
+  const [, , rows = []] = await sendRequests(session, [
+    { text: "savepoint yichus_preview" },
+    createRows(table, created),
+    sql.readRows(table, created.keys),
+    { text: "rollback to yichus_preview; release yichus_preview" },
+  ]);
+  return rows;
+}

@@ -1,0 +1,56 @@
+import type { QueryRequest, QuerySession } from "../session.ts";
+import { tryLockChangedTables } from "../table/admitter-locks.ts";
+import { readCatalogVersion } from "../table/catalog-version.ts";
+import type { Dependencies } from "./dependencies.ts";
+import { TransactionConflict } from "./retry.ts";
+import type { CommitTarget } from "./target.ts";
+
+/** A transaction that has locked the rows of its batch. */
+export type Transaction = {
+  readonly session: QuerySession;
+  readonly target: CommitTarget;
+  readonly dependencies: Dependencies;
+  readonly needs: BatchNeeds;
+  /** Whether to run the deferred triggers after each step, even if none are known. */
+  readonly mustVerify: boolean;
+};
+
+/** What the earlier attempts at a batch have found that it needs. */
+export type BatchNeeds = {
+  /** The keys to read. The set grows when a handler reads a key outside its footprint (its declared keys). */
+  readonly keys: Set<string>;
+  /** Set once an operation had to be undone. Until then, one that seems to fit pays for no subtransaction. */
+  savepoints: boolean;
+  /** Set if a rule's value has changed although no write can change it: through the clock, or another writer. */
+  serialCause: string | undefined;
+};
+
+/**
+ * Returns the checks that follow the last write and its deferred triggers. The writes' table locks then keep any new
+ * trigger out until the commit. Each check restarts the transaction if it fails.
+ */
+export function listFinalChecks({
+  target: { inspection },
+  dependencies,
+}: Transaction): readonly QueryRequest[] {
+  const { catalog, locks, changesOtherTables } = dependencies;
+  const checkCatalog: QueryRequest = {
+    ...readCatalogVersion(catalog),
+    onRows: ([row]) => {
+      if (row?.[0] === catalog.version) return;
+      inspection.dependencies = undefined;
+      throw new TransactionConflict("the schema keeps changing");
+    },
+  };
+  if (!changesOtherTables) return [checkCatalog];
+  const lockChangedTables: QueryRequest = {
+    ...tryLockChangedTables(locks),
+    onRows: (rows) => {
+      if (rows.length === 0) return;
+      const shared = [...locks.shared, ...rows.map(([oid]) => oid ?? "")];
+      inspection.dependencies = { ...dependencies, locks: { ...locks, shared } };
+      throw new TransactionConflict("other admitters keep reading the changed tables");
+    },
+  };
+  return [checkCatalog, lockChangedTables];
+}

@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { accountsTableSql, transfer, useTestServer } from "../database.testing.ts";
+import { openObservedTarget, settle } from "./paths.testing.ts";
+
+const { createDatabase } = await useTestServer();
+
+const schemaSql = `${accountsTableSql}; alter table accounts alter balance type numeric(12, 4);
+create table history (position int generated always as identity, n serial, account text references accounts, entry text);
+create function total() returns numeric language plpgsql as 'begin return (select max(balance) from accounts); end'`;
+
+const record = (value: string) => `insert into history (entry) select ${value} from admitted`;
+const batches = [
+  [
+    transfer("a", "ann", "bo", "1.50"),
+    transfer('b"\\', "bo", "ann", 7),
+    transfer("c", "cy", "cy", 2),
+  ],
+  [transfer("large", "cy", "bo", 99)],
+  [transfer("a", "ann", "bo", "1.50"), transfer("d", "bo", "cy", 1)],
+];
+
+test.for([
+  ["every column", "statement", `${record("to_json(admitted)")};`],
+  ["some columns", "statement", `${record("concat(operation_id, account, delta, input)")} -- legs`],
+  ["renamed columns", "statement", `${record("concat(d, g, h)")} as x (a, b, c, d, e, f, g, h)`],
+  [
+    "the row in a list",
+    "statement",
+    `${record("v")}, lateral (values (to_json(admitted)), (null)) as l (v)`,
+  ],
+  ["a row even for no operation", "statement", record("count(*)")],
+  [
+    "the new balances",
+    "transaction",
+    `${record("balance")} join accounts using (account) order by 1`,
+  ],
+  ["the new balances through a function", "transaction", record("total()")],
+  ["its own table's size", "transaction", record("(select count(*) from history)")],
+])(
+  "an insert of %s starts as a %s, and stores what a transaction would",
+  async ([, path, write]) => {
+    const run = async (isGuarded: boolean) => {
+      const db = await createDatabase(schemaSql);
+      const { target, paths } = await openObservedTarget(db.url, {
+        rules: { writes: [write] },
+        scale: 2,
+      });
+      const outcomes = [];
+      for (const batch of batches)
+        outcomes.push(
+          await settle(isGuarded ? target : { ...target, guardedWriter: undefined }, batch),
+        );
+      if (isGuarded) expect(paths.slice(0, 2)).toEqual([path, path]);
+      return [
+        outcomes,
+        await db.readBalances(),
+        await db.sql("select entry from history order by position"),
+      ];
+    };
+    expect(await run(true)).toEqual(await run(false));
+  },
+);
+
+test("a write with the literal 'now' gets the time of each batch", async () => {
+  const db = await createDatabase(schemaSql);
+  const { target } = await openObservedTarget(db.url, {
+    rules: { writes: [record("'now'::timestamptz")] },
+    scale: 2,
+  });
+  for (const id of ["a", "b"]) await settle(target, [transfer(id, "ann", "bo", 1)]);
+  expect(await db.sql("select distinct entry from history")).toHaveLength(2);
+});
+
+test("a prepared write survives a migration that changes its result", async () => {
+  const db = await createDatabase(schemaSql);
+  const { target } = await openObservedTarget(db.url, {
+    rules: { writes: [`${record("1")} returning *`] },
+    scale: 2,
+  });
+  await settle(target, [transfer("a", "ann", "bo", 1)]);
+  await db.sql("alter table history add extra int");
+  expect(await settle(target, [transfer("b", "ann", "bo", 1)])).toEqual(["admitted"]);
+});

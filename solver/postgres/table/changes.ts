@@ -1,0 +1,122 @@
+import { type QuerySession, selectJson } from "../session.ts";
+import { quoteIdentifier } from "./catalog.ts";
+import { type ReachedCode, traceCode } from "./user-code.ts";
+
+// Follows a transaction's writes through inheritance, foreign keys, triggers and functions.
+
+/** A statement or a function of the user, and the oids of the relations that it may write. */
+export type Writer = {
+  readonly label: string;
+  readonly sql: string;
+  readonly written: readonly string[];
+};
+
+export type ChangedTable = {
+  readonly oid: string;
+  readonly name: string;
+  /** The oid of the written table that leads here. */
+  readonly root: string;
+  readonly isThroughForeignKey: boolean;
+  /** Whether it is a view or a foreign table, or has a rewrite rule. */
+  readonly isRedirected: boolean;
+  /** Its defaults, checks and policies, and the calls of its triggers. */
+  readonly expressions: string;
+  readonly triggers: readonly Trigger[];
+};
+
+/** `sql` has the function's body and the trigger's arguments. */
+type Trigger = { readonly name: string; readonly canEditRow: boolean; readonly sql: string };
+
+export type Changes = ReachedCode & {
+  /** A table occurs once for each way that leads to it. */
+  readonly tables: readonly ChangedTable[];
+  readonly writers: readonly Writer[];
+};
+
+const cascadingPattern = /\b(?:update|delete|merge|truncate|alter|drop)\b/i;
+const addingPattern = /\b(?:insert|copy|refresh)\b/i;
+
+/** Returns all that a transaction may change. `text` has every call of a function in the `statements`. */
+export async function findChanges(
+  session: QuerySession,
+  ownTables: readonly string[],
+  statements: readonly Writer[],
+  text: string,
+): Promise<Changes> {
+  let writers = statements;
+  for (;;) {
+    const cascading = writers.filter(({ sql }) => cascadingPattern.test(sql));
+    const roots = [[...ownTables, ...listWritten(writers)], listWritten(cascading)];
+    const tables = await selectJson<ChangedTable>(session, changedTablesSql, roots);
+    const expressions = new Set(tables.map((table) => table.expressions));
+    const { functions, opaque } = await traceCode(session, [text, ...expressions].join("\n"));
+    const writing = functions.flatMap(({ name, definition: sql, relations: written }) =>
+      written.length > 0 && (cascadingPattern.test(sql) || addingPattern.test(sql))
+        ? [{ label: `the function ${quoteIdentifier(name)}`, sql, written }]
+        : [],
+    );
+    const countBefore = listWritten(writers).length;
+    writers = [...statements, ...writing];
+    if (listWritten(writers).length > countBefore) continue;
+    const redirected = tables.find(({ isRedirected }) => isRedirected);
+    return {
+      tables,
+      writers,
+      functions,
+      opaque: opaque ?? (redirected && `a write to ${redirected.name}`),
+    };
+  }
+}
+
+export function listWritten(writers: readonly Writer[]): readonly string[] {
+  return writers.flatMap(({ written }) => written);
+}
+
+/** Returns the oids of the tables in which a changed balance or a new row can change one of these tables. */
+export async function findSources(
+  session: QuerySession,
+  oids: readonly string[],
+): Promise<readonly string[]> {
+  const text = `${edgesSql},
+sources (oid) as (select unnest($1::oid[]) union select cause from edges join sources on effect = oid where is_direct)
+select oid::text from sources`;
+  const [rows = []] = oids.length === 0 ? [] : await session({ text, values: [oids] });
+  return rows.map(([oid]) => oid ?? "");
+}
+
+/**
+ * An edge leads a change from one table to another, through inheritance or a foreign key's action. It is not direct if
+ * that takes a delete or a new primary key, which only the user's writes can make.
+ */
+const edgesSql = `
+with recursive edges (cause, effect, is_key, is_direct) as (
+  select inhparent, inhrelid, false, true from pg_inherits
+  union all select inhrelid, inhparent, false, true from pg_inherits
+  union all select confrelid, conrelid, true, confupdtype in ('c', 'n', 'd') and not exists (
+      select from pg_constraint p where p.conrelid = f.confrelid and p.contype = 'p' and p.conkey @> f.confkey)
+    from pg_constraint f where confupdtype in ('c', 'n', 'd') or confdeltype in ('c', 'n', 'd'))`;
+
+/**
+ * Leads on from the written tables (`$1`), of which the user may update or delete `$2`. In `tgtype`, 20 has the bits
+ * for INSERT and UPDATE, and 3 those for BEFORE and ROW.
+ */
+const changedTablesSql = `${edgesSql},
+changed (oid, root, cascades, is_through_key) as (
+  select id, id, id = any($2::oid[]), false from unnest($1::oid[]) as id
+  union select effect, root, cascades, is_through_key or is_key
+    from edges join changed on cause = oid where is_direct or cascades)
+select c.oid::text, c.oid::regclass::text as name, root::text, is_through_key as "isThroughForeignKey",
+  r.relkind = 'f' or exists (select from pg_rewrite where ev_class = c.oid) as "isRedirected",
+  concat_ws(' ', fired.calls,
+    (select string_agg(pg_get_expr(adbin, adrelid), ' ') from pg_attrdef where adrelid = c.oid),
+    (select string_agg(pg_get_expr(conbin, conrelid), ' ') from pg_constraint where conrelid = c.oid),
+    (select string_agg(concat_ws(' ', pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)), ' ')
+      from pg_policy where polrelid = c.oid)) as expressions,
+  coalesce(fired.triggers, '[]') as triggers
+from changed c join pg_class r on r.oid = c.oid, lateral (
+  select string_agg(pg_get_triggerdef(t.oid), ' ') as calls, json_agg(json_build_object(
+    'name', tgname, 'canEditRow', tgtype & 3 = 3,
+    'sql', prosrc || ' ' || substring(pg_get_triggerdef(t.oid) from 'EXECUTE FUNCTION [^(]*(.*)')) order by tgname) as triggers
+  from pg_trigger t join pg_proc p on p.oid = tgfoid
+  where tgrelid = c.oid and not tgisinternal and tgenabled <> 'D' and (cascades or tgtype & 20 <> 0)) as fired
+order by name`;
